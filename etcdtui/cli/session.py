@@ -16,7 +16,7 @@ from etcdtui.debug_log import suppress
 from etcdtui.errors import ProviderError
 from etcdtui.model.cluster import State
 from etcdtui.model.text import sanitize
-from etcdtui.providers.base import Connectable, ConnectsInBackground, Provider
+from etcdtui.providers.base import Provider
 from etcdtui.providers.factory import open_provider
 from etcdtui.runtime.session import Session
 
@@ -67,15 +67,13 @@ def running(
 ) -> Iterator[Session]:
     """Connect a provider and yield a running session for it. See `opened` for the arguments."""
     with contextlib.closing(Session.of(provider, profile, settings, read_only=read_only)) as session:
-        if isinstance(provider, ConnectsInBackground):
-            provider.start_connecting()
+        provider.observer.start_connecting()
         # Import before the timeout starts, because on a busy machine the import can exceed the poll timeout.
         with deferred_signals():
             for module in _SESSION_MODULES:
                 import_module(module)
-        if isinstance(provider, Connectable):
-            with suppress(*([ProviderError] if patient else [])):
-                provider.connect(session.state().scaled(CONNECT_TIMEOUT))
+        with suppress(*([ProviderError] if patient else [])):
+            provider.observer.connect(session.state().scaled(CONNECT_TIMEOUT))
         gc.freeze()
         gc.enable()
         session.start()

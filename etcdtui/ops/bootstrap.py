@@ -33,7 +33,7 @@ from etcdtui.ops.engine.guards import Answer, evaluate, guard
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.verifications import CheckResult, run_check, verification
 from etcdtui.ops.shortcuts import can_bootstrap, shortcut
-from etcdtui.providers.base import Authenticated, Provider
+from etcdtui.providers.base import Provider
 from etcdtui.providers.setup.bootstrap import Bootstrappable, BootstrapStep
 from etcdtui.suggestions import Command
 
@@ -44,10 +44,10 @@ HEALTHY_TIMEOUT = 180.0
 
 
 def bootstrappable(provider: Provider) -> Bootstrappable:
-    """Return the provider as `Bootstrappable`. Raises NotOffered if it lacks that capability."""
-    if not isinstance(provider, Bootstrappable):
+    """Raises NotOffered if the provider lacks this part."""
+    if provider.bootstrap is None:
         raise NotOffered(f"{provider.name}: the profile has no `bootstrap` section")
-    return provider
+    return provider.bootstrap
 
 
 def _bootstrap_step(provider: Bootstrappable, step: BootstrapStep) -> Step:
@@ -199,7 +199,7 @@ def plan_bootstrap(request: Request) -> Plan:
 
 def _users(request: Request) -> tuple[Step, ...]:
     """Return the steps that create root, with the password of the profile, and enable authentication."""
-    user = request.provider.etcd_user() if isinstance(request.provider, Authenticated) else None
+    user = request.provider.observer.etcd_user()
     if user is None or user.user != auth.ROOT:
         who = f"the etcd user {sanitize(user.user)}" if user else "no etcd user"
         text = f"auth: the bootstrap creates the user root, but the profile has {who}"

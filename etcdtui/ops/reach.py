@@ -17,8 +17,7 @@ from etcdtui.ops.distributions.review import with_distribution
 from etcdtui.ops.engine.action import Action, Request
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Plan, all_args, with_guard
-from etcdtui.providers.base import Provider, reach_hint
-from etcdtui.providers.capabilities import MayLackHosts
+from etcdtui.providers.base import Provider
 
 _NEED_OWN_HOST = ("start-node", "stop-node", "restart-node", "kill-node", "replace-member", "salvage")
 _NEED_ALL_HOSTS = (
@@ -39,24 +38,26 @@ def plan_within_reach(action: Action, request: Request) -> Plan:
 
 def _plan(action: Action, request: Request) -> Plan:
     provider, state, row = request.provider, request.state, request.row
-    if not isinstance(provider, MayLackHosts) or not (hint := reach_hint(provider)):
+    if provider.host_access is None or not (hint := provider.observer.reach_hint()):
         return action.plan(request)
     name = action.id.removesuffix("-node").replace("settings-", "settings ").replace("certs-", "certs ")
     if action.id in _NEED_OWN_HOST and row is not None and row.node is None:
         raise GuardRefused(f"{name} needs the host of {sanitize(row.name)}", hint)
     # A diagnosis has no reader, and must not ask for a password.
     if action.id in (*_NEED_OWN_HOST, *_NEED_ALL_HOSTS) and request.reader is not None:
-        provider.require_root()
+        provider.host_access.require_root()
     if action.id in _NEED_ALL_HOSTS:
-        provider.require_hosts(state, name, unless_lost=action.id == "recover-quorum")
+        provider.host_access.require_hosts(state, name, unless_lost=action.id == "recover-quorum")
     plan = action.plan(request)
     for snapshot in all_args(plan.steps, CheckSnapshot):
-        provider.require_hosts(state, name, former=_peer_urls_in(Path(snapshot.copy_of or snapshot.path)))
-    if action.id == "restore" and len(provider.hosts()) == 1:
+        provider.host_access.require_hosts(
+            state, name, former=_peer_urls_in(Path(snapshot.copy_of or snapshot.path))
+        )
+    if action.id == "restore" and len(provider.host_access.hosts()) == 1:
         # A member that has lost its data knows no others, and the snapshot may be older than they are.
         text = "no other member was found. If there are others, add --ssh, or the cluster is split"
         plan = replace(plan, notes=(*plan.notes, warning(text)))
-        if endpoint := provider.shared_api_endpoint():
+        if endpoint := provider.host_access.shared_api_endpoint():
             plan = replace(plan, steps=with_guard(plan.steps, OnlyControlPlane(endpoint)))
     return plan
 
@@ -79,9 +80,9 @@ def _peer_urls_in(snapshot: Path) -> list[tuple[str, ...]]:
 
 def require_nodes(plan: Plan, provider: Provider, state: ClusterState) -> None:
     """Raise GuardRefused if a stored plan was made with more hosts than the profile has now."""
-    if not isinstance(provider, MayLackHosts) or not reach_hint(provider):
+    if provider.host_access is None or not provider.observer.reach_hint():
         return
     needed = {step.node for step in plan.steps if step.node}
-    if missing := sorted(needed - provider.hosts().keys()):
+    if missing := sorted(needed - provider.host_access.hosts().keys()):
         hint = "use the same --ssh as when the plan was started"
         raise GuardRefused(f"{sanitize(state.name)}: the plan needs {name_list(missing)}", hint)

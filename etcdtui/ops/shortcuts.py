@@ -5,9 +5,8 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from etcdtui.providers.base import HasNodes, Killable, Provider, StartStop
+from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import is_managed
-from etcdtui.providers.setup.bootstrap import Bootstrappable
 
 if TYPE_CHECKING:
     from etcdtui.ops.engine.action import Action
@@ -24,16 +23,18 @@ class Shortcut(NamedTuple):
 
 
 def can_start(provider: Provider) -> bool:
-    return isinstance(provider, StartStop) and isinstance(provider, HasNodes)
+    return provider.lifecycle is not None and provider.observer.nodes is not None
 
 
 def can_bootstrap(provider: Provider) -> bool:
     """Return whether the profile has a `bootstrap` section."""
-    return isinstance(provider, Bootstrappable)
+    return provider.bootstrap is not None
 
 
 def _can_kill(provider: Provider) -> bool:
-    return isinstance(provider, Killable) and isinstance(provider, HasNodes)
+    return (
+        provider.lifecycle is not None and provider.lifecycle.can_kill and provider.observer.nodes is not None
+    )
 
 
 SHORTCUTS = (

@@ -9,7 +9,7 @@ from etcdtui.errors import ProviderError, UsageError
 from etcdtui.etcd.access import ClientTls, Credentials, Login, Target
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.text import sanitize
-from etcdtui.providers.base import LoggedIn
+from etcdtui.providers.base import LoggedIn, Provider
 
 _HINT = "write it as host:2379, https://host:2379, http://[::1]:2379 or unix:///run/etcd.sock"
 
@@ -100,7 +100,7 @@ def _shown(text: str) -> str:
     return repr(sanitize(text, 100))
 
 
-class EndpointsProvider(LoggedIn):
+class EndpointsProvider(Provider, LoggedIn):
     """A cluster that is known only by its client URLs, so its nodes cannot be managed.
 
     Args:
@@ -124,6 +124,7 @@ class EndpointsProvider(LoggedIn):
         if not urls:
             raise UsageError(f"{name}: no endpoint is given", "use --endpoints host:2379")
         self.name = name
+        self.observer = self
         self._tls = tls
         # Remove duplicates, keeping the order.
         self._seeds = tuple(dict.fromkeys(normalize(url, tls=tls is not None) for url in urls))

@@ -17,13 +17,13 @@ from etcdtui.etcd.access import ClientTls, Credentials
 from etcdtui.model.text import plural, sanitize
 from etcdtui.providers.base import (
     Chooser,
-    Connectable,
     CredentialSources,
     LoggedIn,
     LoginPrompter,
     Prompter,
     Provider,
 )
+from etcdtui.providers.released.adapter import adapt
 from etcdtui.user_files import first_line, read_user_file
 
 if TYPE_CHECKING:
@@ -78,7 +78,7 @@ def open_provider(
         UsageError: if a file or password is missing or invalid.
         ProviderError: if the local cluster does not exist.
     """
-    provider = _open(profile, environ, ask, prompter)
+    provider = adapt(_open(profile, environ, ask, prompter))
     if isinstance(provider, LoggedIn):
         provider.sources = _sources(profile)
     return provider
@@ -86,7 +86,7 @@ def open_provider(
 
 def _open(
     profile: Profile, environ: Mapping[str, str], ask: AskPassword | None, prompter: Prompter | None
-) -> Provider:
+) -> object:
     if isinstance(profile, EndpointsProfile):
         return _endpoints(profile, environ, ask)
     if isinstance(profile, LocalProfile):
@@ -129,10 +129,8 @@ def open_for_console(
         return _kube_for_console(cast("KubeProfile", profile), pods, chooser)
     if not isinstance(profile, LocalProfile):
         other = open_provider(profile, environ=environ, ask=ask, prompter=prompter)
-        return OpenCluster(
-            other,
-            (lambda: other.connect(ALL_HOSTS_CONNECT_TIMEOUT)) if isinstance(other, Connectable) else None,
-        )
+        connect = partial(other.observer.connect, ALL_HOSTS_CONNECT_TIMEOUT)
+        return OpenCluster(other, None if isinstance(profile, EndpointsProfile) else connect)
     from etcdtui.providers.local.demo import open_demo
 
     provider = open_demo(

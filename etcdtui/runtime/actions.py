@@ -45,8 +45,6 @@ from etcdtui.ops.registry import actions_for
 from etcdtui.ops.statefulset.nodes import has_member_scripts
 from etcdtui.ops.statefulset.owner_plans import with_owner_warnings
 from etcdtui.ops.summary import summarize
-from etcdtui.providers.base import StartStop, reach_hint
-from etcdtui.providers.traits import traits
 from etcdtui.runtime.diagnosis import held_before
 from etcdtui.runtime.open_cluster import OpenCluster
 from etcdtui.suggestions import Command
@@ -144,7 +142,7 @@ class ActionService:
         action = self._action(action_id)
         # A pod that runs another cluster is still ours. Its replacement has a guard against data loss.
         if row is not None and not (
-            action_id == "replace-member" and traits(self._session.provider).restarts_nodes
+            action_id == "replace-member" and self._session.provider.orchestration is not None
         ):
             _refuse_other_cluster(action_id, state, row)
         values = engine_action.values(action, options or {})
@@ -236,8 +234,8 @@ class ActionService:
         reason = "read-only mode" if session.read_only else f"not supported for kind {kind}"
         hint = (
             ""
-            if session.read_only or isinstance(session.provider, StartStop)
-            else reach_hint(session.provider)
+            if session.read_only or session.provider.lifecycle is not None
+            else session.provider.observer.reach_hint()
         )
         raise UsageError(f"{action_id} is not available: {reason}", hint)
 

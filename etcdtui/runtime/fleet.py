@@ -16,15 +16,13 @@ from etcdtui.model.cluster import ClusterState
 from etcdtui.model.views.fleet import Condition, Summary, summarize
 from etcdtui.paths import save_crash
 from etcdtui.providers.base import (
-    Connectable,
-    HasNodes,
     LoginPrompter,
     NoPrompter,
-    OffersLogin,
     Prompter,
     Provider,
 )
 from etcdtui.providers.factory import ALL_HOSTS_CONNECT_TIMEOUT, open_for_console, open_provider
+from etcdtui.providers.parts.reading import Observer
 from etcdtui.runtime.session import Session
 from etcdtui.runtime.startup import prepare
 from etcdtui.shared_threads import SHARED, spawn
@@ -36,10 +34,11 @@ if TYPE_CHECKING:
 _TROUBLE = (Condition.NO_QUORUM, Condition.CRITICAL)
 
 
-class NoCluster:
+class NoCluster(Provider):
     """A placeholder `Provider` without members, for a console that has no open cluster yet."""
 
     name = kind = ""
+    observer = Observer()
 
     def seeds(self) -> tuple[str, ...]:
         return ()
@@ -192,8 +191,8 @@ class Fleet:
             was_open = cluster.session is not None
             if cluster.session is None:
                 self._use(cluster, self._opened(cluster))
-            elif isinstance(provider := cluster.session.provider, OffersLogin):
-                provider.offer_login()
+            else:
+                cluster.session.provider.observer.offer_login()
             session = cluster.session
             assert session is not None  # noqa: S101  # just opened
         # A new session has just tried its logins, and must not repeat a failed one.
@@ -248,12 +247,11 @@ class Fleet:
                 text = save_crash(error)
                 self._report(cluster, Summary(cluster.profile.name, Condition.UNREACHABLE, finding=text))
                 return
-        if isinstance(provider, Connectable):
-            self._connect(cluster, provider)
+        self._connect(cluster, provider)
 
-    def _connect(self, cluster: _Cluster, provider: Connectable) -> None:
+    def _connect(self, cluster: _Cluster, provider: Provider) -> None:
         try:
-            provider.connect(ALL_HOSTS_CONNECT_TIMEOUT)
+            provider.observer.connect(ALL_HOSTS_CONNECT_TIMEOUT)
         except EtcdtuiError as error:
             if candidates := getattr(error, "candidates", ()):
                 self._split(cluster, candidates)
@@ -313,5 +311,7 @@ class Fleet:
 def _runs(provider: Provider) -> bool:
     """Return whether any node of a local cluster is running."""
     with suppress(ProviderError):
-        return isinstance(provider, HasNodes) and any(node.pid is not None for node in provider.nodes())
+        return provider.observer.nodes is not None and any(
+            node.pid is not None for node in provider.observer.nodes()
+        )
     return False

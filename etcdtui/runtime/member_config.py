@@ -18,7 +18,7 @@ from etcdtui.ops.settings.set_unset import read_settings
 from etcdtui.providers.base import Provider
 from etcdtui.providers.certs.layout import TlsLayout
 from etcdtui.providers.settings.facts import read_facts
-from etcdtui.providers.settings.node_config import HasNodeConfig, NodeConfig, TlsFile
+from etcdtui.providers.settings.node_config import NodeConfig, TlsFile
 from etcdtui.runtime.session import Session
 from etcdtui.suggestions import Command
 
@@ -114,7 +114,7 @@ class SettingsReport:
 
 def settings_report(session: Session, state: ClusterState) -> SettingsReport:
     """Read the settings of all members. Blocks."""
-    report = SettingsReport({}, {}, isinstance(session.provider, HasNodeConfig))
+    report = SettingsReport({}, {}, session.provider.inspector.node_config is not None)
     for row in state.rows:
         if row.member is not None or not state.members_known:
             try:
@@ -134,7 +134,7 @@ def _settings_of(session: Session, row: EndpointRow) -> tuple[dict[str, dict[str
     """Return a member's entries for `SettingsReport.members` and `SettingsReport.defaults`."""
     provider, settings = session.provider, dict[str, dict[str, Any]]()
     quota = running_quota(row, session.reader)
-    if row.node is None or not isinstance(provider, HasNodeConfig):
+    if row.node is None or provider.inspector.node_config is None:
         if quota is None:
             raise EtcdtuiError(row.reading.reason or "it does not report its settings")
         return {QUOTA: {"value": str(quota), "source": "running process"}}, {}
@@ -144,8 +144,7 @@ def _settings_of(session: Session, row: EndpointRow) -> tuple[dict[str, dict[str
             "value": "(hidden)" if "password" in name else setting.value,
             "source": setting.where,
         }
-    # A read-only provider has this method, but not the rest of `ManagesNodes`.
-    running = getattr(provider, "running_settings", lambda _: None)(row.node.name) or {}
+    running = provider.inspector.running_settings(row.node.name) or {}
     for name in {*own.values, *running} if running and own.is_complete else ():
         if name in TYPES and not is_same(name, own.get(name) or None, running.get(name) or None):
             settings[name] = {**settings.get(name, _DEFAULT), "running": running.get(name) or "(default)"}
@@ -175,12 +174,12 @@ def rotation_note(provider: Provider) -> str:
 
 def _with_secrets(provider: Provider) -> Provider:
     """Return a provider that also reads the TLS files of pods, which health checks leave alone."""
-    tls_layout = getattr(provider, "tls_layout", None)
-    if tls_layout is None or not isinstance(provider, HasNodeConfig):
+    tls_layout, read_config = provider.inspector.tls_layout, provider.inspector.node_config
+    if tls_layout is None or read_config is None:
         return provider
 
     def node_config(node: str) -> NodeConfig:
-        config = provider.node_config(node)
+        config = read_config(node)
         if not config.files or not all(file.unchecked for file in config.files.values()):
             return config
         try:
@@ -190,5 +189,5 @@ def _with_secrets(provider: Provider) -> Provider:
         return layout.config if layout.is_shared else config
 
     extended = copy.copy(provider)
-    vars(extended)["node_config"] = node_config
+    extended.inspector = provider.inspector._replace(node_config=node_config)
     return extended

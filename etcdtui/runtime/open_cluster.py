@@ -10,7 +10,8 @@ from etcdtui.model.cluster import BackupState, ClusterState
 from etcdtui.model.state.events import Severity
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.engine.executors import Context
-from etcdtui.providers.base import HasLogs, Provider
+from etcdtui.providers.base import Provider
+from etcdtui.providers.parts.reading import Logs
 from etcdtui.runtime.diagnosis.data_loss import Depth
 
 
@@ -30,7 +31,7 @@ class OpenCluster(Context, Protocol):
         """The unrestricted provider, even in a read-only session."""
 
     @property
-    def logs(self) -> HasLogs | None:
+    def logs(self) -> Logs | None:
         """The source of the members' logs, or None if they cannot be read."""
 
     @property

@@ -21,7 +21,9 @@ from etcdtui.model.state.events import Event, ReplacementDetector, Severity, bet
 from etcdtui.model.state.quorum import quorum_status, voters_agree
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown
-from etcdtui.providers.base import HasLogs, Provider, ReadOnlyProvider, Reconnectable, Remote
+from etcdtui.providers.base import Provider, ReadOnlyProvider
+from etcdtui.providers.parts.reading import Logs
+from etcdtui.providers.released.adapter import adapt
 from etcdtui.tasks import Tasks
 
 if TYPE_CHECKING:
@@ -85,12 +87,11 @@ class Session:
         store: PlanStore | None = None,
         prometheus: str = "",
     ) -> None:
-        self.whole_provider = provider
+        self.whole_provider = provider = adapt(provider)
         """The unrestricted provider, even in a read-only session. Controls clusters this console started."""
-        self.provider = _read_only(provider) if read_only else provider
+        self.provider = ReadOnlyProvider(provider) if read_only else provider
         """The provider, without write access in a read-only session."""
-        if isinstance(provider, Remote):
-            provider.use_timeout(timeout)
+        provider.observer.use_timeout(timeout)
         self.profile = profile
         self.tasks = Tasks(profile)
         """The background work that ends when the session closes."""
@@ -195,8 +196,8 @@ class Session:
     # -- state and events ------------------------------------------------------------------
 
     @property
-    def logs(self) -> HasLogs | None:
-        return self.provider if isinstance(self.provider, HasLogs) else None
+    def logs(self) -> Logs | None:
+        return self.provider.inspector.logs
 
     @property
     def audit(self) -> AuditLog:
@@ -366,7 +367,7 @@ class Session:
         if self.prometheus:
             from etcdtui.runtime.monitoring.prometheus import Prometheus
 
-            settings = self.provider.profile_keys() if isinstance(self.provider, Remote) else {}
+            settings = self.provider.observer.profile_keys()
             namespace = str(settings.get("namespace", ""))
             return Prometheus(self.prometheus, namespace).charts(self.state(), row, until, seconds, count)
         return self.history.charts(row.key, until, seconds, count) if self.history is not None else {}
@@ -375,8 +376,7 @@ class Session:
         self._poller.refresh_now()
 
     def connect_now(self) -> None:
-        if isinstance(self.provider, Reconnectable):
-            self.provider.connect_now()
+        self.provider.observer.connect_now()
 
     @property
     def refresh(self) -> float:
@@ -441,7 +441,7 @@ class Session:
         if len(state.answers) < len(old.answers) and not self._closed:
             self._remember(state)
             self._data.remember(old)
-        if isinstance(self.provider, Remote) and (events := self.provider.new_events()):
+        if events := self.provider.observer.new_events():
             self._publish(list(map(self._planned.lower_severity, events) if self._planned else events))
         if event := self._replacement.check(state):
             self._publish([event])
@@ -705,11 +705,3 @@ class Session:
 def _is_planned_outage(state: ClusterState) -> bool:
     """Return whether a running plan is the only reason why the cluster has no quorum."""
     return state.as_planned and not (state.members_known and quorum_status(state).has_quorum)
-
-
-def _read_only(provider: Provider) -> Provider:
-    from etcdtui.providers.traits import traits
-
-    # Reading a stopped pod's volume creates another pod, which is not read-only.
-    reader = "inspect_in_place" if traits(provider).has_volumes else "inspect_data"
-    return cast("Provider", ReadOnlyProvider(provider, inspect_data=reader))

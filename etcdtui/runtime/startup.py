@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from etcdtui import paths
 from etcdtui.model.cluster import ClusterState
-from etcdtui.providers.base import HasClusterIdentity, Provider
+from etcdtui.providers.base import Provider
 from etcdtui.providers.factory import OpenCluster
 
 
@@ -27,7 +27,7 @@ def _half_replaced(provider: Provider) -> str:
     from etcdtui.ops.engine.records.store import PlanStore
     from etcdtui.ops.engine.resume import interrupted_plans
 
-    place = provider.place() if isinstance(provider, HasClusterIdentity) else ""
+    place = provider.observer.place()
     for plan in interrupted_plans(PlanStore(paths.plans_dir()), ClusterState(provider.name, place=place)):
         # Some nodes may have the old cluster's data, and others the new cluster's.
         if any(step.has(Trait.FOUNDS | Trait.NEEDS_CLUSTER_DATA) for step in plan.executed):

@@ -19,7 +19,6 @@ from etcdtui.model.text import sanitize
 from etcdtui.model.views.column_choice import ColumnChoice
 from etcdtui.model.views.tables import status_columns
 from etcdtui.paths import replace_file, state_dir
-from etcdtui.providers.base import reach_hint
 from etcdtui.runtime.session import Session
 from etcdtui.ui.console import AboutMember, Console
 from etcdtui.ui.flow import ActionFlow
@@ -190,7 +189,7 @@ class AppActions(Console):
         return "in read-only mode" if self.session.read_only else f"for this cluster{self._reach_hint()}"
 
     def _reach_hint(self) -> str:
-        return f": {hint}" if (hint := reach_hint(self.session.provider)) else ""
+        return f": {hint}" if (hint := self.session.provider.observer.reach_hint()) else ""
 
     def _row_to_fix(self, action_id: str) -> str:
         """Return the row named in the header if the action is its remedy and the selected node runs."""

@@ -21,7 +21,6 @@ from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.state.events import Severity
 from etcdtui.model.text import sanitize
 from etcdtui.polling import wait_until
-from etcdtui.providers.base import Remote
 
 if TYPE_CHECKING:
     from textual.app import App
@@ -91,8 +90,8 @@ def start_own_command(app: Console, command: OwnCommand) -> asyncio.Task[None] |
         app.say(f"{command.name} is not available in read-only mode", "warning")
         return None
     namespace = ""
-    if any("{namespace}" in part for part in command.run) and isinstance(session.provider, Remote):
-        namespace = str(session.provider.profile_keys().get("namespace", ""))
+    if any("{namespace}" in part for part in command.run):
+        namespace = str(session.provider.observer.profile_keys().get("namespace", ""))
     try:
         argv = expand(command, placeholder_values(app.main.selected, session.profile, namespace))
     except UsageError as error:

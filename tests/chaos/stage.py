@@ -14,11 +14,11 @@ from collections.abc import Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
 from random import Random
-from typing import Any, Protocol
+from typing import Any
 
 from etcdtui.errors import ProviderError
 from etcdtui.model.cluster import Node, RunState
-from etcdtui.providers.base import HasLogs, HasNodes, Provider
+from etcdtui.providers.base import Provider
 from etcdtui.providers.local.demo import open_demo
 from tests.cli.command import Cli
 from tests.providers.local.support import QUICK, wait_until
@@ -40,16 +40,12 @@ CONSOLE_TIMEOUT = 280.0
 """A console that has not exited after this many seconds is considered hung."""
 
 
-class WatchedProvider(HasNodes, Provider, Protocol):
-    """The provider through which a trial observes its cluster."""
-
-
 @dataclass
 class Stage:
     """A demo cluster in its own directory, with the newest etcd available for upgrades."""
 
     cli: Cli
-    provider: WatchedProvider
+    provider: Provider
     version: str
     size: int
     profile: str = NAME
@@ -240,7 +236,7 @@ class Stage:
         items = []
         for node in self.provider.nodes():
             items.append(f"{node.name} {node.run_state} {node.detail}")
-            if node.run_state is not RunState.RUNNING and isinstance(self.provider, HasLogs):
+            if node.run_state is not RunState.RUNNING and self.provider.inspector.logs is not None:
                 with contextlib.suppress(ProviderError):
                     items += self.provider.log_tail(node.name, 6)
         return items

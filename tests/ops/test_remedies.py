@@ -20,9 +20,10 @@ from etcdtui.ops.registry import actions_for
 from etcdtui.runtime.diagnosis.remedies import RemedyPlanner
 from tests.ops.random_worlds import GrowingProvider, draw
 from tests.ops.worlds import PlanningProvider
+from tests.support.flat import Flat
 
 
-class Endpoints:
+class Endpoints(Flat):
     """A provider without any capability."""
 
     name, kind = "lab", "endpoints"

@@ -14,16 +14,18 @@ from etcdtui.model.cluster import ClusterState, EndpointStatus, Member, Node, Re
 from etcdtui.model.notes import effect
 from etcdtui.model.state.quorum import quorum_of
 from etcdtui.model.state.topology import join_rows
-from etcdtui.providers.capabilities import ManagesNodes
 from etcdtui.providers.operation import Operation
-from etcdtui.providers.orchestrated import Orchestrated
+from etcdtui.providers.parts.nodes import Data, Provisioning, Settings
+from etcdtui.providers.parts.orchestration import Budget, Pods, Replicas, Volumes
+from etcdtui.providers.released.adapter import _OPTIONAL
 from etcdtui.providers.traits import Traits
+from tests.support.flat import Flat
 
 CLUSTER = 0xC1
 NOW = 1000.0
 
 
-class PlanningProvider:
+class PlanningProvider(Flat):
     """A fake provider that describes actions but cannot run them, which is enough for planning."""
 
     name = "lab"
@@ -66,13 +68,14 @@ def shown(summary: str) -> Operation:
     return Operation(summary, _must_not_act)
 
 
-def stubs(capability: type) -> Any:
-    """Return a base class with all methods of a capability. Each method fails unless it is overridden."""
-    return type("Stubs", (), {name: _must_not_act for name in dir(capability) if not name.startswith("_")})
+def stubs(*parts: type) -> Any:
+    """Return a base class with the required methods of some parts. Each fails unless it is overridden."""
+    names = {name for part in parts for name in dir(part) if not name.startswith("_")} - _OPTIONAL.keys()
+    return type("Stubs", (Flat,), dict.fromkeys(names, _must_not_act))
 
 
-class ManagingProvider(PlanningProvider, stubs(ManagesNodes)):
-    """A fake provider. Each test overrides the `ManagesNodes` methods that its plan needs."""
+class ManagingProvider(PlanningProvider, stubs(Provisioning, Data, Settings)):
+    """A fake provider. Each test overrides the methods that its plan needs."""
 
     def plan_require_data(self, node):
         return None
@@ -84,8 +87,8 @@ class ManagingProvider(PlanningProvider, stubs(ManagesNodes)):
         return ()
 
 
-class OrchestratedProvider(ManagingProvider, stubs(Orchestrated)):
-    """A fake StatefulSet provider. Each test overrides the `Orchestrated` methods that its plan needs."""
+class OrchestratedProvider(ManagingProvider, stubs(Pods, Replicas, Volumes, Budget)):
+    """A fake StatefulSet provider. Each test overrides the methods that its plan needs."""
 
     traits = Traits(
         restarts_nodes=True, starts_in_order=True, has_volumes=True, runs_images=True, mounts_files=True

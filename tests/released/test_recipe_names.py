@@ -27,8 +27,10 @@ RECIPE_NAMES = {
     "ops.engine.plan": "Args Check Plan Step",
     "ops.engine.verifications": "verification",
     "ops.registry": "ACTIONS",
-    "providers.base": "HasNodes Provider StartStop",
-    "providers.capabilities": "Archivable",
+    "providers.base": "HasNodes Provider Startable StartStop",
+    "providers.capabilities": "Archivable ManagesNodes",
+    "providers.orchestrated": "Orchestrated",
+    "providers.traits": "Traits traits",
     "providers.endpoints": "target",
     "providers.factory": "_endpoints",
 }

@@ -21,7 +21,7 @@ from etcdtui.model.state.quorum import quorum_status
 from etcdtui.ops.engine.plan import Outcome
 from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ops.engine.records.store import PlanStore
-from etcdtui.providers.base import Killable, StartStop
+from etcdtui.providers.base import StartStop
 from etcdtui.providers.endpoints import EndpointsProvider
 from etcdtui.providers.local.demo import open_demo
 from etcdtui.providers.local.provider import LocalProvider
@@ -186,7 +186,7 @@ def test_read_only_session_exposes_no_mutating_calls(local: LocalProvider, tmp_p
     with opened(local, tmp_path, read_only=True) as (session, watch):
         _, shot = watch.until(ready(3))
         assert not isinstance(session.provider, StartStop)
-        assert not isinstance(session.provider, Killable)
+        assert session.provider.lifecycle is None
         assert [a for a in session.actions() if a.mutating] == []
         for action in ("start-node", "stop-node", "restart-node", "kill-node", "stop-all", "start-all"):
             with pytest.raises(UsageError, match="read-only"):

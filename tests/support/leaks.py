@@ -18,7 +18,6 @@ from unittest import mock
 
 from etcdtui.errors import EtcdtuiError
 from etcdtui.polling import wait_until
-from etcdtui.providers.base import Connectable
 from etcdtui.runtime.session import Session
 from etcdtui.shared_threads import SHARED
 from etcdtui.tasks import Tasks
@@ -75,8 +74,7 @@ def no_leaks(seconds=3.0):
 
 
 def _connect(session):
-    if isinstance(session.provider, Connectable):
-        session.provider.connect(scaled_timeout(20))
+    session.provider.observer.connect(scaled_timeout(20))
 
 
 def _poll(session):

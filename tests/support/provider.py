@@ -20,12 +20,13 @@ from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.providers.base import HasNodes, Provider
 from etcdtui.providers.operation import Operation
 from tests.support.etcd import EtcdCluster, Proc
+from tests.support.flat import Flat
 
 READ_TIMEOUT = 2.0
 """Seconds until a member counts as down. On a busy machine, a healthy member can be slow to respond."""
 
 
-class EndpointProvider:
+class EndpointProvider(Flat):
     """A provider without capabilities, like plain endpoints."""
 
     kind = "endpoints"
@@ -47,7 +48,7 @@ class EndpointProvider:
 
 
 class ProcProvider(EndpointProvider):
-    """Implements HasNodes, StartStop and Killable for real processes."""
+    """Lists, starts, stops and kills real processes."""
 
     kind = "processes"
 

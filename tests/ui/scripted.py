@@ -31,8 +31,9 @@ from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ops.engine.records.store import Owner, StepState, StepStatus, StoredPlan
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.runner import Progress, StepPhase
-from etcdtui.providers.base import HasLogs
 from etcdtui.providers.endpoints import EndpointsProvider
+from etcdtui.providers.parts.reading import Logs
+from etcdtui.runtime.fleet import NoCluster
 from etcdtui.runtime.monitoring.history import History
 from etcdtui.runtime.session import Session
 from tests.support.timeouts import scaled_timeout
@@ -234,11 +235,11 @@ class ScriptedSession(Session):
     """The audit log records."""
     report: HealthReport | None = None
     left: tuple[InterruptedPlan, ...] = ()
-    logs: HasLogs | None = None
+    logs: Logs | None = None
     history: History | None = None
     prometheus: str = ""
     waited: bool = False
-    provider: Any = None
+    provider: Any = field(default_factory=NoCluster)
 
     def __post_init__(self) -> None:
         self._latest = self.first

@@ -29,10 +29,10 @@ from etcdtui.model.cluster import ClusterState
 from etcdtui.model.settings import etcd_config
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.access import auth
-from etcdtui.providers.base import Connectable, Prompter, Provider, Remote
+from etcdtui.providers.base import Prompter, Provider
 from etcdtui.providers.factory import DEFAULT_STATEFULSET_NAME, open_provider
 from etcdtui.providers.kube.connection.kubeconfig import namespace_of
-from etcdtui.providers.setup.bootstrap import Bootstrappable, PreflightResult
+from etcdtui.providers.setup.bootstrap import PreflightResult
 from etcdtui.runtime import console_signals
 
 NAMESPACE = "default"
@@ -177,14 +177,14 @@ class CliWizardBackend:
         if self._provider is None or connection != self._connection:
             self.close()
             self._provider, self._connection = self._open(draft.profile()), connection
-            if isinstance(self._provider, Connectable) and draft.kind == HOSTS:
+            if draft.kind == HOSTS:
                 # Ignore errors here, because the preflight results report unreachable hosts.
                 with suppress(ProviderError):
-                    self._provider.connect(CONNECT_TIMEOUT)
+                    self._provider.observer.connect(CONNECT_TIMEOUT)
         provider = self._provider
-        assert isinstance(provider, Bootstrappable)  # noqa: S101  # the profile has a plan
-        provider.replan(draft.plan())
-        return provider.preflight()
+        assert provider.bootstrap is not None  # noqa: S101  # the profile has a plan
+        provider.bootstrap.replan(draft.plan())
+        return provider.bootstrap.preflight()
 
     def _open(self, profile: Profile) -> Provider:
         """Open a provider without an etcd user, because authentication is enabled only at the end."""
@@ -198,9 +198,9 @@ class CliWizardBackend:
         """Return the profile, the steps with their calls, and all files or manifests."""
         profile = with_profile(Path(self.file), draft.name, draft.mapping()).profile
         with contextlib.closing(self._open(profile)) as provider:
-            assert isinstance(provider, Bootstrappable)  # noqa: S101  # the profile has a plan
-            steps = provider.bootstrap_steps()
-            advice = provider.advice()
+            assert provider.bootstrap is not None  # noqa: S101  # the profile has a plan
+            steps = provider.bootstrap.bootstrap_steps()
+            advice = provider.bootstrap.advice()
         calls = [(step.title, step.operation.summary) for step in steps]
         if draft.plan().auth:
             calls += [(step.title, step.call) for step in (auth.root_step(""), auth.enable_step(""))]
@@ -266,7 +266,7 @@ def adopt(args: argparse.Namespace) -> int:
 
 def mapping_of(profile: Profile, provider: Provider, state: ClusterState) -> dict[str, Any]:
     """Return the config keys of a profile, both given and detected. Passwords are omitted."""
-    detected = dict(provider.profile_keys()) if isinstance(provider, Remote) else {}
+    detected = dict(provider.observer.profile_keys())
     out: dict[str, Any] = {"kind": profile.kind}
     if isinstance(profile, SshProfile):
         out |= {"hosts": list(profile.hosts), "jump": list(profile.jump), "etcd_user": profile.etcd_user}

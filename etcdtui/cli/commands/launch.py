@@ -28,7 +28,6 @@ from etcdtui.config.profiles import Config, LocalProfile, Profile, UiSettings
 from etcdtui.debug_log import suppress
 from etcdtui.errors import UsageError
 from etcdtui.model.text import plural
-from etcdtui.providers.base import ConnectsInBackground
 from etcdtui.providers.factory import open_for_console, stop_local
 from etcdtui.runtime import console_signals, startup
 from etcdtui.runtime.session import Session
@@ -125,9 +124,8 @@ def _open(
         cleanup.finish(cluster.finish)
         session = Session.of(cluster.provider, profile, settings)
         cleanup.close(session.close)
-        if isinstance(cluster.provider, ConnectsInBackground):
-            # The logins then proceed while Textual is imported. A prompt waits until the console runs.
-            spawn(cluster.provider.start_connecting, "connect").join(HEAD_START)
+        # The logins then proceed while Textual is imported. A prompt waits until the console runs.
+        spawn(cluster.provider.observer.start_connecting, "connect").join(HEAD_START)
         from etcdtui.ui.app import EtcdtuiApp, run_console
 
         session.target = shlex.join(_target(args, config, profile))

@@ -33,7 +33,6 @@ from etcdtui.model.views.tables import (
     printed_columns,
     status_objects,
 )
-from etcdtui.providers.base import PermissionChecked
 from etcdtui.providers.factory import open_provider
 from etcdtui.runtime.session import Session
 from etcdtui.suggestions import Command
@@ -186,12 +185,12 @@ def doctor(args: argparse.Namespace) -> int:
     with contextlib.closing(
         open_provider(profile, ask=ask_password(), prompter=terminal_prompter())
     ) as provider:
-        if not isinstance(provider, PermissionChecked):
+        if provider.observer.check_permissions is None:
             raise NotOffered(
                 f"{profile.name}: permission checks are not available for kind {provider.kind}",
                 f"use {Command('health')} to check etcd",
             )
-        findings = provider.check_permissions(settings_for(args, config, profile).read_only)
+        findings = provider.observer.check_permissions(settings_for(args, config, profile).read_only)
     if args.output == "json":
         print_json([_permission_object(finding) for finding in findings])
     else:

@@ -22,7 +22,7 @@ from etcdtui.etcd.api import EtcdWriter, Verbatim
 from etcdtui.etcd.errors import may_have_happened, verbatim_message
 from etcdtui.exit_codes import REFUSED
 from etcdtui.model.text import plural, sanitize
-from etcdtui.providers.base import Connectable, Provider
+from etcdtui.providers.base import Provider
 from etcdtui.providers.factory import open_provider
 
 DEFAULT_ENDPOINTS = ("127.0.0.1:2379",)
@@ -243,6 +243,5 @@ def explained(text: str = "{}", code: int = ERROR) -> Iterator[None]:
 def opened(args: argparse.Namespace) -> Iterator[Cluster]:
     """Connect to the cluster that the arguments select, and close it afterwards."""
     with contextlib.closing(Cluster(args)) as cluster:
-        if isinstance(cluster.provider, Connectable):
-            cluster.provider.connect(CONNECT_TIMEOUT)
+        cluster.provider.observer.connect(CONNECT_TIMEOUT)
         yield cluster

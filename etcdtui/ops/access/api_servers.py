@@ -28,9 +28,8 @@ from etcdtui.ops.engine.safety.service import read_dependents
 from etcdtui.ops.maintenance.executors import voter
 from etcdtui.ops.settings.reconfigure import NodeChange, Restart, change_steps
 from etcdtui.ops.settings.set_unset import review_lines
-from etcdtui.providers.base import Authenticated, Provider
-from etcdtui.providers.capabilities import HasApiClients, has_hosts, managed
-from etcdtui.providers.settings.node_config import HasNodeConfig
+from etcdtui.providers.base import Provider
+from etcdtui.providers.capabilities import has_hosts, settings_of
 from etcdtui.suggestions import Command
 
 
@@ -41,7 +40,7 @@ def plan_allow(request: Request) -> Plan:
         hint = f"create its user with {lockout.user_commands()}"
         raise UsageError(f"{sanitize(state.name)}: no API server was found on the members' hosts", hint)
     changes = {client.node: own for client in clients if (own := _settings_changes(request, client))}
-    edits = {node: managed(provider).preview_settings(node, own) for node, own in changes.items()}
+    edits = {node: settings_of(provider).preview_settings(node, own) for node, own in changes.items()}
     if stuck := [node for node, own in edits.items() if not own]:
         names = ", ".join(changes[stuck[0]])
         raise GuardRefused(f"{sanitize(stuck[0])}: cannot edit the source of {names}", "edit it manually")
@@ -133,7 +132,11 @@ def _kubeadm_users(provider: Provider, clients: Sequence[ApiClient]) -> Iterator
     """Yield the user with which `kubeadm join` and `kubeadm upgrade` connect to etcd."""
     from etcdtui.providers.certs.parse import common_name_of, load
 
-    pki = provider.node_config(clients[0].node).kubeadm if isinstance(provider, HasNodeConfig) else None
+    pki = (
+        provider.inspector.node_config(clients[0].node).kubeadm
+        if provider.inspector.node_config is not None
+        else None
+    )
     if pki and (file := pki.files.get("etcd/healthcheck-client")) and (chain := load(file.pem)):
         yield from filter(None, [common_name_of(chain[0])])
 
@@ -147,8 +150,8 @@ def _grant(args: GrantRoot, context: Context) -> str:
 
             api = stack.enter_context(contextlib.closing(dial_as_root(context, args.node, args.ca_key)))
         else:
-            if args.kept and isinstance(context.provider, Authenticated):
-                context.provider.log_in(Credentials(ROOT, executors.get_secret(args.kept)))
+            if args.kept and context.provider.observer.log_in is not None:
+                context.provider.observer.log_in(Credentials(ROOT, executors.get_secret(args.kept)))
                 context.fresh()
             api = voter(context)
         if ROOT not in api.role_names(CALL_TIMEOUT):
@@ -167,7 +170,7 @@ ALLOW_API_SERVERS = Action(
     help="Give the Kubernetes API servers access to etcd: create their user, or correct etcd's settings",
     examples=("allow-api-servers prod",),
     scope=Scope.CLUSTER,
-    offered=lambda provider: isinstance(provider, HasApiClients) and has_hosts(provider),
+    offered=lambda provider: provider.inspector.api_client is not None and has_hosts(provider),
     plan=plan_allow,
     fields=(Field("password", "Root's password", Kind.SECRET, "only if no host has the key of etcd's CA"),),
     group="recovery",

@@ -36,7 +36,7 @@ from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Check, Plan, Step, checks
 from etcdtui.ops.maintenance.executors import voter
-from etcdtui.providers.base import Authenticated, Provider
+from etcdtui.providers.base import Provider
 from etcdtui.suggestions import Command
 
 ACCESS = ("readwrite", "read", "write")
@@ -125,19 +125,19 @@ def _user(args: CreateUser, context: Context) -> str:
 def _enable(args: EnableAuth, context: Context) -> StepResult | str:
     """Enable authentication and verify it by logging in as root."""
     api, provider = voter(context), context.provider
-    if not isinstance(provider, Authenticated):
+    if provider.observer.log_in is None:
         raise NotOffered(f"{provider.name}: a {provider.kind} provider has no users")
-    before, root = provider.etcd_user(), Credentials(ROOT, executors.get_secret(args.kept))
+    before, root = provider.observer.etcd_user(), Credentials(ROOT, executors.get_secret(args.kept))
     was_on = api.auth_is_on(CALL_TIMEOUT)
     if not was_on:
         _switch(context, api.auth_enable, on=True)
-    provider.log_in(root)
+    provider.observer.log_in(root)
     try:
         api.user_names(CALL_TIMEOUT)
     except NotPermitted as error:
         if was_on:
             # Authentication was enabled earlier with a different root password. Restore the previous login.
-            provider.log_in(before)
+            provider.observer.log_in(before)
         raise Refused(f"root cannot log in: {error.message}") from None
     result = "logged in as root"
     return (
@@ -171,7 +171,7 @@ def _disable_now(_args: DisableAuth, context: Context) -> StepResult | str:
 
 
 def has_users(provider: Provider) -> bool:
-    return isinstance(provider, Authenticated)
+    return provider.observer.log_in is not None
 
 
 def plan_auth_enable(request: Request) -> Plan:
@@ -279,7 +279,7 @@ AUTH_ENABLE = Action(
 
 def plan_auth_disable(request: Request) -> Plan:
     """Plan to disable authentication. Undo enables it again using the root password."""
-    user = request.provider.etcd_user() if isinstance(request.provider, Authenticated) else None
+    user = request.provider.observer.etcd_user()
     is_root = user is not None and user.user == ROOT
     if not is_root and not _has_root_role(request):
         who = f"is logged in as {sanitize(user.user)}" if user else "is not logged in"

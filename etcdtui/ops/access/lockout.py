@@ -27,8 +27,6 @@ from etcdtui.ops.engine.executors import CALL_TIMEOUT
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Plan, with_guard
 from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import HasApiClients
-from etcdtui.providers.settings.node_config import HasNodeConfig
 from etcdtui.suggestions import Command
 
 T = TypeVar("T")
@@ -39,9 +37,13 @@ Lockout = tuple[ApiClient, Obstacle]
 
 def api_clients(provider: Provider, state: ClusterState) -> list[ApiClient]:
     """Return the API servers on the reachable nodes. Raises ProviderError."""
-    if not isinstance(provider, HasApiClients):
+    if provider.inspector.api_client is None:
         return []
-    return [own for node in state.nodes if not node.unreachable and (own := provider.api_client(node.name))]
+    return [
+        own
+        for node in state.nodes
+        if not node.unreachable and (own := provider.inspector.api_client(node.name))
+    ]
 
 
 def leader_reader(request: Request) -> EtcdReader | None:
@@ -82,7 +84,11 @@ def settings_for(provider: Provider, state: ClusterState, client: ApiClient) -> 
     leader = state.leader_row
     node = client.node or (leader.node.name if leader and leader.node else "")
     with suppress(EtcdtuiError):
-        return provider.node_config(node).settings if node and isinstance(provider, HasNodeConfig) else None
+        return (
+            provider.inspector.node_config(node).settings
+            if node and provider.inspector.node_config is not None
+            else None
+        )
     return None
 
 

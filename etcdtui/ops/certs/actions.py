@@ -6,8 +6,6 @@ from etcdtui.ops.certs import checks, executors  # noqa: F401  # they register t
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope
 from etcdtui.ops.engine.plan import Plan
 from etcdtui.providers.base import Provider
-from etcdtui.providers.certs.kubeadm import HasKubeadm
-from etcdtui.providers.certs.layout import HasTlsFiles
 
 
 def _plan_renewal(request: Request) -> Plan:
@@ -29,7 +27,7 @@ def _plan_kubeadm_renewal(request: Request) -> Plan:
 
 
 def _is_offered(provider: Provider) -> bool:
-    return isinstance(provider, HasTlsFiles)
+    return provider.inspector.tls_layout is not None
 
 
 CA_KEY_FIELD = Field("ca_key", "CA key", Kind.PATH, "default: search next to the certificates")
@@ -57,7 +55,7 @@ RENEW_KUBEADM = Action(
     title="Renew kubeadm's certificates",
     help="Run `kubeadm certs renew all` on the members' hosts and restart the control plane",
     scope=Scope.CLUSTER,
-    offered=lambda provider: isinstance(provider, HasKubeadm),
+    offered=lambda provider: provider.control_planes is not None,
     plan=_plan_kubeadm_renewal,
     group="maintenance",
     resumable=True,

@@ -18,7 +18,7 @@ from etcdtui.ops.certs import neighbors
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.plan import Args
 from etcdtui.ops.settings.reconfigure import producer
-from etcdtui.providers.certs.kubeadm import kubeadm_on
+from etcdtui.providers.capabilities import control_planes
 from etcdtui.providers.operation import Operation
 
 
@@ -45,22 +45,22 @@ def _round(args: RecordRound, context: Context) -> str:
 
 @executor(RestartKubelet)
 def _restart_kubelet(args: RestartKubelet, context: Context) -> str:
-    return kubeadm_on(context.provider, args.node).restart_kubelet()
+    return control_planes(context.provider).kubeadm(args.node).restart_kubelet()
 
 
 @executor(StartEtcdPod)
 def _start_etcd(args: StartEtcdPod, context: Context) -> str:
-    return kubeadm_on(context.provider, args.node).start_etcd()
+    return control_planes(context.provider).kubeadm(args.node).start_etcd()
 
 
 @executor(RestartControlPlane)
 def _restart_pods(args: RestartControlPlane, context: Context) -> Operation:
-    return kubeadm_on(context.provider, args.node).plan_restart(args.pods)
+    return control_planes(context.provider).kubeadm(args.node).plan_restart(args.pods)
 
 
 @executor(TryKubectl)
 def _kubectl(args: TryKubectl, context: Context) -> str:
-    return kubeadm_on(context.provider, args.node).check_kubectl()
+    return control_planes(context.provider).kubeadm(args.node).check_kubectl()
 
 
 @executor(RestartNeighbor)

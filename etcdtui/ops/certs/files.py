@@ -17,19 +17,17 @@ from etcdtui.errors import NodeError, UsageError, os_errors
 from etcdtui.model.formats import newer
 from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.certs import NewFiles, NewLeaf, RecordRound, ReplaceLocalFiles
-from etcdtui.ops.certs.inventory import HERE, File, store_directory, tls_provider
+from etcdtui.ops.certs.inventory import HERE, File, store_directory
 from etcdtui.ops.engine.executors import Context
 from etcdtui.ops.engine.verifications import CheckResult
 from etcdtui.ops.statefulset.rolling import refresh_mounts
-from etcdtui.providers.base import Credentialed, Provider
-from etcdtui.providers.capabilities import managed
+from etcdtui.providers.base import Provider
+from etcdtui.providers.capabilities import control_planes, settings_of
 from etcdtui.providers.certs.client import clean_pem
 from etcdtui.providers.certs.issue import Pair, make_ca, reissue, sign_with, utc_now
-from etcdtui.providers.certs.kubeadm import kubeadm_on
 from etcdtui.providers.certs.parse import describe, load, pem, public_key_of, public_pem, trust_anchor
 from etcdtui.providers.local.reconfigure import LocalFiles
 from etcdtui.providers.settings.node_files import HasNodeFiles
-from etcdtui.providers.traits import traits
 
 MOUNT_REFRESH_INTERVAL = 1.0
 HANDSHAKE_TIMEOUT = 5.0
@@ -42,7 +40,7 @@ class _ThisMachine(LocalFiles):
 
 def files_of(provider: Provider, node: str) -> HasNodeFiles:
     """Return the access to the files of a node, or of this machine."""
-    return _ThisMachine() if node == HERE else managed(provider)
+    return _ThisMachine() if node == HERE else settings_of(provider)
 
 
 def _read(provider: Provider, node: str, path: str) -> bytes:
@@ -86,7 +84,7 @@ def _issued(provider: Provider, node: str, leaf: NewLeaf, args: NewFiles) -> Pai
     if key.node == HERE:
         sign = partial(sign_with, _read(provider, HERE, key.path))
     else:
-        sign = partial(tls_provider(provider).sign_with, key.node, key.path)
+        sign = partial(settings_of(provider).sign_with, key.node, key.path)
     days = args.days if leaf.days is None else leaf.days
     pair = reissue(old[0], ca, sign, days=days, names=leaf.names, usages=leaf.usages, keep_key=not leaf.key)
     intermediates = old[1:] if old[0].issuer == ca.subject else []
@@ -105,15 +103,14 @@ def _supplied(provider: Provider, leaf: NewLeaf, cert: str, key: str) -> Pair:
 
 def _renew_with_kubeadm(node: str, args: NewFiles, context: Context) -> dict[str, bytes]:
     """Let kubeadm replace the files, after a backup."""
-    kubeadm_on(context.provider, node).renew(args.kubeadm, args.paths, args.backup)
-    if isinstance(context.provider, Credentialed):
-        context.provider.renew_credentials()
+    control_planes(context.provider).kubeadm(node).renew(args.kubeadm, args.paths, args.backup)
+    context.provider.observer.renew_credentials()
     return {}
 
 
 def are_kubeadm_files_valid(node: str, args: NewFiles, context: Context) -> CheckResult:
     """Check that the renewed certificates have not expired, as with a wrong clock."""
-    pki = kubeadm_on(context.provider, node).read()
+    pki = control_planes(context.provider).kubeadm(node).read()
     files = [file for file in (pki.files.values() if pki else ()) if file.path in args.paths]
     until = min((leaf.not_valid_after_utc for file in files for leaf in load(file.pem)), default=utc_now())
     return CheckResult(until > utc_now(), f"{len(files)} new certificates on {node} last until {until:%F}")
@@ -136,7 +133,7 @@ def is_served(_node: str, args: NewFiles, context: Context) -> CheckResult:
     if not waiting:
         urls = " and ".join(sanitize(url) for _, url, _ in args.ports)
         return CheckResult(True, f"a new handshake gets the new certificate at {urls}")
-    if traits(provider).mounts_files:
+    if provider.orchestration is not None:
         refresh_mounts(provider, dict(waiting))
         time.sleep(MOUNT_REFRESH_INTERVAL)
     return CheckResult(False, f"{sanitize(waiting[0][1])} still presents the old certificate")
@@ -150,8 +147,7 @@ def change_here(args: ReplaceLocalFiles, context: Context) -> str:
     else:
         files = new_files(HERE, args.args, context)
         result = f"this profile uses the new files; {here.replace_files(name, files, args.backup)}"
-    if isinstance(context.provider, Credentialed):
-        context.provider.renew_credentials()
+    context.provider.observer.renew_credentials()
     return result
 
 

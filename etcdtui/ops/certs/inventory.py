@@ -14,7 +14,7 @@ from cryptography import x509
 
 from etcdtui import exit_codes, paths
 from etcdtui.debug_log import suppress
-from etcdtui.errors import GuardRefused, NotOffered, UsageError, os_errors
+from etcdtui.errors import GuardRefused, UsageError, os_errors
 from etcdtui.etcd.access import ClientTls
 from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.observed.facts import CertificateFact, Problem, Role
@@ -22,8 +22,9 @@ from etcdtui.model.settings.tls import KEY_OF
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.action import Request
 from etcdtui.providers.base import Provider
+from etcdtui.providers.capabilities import need
 from etcdtui.providers.certs.client import clean_pem
-from etcdtui.providers.certs.layout import HasTlsFiles, PublicFile, TlsLayout
+from etcdtui.providers.certs.layout import PublicFile, TlsLayout
 from etcdtui.providers.certs.member import CA_SETTINGS, LEAF_SETTINGS, MemberTls
 from etcdtui.providers.certs.parse import Chain, describe, load, pem, public_key_of, public_pem, trust_anchor
 from etcdtui.providers.certs.validate import judge, kubernetes_facts
@@ -69,13 +70,6 @@ class Leaf:
         return all(role in (Role.CLIENT, Role.GATEWAY) for _, role in self.uses)
 
 
-def tls_provider(provider: Provider) -> HasTlsFiles:
-    """Return the provider if it has this capability. Raises NotOffered."""
-    if not isinstance(provider, HasTlsFiles):
-        raise NotOffered(f"{provider.name}: {provider.kind} providers cannot change certificates")
-    return provider
-
-
 def store_directory(provider: Provider) -> Path:
     """Return the directory on this machine for the cluster's CA. Bootstrapping uses the same."""
     return paths.pki_dir(provider.name)
@@ -109,13 +103,11 @@ class Inventory:
     """The TLS files of a cluster and of the profile. Raises an error that names an unreadable node."""
 
     def __init__(self, request: Request) -> None:
-        provider = tls_provider(request.provider)
+        tls_layout = need(request.provider.inspector.tls_layout, request.provider, "change certificates")
         self._provider, self.rows = request.provider, member_rows(request)
         names = list(self.rows)
         with ThreadPoolExecutor(len(names)) as pool:
-            self.layouts: dict[str, TlsLayout] = dict(
-                zip(names, pool.map(provider.tls_layout, names), strict=True)
-            )
+            self.layouts: dict[str, TlsLayout] = dict(zip(names, pool.map(tls_layout, names), strict=True))
         self.files: dict[File, PublicFile] = {}
         self.leaves: dict[File, Leaf] = {}
         self.member_cas: dict[File, None] = {}
@@ -176,7 +168,7 @@ class Inventory:
             self.files[file] = read_public(Path(file.path))
             return file
 
-        own = tls_provider(request.provider).local_tls()
+        own = request.provider.observer.local_tls()
         if own is not None and own.ca:
             self.client_cas[read(own.ca)] = None
         if own is not None and own.cert and own.key:

@@ -22,13 +22,14 @@ from etcdtui.ops.arguments.certs import (
 )
 from etcdtui.ops.arguments.cluster import HasQuorum
 from etcdtui.ops.certs.files import Rotation
-from etcdtui.ops.certs.inventory import File, tls_provider
+from etcdtui.ops.certs.inventory import File
 from etcdtui.ops.certs.renew import RECOVERY_WAIT, RENEW, ROTATE_CA, FileChange, file_steps
 from etcdtui.ops.clients import dependents
 from etcdtui.ops.engine.action import Request, make_plan
 from etcdtui.ops.engine.plan import Plan, Step, wait_step
 from etcdtui.ops.engine.safety.service import read_dependents
-from etcdtui.providers.certs.kubeadm import ETCD_CA, KUBELET, LEAVES, KubeadmFile, KubeadmPki, kubeadm_on
+from etcdtui.providers.capabilities import control_planes
+from etcdtui.providers.certs.kubeadm import ETCD_CA, KUBELET, LEAVES, KubeadmFile, KubeadmPki
 from etcdtui.providers.certs.parse import describe, load, public_pem
 from etcdtui.suggestions import Command
 
@@ -82,7 +83,7 @@ def _read_hosts(request: Request) -> tuple[dict[str, KubeadmPki], list[str]]:
         problem = f"{sanitize(state.name)}: no member's host is reachable"
         raise GuardRefused(problem, "find the cause", command=Command("diagnose"))
     with ThreadPoolExecutor(len(nodes)) as pool:
-        read = pool.map(lambda node: kubeadm_on(request.provider, node).read(), nodes)
+        read = pool.map(lambda node: control_planes(request.provider).kubeadm(node).read(), nodes)
         pkis = {node: pki for node, pki in zip(nodes, read, strict=True) if pki and "apiserver" in pki.files}
     if not pkis:
         problem = f"{sanitize(request.state.name)}: no member's host has a kubeadm control plane"
@@ -166,14 +167,14 @@ def _start_steps(request: Request, renewed: Mapping[str, Mapping[str, KubeadmFil
 
 def _restart_step(request: Request, node: str, pki: KubeadmPki) -> Step:
     title = f"restart the control plane of {sanitize(node)}"
-    call = kubeadm_on(request.provider, node).plan_restart(pki.pods)
+    call = control_planes(request.provider).kubeadm(node).plan_restart(pki.pods)
     return Step.of(RestartControlPlane(node, tuple(pki.pods)), title, call, again=True)
 
 
 def _recovery_steps(request: Request, pkis: Mapping[str, KubeadmPki]) -> Iterator[Step]:
     """Restart the broken control planes first, so that they serve while the working ones restart."""
     # kubeadm does not renew a client certificate on this machine, so etcd may still reject etcdtui.
-    own = tls_provider(request.provider).local_tls()
+    own = request.provider.observer.local_tls()
     if not quorum_status(request.state).has_quorum and not (own and own.cert):
         yield wait_step("wait until etcd responds", HasQuorum(), RECOVERY_WAIT)
     servers = read_dependents(request.provider, list(pkis))

@@ -5,21 +5,20 @@ from __future__ import annotations
 import contextlib
 from collections.abc import Callable, Mapping, Sequence
 
-from etcdtui.errors import EtcdtuiError, GuardRefused, NodeError, NotOffered
+from etcdtui.errors import EtcdtuiError, GuardRefused, NodeError
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.cluster import EndpointStatus
 from etcdtui.model.notes import Note, effect, warning
 from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.certs import RestartNeighbor
-from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, report_progress, startable, stop
+from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, report_progress, stop
 from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.rolling.steps import SETTLE_TIMEOUT
 from etcdtui.polling import attempts
-from etcdtui.providers.base import STOP_TIMEOUT, HasNodes, Provider
+from etcdtui.providers.base import STOP_TIMEOUT, Provider
+from etcdtui.providers.capabilities import lifecycle_of
 from etcdtui.providers.certs.layout import TlsLayout
-from etcdtui.providers.certs.neighbors import HasNeighbors
 from etcdtui.providers.operation import joined
-from etcdtui.providers.settings.node_config import HasNodeConfig
 
 QUORUM_WAIT, POLL_INTERVAL = 30.0, 0.5
 Place = tuple[str, str]
@@ -35,8 +34,6 @@ class _Neighbors(contextlib.ExitStack):
 
     def __init__(self, provider: Provider, places: Sequence[Place]) -> None:
         super().__init__()
-        if not isinstance(provider, HasNeighbors):
-            raise NotOffered(f"{provider.name}: {provider.kind} providers cannot restart other clusters")
         self._open, self._places = provider.open_neighbor, places
         self._providers: dict[Place, Provider] = {}
 
@@ -97,7 +94,7 @@ def restart_steps(
             for place in places:
                 if not is_offline and len(neighbors.other_voters(place, neighbors.status(place))) < 2:
                     notes.append(warning(f"the cluster of {_label(place)} has no quorum during its restart"))
-                (node, unit), service = place, startable(neighbors.provider(place))
+                (node, unit), service = place, lifecycle_of(neighbors.provider(place))
                 args = RestartNeighbor(node, unit, () if is_offline else tuple(places))
                 call = joined((service.plan_stop(node), service.plan_start(node)))
                 steps.append(Step.of(args, f"restart {_label(place)}", call, again=True))
@@ -111,8 +108,8 @@ def restart_steps(
 
 def _config_problem(provider: Provider, node: str) -> str:
     return (
-        "; ".join(problem.text for problem in provider.node_config(node).settings.problems)
-        if isinstance(provider, HasNodeConfig)
+        "; ".join(problem.text for problem in provider.inspector.node_config(node).settings.problems)
+        if provider.inspector.node_config is not None
         else ""
     )
 
@@ -122,10 +119,12 @@ def restart(args: RestartNeighbor, context: Context) -> str:
     with _Neighbors(context.provider, places) as neighbors:
         provider = neighbors.provider(place)
         # After an interruption, the neighbor may be stopped already.
-        if places and not (isinstance(provider, HasNodes) and provider.nodes()[0].run_state.has_ended):
+        if places and not (
+            provider.observer.nodes is not None and provider.observer.nodes()[0].run_state.has_ended
+        ):
             _retry(lambda: _hand_over(neighbors, place), QUORUM_WAIT)
-        stop(startable(provider), place[0], STOP_TIMEOUT)
-        startable(provider).plan_start(place[0]).run()
+        stop(lifecycle_of(provider), place[0], STOP_TIMEOUT)
+        lifecycle_of(provider).plan_start(place[0]).run()
         if places:
             _retry(lambda: neighbors.status(place), SETTLE_TIMEOUT)
     return f"restarted {_label(place)}" + ("; it is healthy" if places else "")

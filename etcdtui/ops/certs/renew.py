@@ -28,7 +28,6 @@ from etcdtui.providers.certs.issue import general_names, renewed_until, utc_now
 from etcdtui.providers.certs.parse import describe, is_named, load, pem, trust_anchor, trust_path
 from etcdtui.providers.certs.rules import permits
 from etcdtui.providers.settings.facts import tls_urls
-from etcdtui.providers.traits import traits
 from etcdtui.suggestions import Command
 
 KUBESPRAY_CLIENTS = task(
@@ -293,7 +292,7 @@ def verified_steps(
 
     with ThreadPoolExecutor(8) as pool:
         presented = dict(zip(ports, pool.map(probe, ports), strict=True))
-    timeout = MOUNT_WAIT if traits(request.provider).mounts_files else HANDSHAKE_WAIT
+    timeout = MOUNT_WAIT if request.provider.orchestration is not None else HANDSHAKE_WAIT
     verified, warnings, later = [], [], []
     for change in changes:
         own = tuple(port for port, owner in ports.items() if owner == change.node and presented[port])

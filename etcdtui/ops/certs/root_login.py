@@ -12,10 +12,10 @@ from pathlib import Path
 from etcdtui.errors import GuardRefused, NodeError, os_errors
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.state.client_access import ROOT, ApiClient
-from etcdtui.ops.certs.inventory import HERE, File, InputRefused, Inventory, tls_provider
+from etcdtui.ops.certs.inventory import HERE, File, InputRefused, Inventory
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import Context
-from etcdtui.providers.capabilities import DialsWithCertificate, HasApiClients
+from etcdtui.providers.capabilities import settings_of
 from etcdtui.providers.certs.issue import common_name, reissue, sign_with
 from etcdtui.providers.certs.parse import load, trust_anchor
 from etcdtui.suggestions import Command
@@ -42,8 +42,8 @@ def find_ca_key(request: Request, client: ApiClient) -> list[str]:
 def dial_as_root(context: Context, node: str, ca_key: Sequence[str]) -> EtcdWriter:
     """Connect to a node's member with a certificate for root that is otherwise like the API server's."""
     provider, key, row = context.provider, File(*ca_key), context.state().row_of_node(node)
-    client = provider.api_client(node) if isinstance(provider, HasApiClients) else None
-    if client is None or row is None or not isinstance(provider, DialsWithCertificate):
+    client = provider.inspector.api_client(node) if provider.inspector.api_client is not None else None
+    if client is None or row is None or provider.control_planes is None:
         raise NodeError(f"{node}: its API server was not found", "make a new plan", final=True)
     chain = load(client.certificate)[:1]
     if (ca := trust_anchor(chain, load(client.trusted))) is None:
@@ -54,6 +54,6 @@ def dial_as_root(context: Context, node: str, ca_key: Sequence[str]) -> EtcdWrit
         with os_errors(NodeError, str(key)):
             sign = partial(sign_with, read_user_file(Path(key.path)))
     else:
-        sign = partial(tls_provider(provider).sign_with, key.node, key.path)
+        sign = partial(settings_of(provider).sign_with, key.node, key.path)
     pair = reissue(chain[0], ca, sign, days=1, names=client.names or (), subject=common_name(ROOT))
-    return provider.dial_as(row.endpoint, pair.cert, pair.key)
+    return provider.control_planes.dial_as(row.endpoint, pair.cert, pair.key)

@@ -20,8 +20,7 @@ from etcdtui.ops.engine.plan import Plan, Step, all_args
 from etcdtui.ops.engine.safety.closing import lost_dependents
 from etcdtui.ops.engine.safety.service import read_dependents
 from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import ControlsDependents, HasControlPlane, MayNeedKubelet
-from etcdtui.providers.traits import traits
+from etcdtui.providers.capabilities import control_planes
 from etcdtui.suggestions import Command
 
 
@@ -34,20 +33,20 @@ def with_dependents(plan: Plan, provider: Provider, state: ClusterState, done: S
     steps = (*done, *plan.steps)
     replaces_data = any(step.has(Trait.REPLACES_DATA) for step in steps)
     # A pod fails its readiness probe while an alarm is active.
-    disarms = traits(provider).restarts_nodes and any(step.is_a(DisarmAlarm) for step in steps)
+    disarms = provider.orchestration is not None and any(step.is_a(DisarmAlarm) for step in steps)
     if not plan.steps or not (replaces_data or disarms or any(_starts(s) or _stops(s) for s in steps)):
         return plan
-    if isinstance(provider, MayNeedKubelet):
+    if provider.control_planes is not None:
         for name in started_nodes(plan.steps):
             if (node := state.node(name)) is not None and not node.unreachable:
-                provider.require_kubelet(name)
+                provider.control_planes.require_kubelet(name)
     nodes = [node.name for node in state.nodes if not node.unreachable]
     # A new pod does not exist yet, and a host whose member was removed may still run its API server.
     nodes += [name for name in started_nodes(steps) if state.node(name) is None]
     dependents = read_dependents(provider, nodes)
     if not dependents:
         return plan
-    if replaces_data and isinstance(provider, ControlsDependents):
+    if replaces_data and provider.control_planes is not None:
         plan = _with_reset(plan, provider, dependents, done)
         notes = _after_rebuild(plan, provider, state, dependents)
     else:
@@ -135,7 +134,7 @@ def _with_waits(
 
 
 def _with_reset(
-    plan: Plan, provider: ControlsDependents, dependents: Sequence[Dependent], done: Sequence[Step]
+    plan: Plan, provider: Provider, dependents: Sequence[Dependent], done: Sequence[Step]
 ) -> Plan:
     """Restart the dependents before etcd starts on other data, so that no stale cache can cause a write."""
     steps = (*done, *plan.steps)
@@ -173,7 +172,7 @@ def _outage_warnings(plan: Plan, state: ClusterState, dependents: Sequence[Depen
 
 
 def _after_rebuild(
-    plan: Plan, provider: ControlsDependents, state: ClusterState, dependents: Sequence[Dependent]
+    plan: Plan, provider: Provider, state: ClusterState, dependents: Sequence[Dependent]
 ) -> list[Note]:
     """Return the notes of a restore or recovery. Tasks for the known clients replace the general ones."""
     replaced, tasks = {Topic.WATCHERS, Topic.UNCERTAIN_BUMP}, []
@@ -190,10 +189,8 @@ def _after_rebuild(
         lost = [
             sanitize(row.name) for row in state.rows if (row.node.unreachable if row.node else row.member)
         ]
-        rejoin = (
-            provider.tasks_after_removal(min(started), lost) if isinstance(provider, HasControlPlane) else ()
-        )
-        tasks += map(task, (provider.task_after_rebuild(min(started)), *rejoin))
+        rejoin = control_planes(provider).tasks_after_removal(min(started), lost)
+        tasks += map(task, (control_planes(provider).task_after_rebuild(min(started)), *rejoin))
         replaced |= {Topic.SCALE_BACK} if stopped or rejoin else set()
     kept = [note for note in plan.notes if note.topic not in replaced]
     return [*kept, *(replace(note, topic=Topic.REBUILD) for note in tasks)]

@@ -24,7 +24,7 @@ from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.engine.safety.closing import STABLE_PERIOD
 from etcdtui.ops.engine.verifications import running_voters
 from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import ControlsDependents, HasDependents
+from etcdtui.providers.capabilities import control_planes, need
 from etcdtui.providers.operation import Operation, joined
 from etcdtui.suggestions import Command
 
@@ -85,37 +85,31 @@ def restart_steps(provider: Provider, dependents: Sequence[Dependent]) -> tuple[
     steps: list[Step] = []
     for dependent in sorted(dependents, key=lambda dependent: dependent.is_ready):
         if dependent.can_restart:
-            call = _controlling(provider).plan_restart_dependents(dependent.node)
+            call = control_planes(provider).plan_restart_dependents(dependent.node)
             restart = Step.of(RestartDependents(dependent.node), f"restart {dependent.label}", call)
             steps += [restart, wait_step([dependent])]
     return tuple(steps)
 
 
-def reset_step(provider: ControlsDependents, dependents: Sequence[Dependent]) -> Step:
+def reset_step(provider: Provider, dependents: Sequence[Dependent]) -> Step:
     """Return the step that makes dependents drop their caches, because etcd's data was replaced."""
     nodes = list(dict.fromkeys(dependent.node for dependent in dependents))
-    call = joined([provider.plan_reset_dependents(node) for node in nodes])
+    call = joined([control_planes(provider).plan_reset_dependents(node) for node in nodes])
     return Step.of(ResetDependents(tuple(nodes)), f"restart {labels(dependents)} and its clients", call)
-
-
-def _controlling(provider: Provider) -> ControlsDependents:
-    if not isinstance(provider, ControlsDependents):
-        raise NotOffered(f"{provider.name}: {provider.kind} providers cannot restart etcd's clients")
-    return provider
 
 
 @executor(RestartDependents)
 def _restart(args: RestartDependents, context: Context) -> Operation:
-    return _controlling(context.provider).plan_restart_dependents(args.node)
+    return control_planes(context.provider).plan_restart_dependents(args.node)
 
 
 @executor(ResetDependents)
 def _reset(args: ResetDependents, context: Context) -> StepResult:
-    provider = _controlling(context.provider)
+    provider = context.provider
 
     def reset(node: str) -> StepResult:
         try:
-            return provider.plan_reset_dependents(node).run()
+            return control_planes(provider).plan_reset_dependents(node).run()
         except EtcdtuiError as error:
             # A failed step would leave etcd stopped.
             todo = task(f"restart etcd's clients on {node}, which may have cached the old data: {error}")
@@ -139,7 +133,7 @@ class _Watch:
     seen: set[str] = field(default_factory=set)
     starts: int = 0
 
-    def poll(self, provider: HasDependents) -> bool:
+    def poll(self, provider: Provider) -> bool:
         """Check the dependent, start it if necessary, and return whether the wait is over."""
         current, now = self._read(provider), time.monotonic()
         if current != self.latest:
@@ -156,7 +150,7 @@ class _Watch:
             return self.was_unknown or duration >= UNKNOWN_TIMEOUT
         is_down = current.readiness is Readiness.NOT_READY and not current.run and duration >= START_DELAY
         is_stuck = current.is_disconnected and duration >= RECONNECT_DELAY
-        if (is_down or is_stuck) and current.can_restart and isinstance(provider, ControlsDependents):
+        if (is_down or is_stuck) and current.can_restart and provider.control_planes is not None:
             if self.starts < MAX_STARTS:
                 self._start(provider)
                 return False
@@ -167,21 +161,22 @@ class _Watch:
             timeout = current.probe_time + (IDLE_TIMEOUT if self.required else 0)
         return not current.is_ready and (current.needs_repair or now - self.last_progress >= timeout)
 
-    def _read(self, provider: HasDependents) -> Dependent:
+    def _read(self, provider: Provider) -> Dependent:
         gone = Dependent(self.latest.name, self.latest.node, Readiness.NOT_READY, "it is not running")
         try:
-            return next((d for d in provider.dependents(gone.node) if d.name == gone.name), gone)
+            read = need(provider.inspector.dependents, provider, "check etcd's clients")
+            return next((d for d in read(gone.node) if d.name == gone.name), gone)
         except ProviderError as error:
             return replace(gone, readiness=Readiness.UNKNOWN, detail=error.message)
 
-    def _start(self, provider: ControlsDependents) -> None:
+    def _start(self, provider: Provider) -> None:
         report_progress(f"restarting {self.latest.label}: {sanitize(self.latest.detail, 240)}")
         self.starts += 1
         try:
             if self.latest.run:
-                provider.plan_restart_dependents(self.latest.node).run()
+                control_planes(provider).plan_restart_dependents(self.latest.node).run()
             else:
-                provider.start_dependents(self.latest.node)
+                control_planes(provider).start_dependents(self.latest.node)
         except EtcdtuiError as error:
             self.starts = MAX_STARTS
             report_progress(sanitize(error.message))
@@ -209,7 +204,7 @@ def _pod_excuse(state: ClusterState, name: str) -> str:
 @executor(WaitForDependents)
 def _wait(args: WaitForDependents, context: Context) -> StepResult:
     provider, state = context.provider, context.state()
-    if not isinstance(provider, HasDependents):
+    if provider.inspector.dependents is None:
         raise NotOffered(f"{provider.name}: {provider.kind} providers cannot check etcd's clients")
     no_etcd = "its etcd is stopped or has no quorum"
     watches = [

@@ -22,6 +22,7 @@ from etcdtui.ops.engine.executors import Scan
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.records.plan_migration import notes_of
 from etcdtui.providers.base import Provider
+from etcdtui.providers.released.adapter import adapt
 
 
 class Scope(StrEnum):
@@ -47,6 +48,9 @@ class Request:
     """Returns an endpoint's client, for review details that are expensive to read. None skips them."""
     scan: Scan | None = None
     """Reads key ranges without overloading etcd. Set whenever `reader` is."""
+
+    def __post_init__(self) -> None:
+        object.__setattr__(self, "provider", adapt(self.provider))
 
     @property
     def snapshot(self) -> ClusterState:

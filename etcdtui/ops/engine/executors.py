@@ -14,7 +14,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from contextvars import ContextVar, copy_context
 from functools import wraps
-from typing import Any, NamedTuple, Protocol, TypeVar, overload
+from typing import Any, Protocol, TypeVar, overload
 
 from msgspec import UNSET
 
@@ -35,15 +35,12 @@ from etcdtui.ops.engine.safety.data_checks import check_start
 from etcdtui.ops.engine.safety.last_seen import accept
 from etcdtui.polling import attempts
 from etcdtui.providers.base import (
-    STOP_TIMEOUT,
-    Killable,
-    PlansStartStop,
     Provider,
-    RestartsInPlace,
-    StartStop,
 )
+from etcdtui.providers.capabilities import lifecycle_of
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.orchestrated import orchestrated
+from etcdtui.providers.parts.nodes import Lifecycle
 from etcdtui.providers.progress import LISTENER, Listener
 from etcdtui.providers.progress import report_progress as report_progress
 
@@ -215,33 +212,6 @@ def report_member(peer_urls: Sequence[str], member: int) -> None:
         registrar(peer_urls, member)
 
 
-class _DescribedStartStop(NamedTuple):
-    """Adapts a provider that has only `StartStop`."""
-
-    provider: StartStop
-
-    def plan_start(self, node: str, version: str = "") -> Operation:
-        del version
-        return Operation(self.provider.describe_start(node), lambda: self.provider.start_node(node))
-
-    def plan_stop(self, node: str, timeout: float = STOP_TIMEOUT) -> Operation:
-        return Operation(self.provider.describe_stop(node), lambda: self.provider.stop_node(node, timeout))
-
-
-def startable(provider: Provider) -> PlansStartStop:
-    """Return the operations that start and stop a provider's nodes. Raises NotOffered if it has none."""
-    if not isinstance(provider, StartStop):
-        raise NotOffered(f"{provider.name}: {provider.kind} providers cannot start or stop nodes")
-    return provider if isinstance(provider, PlansStartStop) else _DescribedStartStop(provider)
-
-
-def killable(provider: Provider) -> Killable:
-    """Return the provider as `Killable`. Raises NotOffered if it lacks that capability."""
-    if not isinstance(provider, Killable):
-        raise NotOffered(f"{provider.name}: {provider.kind} providers cannot kill nodes")
-    return provider
-
-
 @executor(StartNode)
 def _start(args: StartNode, context: Context) -> Operation:
     """Start a node."""
@@ -259,16 +229,16 @@ def _start(args: StartNode, context: Context) -> Operation:
     if check.problem and check.held is not None:
         # Remember the operator's decision, so that the next start does not ask again.
         accept(args.node, check.held)
-    return startable(context.provider).plan_start(args.node)
+    return lifecycle_of(context.provider).plan_start(args.node)
 
 
 @executor(StopNode)
 def _stop(args: StopNode, context: Context) -> StepResult:
     """Stop a node."""
-    return stop(startable(context.provider), args.node, args.timeout)
+    return stop(lifecycle_of(context.provider), args.node, args.timeout)
 
 
-def stop(provider: PlansStartStop, node: str, timeout: float) -> StepResult:
+def stop(lifecycle: Lifecycle, node: str, timeout: float) -> StepResult:
     """Stop a node gracefully, and explain the delay if it is slow. Raises ProviderError."""
     reason = "etcd waits for clients with open watches, usually 7 s (28 s in OpenShift's build)"
     report = (report_progress, f"stopping {sanitize(node)}: {reason}")
@@ -276,7 +246,7 @@ def stop(provider: PlansStartStop, node: str, timeout: float) -> StepResult:
     timer.daemon = True
     timer.start()
     try:
-        return provider.plan_stop(node, timeout).run()
+        return lifecycle.plan_stop(node, timeout).run()
     finally:
         timer.cancel()
 
@@ -285,13 +255,13 @@ def stop(provider: PlansStartStop, node: str, timeout: float) -> StepResult:
 def _restart(args: RestartNode, context: Context) -> Done:
     """Restart a node unless it has already restarted."""
     provider = context.provider
-    if not isinstance(provider, RestartsInPlace):
+    if provider.lifecycle is None:
         raise NotOffered(f"{provider.name}: {provider.kind} providers cannot restart nodes in one step")
     state = context.fresh()
     node = state.node(args.node)
     if node is not None and args.run and node.run not in ("", args.run):
         return f"{args.node} was restarted already"
-    if (restart := provider.plan_restart(args.node)) is None:
+    if (restart := provider.lifecycle.plan_restart(args.node)) is None:
         raise PlanStale(f"{sanitize(args.node)} is no longer a static pod", "make a new plan")
     return restart
 
@@ -299,19 +269,19 @@ def _restart(args: RestartNode, context: Context) -> Done:
 @executor(StopAll)
 def _stop_all(_args: StopAll, context: Context) -> Operation:
     """Stop all nodes with a single provider call."""
-    return orchestrated(context.provider).plan_stop_all()
+    return orchestrated(context.provider).pods.plan_stop_all()
 
 
 @executor(StartAll)
 def _start_all(_args: StartAll, context: Context) -> Operation:
     """Start all nodes with a single provider call."""
-    return orchestrated(context.provider).plan_start_all()
+    return orchestrated(context.provider).pods.plan_start_all()
 
 
 @executor(KillNode)
 def _kill(args: KillNode, context: Context) -> Operation:
     """Kill a node."""
-    return killable(context.provider).plan_kill(args.node)
+    return lifecycle_of(context.provider).plan_kill(args.node)
 
 
 @executor(Wait)

@@ -37,8 +37,8 @@ from etcdtui.ops.engine.plan import Check, Plan
 from etcdtui.ops.engine.records import store
 from etcdtui.ops.engine.records.audit import who
 from etcdtui.ops.engine.records.store import Owner
-from etcdtui.providers import base
-from etcdtui.providers.base import Lockable, Provider, boottime
+from etcdtui.providers.base import Provider, boottime
+from etcdtui.providers.parts import nodes as parts
 
 REQUEST_TIMEOUT = 1.5
 """Timeout in seconds for each lock request to etcd."""
@@ -123,9 +123,9 @@ class NodeLock:
     """
 
     def __init__(self, provider: Provider, plan: Plan, holder: LockOwner) -> None:
-        self._provider = provider if isinstance(provider, Lockable) else None
+        self._locking = provider.locking
         self._holder = holder.encode().decode()
-        self._lock: base.NodeLock | None = None
+        self._lock: parts.NodeLock | None = None
         self.wanted = required_lock(plan.steps) is Lock.NODES
         """Whether the plan acts on nodes, so that etcd may go down while it runs."""
         self.problem = ""
@@ -141,11 +141,11 @@ class NodeLock:
 
         Raises NodeLockHeldError if another console holds the lock.
         """
-        if self._provider is None or self.held:
+        if self._locking is None or self.held:
             return
         self.release()
         try:
-            self._lock, self.problem = self._provider.lock_nodes(self._holder, force=force), ""
+            self._lock, self.problem = self._locking.lock_nodes(self._holder, force=force), ""
         except NodesLocked as taken:
             raise NodeLockHeldError(taken) from None
         except ProviderError as error:
@@ -161,9 +161,9 @@ class NodeLock:
 
 def _node_lock_refusal(provider: Provider) -> NodeLockHeldError | None:
     """Return a refusal if another console has locked the nodes; None if not, or if that is unknown."""
-    if isinstance(provider, Lockable):
+    if provider.locking is not None:
         with suppress(ProviderError):
-            if taken := provider.nodes_locked():
+            if taken := provider.locking.nodes_locked():
                 return NodeLockHeldError(taken)
     return None
 
@@ -253,7 +253,7 @@ def check_lock(lock: ChangeLock, context: Context) -> Verdict:
     if problem := _unwritable(context.state()):
         if taken := _node_lock_refusal(context.provider):
             return Verdict(check, False, str(taken), taken.overridable)
-        if isinstance(context.provider, Lockable):
+        if context.provider.locking is not None:
             return Verdict(check, True, "no other console is changing the nodes")
         return Verdict(check, True, f"{UNPROTECTED}: {problem}", warning=True)
     try:

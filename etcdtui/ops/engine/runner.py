@@ -66,7 +66,6 @@ from etcdtui.ops.engine.safety.split_brain import stop_foreign_nodes
 from etcdtui.ops.engine.verifications import CheckResult, run_check
 from etcdtui.ops.engine.waiting import CHECK_INTERVAL, WaitEnd, wait_for
 from etcdtui.providers.operation import Operation, observed_by
-from etcdtui.providers.owned import HasOwner
 from etcdtui.providers.timeouts import extended_timeouts
 
 _mutex = threading.Lock()
@@ -303,13 +302,13 @@ class _Run:
     def _end_plan(self, *, is_done: bool) -> None:
         """Let the provider revert its temporary changes. A failure does not change the plan's outcome."""
         provider = self.context.provider
-        if not self.has_begun or only_reads(self.plan.steps) or not isinstance(provider, HasOwner):
+        if not self.has_begun or only_reads(self.plan.steps) or provider.orchestration is None:
             return
         try:
             with extended_timeouts():
-                self.notes += provider.end_plan()
+                self.notes += provider.orchestration.owner.end_plan()
                 if is_done and any(note.topic is Topic.KEEP_CHANGE for note in self.plan.notes):
-                    self.notes += provider.tasks_to_keep()
+                    self.notes += provider.orchestration.owner.tasks_to_keep()
         except EtcdtuiError as error:
             self.notes.append(task(f"the cleanup failed, and the next plan retries it: {error}"))
 

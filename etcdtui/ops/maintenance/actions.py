@@ -31,7 +31,6 @@ from etcdtui.ops.maintenance import steps as maintenance_steps
 from etcdtui.ops.maintenance.compare import compare_step
 from etcdtui.ops.maintenance.history import DiscardedHistory, measure
 from etcdtui.ops.shortcuts import shortcut
-from etcdtui.providers.settings.node_config import HasNodeConfig
 from etcdtui.suggestions import Command
 
 KEEP = 1000
@@ -393,8 +392,8 @@ def _recurrence_warning(request: Request, row: EndpointRow) -> tuple[Note, ...]:
         if request.reader and request.reader(row.endpoint).get(COMPACTION_KEY, CALL_TIMEOUT):
             return ()
     with suppress(EtcdtuiError):
-        if request.reader and nodes and isinstance(provider, HasNodeConfig):
-            flaws = {node: compaction_flaw(provider.node_config(node).settings) for node in nodes}
+        if request.reader and nodes and provider.inspector.node_config is not None:
+            flaws = {node: compaction_flaw(provider.inspector.node_config(node).settings) for node in nodes}
             if set(flaws.values()) == {""}:
                 return ()
             if broken := [node for node in nodes if flaws[node]]:

@@ -17,8 +17,7 @@ from etcdtui.ops.members.checks import refusal
 from etcdtui.ops.members.host_setup import CA_KEY_FLAG, with_host_setup
 from etcdtui.ops.shortcuts import shortcut
 from etcdtui.ops.statefulset.members import DisruptionBudget, require_reachable_peers
-from etcdtui.providers.capabilities import HasHosts, NewNode, has_hosts, is_managed, managed
-from etcdtui.providers.traits import traits
+from etcdtui.providers.capabilities import NewNode, has_hosts, is_managed, provisioning_of
 
 
 def plan_add_member(request: Request) -> Plan:
@@ -38,7 +37,7 @@ def plan_add_member(request: Request) -> Plan:
             f"{sanitize(request.provider.name)}: {request.provider.kind} providers cannot prepare nodes",
             "start etcd manually and pass its peer URL with --peer-urls",
         )
-    if traits(request.provider).starts_in_order:
+    if request.provider.orchestration is not None:
         require_reachable_peers(state)
     new_node, budget = _new_node(request), DisruptionBudget(request.provider)
     joins = members_steps.join_steps(
@@ -67,16 +66,16 @@ def _new_node(request: Request) -> NewNode:
     """Return the requested node, or the next available node. Raises UsageError or ProviderError."""
     node, name = (str(request.options.get(key) or "") for key in ("node", "name"))
     if not node and not name:
-        return managed(request.provider).propose_nodes(1)[0]
+        return provisioning_of(request.provider).propose_nodes(1)[0]
     provider = request.provider
-    if not isinstance(provider, HasHosts):
+    if provider.host_access is None:
         raise UsageError(
             f"{sanitize(provider.name)}: nodes and members are named automatically",
             "leave out --node and --name, or start etcd manually and pass its --peer-urls",
         )
     if name:
         _check_name(request.state, name)
-    free = provider.available_nodes() if node else managed(provider).propose_nodes(1)
+    free = provider.host_access.available_nodes() if node else provisioning_of(provider).propose_nodes(1)
     for new_node in free:
         if node in ("", new_node.name):
             return replace(new_node, member=name)
@@ -95,10 +94,10 @@ def _check_name(state: ClusterState, name: str) -> None:
 
 def _available_names(request: Request) -> tuple[str, ...]:
     """Return the names of the available hosts; empty if the provider cannot list them."""
-    if not isinstance(request.provider, HasHosts):
+    if request.provider.host_access is None:
         return ()
     try:
-        return tuple(new_node.name for new_node in request.provider.available_nodes())
+        return tuple(new_node.name for new_node in request.provider.host_access.available_nodes())
     except ProviderError:
         return ()
 

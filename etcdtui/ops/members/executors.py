@@ -41,16 +41,14 @@ from etcdtui.ops.engine.executors import (
     executor,
     report_member,
     report_progress,
-    startable,
     stop,
 )
 from etcdtui.ops.engine.guards import evaluate
 from etcdtui.ops.members.checks import find, member_name_in, predict
 from etcdtui.ops.statefulset.members import halt
 from etcdtui.providers.base import STOP_TIMEOUT
-from etcdtui.providers.capabilities import NewNode, managed
+from etcdtui.providers.capabilities import NewNode, lifecycle_of, provisioning_of
 from etcdtui.providers.operation import Operation
-from etcdtui.providers.traits import traits
 
 LIST_TIMEOUT = 2.0
 """Timeout in seconds for a MemberList request."""
@@ -343,14 +341,14 @@ def _poll_member_lists(args: OfMember, context: Context) -> tuple[int, list[str]
 
 @executor(PrepareNode)
 def _prepare(args: PrepareNode, context: Context) -> Operation:
-    provider, state = managed(context.provider), context.fresh()
+    state = context.fresh()
     new_node = NewNode(args.node, args.peer_url, args.client_url, args.member_name)
     if (member := member_by_urls(state.members, [new_node.peer_url])) is None:
         raise Refused(
             f"{sanitize(new_node.name)}: no member has the peer URL {sanitize(new_node.peer_url)}",
             "add it first",
         )
-    return provider.plan_prepare(
+    return provisioning_of(context.provider).plan_prepare(
         replace(new_node, member_id=member.id),
         initial_cluster(state.members, new_node.name, (new_node.peer_url,)),
     )
@@ -358,20 +356,20 @@ def _prepare(args: PrepareNode, context: Context) -> Operation:
 
 @executor(RequireData)
 def _require_data(args: RequireData, context: Context) -> Done:
-    return managed(context.provider).plan_require_data(args.node) or "its settings need no change"
+    return provisioning_of(context.provider).plan_require_data(args.node) or "its settings need no change"
 
 
 @executor(DecommissionNode)
 def _decommission(args: DecommissionNode, context: Context) -> Done:
-    provider = managed(context.provider)
+    provisioning = provisioning_of(context.provider)
     # A pod that was prepared but never created is not listed, and its join settings must still be removed.
-    if not traits(provider).starts_in_order:
+    if context.provider.orchestration is None:
         if context.fresh().node(args.node) is None:
             return f"{sanitize(args.node)} is no longer in the node list"
-        stop(startable(context.provider), args.node, STOP_TIMEOUT)
-    return provider.plan_decommission(args.node)
+        stop(lifecycle_of(context.provider), args.node, STOP_TIMEOUT)
+    return provisioning.plan_decommission(args.node)
 
 
 @executor(ArchiveOldData)
 def _archive_old_data(args: ArchiveOldData, context: Context) -> Operation:
-    return managed(context.provider).plan_archive_old_data(args.node, args.stamp)
+    return provisioning_of(context.provider).plan_archive_old_data(args.node, args.stamp)

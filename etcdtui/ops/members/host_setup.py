@@ -21,7 +21,6 @@ from etcdtui.ops.engine.plan import Plan, Step, all_args, with_guard
 from etcdtui.ops.engine.safety.disk_space import copy_checks
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import NewNode, has_hosts
-from etcdtui.providers.setup.host_setup import SetsUpHosts
 
 CA_KEY_FLAG = replace(CA_KEY_FIELD, offered=has_hosts, in_form=False)
 
@@ -34,14 +33,14 @@ def with_host_setup(request: Request, plan: Plan) -> Plan:
     joining = (request.state.node(args.node) for args in all_args(plan.steps, PrepareNode))
     for check in copy_checks((node, largest_database(request.state)) for node in joining):
         plan = replace(plan, steps=with_guard(plan.steps, check))
-    if not isinstance(provider := request.provider, SetsUpHosts):
+    if (provider := request.provider).host_access is None:
         return plan
     ca_key = str(Path(given).expanduser().absolute()) if (given := request.options.get("ca_key")) else ""
     names = {member.name for member in request.state.members}
     setups, steps, notes = [], [], list(plan.notes)
     for step in plan.steps:
         if (args := step.args_of(PrepareNode)) is not None:
-            setup = provider.plan_setup(_new_node(args), ca_key, names)
+            setup = provider.host_access.plan_setup(_new_node(args), ca_key, names)
             names.add(setup.member)
             notes += setup.notes
             name = setup.member or args.member_name
@@ -62,15 +61,15 @@ def _new_node(args: PrepareNode | SetUpHost) -> NewNode:
 
 @executor(SetUpHost)
 def _set_up(args: SetUpHost, context: Context) -> StepResult | str:
-    if not isinstance(provider := context.provider, SetsUpHosts):
+    if (provider := context.provider).host_access is None:
         raise NotOffered(f"{provider.name}: {provider.kind} providers have no hosts")
-    operation = provider.plan_setup(_new_node(args), args.ca_key, ()).operation
+    operation = provider.host_access.plan_setup(_new_node(args), args.ca_key, ()).operation
     return f"{args.node}: up to date" if operation is None else operation.run()
 
 
 def adds_on_hosts(plan: Plan, provider: Provider) -> bool:
     is_addition = plan.action in ("add-member", "scale", "replace-member") and not plan.undoes
-    return is_addition and isinstance(provider, SetsUpHosts)
+    return is_addition and provider.host_access is not None
 
 
 def learner_removal(undo: Plan, state: ClusterState) -> Plan | None:

@@ -27,10 +27,13 @@ from etcdtui.ops.shortcuts import shortcut
 from etcdtui.ops.statefulset import members as pods
 from etcdtui.ops.statefulset.membership_plans import replacement_steps
 from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import HasControlPlane, NewNode, has_hosts, is_managed, managed
+from etcdtui.providers.capabilities import (
+    NewNode,
+    has_hosts,
+    is_managed,
+    provisioning_of,
+)
 from etcdtui.providers.orchestrated import orchestrated
-from etcdtui.providers.setup.host_setup import SetsUpHosts
-from etcdtui.providers.traits import traits
 from etcdtui.suggestions import Command
 
 
@@ -68,14 +71,14 @@ def _control_plane_tasks(
     provider: Provider, state: ClusterState, row: EndpointRow, member: Member
 ) -> list[Note]:
     """Return the tasks that remove the member's node from Kubernetes and replace it."""
-    if not isinstance(provider, HasControlPlane) or not member.name:
+    if provider.control_planes is None or not member.name:
         return []
     dependents = read_dependents(provider, [node.name for node in state.nodes if not node.unreachable])
     own = [dependent for dependent in dependents if row.node and dependent.node == row.node.name]
     others = sorted((d for d in dependents if d not in own), key=lambda dependent: not dependent.is_ready)
     if not others or (row.node and not row.node.unreachable and not own):
         return []
-    return [task(text) for text in provider.tasks_after_removal(others[0].node, [member.name])]
+    return [task(text) for text in provider.control_planes.tasks_after_removal(others[0].node, [member.name])]
 
 
 def plan_membership_only(request: Request) -> Plan:
@@ -129,8 +132,11 @@ def _removal_sentences(
         consequences.append("its node is not managed by this profile: stop its etcd manually")
     elif row.node.run_state is RunState.UNKNOWN:
         consequences.append(f"the state of {sanitize(row.node.name)} is unknown: its etcd is not stopped")
-    elif traits(provider).has_volumes:
-        consequences += ("the pods of removed members are deleted", *orchestrated(provider).removal_notes())
+    elif provider.orchestration is not None:
+        consequences += (
+            "the pods of removed members are deleted",
+            *orchestrated(provider).pods.removal_notes(),
+        )
     elif is_managed(provider):
         consequences.append(f"{sanitize(row.node.name)} is stopped and decommissioned; its data is archived")
     return tuple(consequences)
@@ -167,7 +173,7 @@ def _plan_replacement(request: Request) -> Plan:
     name = sanitize(row.name)
     node = row.node
     # Most pods cannot be stopped first, and a replacement is the only way to give one a new volume.
-    needed = request.options.get("diverged") or traits(provider).has_volumes
+    needed = request.options.get("diverged") or provider.orchestration is not None
     if is_healthy(state, row) and not needed:
         raise GuardRefused(
             f"{name} is healthy and does not need to be replaced",
@@ -175,8 +181,8 @@ def _plan_replacement(request: Request) -> Plan:
         )
     if (
         node is None
-        and isinstance(provider, SetsUpHosts)
-        and (blank := provider.blank_node(member.peer_urls))
+        and provider.host_access is not None
+        and (blank := provider.host_access.blank_node(member.peer_urls))
     ):
         return _replace_on_blank_host(request, row, member, replace(blank, member=member.name))
     if node is None or not node.client_urls:
@@ -189,7 +195,7 @@ def _plan_replacement(request: Request) -> Plan:
             "make it reachable again; if it is lost, use remove-member",
         )
     new_node = NewNode(node.name, (node.peer_urls or member.peer_urls)[0], node.client_urls[0])
-    if traits(provider).has_volumes:
+    if provider.orchestration is not None:
         url = (*member.peer_urls, new_node.peer_url)[0]
         return _replace_with_volume(request, row, replace(new_node, peer_url=url))
     steps = (
@@ -250,7 +256,9 @@ def _require_readable_disk(provider: Provider, node: Node) -> None:
     """Raise GuardRefused if the plan would remove a member, and then fail to archive its data."""
     if not has_hosts(provider):
         return
-    if isinstance(archive := attempt(lambda: managed(provider).plan_archive_old_data(node.name)), Unknown):
+    if isinstance(
+        archive := attempt(lambda: provisioning_of(provider).plan_archive_old_data(node.name)), Unknown
+    ):
         hint = "repair or mount its disk first; if the disk is lost for good, use remove-member"
         raise GuardRefused(f"the data of {sanitize(node.name)} may be intact: {archive.reason}", hint)
 
@@ -261,7 +269,7 @@ def _archive_step(provider: Provider, node: Node, who: OfMember) -> Step:
         ArchiveOldData(node.name, stamp),
         f"archive the data of {sanitize(node.name)}",
         members_steps.plan_or(
-            lambda: managed(provider).plan_archive_old_data(node.name, stamp), "archive its data"
+            lambda: provisioning_of(provider).plan_archive_old_data(node.name, stamp), "archive its data"
         ),
         guards=(HoldsNoVote(**who.ref),),
         verify=NodeRunState(node.name, states=("stopped", "failed")),
@@ -281,7 +289,7 @@ def _replace_former_member(request: Request, row: EndpointRow, node: Node) -> Pl
             f"{name}: the URLs of its etcd are not known yet",
             f"try again, or use {Command('scale', (str(len(state.voters) + 1),))}",
         )
-    if traits(provider).has_volumes:
+    if provider.orchestration is not None:
         # A pod whose settings do not show the scheme has a URL for each.
         schemes = tuple(url.partition("/")[0] for member in state.members for url in member.peer_urls)
         url = next((url for url in node.peer_urls if url.startswith(schemes)), node.peer_urls[0])

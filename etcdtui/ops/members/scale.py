@@ -27,8 +27,7 @@ from etcdtui.ops.members.steps import Scaling, join_names
 from etcdtui.ops.rolling.checks import is_healthy
 from etcdtui.ops.shortcuts import shortcut
 from etcdtui.ops.statefulset import membership_plans
-from etcdtui.providers.capabilities import managed
-from etcdtui.providers.traits import traits
+from etcdtui.providers.capabilities import provisioning_of
 from etcdtui.suggestions import Command
 
 
@@ -58,10 +57,10 @@ def plan_scale(request: Request) -> Plan:
     """Plan to add or remove voters one at a time, waiting for a healthy cluster before each change."""
     state = request.state
     members_steps.require_known_members(state)
-    if request.options.get("delete_data") and not traits(request.provider).has_volumes:
+    if request.options.get("delete_data") and request.provider.orchestration is None:
         raise UsageError("--delete-data: this provider archives the data of removed nodes", "omit the flag")
     wanted, now = _requested_voters(request), len(state.voters)
-    if traits(request.provider).starts_in_order:
+    if request.provider.orchestration is not None:
         return _plan(request, wanted, membership_plans.scale(request, wanted))
     if wanted == now:
         raise AlreadyDone(f"{sanitize(state.name)} has {plural(now, 'voter')} already")
@@ -104,7 +103,7 @@ def _grow(request: Request, wanted: int, count: int) -> Scaling:
     provider, state = request.provider, request.state
     members_steps.require_healthy(state)
     try:
-        new_nodes = list(managed(provider).propose_nodes(count))
+        new_nodes = list(provisioning_of(provider).propose_nodes(count))
     except ProviderError as error:
         former = join_names(r.node.name for r in state.rows if r.member is None and r.node is not None)
         if not former:
@@ -168,7 +167,7 @@ SCALE = Action(
             label="Delete the PVCs of removed nodes",
             kind=Kind.BOOL,
             help="data left by a removed member prevents a new member from starting on the same volume",
-            offered=lambda provider: traits(provider).has_volumes,
+            offered=lambda provider: provider.orchestration is not None,
         ),
         CA_KEY_FLAG,
     ),

@@ -36,7 +36,6 @@ from etcdtui.ops.arguments.members import (
 from etcdtui.ops.arguments.nodes import NodeRunState, StartNode, StopNode
 from etcdtui.ops.arguments.rolling import OthersHealthy
 from etcdtui.ops.engine.action import Request, require_member_list
-from etcdtui.ops.engine.executors import startable
 from etcdtui.ops.engine.plan import Check, Step, checks, wait_step
 from etcdtui.ops.engine.safety.data_checks import check_removal
 from etcdtui.ops.members import executors  # noqa: F401 - registers the executors of these steps
@@ -45,10 +44,15 @@ from etcdtui.ops.rolling import steps as rolling_steps
 from etcdtui.ops.rolling.checks import is_healthy, unhealthy_members
 from etcdtui.ops.statefulset import members as pods
 from etcdtui.ops.statefulset.nodes import has_member_scripts
-from etcdtui.providers.base import STOP_TIMEOUT, Provider, StartStop
-from etcdtui.providers.capabilities import ManagesNodes, NewNode, is_managed, managed
+from etcdtui.providers.base import STOP_TIMEOUT, Provider
+from etcdtui.providers.capabilities import (
+    NewNode,
+    is_managed,
+    lifecycle_of,
+    provisioning_of,
+    settings_of,
+)
 from etcdtui.providers.operation import Operation, joined
-from etcdtui.providers.traits import traits
 
 T = TypeVar("T")
 MEMBER_STABLE_PERIOD = 6.0
@@ -105,9 +109,9 @@ def max_learners(request: Request) -> int | None:
     provider, state = request.provider, request.state
     if not any(member.is_learner for member in state.members):
         return 1
-    if not isinstance(provider, ManagesNodes):
+    if provider.provisioning is None:
         return None
-    return learners_allowed(provider.node_settings(node.name) for node in state.nodes)
+    return learners_allowed(settings_of(provider).node_settings(node.name) for node in state.nodes)
 
 
 def split_urls(text: str, flag: str) -> tuple[str, ...]:
@@ -254,7 +258,7 @@ def join_steps(
     who, out = OfMember(None, urls, node), undo_add_step(urls, node)
     running = Check.of(NodeRunState(node, states=("running", "starting")))
     call = plan_or(
-        lambda: startable(provider).plan_start(node).unchecked(),
+        lambda: lifecycle_of(provider).plan_start(node).unchecked(),
         f"start etcd on {node} with the prepared settings",
     )
     start = nodes.bare_start(node, call, running, START_TIMEOUT).with_args(StartNode(node, None, urls))
@@ -271,9 +275,11 @@ def join_steps(
 
 def require_data_steps(provider: Provider, node: str, who: OfMember) -> list[Step]:
     """Return the step that prevents a joined member from starting with an empty data directory."""
-    if not isinstance(provider, ManagesNodes):
+    if provider.provisioning is None:
         return []
-    call = plan_or(lambda: provider.plan_require_data(node), f"set --initial-cluster to {node} alone")
+    call = plan_or(
+        lambda: provisioning_of(provider).plan_require_data(node), f"set --initial-cluster to {node} alone"
+    )
     if not call:
         return []
     title = f"prevent {sanitize(node)} from starting without its data"
@@ -288,7 +294,9 @@ def prepare_step(provider: Provider, new_node: NewNode, undo: Step | None) -> St
     args = PrepareNode(
         node, None, (url,), peer_url=url, client_url=new_node.client_url, member_name=new_node.member
     )
-    return Step.of(args, f"prepare {sanitize(node)}", managed(provider).plan_prepare(new_node, {}), undo=undo)
+    return Step.of(
+        args, f"prepare {sanitize(node)}", provisioning_of(provider).plan_prepare(new_node, {}), undo=undo
+    )
 
 
 def promote_steps(name: str, who: OfMember, undo: Step | None = None) -> list[Step]:
@@ -317,13 +325,13 @@ def joined_step(
 
 def decommission_step(provider: Provider, node: str, who: OfMember, *, is_undo: bool = False) -> Step:
     """Return the step that decommissions a node that is not a voter. Its data is archived or its PVC kept."""
-    data = "keep" if traits(provider).has_volumes else "archive"
+    data = "keep" if provider.orchestration is not None else "archive"
 
     def plan() -> Operation:
-        operation = managed(provider).plan_decommission(node)
-        if operation.commands and not traits(provider).starts_in_order:
+        operation = provisioning_of(provider).plan_decommission(node)
+        if operation.commands and provider.orchestration is None:
             # The executor stops the node once more, because its service manager may have restarted it.
-            stop = replace(startable(provider).plan_stop(node), summary="stop etcd if it still runs")
+            stop = replace(lifecycle_of(provider).plan_stop(node), summary="stop etcd if it still runs")
             operation = joined((stop, operation))
         return operation.unchecked() if is_undo else operation
 
@@ -384,12 +392,12 @@ def stop_steps(provider: Provider, row: EndpointRow) -> list[Step]:
 
     Returns no step if the node's state is unknown.
     """
-    if traits(provider).starts_in_order:
+    if provider.orchestration is not None:
         # Decommissioning also stops the node. A plain stop may be refused because it would lose data.
         return []
-    if not isinstance(provider, StartStop) or row.node is None or row.node.run_state is RunState.UNKNOWN:
+    if provider.lifecycle is None or row.node is None or row.node.run_state is RunState.UNKNOWN:
         return []
-    stop = nodes.bare_stop(None, row.node, startable(provider).plan_stop(row.node.name))
+    stop = nodes.bare_stop(None, row.node, lifecycle_of(provider).plan_stop(row.node.name))
     return [stop.with_args(StopNode(row.node.name, STOP_TIMEOUT, row.member_id))]
 
 

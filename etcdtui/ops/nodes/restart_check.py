@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import re
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextvars import ContextVar
 from dataclasses import replace
@@ -21,8 +21,6 @@ from etcdtui.ops.arguments.rolling import RestartWithVersion
 from etcdtui.ops.engine.plan import Plan
 from etcdtui.providers.base import Provider
 from etcdtui.providers.settings.facts import read_facts
-from etcdtui.providers.settings.node_config import HasNodeConfig
-from etcdtui.providers.settings.trial_start import CanTrySettings
 
 READ_TIMEOUT = 20.0
 MAX_REASONS = 3
@@ -58,7 +56,7 @@ def check_restart(
         changed: settings that get new values before the restart, so that their problems do not count.
     """
     rows = [row for row in map(state.row_of_node, nodes) if row is not None]
-    if not rows or not isinstance(provider, HasNodeConfig):
+    if not rows or provider.inspector.node_config is None:
         return ()
     names = {row.name for row in rows}
     facts = read_facts(provider, state, state.scaled(READ_TIMEOUT))
@@ -74,9 +72,11 @@ def check_restart(
             changes_version,
         ),
     ]
-    if not reasons and _may_try.get() and isinstance(provider, CanTrySettings):
+    if not reasons and _may_try.get() and provider.inspector.try_settings is not None:
         rejections, untried = _ask_etcd(
-            provider, [row for row in rows if row.name in facts.settings], changed or {}
+            provider.inspector.try_settings,
+            [row for row in rows if row.name in facts.settings],
+            changed or {},
         )
         errors = {
             name: [SettingProblem(text, (), (text,)) for text in own] for name, own in rejections.items()
@@ -105,13 +105,11 @@ def check_restart(
 
 
 def _ask_etcd(
-    provider: CanTrySettings, rows: Sequence[EndpointRow], changes: Changes
+    try_settings: Callable[[str, Changes], str], rows: Sequence[EndpointRow], changes: Changes
 ) -> tuple[dict[str, list[str]], list[Unchecked]]:
     """Run the trial starts in parallel. Return etcd's errors by member, and the trials that could not run."""
     with ThreadPoolExecutor(thread_name_prefix="etcdtui-trial") as pool:
-        trials = {
-            row.name: pool.submit(provider.try_settings, row.node.name, changes) for row in rows if row.node
-        }
+        trials = {row.name: pool.submit(try_settings, row.node.name, changes) for row in rows if row.node}
     rejections, untried = {}, []
     for name, trial in trials.items():
         try:

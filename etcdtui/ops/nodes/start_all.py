@@ -30,10 +30,8 @@ from etcdtui.ops.nodes.start_stop import (
     with_data,
 )
 from etcdtui.ops.shortcuts import shortcut
-from etcdtui.providers.capabilities import MayNeedKubelet
 from etcdtui.providers.offline.data_dir import DataDamaged, Gap, StoredData, find_gap, largest, newest
 from etcdtui.providers.orchestrated import RECOVER_HINT, orchestrated
-from etcdtui.providers.traits import traits
 
 
 def plan_start_all(request: Request) -> Plan:
@@ -51,7 +49,7 @@ def plan_start_all(request: Request) -> Plan:
     ]
     if not down:
         raise AlreadyDone(f"{sanitize(state.name)}: all nodes are already running")
-    if traits(request.provider).starts_in_order:
+    if request.provider.orchestration is not None:
         return _start_together(request, down)
     checks = {node.name: _check_node(request, node) for node in down}
     if len(down) == len(wanted) and all(
@@ -120,9 +118,9 @@ def plan_start_all(request: Request) -> Plan:
 
 def _check_node(request: Request, node: Node) -> StartCheck:
     """Check a node's data and its kubelet. A node that fails must not keep the others from starting."""
-    if isinstance(request.provider, MayNeedKubelet) and not node.unreachable:
+    if request.provider.control_planes is not None and not node.unreachable:
         try:
-            request.provider.require_kubelet(node.name)
+            request.provider.control_planes.require_kubelet(node.name)
         except NodeError as error:
             return StartCheck(node.name, problem=error.message, hint=error.advice)
     try:
@@ -141,7 +139,7 @@ def _stays_stopped(check: StartCheck) -> Note:
 def _start_together(request: Request, down: list[Node]) -> Plan:
     """Plan a single call that starts all nodes. An orchestrator cannot hold some nodes back."""
     state, provider = request.state, request.provider
-    if why := orchestrated(provider).start_blocked_reason():
+    if why := orchestrated(provider).pods.start_blocked_reason():
         scale = "scale down to the running nodes, then scale up again"
         raise GuardRefused(why, scale if quorum_status(state).has_quorum else RECOVER_HINT)
     step, consequences = start_all_step(provider), [start_sentence(state, down)]

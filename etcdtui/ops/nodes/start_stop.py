@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
-from typing import TypeGuard
 
 from etcdtui.errors import AlreadyDone, GuardRefused, NodeError, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState, State
@@ -32,18 +31,17 @@ from etcdtui.ops.arguments.recovery import ArchiveData, NodesStopped, StageResto
 from etcdtui.ops.arguments.rolling import Restarted
 from etcdtui.ops.engine.action import Action, Request, Scope, make_plan, target
 from etcdtui.ops.engine.cancelling import stopped_nodes
-from etcdtui.ops.engine.executors import killable, startable
 from etcdtui.ops.engine.guards import Answer, guard, is_down, lost_rows, node_detail
 from etcdtui.ops.engine.plan import AnyCheck, Check, Plan, Step, checks
 from etcdtui.ops.engine.safety.data_checks import StartCheck, awaits_kubelet, check_start, check_votes
 from etcdtui.ops.nodes.restart_check import check_restart
 from etcdtui.ops.shortcuts import can_start, shortcut
 from etcdtui.ops.statefulset import nodes as pods
-from etcdtui.providers.base import STOP_TIMEOUT, Provider, RestartsInPlace
+from etcdtui.providers.base import STOP_TIMEOUT, Provider
+from etcdtui.providers.capabilities import lifecycle_of
 from etcdtui.providers.offline.data_dir import largest
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.orchestrated import orchestrated
-from etcdtui.providers.traits import traits
 from etcdtui.suggestions import Command, is_plain_word
 
 DOWN_TIMEOUT = 15.0
@@ -70,7 +68,7 @@ def loss(rows: Sequence[tuple[EndpointRow | None, Node]], doing: str) -> Check:
     return Check.of(QuorumAfterLoss(members, tuple(node.name for _, node in rows), doing))
 
 
-def kept_data(provider: object, row: EndpointRow | None, node: Node, way: str = "") -> tuple[Check, ...]:
+def kept_data(provider: Provider, row: EndpointRow | None, node: Node, way: str = "") -> tuple[Check, ...]:
     """Return a guard against stopping a node that may lose its data, or no guard if the data persists.
 
     Args:
@@ -86,7 +84,7 @@ def kept_data(provider: object, row: EndpointRow | None, node: Node, way: str = 
 REPLACE = "replace the member instead"
 
 
-def require_kept_data(provider: object, node: Node) -> None:
+def require_kept_data(provider: Provider, node: Node) -> None:
     """Raise GuardRefused if a restart may lose the node's data."""
     if why := pods.loss_reason(provider, node.name):
         raise GuardRefused(f"{sanitize(node.name)}: {why}; {REPLACE}")
@@ -113,8 +111,8 @@ def start_step(
     """
     healthy = MemberHealthy(node.name, member_of(row))
     running = NodeRunState(node.name, member_of(row), states=(RunState.RUNNING,))
-    timeout = RENEW_TIMEOUT if traits(provider).restarts_nodes or node.server else START_TIMEOUT
-    call = startable(provider).plan_start(node.name)
+    timeout = RENEW_TIMEOUT if provider.orchestration is not None or node.server else START_TIMEOUT
+    call = lifecycle_of(provider).plan_start(node.name)
     start = bare_start(node.name, call, healthy if wait else running, timeout)
     return replace(start, guards=checks(NodeStopped(node.name))) if guard else start
 
@@ -135,7 +133,7 @@ def with_data(start: Step, check: StartCheck) -> Step:
 
 def stop_step(provider: Provider, row: EndpointRow | None, node: Node, guards: Iterable[AnyCheck]) -> Step:
     """Return the step that stops a node gracefully; undoing it starts the node."""
-    stop = bare_stop(row, node, startable(provider).plan_stop(node.name))
+    stop = bare_stop(row, node, lifecycle_of(provider).plan_stop(node.name))
     verify = Check.of(MemberDown(node.name, member_of(row), node.pid))
     return replace(stop, guards=checks(*guards), verify=verify, undo=start_step(provider, row, node))
 
@@ -160,24 +158,24 @@ def stopped_first(plan: Plan, state: ClusterState, provider: Provider) -> Plan:
             break
         moves_data = step.node not in known and step.is_a(ArchiveData, UnarchiveData)
         if moves_data and (node := state.node(step.node)) is not None and node.run_state.has_process:
-            if traits(provider).starts_in_order:
+            if provider.orchestration is not None:
                 return replace(plan, steps=(stop_all_step(provider, NodesStopped(), None), *plan.steps))
-            call = startable(provider).plan_stop(step.node)
+            call = lifecycle_of(provider).plan_stop(step.node)
             stops.append(bare_stop(state.row_of_node(step.node), node, call))
         if not step.is_a(StageRestore):
             known.add(step.node)
     return replace(plan, steps=(*stops, *plan.steps)) if stops else plan
 
 
-def restarts_in_place(provider: object, node: Node) -> TypeGuard[RestartsInPlace]:
+def restarts_in_place(provider: Provider, node: Node) -> bool:
     """Return whether a single step restarts the node, as for pods and static pods."""
-    if traits(provider).restarts_nodes:
+    if provider.orchestration is not None:
         return True
-    return isinstance(provider, RestartsInPlace) and provider.plan_restart(node.name) is not None
+    return provider.lifecycle is not None and provider.lifecycle.plan_restart(node.name) is not None
 
 
 def restart_step(
-    provider: RestartsInPlace,
+    provider: Provider,
     row: EndpointRow | None,
     node: Node,
     guards: Iterable[AnyCheck],
@@ -196,7 +194,7 @@ def restart_step(
     return Step.of(
         RestartNode(node.name, node.run),
         f"restart {sanitize(node.name)}",
-        provider.plan_restart(node.name) or "",
+        lifecycle_of(provider).plan_restart(node.name) or "",
         guards=(*guards, *kept_data(provider, row, node, REPLACE)),
         verify=verify or Restarted(node.name, member_of(row), node.run),
         verify_timeout=RENEW_TIMEOUT,
@@ -205,13 +203,13 @@ def restart_step(
 
 def start_all_step(provider: Provider) -> Step:
     """Return the step that starts all nodes with a single provider call."""
-    call = orchestrated(provider).plan_start_all()
+    call = orchestrated(provider).pods.plan_start_all()
     return Step.of(StartAll(), "start all nodes", call, verify=ClusterHealthy(), verify_timeout=RENEW_TIMEOUT)
 
 
 def stop_all_step(provider: Provider, verify: NodesDown | NodesStopped, undo: Step | None) -> Step:
     """Return the step that stops all nodes with a single provider call."""
-    call = orchestrated(provider).plan_stop_all()
+    call = orchestrated(provider).pods.plan_stop_all()
     return Step.of(
         StopAll(), "stop all nodes", call, verify=verify, verify_timeout=STOP_ALL_TIMEOUT, undo=undo
     )
@@ -272,7 +270,7 @@ def plan_start_node(request: Request) -> Plan:
     is_waiting = awaits_kubelet(request.provider, node) or node.has_outlived_server
     if node.run_state.has_process and not is_waiting:
         raise AlreadyDone(f"{sanitize(node.name)} is already running{node_detail(node)}")
-    if traits(request.provider).restarts_nodes and node.run_state is RunState.FAILED:
+    if request.provider.orchestration is not None and node.run_state is RunState.FAILED:
         text = f"{sanitize(node.name)} fails whenever Kubernetes starts it{node_detail(node)}"
         raise NodeError(text, "fix the cause and restart it, or replace the member")
     check = check_start(request.provider, request.state, node.name)
@@ -341,7 +339,7 @@ def plan_restart_node(request: Request) -> Plan:
     row, node = target(request, "restart")
     provider, name = request.provider, sanitize(node.name)
     # Allow a failed orchestrated node, because the orchestrator keeps restarting it anyway.
-    returns = traits(provider).restarts_nodes and node.run_state is RunState.FAILED
+    returns = provider.orchestration is not None and node.run_state is RunState.FAILED
     if node.run_state.has_ended and not returns:
         raise UsageError(f"{name} is not running{node_detail(node)}", "start it")
     pods.require_restartable(provider, node.name)
@@ -392,7 +390,7 @@ def plan_kill_node(request: Request) -> Plan:
     step = Step.of(
         KillNode(node.name),
         f"kill -9 {sanitize(node.name)}",
-        killable(provider).plan_kill(node.name),
+        lifecycle_of(provider).plan_kill(node.name),
         guards=(
             NodeRunning(node.name),
             loss([(row, node)], "killing"),
@@ -400,7 +398,7 @@ def plan_kill_node(request: Request) -> Plan:
         ),
         verify=MemberDown(node.name, member_of(row), node.pid, node.run),
         # A busy kubelet may take more than a minute to report the kill.
-        verify_timeout=STOP_TIMEOUT if traits(provider).restarts_nodes else DOWN_TIMEOUT,
+        verify_timeout=STOP_TIMEOUT if provider.orchestration is not None else DOWN_TIMEOUT,
         undo=start_step(provider, row, node) if can_start(provider) else None,
     )
     consequences = (
@@ -444,7 +442,7 @@ def plan_stop_all(request: Request) -> Plan:
         raise AlreadyDone(f"{sanitize(state.name)}: no node runs")
     pairs.sort(key=_stop_order)
     provider = request.provider
-    if traits(provider).starts_in_order:
+    if provider.orchestration is not None:
         steps = [stop_all_step(provider, NodesDown(), start_all_step(provider))]
         order = "all nodes are stopped together"
     else:

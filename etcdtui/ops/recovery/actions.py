@@ -41,11 +41,10 @@ from etcdtui.ops.recovery.restore_source import RestoreSource, restore_source
 from etcdtui.ops.recovery.steps import Pair
 from etcdtui.ops.recovery.v2_keys import V2Transfer, plan_transfer
 from etcdtui.ops.statefulset import recovery as statefulset
-from etcdtui.providers.base import Authenticated, Provider
-from etcdtui.providers.capabilities import HasOfflineTools, has_hosts, is_managed, offline_tools
+from etcdtui.providers.base import Provider
+from etcdtui.providers.capabilities import data_of, has_hosts, is_managed, offline_tools
 from etcdtui.providers.offline.data_dir import StoredData, find_gap, largest
 from etcdtui.providers.offline.sole_member import SoleMember
-from etcdtui.providers.traits import traits
 from etcdtui.suggestions import Command
 
 
@@ -169,7 +168,7 @@ def _with_api_access(request: Request, plan: Plan, users: lockout.Users) -> Plan
         return lockout.guarded(plan, possible, "")
     problem = f"the snapshot enables authentication, and has no user for {known[0].label}"
     notes = list[Note]()
-    login = request.provider.etcd_user() if isinstance(request.provider, Authenticated) else None
+    login = request.provider.observer.etcd_user()
     try:
         grant = api_access.grant_step(request, known, notes, is_root=login is not None and login.user == ROOT)
     except (GuardRefused, UsageError) as error:
@@ -255,7 +254,7 @@ def _quorum_lost_guard(request: Request, held: Mapping[str, StoredData]) -> Quor
     gap = find_gap(held, quorum_to_elect(request.state))
     empty = [name for name, data in held.items() if data.empty]
     # Nodes that are started one at a time can be ordered so that the node with all writes becomes the leader.
-    if gap is None or (gap.can_lead and not traits(request.provider).starts_in_order):
+    if gap is None or (gap.can_lead and request.provider.orchestration is None):
         return QuorumLost(tuple(empty))
     return QuorumLost((*gap.lacks, *empty))
 
@@ -335,7 +334,7 @@ def plan_recover_quorum(request: Request) -> Plan:
     row, node = chosen = find_survivor(pairs, held, wanted)
     name, gone = sanitize(node.name), _quorum_lost_guard(request, held)
     v2 = plan_transfer(request, [node.name], is_recovery=True)
-    if isinstance(provider, HasOfflineTools):
+    if data_of(provider).tools is not None:
         recovery = force_new_cluster(request, pairs, chosen, held, v2)
         steps = (
             *recovery.stops,
@@ -546,7 +545,7 @@ RECOVER_QUORUM = Action(
             kind=Kind.PATH,
             help="where the database is saved; in Kubernetes only",
             default=lambda request: str(snapshots.directory_for(request.state.name)),
-            offered=lambda provider: traits(provider).has_volumes,
+            offered=lambda provider: provider.orchestration is not None,
         ),
     ),
     group="recovery",

@@ -12,7 +12,7 @@ from etcdtui.model.unknown import Unknown, attempt, split
 from etcdtui.ops.engine.plan import Check
 from etcdtui.ops.engine.safety.disk_space import no_space_checks
 from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import managed
+from etcdtui.providers.capabilities import data_of
 from etcdtui.providers.offline.data_dir import Disk
 
 _WAL_BYTES = 2 * WAL_SEGMENT_BYTES
@@ -25,7 +25,7 @@ def missing_space(provider: Provider, nodes: Sequence[str], size: int) -> str | 
         return ""
 
     def disks(node: str) -> tuple[Disk, ...] | Unknown:
-        return attempt(lambda: managed(provider).restore_disks(node))
+        return attempt(lambda: data_of(provider).restore_disks(node))
 
     with ThreadPoolExecutor(len(nodes)) as pool:
         disks_by_node, unread = split(dict(zip(nodes, pool.map(disks, nodes), strict=True)))

@@ -16,27 +16,26 @@ from etcdtui.ops.arguments.recovery import (
     UnstageRestore,
     UpdateSoleMember,
 )
-from etcdtui.ops.engine.executors import Context, executor, startable
+from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.safety.data_checks import stored_data
 from etcdtui.ops.engine.safety.last_seen import accept
 from etcdtui.ops.recovery.v2_keys import add_saved_keys
 from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import managed, offline_tools, on_hosts
+from etcdtui.providers.capabilities import data_of, lifecycle_of, offline_tools, on_hosts
 from etcdtui.providers.offline.data_dir import StoredData
 from etcdtui.providers.operation import Operation
-from etcdtui.providers.traits import traits
 
 UPDATE_TIMEOUT = 10.0
 
 
 @executor(ArchiveData)
 def _archive(args: ArchiveData, context: Context) -> Operation:
-    return managed(context.provider).plan_archive(args.node, args.shelf)
+    return data_of(context.provider).plan_archive(args.node, args.shelf)
 
 
 @executor(UnarchiveData)
 def _unarchive(args: UnarchiveData, context: Context) -> StepResult:
-    result = managed(context.provider).plan_unarchive(args.node, args.shelf).run()
+    result = data_of(context.provider).plan_unarchive(args.node, args.shelf).run()
     if not isinstance(held := stored_data(context.provider, args.node), Unknown):
         # The undo has replaced the newer data that the node was last seen with.
         # Allow it to start with the older data.
@@ -51,7 +50,7 @@ def plan_stage(provider: Provider, args: StageRestore) -> Operation:
 
 
 def plan_restore(provider: Provider, args: RestoreNode) -> Operation:
-    return managed(provider).plan_restore(
+    return data_of(provider).plan_restore(
         args.node, args.snapshot, args.initial_cluster, args.token, bump=args.bump, staged=args.staged
     )
 
@@ -72,7 +71,7 @@ def _restore(args: RestoreNode, context: Context) -> StepResult:
     result = plan_restore(provider, args).run()
     if args.v2:
         add_saved_keys(provider, node, args.v2)
-    if traits(provider).has_volumes or args.staged:
+    if provider.orchestration is not None or args.staged:
         # Reading the initial revision would prolong the outage. The step that counts the keys has it too.
         return result
     return _with_initial_revision(result, stored_data(provider, node))
@@ -111,6 +110,6 @@ def _force_new(args: ForceNewCluster, context: Context) -> Operation:
     held = stored_data(provider, node)
     if isinstance(held, Unknown) or held.members != 1:
         shelf = "copied" if isinstance(held, Unknown) or held.empty else f"copied-{held.member_id:x}"
-        managed(provider).plan_archive(node, shelf).run()
+        data_of(provider).plan_archive(node, shelf).run()
         _copy(CopyData(node, shelf, keep=False), context)
-    return startable(provider).plan_start(node)
+    return lifecycle_of(provider).plan_start(node)

@@ -18,10 +18,10 @@ from etcdtui.etcd.storage.archive import DAMAGED_ARCHIVE, GZIP, Archive, TooLarg
 from etcdtui.model.releases.versions import minor_version, version_key
 from etcdtui.model.text import sanitize
 from etcdtui.ops.backups import encryption, snapshots
-from etcdtui.providers.capabilities import ManagesNodes
 from etcdtui.providers.local.binaries import find_releases
 from etcdtui.providers.offline.data_dir import DATABASE, DataFiles, download
 from etcdtui.providers.offline.scratch_etcd import on_this_machine
+from etcdtui.providers.parts.nodes import Data
 
 _MAX_FILES = 100_000
 """Limit for the databases, WAL files and raft snapshots in an archive."""
@@ -142,14 +142,14 @@ def local_etcd(version: str) -> ScratchEtcd:
     return on_this_machine(binary.path, binary.version)
 
 
-def node_etcd(provider: ManagesNodes, node: str, version: str) -> ScratchEtcd:
+def node_etcd(data: Data, node: str, version: str) -> ScratchEtcd:
     """Return a node's etcd. A local one of the same version is preferred, because it needs no transfer.
 
     Args:
         version: the cluster version, for a node whose etcd cannot be run.
     """
     try:
-        own = provider.scratch_etcd(node)
+        own = data.scratch_etcd(node)
     except EtcdtuiError:
         with suppress(NodeError):
             if version:

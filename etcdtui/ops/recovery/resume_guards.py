@@ -37,7 +37,6 @@ from etcdtui.ops.engine.safety.data_checks import read_data
 from etcdtui.ops.recovery.steps import maybe_intact
 from etcdtui.providers.base import Provider
 from etcdtui.providers.offline.data_dir import StoredData
-from etcdtui.providers.traits import traits
 
 _OWN_REVISIONS = 2
 """Revisions that the undo itself can cause: it takes the change lock, and an old lock may expire."""
@@ -70,7 +69,7 @@ def guard_undo(
             )
     else:
         started = any(step.is_a(StartNode, StartAll, ForceNewCluster) for step in executed)
-        if not started and traits(provider).has_volumes:
+        if not started and provider.orchestration is not None:
             # Someone else may have started the pods, but reading their data would require helper pods.
             return undo
         stored, unread = split(read_data(provider, names))
@@ -168,7 +167,7 @@ def guard_resume(rest: Plan, interrupted: InterruptedPlan, provider: Provider) -
     """
     entry = interrupted.entry
     names = [step.node for step, _ in interrupted.open if step.is_a(ArchiveData)]
-    if not names or entry.plan.undoes or entry.began_at is None or traits(provider).has_volumes:
+    if not names or entry.plan.undoes or entry.began_at is None or provider.orchestration is not None:
         return rest
     term, revision = entry.began_at
     stored, unread = split(read_data(provider, names))

@@ -22,7 +22,7 @@ from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.arguments.recovery import REVISION_BUMP, ConfirmSalvage, SalvageNeeded
 from etcdtui.ops.backups import snapshots
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan, target
-from etcdtui.ops.engine.executors import Context, executor, startable
+from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Plan, Step, with_guard
 from etcdtui.ops.engine.safety.data_checks import quorum_to_elect
@@ -39,8 +39,7 @@ from etcdtui.ops.recovery.steps import Pair
 from etcdtui.ops.recovery.v2_keys import plan_transfer
 from etcdtui.ops.statefulset import recovery as statefulset
 from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import is_managed, managed
-from etcdtui.providers.traits import traits
+from etcdtui.providers.capabilities import is_managed, lifecycle_of
 from etcdtui.suggestions import Command
 
 
@@ -68,12 +67,12 @@ def _salvage_needed(args: SalvageNeeded, state: ClusterState) -> Answer:
 
 def _stop_steps(provider: Provider, pairs: Sequence[Pair]) -> tuple[Step, ...]:
     """Return the steps that stop all nodes, including failed ones that a service manager would restart."""
-    if traits(provider).starts_in_order:
+    if provider.orchestration is not None:
         return recovery_steps.stop_steps(provider, pairs)
     answering = [pair for pair in pairs if pair[0] is not None and pair[0].reading.answered]
     looping = [pair for pair in pairs if pair not in answering and pair[1].run_state is not RunState.STOPPED]
     return (
-        *(nodes.bare_stop(row, node, startable(provider).plan_stop(node.name)) for row, node in looping),
+        *(nodes.bare_stop(row, node, lifecycle_of(provider).plan_stop(node.name)) for row, node in looping),
         *recovery_steps.stop_steps(provider, answering, healthy=False),
     )
 
@@ -98,7 +97,7 @@ def plan_salvage(request: Request) -> Plan:
         raise GuardRefused(answer.reason)
     pairs = recovery_steps.pairs_of(request)
     recovery_actions.require_all_managed(request)
-    has_pods = traits(provider).has_volumes and any(
+    has_pods = provider.orchestration is not None and any(
         node.run_state is not RunState.STOPPED for _, node in pairs
     )
     # A diagnosis has no reader. It only asks whether the action is possible, so it must not copy the data.
@@ -155,7 +154,7 @@ def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan
         "copy member/snap/db and the WAL to this machine again, and salvage the copy",
     )
     # Without the stop for pods, which are stopped already: its undo would start them again.
-    stops = () if traits(provider).has_volumes else _stop_steps(provider, pairs)
+    stops = () if provider.orchestration is not None else _stop_steps(provider, pairs)
     last_revision = (source.status.revision or 0) if tool_bump else rescued.revision
     steps = (
         *with_guard([check], needed),
@@ -188,7 +187,9 @@ def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan
 
 def _tools_can_bump(provider: Provider, names: Sequence[str]) -> bool:
     """Return whether the restore tool of every node is known to have ``--bump-revision``."""
-    return all((parse_version(managed(provider).node_release(name)) or ()) >= (3, 5, 10) for name in names)
+    return all(
+        (parse_version(lifecycle_of(provider).node_release(name)) or ()) >= (3, 5, 10) for name in names
+    )
 
 
 @executor(ConfirmSalvage)

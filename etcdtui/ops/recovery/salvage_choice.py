@@ -18,9 +18,9 @@ from etcdtui.model.notes import Note, effect, warning
 from etcdtui.model.text import plural, sanitize, si_bytes
 from etcdtui.ops.recovery.member_files import copy_files, node_etcd, work_directory
 from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import managed
+from etcdtui.providers.capabilities import data_of
 from etcdtui.providers.offline.data_dir import DATABASE, DataFiles
-from etcdtui.providers.settings.node_config import HasNodeConfig, settings_or_unknown
+from etcdtui.providers.settings.node_config import settings_or_unknown
 
 _COPIES = 5
 """The disk space that a salvage can need on this machine, as a multiple of the data."""
@@ -38,7 +38,7 @@ class NodeCopies:
     """Salvages nodes into files in the directory `work`. `bump` is passed to `rescue`."""
 
     def __init__(self, provider: Provider, work: Path, bump: int = 0) -> None:
-        self._provider, self._work, self._bump = managed(provider), work, bump
+        self._provider, self._work, self._bump = provider, work, bump
         self._numbers = itertools.count()
         self._errors: list[str] = []
         self.results: dict[str, Rescued] = {}
@@ -50,12 +50,12 @@ class NodeCopies:
         That is GuardRefused if the failure may not be due to the data, so that no worse data is used instead.
         """
         output = self._work / f"{next(self._numbers)}.db"
-        stored = self._provider.data_files(node)
+        stored = data_of(self._provider).data_files(node)
         try:
             with work_directory(self._work) as copy:
                 files = _copy(node, stored, copy, *(("*.snap", "*.wal") if database_of else ("*",)))
                 if database_of:
-                    _copy(database_of, self._provider.data_files(database_of), copy, DATABASE)
+                    _copy(database_of, data_of(self._provider).data_files(database_of), copy, DATABASE)
                 rescued = rescue(files, output, partial(self._find_etcd, node), bump=self._bump)
         except NodeError as error:
             needed = _COPIES * sum(size for size, _ in stored.list().values())
@@ -70,10 +70,10 @@ class NodeCopies:
 
     def _find_etcd(self, node: str, version: str) -> ScratchEtcd:
         provider = self._provider
-        etcd = node_etcd(provider, node, version)
-        if not isinstance(provider, HasNodeConfig):
+        etcd = node_etcd(data_of(provider), node, version)
+        if provider.inspector.node_config is None:
             return etcd
-        return etcd._replace(settings=settings_or_unknown(partial(provider.node_config, node)))
+        return etcd._replace(settings=settings_or_unknown(partial(provider.inspector.node_config, node)))
 
     def choose(self, nodes: Sequence[str], cluster_id: int | None) -> Salvaged:
         """Return the result of the node that would win an election, unless it has lost many keys."""

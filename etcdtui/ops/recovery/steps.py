@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 
@@ -35,16 +35,12 @@ from etcdtui.ops.statefulset import recovery as statefulset
 from etcdtui.ops.statefulset.nodes import has_member_scripts
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import (
-    DataInspectable,
-    HasOfflineTools,
+    data_of,
     has_hosts,
     is_managed,
-    managed,
     on_hosts,
 )
 from etcdtui.providers.offline.data_dir import DataDamaged, StoredData
-from etcdtui.providers.settings.node_config import HasNodeConfig
-from etcdtui.providers.traits import traits
 from etcdtui.suggestions import Command
 
 HEALTHY_TIMEOUT = 90.0
@@ -58,7 +54,9 @@ Pair = tuple[EndpointRow | None, Node]
 
 def can_force_new_cluster(provider: Provider) -> bool:
     """Return whether a provider can recover a lost quorum, with or without ``--force-new-cluster``."""
-    return is_managed(provider) and (isinstance(provider, HasOfflineTools) or traits(provider).has_volumes)
+    return is_managed(provider) and (
+        data_of(provider).tools is not None or provider.orchestration is not None
+    )
 
 
 def pairs_of(request: Request) -> tuple[Pair, ...]:
@@ -73,7 +71,7 @@ def pairs_of(request: Request) -> tuple[Pair, ...]:
     # A pod's scripts may have removed its member. That pod starts with the others, so it needs the new data.
     if state.members_known and not has_member_scripts(request.provider):
         # So does a pod that serves another cluster, as after a split brain.
-        has_pods = traits(request.provider).starts_in_order
+        has_pods = request.provider.orchestration is not None
         pairs = tuple(
             (row, node) for row, node in pairs if row and (row.member or (has_pods and row.reading.answered))
         )
@@ -128,12 +126,12 @@ def held_data(provider: Provider, pairs: Sequence[Pair]) -> dict[str, StoredData
     return split(read_data(provider, silent))[0]
 
 
-def _usable_data(provider: DataInspectable, node: str) -> Presence:
+def _usable_data(inspect: Callable[[str], StoredData], node: str) -> Presence:
     """Return whether a node has data that it can start with. Damage is a result, unlike a failed read."""
 
     def probe() -> Presence:
         try:
-            return ABSENT if provider.inspect_data(node).empty else PRESENT
+            return ABSENT if inspect(node).empty else PRESENT
         except DataDamaged:
             return ABSENT
 
@@ -142,9 +140,9 @@ def _usable_data(provider: DataInspectable, node: str) -> Presence:
 
 def maybe_intact(provider: Provider, names: Iterable[str]) -> tuple[str, ...]:
     """Return the nodes that are not known to be empty or damaged."""
-    if not isinstance(provider, DataInspectable):
+    if provider.inspector.inspect_data is None:
         return ()
-    return tuple(name for name in names if _usable_data(provider, name) is not ABSENT)
+    return tuple(name for name in names if _usable_data(provider.inspector.inspect_data, name) is not ABSENT)
 
 
 def held_clusters(pairs: Sequence[Pair], held: Mapping[str, StoredData]) -> tuple[int, ...]:
@@ -156,10 +154,10 @@ def held_clusters(pairs: Sequence[Pair], held: Mapping[str, StoredData]) -> tupl
 
 def new_peer_urls(provider: Provider, node: Node, listed: Sequence[str]) -> tuple[str, ...]:
     """Return a node's configured peer URLs if they differ from the member list, else an empty tuple."""
-    if not isinstance(provider, HasNodeConfig) or set(node.peer_urls) & set(listed):
+    if provider.inspector.node_config is None or set(node.peer_urls) & set(listed):
         return ()
     try:
-        return moved_peer_urls(provider.node_config(node.name).settings, listed)
+        return moved_peer_urls(provider.inspector.node_config(node.name).settings, listed)
     except EtcdtuiError:
         return ()
 
@@ -199,7 +197,7 @@ def stop_steps(provider: Provider, pairs: Sequence[Pair], *, healthy: bool = Tru
     Args:
         healthy: whether the undo waits for healthy members. Use False if there is no quorum.
     """
-    if traits(provider).starts_in_order:
+    if provider.orchestration is not None:
         return (statefulset.stop_step(provider, [node for _, node in pairs]),)
     running = [pair for pair in pairs if not pair[1].run_state.has_ended or pair[1].is_restarting]
     running.sort(key=lambda pair: pair[0] is not None and pair[0].state is State.LEADER)
@@ -215,7 +213,7 @@ def stop_steps(provider: Provider, pairs: Sequence[Pair], *, healthy: bool = Tru
 
 def start_steps(provider: Provider, pairs: Sequence[Pair], token: str) -> tuple[Step, ...]:
     """Return the steps that start the restored nodes; undoing them stops the nodes."""
-    if traits(provider).starts_in_order:
+    if provider.orchestration is not None:
         return (statefulset.start_step(provider, [node for _, node in pairs]),)
     return tuple(_start_step(provider, *pair, token) for pair in pairs)
 
@@ -233,12 +231,12 @@ def archive_step(provider: Provider, node: Node, archive_id: str, undo: bool = T
     back = Step.of(
         UnarchiveData(node.name, archive_id),
         f"unarchive the data of {sanitize(node.name)}",
-        managed(provider).plan_unarchive(node.name, archive_id),
+        data_of(provider).plan_unarchive(node.name, archive_id),
     )
     return Step.of(
         ArchiveData(node.name, archive_id),
         f"archive the data of {sanitize(node.name)}",
-        managed(provider).plan_archive(node.name, archive_id),
+        data_of(provider).plan_archive(node.name, archive_id),
         guards=(NodeStopped(node.name),),
         undo=back if undo else None,
     )
@@ -286,7 +284,7 @@ def rebuild(
     members = {name: ",".join(node_urls) for name, node_urls in urls.items()}
     restores = {name: RestoreNode(name, str(path), members, token, bump, staged, v2.path) for name in urls}
     healthy = NewClusterHealthy(founds, len(pairs))
-    timeout = PODS_HEALTHY_TIMEOUT if traits(provider).restarts_nodes else HEALTHY_TIMEOUT
+    timeout = PODS_HEALTHY_TIMEOUT if provider.orchestration is not None else HEALTHY_TIMEOUT
     steps = (
         *v2.steps,
         *(archive_step(provider, node, request.plan_id) for _, node in pairs),

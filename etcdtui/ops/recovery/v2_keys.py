@@ -34,9 +34,7 @@ from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor
 from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.recovery.member_files import copy_files, node_etcd, work_directory
 from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import HasOfflineTools, managed, offline_tools
-from etcdtui.providers.settings.node_config import HasNodeConfig
-from etcdtui.providers.traits import traits
+from etcdtui.providers.capabilities import data_of, lifecycle_of, offline_tools
 
 _PATRONI = "if Patroni uses them, stop its replicas first, or a stale one can promote itself"
 _RESTORED = f"snap/{1:016x}-"
@@ -86,7 +84,7 @@ def plan_transfer(request: Request, nodes: Sequence[str], *, is_recovery: bool =
         return V2Transfer()
     versions = [status.version for status in state.answers]
     if _has_pods(request):
-        versions = versions or [managed(provider).node_release(nodes[0])]
+        versions = versions or [lifecycle_of(provider).node_release(nodes[0])]
     if versions and not any(map(may_have_v2_api, versions)):
         return V2Transfer()
     directory = Path(request.options.get("directory") or snapshots.directory_for(state.name)).absolute()
@@ -112,13 +110,15 @@ def plan_transfer(request: Request, nodes: Sequence[str], *, is_recovery: bool =
 def _has_pods(request: Request) -> bool:
     """Return whether pods use the volumes, so that they cannot be read yet."""
     states = {node.run_state for node in request.state.nodes}
-    return traits(request.provider).has_volumes and states != {RunState.STOPPED}
+    return request.provider.orchestration is not None and states != {RunState.STOPPED}
 
 
 def _is_enabled(provider: Provider, node: str) -> bool:
     with suppress(EtcdtuiError):
-        if isinstance(provider, HasNodeConfig):
-            return is_same("enable-v2", provider.node_config(node).settings.get("enable-v2", "false"), "true")
+        if provider.inspector.node_config is not None:
+            return is_same(
+                "enable-v2", provider.inspector.node_config(node).settings.get("enable-v2", "false"), "true"
+            )
     return False
 
 
@@ -146,7 +146,7 @@ def existing_keys(request: Request) -> tuple[str, ...] | None:
 
 def read_newest(provider: Provider, nodes: Sequence[str], directory: Path) -> V2Data | None:
     """Return the newest readable v2 store of the nodes; None if it is unused. Works in `directory`."""
-    source, results = managed(provider), []
+    source, results = data_of(provider), []
     for node in nodes:
         if (files := source.data_files(node)).may_have_v2():
             find_etcd = partial(node_etcd, source, node)
@@ -167,7 +167,7 @@ def read_newest(provider: Provider, nodes: Sequence[str], directory: Path) -> V2
 def _save(args: SaveV2Keys, context: Context) -> str:
     provider, nodes, path = context.provider, args.nodes, Path(args.path)
     store, position, result = None, [0, 0], "there are no v2 keys"
-    is_forced = args.recovery and isinstance(provider, HasOfflineTools)
+    is_forced = args.recovery and data_of(provider).tools is not None
     if is_forced and not offline_tools(provider).check_force_new(nodes[0], args.recovery).tool:
         result = "the v2 keys stay in the WAL"
     elif data := read_newest(provider, nodes, path.parent):
@@ -197,7 +197,7 @@ def add_saved_keys(provider: Provider, node: str, path: str) -> None:
             raise ValueError(reason)
         if saved["store"] is None:
             return
-        source = managed(provider)
+        source = data_of(provider)
         files = source.data_files(node)
         name, (size, _) = max(item for item in files.list().items() if item[0].endswith(".snap"))
         if not name.startswith(_RESTORED):

@@ -36,7 +36,6 @@ from etcdtui.ops.arguments.rolling import (
     SwitchVersion,
 )
 from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
-from etcdtui.ops.engine.executors import startable
 from etcdtui.ops.engine.plan import AnyCheck, Plan, Step, wait_step, with_guard
 from etcdtui.ops.nodes.restart_check import check_restart
 from etcdtui.ops.nodes.start_all import plan_start_all
@@ -52,8 +51,13 @@ from etcdtui.ops.rolling.steps import cancel_notes, cancel_steps, enable_steps, 
 from etcdtui.ops.shortcuts import shortcut
 from etcdtui.ops.statefulset.nodes import owner_remarks
 from etcdtui.ops.statefulset.rolling import IMAGE_FIELD, can_fetch, given_image, pull_steps
-from etcdtui.providers.capabilities import HasHosts, HasOfflineTools, has_hosts, managed, on_hosts
-from etcdtui.providers.traits import traits
+from etcdtui.providers.capabilities import (
+    data_of,
+    has_hosts,
+    lifecycle_of,
+    offline_tools,
+    on_hosts,
+)
 
 _NEWEST_MINOR = (3, 7)
 """The newest minor version that this release of etcdtui is tested with."""
@@ -156,24 +160,24 @@ def is_stopped(request: Request) -> bool:
     """Return whether all nodes are stopped and the provider can start them individually."""
     known = request.state.nodes
     stopped = bool(known) and all(node.run_state.has_ended for node in known)
-    return stopped and not traits(request.provider).starts_in_order
+    return stopped and request.provider.orchestration is None
 
 
 def _upgrade_while_stopped(
     request: Request, version: str, checks: tuple[Step, ...], notes: tuple[Note, ...]
 ) -> Plan:
     """Plan to run the steps `checks`, switch all stopped nodes to a version, and then start them."""
-    provider, name = managed(request.provider), sanitize(request.state.name)
-    installed = {release.version for release in provider.releases()}
+    lifecycle, name = lifecycle_of(request.provider), sanitize(request.state.name)
+    installed = {release.version for release in lifecycle.releases()}
     steps = [*checks]
     for node in request.state.nodes:
-        before = provider.node_release(node.name)
+        before = lifecycle.node_release(node.name)
         back = SwitchVersion(node.name, before)
-        undo = rolling_steps.switch_step(provider, back) if before in installed else None
-        steps.append(rolling_steps.switch_step(provider, SwitchVersion(node.name, version), undo))
+        undo = rolling_steps.switch_step(lifecycle, back) if before in installed else None
+        steps.append(rolling_steps.switch_step(lifecycle, SwitchVersion(node.name, version), undo))
     for step in plan_start_all(request).steps:
         if step.is_a(StartNode):
-            step = step.with_call(startable(request.provider).plan_start(step.node, version))
+            step = step.with_call(lifecycle.plan_start(step.node, version))
         steps.append(step)
     gated = with_guard(steps, CanUpgrade(version, stopped=True))
     notes += (effect("all nodes are stopped: they are switched to the new version, then started together"),)
@@ -186,22 +190,22 @@ def _target_version(request: Request, choices: tuple[str, ...]) -> tuple[str, Ve
 
     Raises UsageError if the version is not installed and the provider cannot install it.
     """
-    provider = managed(request.provider)
+    provider = request.provider
     if _tarball(request):
         on_hosts(request.provider)
     text = str(request.options.get("version") or (choices[-1] if choices else ""))
-    if isinstance(provider, HasHosts):
+    if provider.host_access is not None:
         text = text.removeprefix("v")
-    installed = [release.version for release in provider.releases()]
+    installed = [release.version for release in lifecycle_of(provider).releases()]
     fetched = can_fetch(request.provider, text)
     source = given_commands(request).install or _tarball(request)
     if text not in installed and not fetched and not (text and source):
         _require_switchable(request, text)
         problem = f"etcd {sanitize(text)} is not available" if text else "no other etcd is available"
         more = ""
-        if isinstance(provider, HasHosts):
+        if provider.host_access is not None:
             more = "; or give its tarball as --release, which is copied to the hosts"
-        elif not traits(provider).runs_images:
+        elif provider.orchestration is None:
             more = f"; unpack a release of etcd into a directory in {paths.cache_dir() / 'etcd'}"
         raise UsageError(problem, f"available: {', '.join(installed) or 'none'}{more}")
     version = parse_version(text)
@@ -214,9 +218,9 @@ def _target_version(request: Request, choices: tuple[str, ...]) -> tuple[str, Ve
 
 def _require_switchable(request: Request, version: str) -> None:
     """Raise ProviderError if a node cannot switch versions at all, so that we do not ask for a tarball."""
-    provider = managed(request.provider)
-    for node in request.state.nodes if isinstance(provider, HasHosts) else ():
-        provider.plan_switch(node.name, version)
+    provider = request.provider
+    for node in request.state.nodes if provider.host_access is not None else ():
+        lifecycle_of(provider).plan_switch(node.name, version)
 
 
 def _tarball(request: Request) -> str:
@@ -228,11 +232,11 @@ def _tarball(request: Request) -> str:
 def _install_steps(request: Request, version: str) -> tuple[Step, ...]:
     """Return the step that installs a release where it is missing and checks that all nodes can use it."""
     provider = request.provider
-    if not isinstance(provider, HasHosts) or given_commands(request).install:
+    if provider.host_access is None or given_commands(request).install:
         return ()
     source, digest = _tarball(request), str(request.options.get("sha256") or "").lower()
     title = f"install etcd {version}" if source else f"check that etcd {version} is installed"
-    call = provider.plan_install(version, source, digest)
+    call = provider.host_access.plan_install(version, source, digest)
     return (Step.of(InstallVersion(version, source, digest), title, call),)
 
 
@@ -243,7 +247,7 @@ def upgrade_choices(request: Request) -> tuple[str, ...]:
         return ()
     return tuple(
         release.version
-        for release in managed(request.provider).releases()
+        for release in lifecycle_of(request.provider).releases()
         if (version := parse_version(release.version)) is not None
         # If a downgrade is enabled, also offer the running version, because upgrading to it cancels the
         # downgrade.
@@ -282,13 +286,13 @@ V2_UNKNOWN = effect(
 def _v2_checks(request: Request, names: Iterable[str], target: Version) -> tuple[Step, ...]:
     """Return the steps that check these nodes for data of the v2 API, if the target does not support it."""
     provider = request.provider
-    if not _drops_v2(request, target) or not isinstance(provider, HasOfflineTools):
+    if not _drops_v2(request, target) or data_of(provider).tools is None:
         return ()
     return tuple(
         Step.of(
             CheckV2Store(name),
             f"check that {sanitize(name)} holds no data of the v2 API",
-            provider.plan_v2_check(name),
+            offline_tools(provider).plan_v2_check(name),
         )
         for name in names
     )
@@ -372,7 +376,7 @@ def downgrade_choices(request: Request) -> tuple[str, ...]:
         return ()
     installed = {
         r.version: version
-        for r in managed(request.provider).releases()
+        for r in lifecycle_of(request.provider).releases()
         if (version := parse_version(r.version))
     }
     below = {text: version for text, version in installed.items() if version < high}
@@ -384,7 +388,7 @@ def plan_downgrade(request: Request) -> Plan:
     choices = downgrade_choices(request)
     if not choices and not request.options.get("version"):
         _require_switchable(request, "")
-        installs = isinstance(request.provider, HasHosts)
+        installs = request.provider.host_access is not None
         how = "name the version, and give its tarball as --release" if installs else "put one on PATH"
         raise UsageError("no older etcd is available", how)
     text, target = _target_version(request, choices)

@@ -41,8 +41,7 @@ from etcdtui.ops.arguments.rolling import (
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.guards import Answer, describe_node, guard, node_detail
 from etcdtui.ops.engine.verifications import CheckResult, running_voters, verification
-from etcdtui.providers.capabilities import managed
-from etcdtui.providers.settings.node_config import HasNodeConfig
+from etcdtui.providers.capabilities import settings_of
 
 NODE_FAILURE_GRACE = 20.0
 """Seconds that a node must stay failed before its service manager is assumed to have given up."""
@@ -300,8 +299,8 @@ def check_settings(request: Request, target: Version) -> tuple[Note, ...]:
 
     Raises GuardRefused if the target version would not start because of an unknown setting.
     """
-    provider, to = managed(request.provider), target.minor
-    given = {sanitize(node.name): provider.node_settings(node.name) for node in request.state.nodes}
+    settings, to = settings_of(request.provider), target.minor
+    given = {sanitize(node.name): settings.node_settings(node.name) for node in request.state.nodes}
     _require_compatible(request.state, target, given)
     if text := _by_nodes({name: refused(settings, target) for name, settings in given.items()}):
         raise GuardRefused(
@@ -315,13 +314,13 @@ def check_settings(request: Request, target: Version) -> tuple[Note, ...]:
 def check_crls(request: Request, target: Version) -> None:
     """Raise GuardRefused if the upgrade reaches etcd 3.6, which reads a CRL only in DER format."""
     provider, low = request.provider, lowest(request.state)
-    if low is None or not low.minor < (3, 6) <= target.minor or not isinstance(provider, HasNodeConfig):
+    if low is None or not low.minor < (3, 6) <= target.minor or provider.inspector.node_config is None:
         return
     in_pem = {}
     for node in request.state.nodes:
         # The restart check reports a node that cannot be read.
         with suppress(ProviderError):
-            config = provider.node_config(node.name)
+            config = provider.inspector.node_config(node.name)
             in_pem[sanitize(node.name)] = tuple(
                 f"{name} {sanitize(config.settings.get(name), 200)}"
                 for name, file in config.files.items()

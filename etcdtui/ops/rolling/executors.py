@@ -38,7 +38,6 @@ from etcdtui.ops.engine.executors import (
     executor,
     raise_if_cancelled,
     report_progress,
-    startable,
     stop,
 )
 from etcdtui.ops.engine.guards import evaluate
@@ -48,7 +47,7 @@ from etcdtui.ops.rolling.checks import leads
 from etcdtui.ops.statefulset.rolling import upgrade_pod
 from etcdtui.polling import wait_until
 from etcdtui.providers.base import STOP_TIMEOUT
-from etcdtui.providers.capabilities import installations, managed, offline_tools, on_hosts
+from etcdtui.providers.capabilities import lifecycle_of, offline_tools, on_hosts
 from etcdtui.providers.operation import Operation
 
 
@@ -74,13 +73,13 @@ def _move_leader(args: MoveLeader, context: Context) -> str:
 
 @executor(SwitchVersion)
 def _switch(args: SwitchVersion, context: Context) -> StepResult | str:
-    provider = managed(context.provider)
+    lifecycle = lifecycle_of(context.provider)
     try:
-        return provider.plan_switch(args.node, args.image or args.version).run()
+        return lifecycle.plan_switch(args.node, args.image or args.version).run()
     except ProviderError as error:
         if not args.start:
             raise
-        message = f"{error.message}; {provider.start_node(args.node)} as before"
+        message = f"{error.message}; {lifecycle.plan_start(args.node).run().text} as before"
         raise NodeError(message, error.hint, command=error.command, final=error.final) from None
 
 
@@ -97,7 +96,7 @@ def _upgrade(args: RestartWithVersion, context: Context) -> Done:
 def _upgrade_with_command(args: RestartWithVersion, context: Context) -> StepResult:
     """Run the command while etcd is up, so that a slow or failed download costs no vote."""
     node = args.node
-    installation = installations(context.provider).installation(node)
+    installation = on_hosts(context.provider).installation(node)
     quorum = QuorumAfterLoss(nodes=(node,), doing="restarting")
     is_overridden = not evaluate(quorum, context.state()).ok
 
@@ -117,7 +116,7 @@ def _upgrade_with_command(args: RestartWithVersion, context: Context) -> StepRes
     if not is_overridden and not wait_until(lambda: evaluate(quorum, context.fresh()).ok, CALL_TIMEOUT, 0.5):
         reason = evaluate(quorum, context.state()).reason
         raise GuardRefused(f"{installed.text}, but {reason}", "resume the plan when the others are healthy")
-    stop(startable(context.provider), node, STOP_TIMEOUT)
+    stop(lifecycle_of(context.provider), node, STOP_TIMEOUT)
     return installed.then(start_again(node, context))
 
 

@@ -17,7 +17,7 @@ from etcdtui.ops.engine.action import Field, Kind, Request
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Plan, with_guard
 from etcdtui.ops.engine.records.audit import without_secrets
-from etcdtui.providers.capabilities import HasInstallations, has_hosts, installations
+from etcdtui.providers.capabilities import has_hosts, on_hosts
 
 MAX_COMMAND_LENGTH = 700
 """The review must show the whole command, even if quoting makes it five times as long."""
@@ -51,7 +51,7 @@ def given_commands(request: Request) -> Commands:
     commands = Commands(*(str(request.options.get(field.name) or "") for field in COMMAND_FIELDS))
     if not any(commands):
         return commands
-    installations(request.provider)
+    on_hosts(request.provider)
     if not commands.install:
         raise UsageError("--undo-command needs --install-command")
     if request.options.get("release") or request.options.get("sha256"):
@@ -97,10 +97,10 @@ def with_installations(plan: Plan, request: Request, target: Version) -> Plan:
     """Add the effects on other etcd services of the same binary, and on the tool that installed it."""
     provider = request.provider
     # A diagnosis has no reader. It only asks whether the action is possible.
-    if not isinstance(provider, HasInstallations) or request.reader is None:
+    if provider.host_access is None or request.reader is None:
         return plan
     changing = sorted(step.node for step in plan.steps if step.is_a(SwitchVersion, RestartWithVersion))
-    hosts = {name: provider.installation(name) for name in changing}
+    hosts = {name: provider.host_access.installation(name) for name in changing}
     with ThreadPoolExecutor(thread_name_prefix="etcdtui-release") as pool:
         users = list(pool.map(lambda host: host.other_users(), hosts.values()))
         tasks = list(pool.map(lambda host: host.task_after_change(str(target)), hosts.values()))

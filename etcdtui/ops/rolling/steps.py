@@ -29,7 +29,6 @@ from etcdtui.ops.arguments.rolling import (
     VersionSwitched,
 )
 from etcdtui.ops.engine.action import Field, Kind, require_member_list
-from etcdtui.ops.engine.executors import startable
 from etcdtui.ops.engine.plan import Check, Step, checks
 from etcdtui.ops.nodes import start_stop as nodes
 from etcdtui.ops.rolling import executors  # noqa: F401  # registers the verbs of these steps
@@ -37,9 +36,9 @@ from etcdtui.ops.rolling.checks import is_healthy
 from etcdtui.ops.rolling.installations import Commands
 from etcdtui.ops.statefulset import rolling as pods
 from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import ManagesNodes, installations, managed
+from etcdtui.providers.capabilities import lifecycle_of, on_hosts
 from etcdtui.providers.operation import joined
-from etcdtui.providers.traits import traits
+from etcdtui.providers.parts.nodes import Lifecycle
 
 MIN_HEALTHY_PERIOD = 5.0
 """Seconds that the cluster must stay healthy between nodes. etcd counts a member as connected after 5 s."""
@@ -195,7 +194,7 @@ class _NodeChange:
         provider, turn, node = self.provider, self.turn, self.turn.node
         running = not node.run_state.has_ended
         # A controller restarts a failed node too.
-        is_controlled = traits(provider).restarts_nodes and node.run_state is not RunState.STOPPED
+        is_controlled = provider.orchestration is not None and node.run_state is not RunState.STOPPED
         if not version and (running or is_controlled) and nodes.restarts_in_place(provider, node):
             settled = turn.settled("", node.run)
             return [nodes.restart_step(provider, turn.row, node, turn.guards("restarting"), settled)]
@@ -204,7 +203,7 @@ class _NodeChange:
         stops = [self._stop(turn.guards("stopping"), self._start())] if running else []
         if not version:
             return [*stops, self._start()]
-        releases = managed(provider)
+        releases = lifecycle_of(provider)
         before = releases.node_release(node.name)
         if commands and commands.install and before != version:
             return [self._install(commands, version, before)]
@@ -217,11 +216,11 @@ class _NodeChange:
 
     def _start(self, version: str = "", undo: Step | None = None) -> Step:
         name = self.turn.node.name
-        call = startable(self.provider).plan_start(name, version)
+        call = lifecycle_of(self.provider).plan_start(name, version)
         return replace(nodes.bare_start(name, call, self.turn.settled(version), SETTLE_TIMEOUT), undo=undo)
 
     def _stop(self, guards: tuple[Check, ...], undo: Step | None) -> Step:
-        call = startable(self.provider).plan_stop(self.turn.node.name)
+        call = lifecycle_of(self.provider).plan_stop(self.turn.node.name)
         return replace(nodes.bare_stop(self.turn.row, self.turn.node, call), guards=guards, undo=undo)
 
     def _install(self, commands: Commands, version: str, before: str) -> Step:
@@ -234,8 +233,8 @@ class _NodeChange:
         return replace(step, undo=replace(undo, guards=checks(CanSwitchBack(before), undo.guards[0])))
 
     def _command_step(self, command: str, version: str) -> Step:
-        name, service = self.turn.node.name, startable(self.provider)
-        call = installations(self.provider).installation(name).plan_command(command, version)
+        name, service = self.turn.node.name, lifecycle_of(self.provider)
+        call = on_hosts(self.provider).installation(name).plan_command(command, version)
         restart = (service.plan_stop(name), service.plan_start(name))
         return Step.of(
             RestartWithVersion(name, version, command=command),
@@ -251,7 +250,7 @@ class _NodeChange:
     def _upgrade_pod(self, version: str, image: str) -> Step:
         """Return a single step that switches the version and restarts, so that its undo is also one step."""
         provider, turn, name = self.provider, self.turn, self.turn.node.name
-        before, guards = managed(provider).node_release(name), turn.guards("restarting")
+        before, guards = lifecycle_of(provider).node_release(name), turn.guards("restarting")
         old_image, image = pods.images(provider, name, version, image)
         status = turn.row.reading.status
         run = None if status is not None and status.version == version else turn.node.run
@@ -264,12 +263,12 @@ class _NodeChange:
         return replace(step, undo=undo)
 
 
-def switch_step(provider: ManagesNodes, args: SwitchVersion, undo: Step | None = None) -> Step:
+def switch_step(lifecycle: Lifecycle, args: SwitchVersion, undo: Step | None = None) -> Step:
     """Return the step that sets the etcd version for a stopped node's next start."""
     return Step.of(
         args,
         f"switch {sanitize(args.node)} to etcd {sanitize(args.version)}",
-        provider.plan_switch(args.node, args.image or args.version),
+        lifecycle.plan_switch(args.node, args.image or args.version),
         guards=(NodeStopped(args.node),),
         verify=VersionSwitched(args.node, args.version),
         undo=undo,

@@ -35,8 +35,14 @@ from etcdtui.ops.recovery.v2_keys import plan_transfer
 from etcdtui.ops.settings import set_unset as settings_actions
 from etcdtui.ops.settings.reconfigure import NodeChange, Restart, change_steps
 from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import HasControlPlane, HasHosts, NewNode, has_hosts, managed, on_hosts
+from etcdtui.providers.capabilities import (
+    NewNode,
+    has_hosts,
+    on_hosts,
+    settings_of,
+)
 from etcdtui.providers.offline.data_dir import largest
+from etcdtui.providers.parts.hosts import HostAccess
 from etcdtui.providers.settings.node_files import FileEdit
 
 _PEER, _CLIENT = "initial-advertise-peer-urls", "advertise-client-urls"
@@ -98,10 +104,10 @@ def _requested(request: Request) -> dict[str, str]:
     return addresses
 
 
-def _move(provider: HasHosts, node: str, address: str, own: MemberSettings, listed: Sequence[str]) -> _Move:
+def _move(hosts: HostAccess, node: str, address: str, own: MemberSettings, listed: Sequence[str]) -> _Move:
     """Determine the hosts in a node's URLs that the address replaces. Raises NodeError."""
-    present = provider.node_addresses(node)
-    resolved = (address,) if parse_ip(address) else provider.resolve_on(node, address)
+    present = hosts.node_addresses(node)
+    resolved = (address,) if parse_ip(address) else hosts.resolve_on(node, address)
     if not resolved:
         raise NodeError(f"{node}: the host cannot resolve {address}", "publish the name first")
     ip = next((ip for ip in resolved if ip in present or (parse_ip(address) and ip.startswith("127."))), "")
@@ -114,10 +120,8 @@ def _move(provider: HasHosts, node: str, address: str, own: MemberSettings, list
     old_hosts = _hosts([*listed, own.get(_PEER)])
     if gone and parse_ip(address):
         # If only the address behind a DNS name has changed, the name stays.
-        old_hosts = [old for old in old_hosts if parse_ip(old) or ip not in provider.resolve_on(node, old)]
-    behind_names = [
-        old for name in old_hosts if not parse_ip(name) for old in provider.resolve_on(node, name)
-    ]
+        old_hosts = [old for old in old_hosts if parse_ip(old) or ip not in hosts.resolve_on(node, old)]
+    behind_names = [old for name in old_hosts if not parse_ip(name) for old in hosts.resolve_on(node, name)]
     old_ips = [*gone, *(old for old in (*old_hosts, *behind_names) if old in listen_addresses(own))]
     is_lost = bool(gone) or any(parse_ip(old) and old not in present for old in old_hosts)
     return _Move(address, dict.fromkeys((*old_hosts, *gone), address), dict.fromkeys(old_ips, ip), is_lost)
@@ -157,7 +161,7 @@ def plan_change_address(request: Request) -> Plan:
     }
     _require_endpoints(provider, nodes, moves)
     changes = {name: _changes(own, moves.get(name), moves) for name, own in current.items()}
-    edits = {name: managed(provider).preview_settings(name, own) for name, own in changes.items() if own}
+    edits = {name: settings_of(provider).preview_settings(name, own) for name, own in changes.items() if own}
     node_changes = {
         name: NodeChange(
             name,
@@ -237,9 +241,9 @@ def _control_plane_tasks(
         for old, new in {**move.advertised, **move.listening}.items()
         if old != new and (ip := parse_ip(old)) and not ip.is_loopback and parse_ip(new)
     }
-    if addresses and isinstance(provider, HasControlPlane):
+    if addresses and provider.control_planes is not None:
         for node in dict.fromkeys((*moves, *nodes)):
-            yield from map(task, provider.tasks_after_move(node, addresses))
+            yield from map(task, provider.control_planes.tasks_after_move(node, addresses))
 
 
 def _profile_changes(provider: Provider, moves: Mapping[str, _Move], token: str) -> dict[str, str]:

@@ -20,7 +20,7 @@ from etcdtui.ops.engine.safety.data_checks import stored_data
 from etcdtui.ops.nodes.restart_check import check_restart
 from etcdtui.ops.settings.reconfigure import NodeChange, change_steps
 from etcdtui.ops.settings.set_unset import diff_notes, read_settings
-from etcdtui.providers.capabilities import has_hosts, managed
+from etcdtui.providers.capabilities import has_hosts, settings_of
 from etcdtui.providers.settings.node_files import FileEdit
 
 _EFFECTS = {
@@ -38,7 +38,7 @@ def _preview(request: Request, node: Node) -> tuple[Changes, tuple[FileEdit, ...
         changes = {} if changes else _bootstrap_settings(request.state)
     if not changes:
         return changes, ()
-    edits = managed(provider).preview_settings(node.name, changes)
+    edits = settings_of(provider).preview_settings(node.name, changes)
     # `existing` alone would be worse than `new`: with a list of the others, an empty member rejoins.
     is_identified = settings.keys() >= {"name", "initial-advertise-peer-urls"}
     if not is_identified and len(request.state.rows) > 1:

@@ -24,7 +24,7 @@ from etcdtui.ops.arguments.rolling import HealthyAgain
 from etcdtui.ops.arguments.settings import Reconfigure
 from etcdtui.ops.arguments.settings import Restart as Restart
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.executors import Context, executor, report_progress, startable, stop
+from etcdtui.ops.engine.executors import Context, executor, report_progress, stop
 from etcdtui.ops.engine.plan import Args, Step
 from etcdtui.ops.engine.verifications import CheckResult, run_check
 from etcdtui.ops.engine.waiting import WaitEnd, wait_for
@@ -32,10 +32,9 @@ from etcdtui.ops.nodes import start_stop as nodes
 from etcdtui.ops.rolling import steps as rolling_steps
 from etcdtui.ops.rolling.executors import start_again
 from etcdtui.ops.statefulset import rolling as pods
-from etcdtui.providers.base import STOP_TIMEOUT, Credentialed
-from etcdtui.providers.capabilities import managed
+from etcdtui.providers.base import STOP_TIMEOUT
+from etcdtui.providers.capabilities import lifecycle_of, settings_of
 from etcdtui.providers.operation import Operation, joined
-from etcdtui.providers.traits import traits
 
 STARTUP_PERIOD = 2.0
 """Seconds that a process must keep running to count as started, if etcd's API cannot be asked."""
@@ -74,7 +73,7 @@ class NodeChange:
     """Seconds to wait for the verifier."""
     settings: Changes = field(default_factory=dict)
     settings_paths: tuple[str, ...] = ()
-    """The paths from `ManagesNodes.preview_settings`."""
+    """The paths from `Settings.preview_settings`."""
 
 
 def change_steps(
@@ -87,7 +86,7 @@ def change_steps(
     """
     for change in changes:
         if change.paths:
-            managed(request.provider).check_files(change.node, change.paths)
+            settings_of(request.provider).check_files(change.node, change.paths)
     backup_id = request.plan_id + tag
     if restart is not Restart.ROLLING:
         return tuple(_step(request, change, restart, backup_id) for change in changes)
@@ -131,9 +130,9 @@ def _step(
 def _restart_calls(request: Request, name: str) -> tuple[list[Operation], list[Operation]]:
     """Return the calls before and after the edit."""
     provider, node = request.provider, request.state.node(name)
-    if traits(provider).restarts_nodes:
+    if provider.orchestration is not None:
         return [], [pods.restart_operation(provider, node)] if node else []
-    return [startable(provider).plan_stop(name)], [startable(provider).plan_start(name)]
+    return [lifecycle_of(provider).plan_stop(name)], [lifecycle_of(provider).plan_start(name)]
 
 
 @executor(Reconfigure)
@@ -170,10 +169,10 @@ def _reconfigure(args: Reconfigure, context: Context) -> StepResult:
 def _write(args: Reconfigure, context: Context, files: Mapping[str, bytes]) -> StepResult:
     provider, result = context.provider, StepResult("")
     if files:
-        result = result.then(managed(provider).replace_files(args.node, files, args.backup))
+        result = result.then(settings_of(provider).replace_files(args.node, files, args.backup))
         _reload_credentials(context)
     if args.settings:
-        apply = managed(provider).apply_settings
+        apply = settings_of(provider).apply_settings
         result = result.then(apply(args.node, args.settings, args.settings_paths, args.backup))
     return result
 
@@ -181,18 +180,19 @@ def _write(args: Reconfigure, context: Context, files: Mapping[str, bytes]) -> S
 def _restore(args: Reconfigure, context: Context) -> StepResult:
     provider, result = context.provider, StepResult("")
     if args.settings_paths:
-        result = result.then(managed(provider).revert_settings(args.node, args.settings_paths, args.backup))
+        result = result.then(
+            settings_of(provider).revert_settings(args.node, args.settings_paths, args.backup)
+        )
     if args.paths:
-        result = result.then(managed(provider).restore_files(args.node, args.paths, args.backup))
+        result = result.then(settings_of(provider).restore_files(args.node, args.paths, args.backup))
         _reload_credentials(context)
     return result
 
 
 def _reload_credentials(context: Context) -> None:
     """etcdtui may connect with the files that were replaced, and has cached them."""
-    if isinstance(context.provider, Credentialed):
-        with suppress(EtcdtuiError):
-            context.provider.renew_credentials()
+    with suppress(EtcdtuiError):
+        context.provider.observer.renew_credentials()
 
 
 def _with_restart(args: Reconfigure, context: Context, edit: Callable[[], StepResult]) -> StepResult:
@@ -200,12 +200,12 @@ def _with_restart(args: Reconfigure, context: Context, edit: Callable[[], StepRe
     if not args.restarts:
         return edit()
     name, old_run, size = args.node, "", largest_database(context.state())
-    if traits(context.provider).restarts_nodes:
+    if context.provider.orchestration is not None:
         edited, timeout = edit(), nodes.RENEW_TIMEOUT
         old_run = pods.restart_pod(context, name)
     else:
         # Stop first: the kubelet would react to an edited manifest, and stopping saves a process's old flags.
-        stop(startable(context.provider), name, STOP_TIMEOUT)
+        stop(lifecycle_of(context.provider), name, STOP_TIMEOUT)
         edited, timeout = edit(), rolling_steps.SETTLE_TIMEOUT
         start_again(name, context)
 

@@ -7,10 +7,8 @@ import json
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from typing import Protocol, runtime_checkable
 
 from etcdtui.config import writer
-from etcdtui.config.profiles import Profile
 from etcdtui.debug_log import suppress
 from etcdtui.errors import AlreadyDone, EtcdtuiError, GuardRefused, NodeError, UsageError
 from etcdtui.etcd.api import EtcdReader
@@ -37,9 +35,8 @@ from etcdtui.ops.nodes.restart_check import check_restart
 from etcdtui.ops.recovery.v2_keys import existing_keys
 from etcdtui.ops.rolling import steps as rolling_steps
 from etcdtui.ops.settings.reconfigure import NodeChange, change_steps, verifier
-from etcdtui.providers.base import HasLogs, Provider
-from etcdtui.providers.capabilities import is_managed, managed
-from etcdtui.providers.settings.node_config import HasNodeConfig
+from etcdtui.providers.base import Provider
+from etcdtui.providers.capabilities import is_managed, settings_of
 from etcdtui.providers.settings.node_files import FileEdit
 from etcdtui.suggestions import Command
 
@@ -51,9 +48,9 @@ _LOGGED = ("snapshot-count", "heartbeat-interval", "election-timeout", "max-requ
 
 def read_settings(provider: Provider, node: str) -> MemberSettings:
     """Return the settings of a node's next start. Raises ProviderError."""
-    if not isinstance(provider, HasNodeConfig):
+    if provider.inspector.node_config is None:
         raise UsageError(f"{provider.name}: {provider.kind} providers cannot read etcd's settings")
-    return provider.node_config(node).settings
+    return provider.inspector.node_config(node).settings
 
 
 # -- running values ------------------------------------------------------------------------
@@ -62,7 +59,9 @@ def read_settings(provider: Provider, node: str) -> MemberSettings:
 def _logged_values(provider: Provider, node: str) -> dict[str, str]:
     """Return the settings that etcd logged at its last start, if that line is still near the end."""
     with suppress(EtcdtuiError, ValueError):
-        lines = provider.log_tail(node, LOG_LINES) if isinstance(provider, HasLogs) else ()
+        lines = (
+            provider.inspector.logs.log_tail(node, LOG_LINES) if provider.inspector.logs is not None else ()
+        )
         # etcd 3.4's default logger omits the settings, and an earlier run must not be taken for this one.
         for line in reversed(last_run(lines)):
             if '"starting an etcd server"' in line:  # text of etcd
@@ -76,7 +75,7 @@ def _mismatch(
 ) -> str:
     """Return the first difference between the changes and what a member runs with; empty if none."""
     node = row.node.name if row.node else row.name
-    started_with = managed(provider).running_settings(node)
+    started_with = provider.inspector.running_settings(node)
     if started_with is None:
         return f"the settings of the process on {node} cannot be read"
     # A lower log level or another destination leaves the line of an earlier start as the last one.
@@ -148,7 +147,7 @@ def _plan(request: Request, action: str, title: str, closing: str, changes: Chan
     edits: dict[str, tuple[FileEdit, ...]] = {}
     for row, node in rolling.pairs:
         _validate(state, row, current[node.name], changes)
-        own = managed(provider).preview_settings(node.name, changes)
+        own = settings_of(provider).preview_settings(node.name, changes)
         is_written = all(is_same(n, current[node.name].get(n) or None, v) for n, v in changes.items())
         if not own and not is_written:
             where = ", ".join(
@@ -236,7 +235,7 @@ def _check_v2_keys(request: Request, current: Iterable[MemberSettings], changes:
 def review_lines(provider: Provider, edits: Mapping[str, Sequence[FileEdit]]) -> Iterator[Note]:
     """Yield a diff for each file, and the provider's remarks."""
     yield from diff_notes(edits)
-    remarks = (managed(provider).settings_remarks(node, own) for node, own in sorted(edits.items()))
+    remarks = (settings_of(provider).settings_remarks(node, own) for node, own in sorted(edits.items()))
     yield from dict.fromkeys(remark for own in remarks for remark in own)
 
 
@@ -281,14 +280,9 @@ def _after_nospace(
 # -- the profile of a bootstrapped cluster ---------------------------------------------------
 
 
-@runtime_checkable
-class _HasProfile(Protocol):
-    profile: Profile
-
-
 def bootstrap_of(provider: Provider) -> object:
     """Return the `bootstrap` section of the provider's profile, or None."""
-    return getattr(provider.profile, "bootstrap", None) if isinstance(provider, _HasProfile) else None
+    return provider.bootstrap.profile.bootstrap if provider.bootstrap is not None else None
 
 
 def profile_step(
@@ -299,15 +293,15 @@ def profile_step(
     Args:
         changes: by dotted key below ``bootstrap``. None removes a key.
     """
-    if not isinstance(provider, _HasProfile) or bootstrap_of(provider) is None or not changes:
+    if provider.bootstrap is None or not changes:
         return (), ()
-    file = provider.profile.config_file
+    file = provider.bootstrap.profile.config_file
     text = ", ".join(f"{key}: {'(removed)' if value is None else value}" for key, value in changes.items())
     try:
         if file is None:
             raise UsageError("the profile is not in a configuration file")
         writer.check_writable(file)
-        written, old = writer.with_bootstrap_values(file, provider.profile.name, changes)
+        written, old = writer.with_bootstrap_values(file, provider.bootstrap.profile.name, changes)
     except EtcdtuiError as error:
         return (), (warning(f"update `bootstrap` in the profile yourself ({text}): {error.message}"),)
     if written.before == written.after:
@@ -320,15 +314,14 @@ def profile_step(
 @executor(UpdateProfile)
 def _write_profile(args: UpdateProfile, context: Context) -> str:
     provider = context.provider
-    if not isinstance(provider, _HasProfile) or provider.profile.config_file is None:
+    if provider.bootstrap is None or provider.bootstrap.profile.config_file is None:
         raise UsageError("the profile is not in a configuration file")
     written, _ = writer.with_bootstrap_values(
-        provider.profile.config_file, provider.profile.name, args.values
+        provider.bootstrap.profile.config_file, provider.bootstrap.profile.name, args.values
     )
     writer.save(written)
-    if replan := getattr(provider, "replan", None):
-        replan(getattr(written.profile, "bootstrap", None))
-    return f"updated profile {provider.profile.name} in {written.file}"
+    provider.bootstrap.replan(getattr(written.profile, "bootstrap", None))
+    return f"updated profile {provider.bootstrap.profile.name} in {written.file}"
 
 
 SET = Action(

@@ -1,1 +1,1 @@
-"""The steps and checks that only StatefulSets need. No other code checks for `Orchestrated`."""
+"""The steps and checks that only StatefulSets need."""

@@ -42,17 +42,20 @@ from etcdtui.ops.statefulset.nodes import has_member_scripts
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.operation import Operation, joined
-from etcdtui.providers.orchestrated import Orchestrated, orchestrated
+from etcdtui.providers.orchestrated import orchestrated
 from etcdtui.suggestions import Command
 
 
 def require_removable(provider: Provider, node: str) -> None:
     """Raise GuardRefused if a pod cannot be removed together with its member."""
-    if not isinstance(provider, Orchestrated):
+    if provider.orchestration is None:
         return
     # A preStop script that removes the member prevents a stop, but not a removal.
-    is_last = provider.manages_members() and node == provider.removal_order()[0]
-    if not is_last and (reason := provider.stop_blocked_reason(node)):
+    is_last = (
+        provider.orchestration.replicas.manages_members()
+        and node == provider.orchestration.replicas.removal_order()[0]
+    )
+    if not is_last and (reason := provider.orchestration.pods.stop_blocked_reason(node)):
         hint, command = "give it a new member and volume", Command("replace-member", (sanitize(node),))
         raise GuardRefused(f"its node must be removed too: {reason}", hint, command=command)
 
@@ -74,7 +77,7 @@ def require_reachable_peers(state: ClusterState) -> None:
 
 def discard_step(provider: Provider, node: str, peer_urls: tuple[str, ...], label: str) -> Step:
     """Return the step that deletes the data of a removed pod. `label` names the pod in the title."""
-    call = orchestrated(provider).plan_discard(node)
+    call = orchestrated(provider).replicas.plan_discard(node)
     guards = (NoMember(node, peer_urls),)
     return Step.of(DiscardData(node), f"delete the data of {label}", call, guards=guards)
 
@@ -82,7 +85,7 @@ def discard_step(provider: Provider, node: str, peer_urls: tuple[str, ...], labe
 def discard_old_steps(provider: Provider, new_node: NewNode) -> list[Step]:
     """Return the step that deletes data left by a previous pod of the same name, if there is any."""
     node = new_node.name
-    if not isinstance(provider, Orchestrated) or not provider.has_old_data(node):
+    if provider.orchestration is None or not provider.orchestration.replicas.has_old_data(node):
         return []
     return [discard_step(provider, node, (new_node.peer_url,), f"the previous {sanitize(node)}")]
 
@@ -95,12 +98,15 @@ def with_halt(provider: Provider, steps: list[Step]) -> list[Step]:
     if doubt := halt_guard(provider, remove.node):
         return list(with_guard(steps, doubt))
     remove = remove.with_args(RemoveMember(**OfMember.read(remove.args).ref, halt=True))
-    return [*before, remove.with_call(joined((remove.call, orchestrated(provider).plan_halt(remove.node))))]
+    return [
+        *before,
+        remove.with_call(joined((remove.call, orchestrated(provider).pods.plan_halt(remove.node)))),
+    ]
 
 
 def halt_guard(provider: Provider, node: str) -> HaltIsCertain | None:
     """Return the guard that takes the place of a halt that would fail."""
-    doubt = orchestrated(provider).halt_doubt(node)
+    doubt = orchestrated(provider).pods.halt_doubt(node)
     text = f"{node} cannot be halted, so it may still run and change the member list: {doubt}"
     return HaltIsCertain(sanitize(text)) if doubt else None
 
@@ -112,7 +118,7 @@ def halt_guard(provider: Provider, node: str) -> HaltIsCertain | None:
 def halt(args: HaltNode, context: Context) -> str:
     """Halt a pod. A failure is final, because only a new plan can continue without the halt."""
     try:
-        orchestrated(context.provider).plan_halt(args.node).run()
+        orchestrated(context.provider).pods.plan_halt(args.node).run()
     except ProviderError as error:
         hint = "check the pod and its machine, then run the action again"
         raise NodeError(f"{sanitize(args.node)} was not halted: {error.message}", hint, final=True) from None
@@ -121,12 +127,12 @@ def halt(args: HaltNode, context: Context) -> str:
 
 @executor(SetSize)
 def _set_size(args: SetSize, context: Context) -> Operation:
-    return orchestrated(context.provider).plan_size(args.size)
+    return orchestrated(context.provider).replicas.plan_size(args.size)
 
 
 @executor(DiscardData)
 def _discard(args: DiscardData, context: Context) -> Operation:
-    return orchestrated(context.provider).plan_discard(args.node)
+    return orchestrated(context.provider).replicas.plan_discard(args.node)
 
 
 @executor(ReplaceVolume)
@@ -136,7 +142,6 @@ def _empty(args: ReplaceVolume, context: Context) -> Done:
     A pod that keeps restarting may already have joined as the new member. Its volumes then hold that member's
     data and must not be deleted.
     """
-    provider = orchestrated(context.provider)
     member = member_by_urls(context.fresh().members, args.peer_urls)
     if member is None and not args.registers_itself:
         raise Refused(
@@ -144,7 +149,7 @@ def _empty(args: ReplaceVolume, context: Context) -> Done:
         )
     if member is not None and member.started:
         return f"{sanitize(args.node)} has joined already, with its current volume"
-    return provider.plan_replace_volume(args.node, args.marks)
+    return orchestrated(context.provider).replicas.plan_replace_volume(args.node, args.marks)
 
 
 @guard(JoinIsCertain)
@@ -204,7 +209,9 @@ class DisruptionBudget:
 
     def __init__(self, provider: Provider) -> None:
         self.provider = provider
-        self.now = provider.min_available() if isinstance(provider, Orchestrated) else None
+        self.now = (
+            provider.orchestration.budget.min_available() if provider.orchestration is not None else None
+        )
         """``minAvailable`` after the steps planned so far. None if etcdtui does not manage the budget."""
 
     def around_addition(self, voters: int, steps: Sequence[Step]) -> list[Step]:
@@ -224,21 +231,27 @@ class DisruptionBudget:
 
     def remarks(self, voters: int) -> tuple[Note, ...]:
         """Return warnings about budgets that etcdtui does not manage and that do not fit this voter count."""
-        return self.provider.budget_notes(voters) if isinstance(self.provider, Orchestrated) else ()
+        return (
+            self.provider.orchestration.budget.budget_notes(voters)
+            if self.provider.orchestration is not None
+            else ()
+        )
 
     def _set_to(self, nodes: int, *, back: bool = True) -> list[Step]:
-        if self.now in (None, nodes) or not isinstance(self.provider, Orchestrated):
+        if self.now in (None, nodes) or self.provider.orchestration is None:
             return []
         undo = _budget_step(self.provider, self.now) if back and self.now is not None else None
         self.now = nodes
         return [_budget_step(self.provider, nodes, undo)]
 
 
-def _budget_step(provider: Orchestrated, nodes: int, undo: Step | None = None) -> Step:
+def _budget_step(provider: Provider, nodes: int, undo: Step | None = None) -> Step:
     title = f"require at least {plural(nodes, 'available pod')} (PodDisruptionBudget)"
-    return Step.of(SetMinAvailable(nodes), title, provider.plan_min_available(nodes), undo=undo)
+    return Step.of(
+        SetMinAvailable(nodes), title, orchestrated(provider).budget.plan_min_available(nodes), undo=undo
+    )
 
 
 @executor(SetMinAvailable)
 def _set_min_available(args: SetMinAvailable, context: Context) -> Operation:
-    return orchestrated(context.provider).plan_min_available(args.keep)
+    return orchestrated(context.provider).budget.plan_min_available(args.keep)

@@ -43,7 +43,7 @@ from etcdtui.ops.rolling.checks import is_healthy
 from etcdtui.ops.statefulset import members as pods
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import NewNode
-from etcdtui.providers.orchestrated import Orchestrated, orchestrated
+from etcdtui.providers.orchestrated import orchestrated
 from etcdtui.suggestions import Command
 
 JOIN_TIMEOUT = 300.0
@@ -61,7 +61,7 @@ adds more delay.
 
 def scale(request: Request, wanted: int) -> Scaling:
     """Plan to add or remove the pods with the highest ordinals, and to remove members that have no pod."""
-    state, order = request.state, orchestrated(request.provider).removal_order()
+    state, order = request.state, orchestrated(request.provider).replicas.removal_order()
     without_node = [row for row in state.rows if row.member is not None and row.node is None]
     if elsewhere := [row for row in without_node if is_healthy(state, row)]:
         raise GuardRefused(
@@ -88,8 +88,8 @@ def _grow(request: Request, wanted: int, now: int) -> Scaling:
     provider, numbered, state = request.provider, orchestrated(request.provider), request.state
     members_steps.require_healthy(state)
     pods.require_reachable_peers(state)
-    new_nodes = numbered.next_nodes(wanted - now)
-    scripted = [new_node for new_node in new_nodes if numbered.registers_itself(new_node.name)]
+    new_nodes = numbered.replicas.next_nodes(wanted - now)
+    scripted = [new_node for new_node in new_nodes if numbered.replicas.registers_itself(new_node.name)]
     learner, max_learners = members_steps.learners(state), members_steps.max_learners(request)
     steps, budget = list[Step](), pods.DisruptionBudget(provider)
     for number, new_node in enumerate(new_nodes, now + 1):
@@ -119,12 +119,12 @@ def _shrink(
     for orphan in without_node:
         if orphan.member is not None:
             steps += members_steps.remove_steps(state, orphan, orphan.member, exclude)
-    size = len(numbered.removal_order())
+    size = len(numbered.replicas.removal_order())
     budget = pods.DisruptionBudget(provider)
     for name in going:
         size -= 1
         row, node = rows.get(name), nodes_by_name[name]
-        if numbered.registers_itself(name):
+        if numbered.replicas.registers_itself(name):
             removal = _scripted_removal_steps(provider, state, row, node, size, exclude)
         elif row is not None and row.member is not None:
             removal = members_steps.removal_steps(provider, state, row, row.member, exclude)
@@ -138,7 +138,7 @@ def _shrink(
     notes: Notes = (
         size_note(wanted),
         "nodes are removed in reverse ordinal order, each after its member is gone from the member list",
-        *([effect(deleted)] if request.options.get("delete_data") else numbered.removal_notes()),
+        *([effect(deleted)] if request.options.get("delete_data") else numbered.pods.removal_notes()),
         *_size_remarks(budget, wanted),
     )
     return Scaling(steps, notes, removed=(*(row.name for row in without_node), *going), dangerous=True)
@@ -146,18 +146,20 @@ def _shrink(
 
 def _resized_steps(provider: Provider, members: int) -> list[Step]:
     """Return the step that updates the member count in the node settings, if the profile defines them."""
-    call = provider.plan_resize(members) if isinstance(provider, Orchestrated) else None
+    call = provider.orchestration.owner.plan_resize(members) if provider.orchestration is not None else None
     title = f"update the settings to {plural(members, 'member')}"
     return [Step.of(ResizeSettings(members), title, call)] if call else []
 
 
 @executor(ResizeSettings)
 def _resize(args: ResizeSettings, context: Context) -> Done:
-    return orchestrated(context.provider).plan_resize(args.members) or "the profile has no node settings"
+    return (
+        orchestrated(context.provider).owner.plan_resize(args.members) or "the profile has no node settings"
+    )
 
 
 def _size_remarks(budget: pods.DisruptionBudget, voters: int) -> tuple[Note | str, ...]:
-    return *budget.remarks(voters), *orchestrated(budget.provider).resize_notes(voters)
+    return *budget.remarks(voters), *orchestrated(budget.provider).owner.resize_notes(voters)
 
 
 # -- pods whose scripts add and remove their members ---------------------------------------
@@ -172,7 +174,7 @@ def _scripted_join_steps(provider: Provider, new_node: NewNode, size: int) -> li
         Step.of(
             SetSize(size, node),
             f"scale to {plural(size, 'node')}: {name} adds its own member",
-            orchestrated(provider).plan_size(size),
+            orchestrated(provider).replicas.plan_size(size),
             guards=(OthersHealthy(), NoMember(node, urls), *_join_guards(provider, node)),
             verify=NodeRunState(node, states=("running", "starting", "failed")),
             verify_timeout=REGISTRATION_TIMEOUT,
@@ -192,7 +194,7 @@ def _joined_step(node: str, peer_urls: tuple[str, ...]) -> Step:
 
 def _join_guards(provider: Provider, node: str) -> tuple[JoinIsCertain, ...]:
     """Return a guard that requires an override if the pod may bootstrap its own cluster."""
-    doubt = orchestrated(provider).join_doubt(node)
+    doubt = orchestrated(provider).replicas.join_doubt(node)
     return (JoinIsCertain(sanitize(doubt)),) if doubt else ()
 
 
@@ -242,7 +244,7 @@ def _shrink_step(provider: Provider, size: int, node: str, guards: tuple[AnyChec
     return Step.of(
         SetSize(size, node),
         f"scale to {plural(size, 'node')}: remove {sanitize(node)}",
-        orchestrated(provider).plan_size(size),
+        orchestrated(provider).replicas.plan_size(size),
         guards=guards,
         verify=NodeDecommissioned(node),
         verify_timeout=LEAVE_TIMEOUT,
@@ -265,7 +267,9 @@ def replacement_steps(request: Request, row: EndpointRow, new_node: NewNode, vot
     elif doubt := pods.halt_guard(provider, node):
         steps, guards = [], checks(*guards, doubt)
     else:
-        steps = [Step.of(HaltNode(node), f"halt {sanitize(node)}", orchestrated(provider).plan_halt(node))]
+        steps = [
+            Step.of(HaltNode(node), f"halt {sanitize(node)}", orchestrated(provider).pods.plan_halt(node))
+        ]
     steps += _rejoin_steps(request, new_node)
     steps += _resized_steps(provider, len(state.members) + (row.member is None))
     steps[0] = replace(steps[0], guards=(*guards, *steps[0].guards, *_volume_guards(request, row, node)))
@@ -275,7 +279,7 @@ def replacement_steps(request: Request, row: EndpointRow, new_node: NewNode, vot
 def _volume_guards(request: Request, row: EndpointRow, node: str) -> tuple[Check, ...]:
     """Return the guards against deleting data that the other members do not have."""
     guards = nodes.kept_data(request.provider, row, row.node) if row.node and row.member else ()
-    reason = orchestrated(request.provider).foreign_data_reason(node)
+    reason = orchestrated(request.provider).replicas.foreign_data_reason(node)
     if not reason and (status := row.reading.answer) is not None and not request.state.is_ours(status):
         reason = f"{node} runs another cluster ({status.cluster_id:x}), which may have accepted writes"
     return checks(*guards, *([DataIsOlder(node, sanitize(reason), loses_data=True)] if reason else []))
@@ -286,13 +290,13 @@ def _rejoin_steps(request: Request, new_node: NewNode) -> list[Step]:
 
     The member is added first, because the pod starts automatically as soon as it has a new volume.
     """
-    provider, node, urls = orchestrated(request.provider), new_node.name, (new_node.peer_url,)
-    who, registers_itself = OfMember(None, urls, node), provider.registers_itself(node)
-    uids = provider.volume_uids(node)
+    replicas, node, urls = orchestrated(request.provider).replicas, new_node.name, (new_node.peer_url,)
+    who, registers_itself = OfMember(None, urls, node), replicas.registers_itself(node)
+    uids = replicas.volume_uids(node)
     empty = Step.of(
         ReplaceVolume(node, uids, urls, registers_itself),
         f"replace the volume of {sanitize(node)} and delete its data",
-        provider.plan_replace_volume(node, uids),
+        replicas.plan_replace_volume(node, uids),
         guards=(HoldsNoVote(**who.ref), *_join_guards(request.provider, node)),
         verify=NodeRunState(node, states=("running", "starting")),
         verify_timeout=members_steps.START_TIMEOUT,

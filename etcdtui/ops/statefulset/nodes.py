@@ -4,31 +4,33 @@ from __future__ import annotations
 
 from etcdtui.errors import GuardRefused, UsageError
 from etcdtui.model.notes import Note
-from etcdtui.providers.orchestrated import Orchestrated
+from etcdtui.providers.base import Provider
 
 
-def loss_reason(provider: object, node: str) -> str:
+def loss_reason(provider: Provider, node: str) -> str:
     """Return the reason why a node may lose its data when it stops; empty if the data persists."""
-    return provider.loss_reason(node) if isinstance(provider, Orchestrated) else ""
+    return provider.orchestration.pods.loss_reason(node) if provider.orchestration is not None else ""
 
 
-def owner_remarks(provider: object) -> tuple[Note, ...]:
+def owner_remarks(provider: Provider) -> tuple[Note, ...]:
     """Return warnings about other controllers that manage the nodes and may revert a change."""
-    return provider.owner_remarks() if isinstance(provider, Orchestrated) else ()
+    return provider.orchestration.pods.owner_remarks() if provider.orchestration is not None else ()
 
 
-def has_member_scripts(provider: object) -> bool:
+def has_member_scripts(provider: Provider) -> bool:
     """Return whether scripts on the nodes change the member list, and may delete a node's data."""
-    return isinstance(provider, Orchestrated) and provider.manages_members()
+    return provider.orchestration is not None and provider.orchestration.replicas.manages_members()
 
 
-def require_stoppable(provider: object, node: str) -> None:
+def require_stoppable(provider: Provider, node: str) -> None:
     """Raise UsageError if the node cannot be stopped alone."""
-    if isinstance(provider, Orchestrated) and (why := provider.stop_blocked_reason(node)):
+    if provider.orchestration is not None and (why := provider.orchestration.pods.stop_blocked_reason(node)):
         raise UsageError(why)
 
 
-def require_restartable(provider: object, node: str) -> None:
+def require_restartable(provider: Provider, node: str) -> None:
     """Raise GuardRefused if the StatefulSet would not start the node again after it stops."""
-    if isinstance(provider, Orchestrated) and (why := provider.return_blocked_reason(node)):
+    if provider.orchestration is not None and (
+        why := provider.orchestration.pods.return_blocked_reason(node)
+    ):
         raise GuardRefused(why, "first fix the pods that are not ready")

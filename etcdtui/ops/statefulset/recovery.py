@@ -21,19 +21,21 @@ from etcdtui.ops.engine.plan import Check, Step
 from etcdtui.ops.nodes import start_stop as nodes
 from etcdtui.providers.base import Provider
 from etcdtui.providers.operation import Operation
-from etcdtui.providers.orchestrated import Orchestrated, orchestrated
+from etcdtui.providers.orchestrated import orchestrated
 
 
 def dry_run_steps(provider: Provider) -> tuple[Step, ...]:
     """Return a dry run step if the provider supports one. Raises ProviderError if it cannot restore."""
-    if not isinstance(provider, Orchestrated):
+    if provider.orchestration is None:
         return ()
-    return (Step.of(DryRunRestore(), "dry run of the restore", provider.plan_dry_run()),)
+    return (
+        Step.of(DryRunRestore(), "dry run of the restore", provider.orchestration.volumes.plan_dry_run()),
+    )
 
 
 @executor(DryRunRestore)
 def _dry_run(_args: DryRunRestore, context: Context) -> Operation:
-    return orchestrated(context.provider).plan_dry_run()
+    return orchestrated(context.provider).volumes.plan_dry_run()
 
 
 def stop_step(provider: Provider, pods: Sequence[Node]) -> Step:
@@ -55,11 +57,13 @@ def _start_all(provider: Provider, awaited: Sequence[Node]) -> Step:
 
 def archive_former_steps(provider: Provider, archive_id: str) -> Iterator[Step]:
     """Yield a step for each volume without a pod, on which scaling up would start the old cluster."""
-    if isinstance(provider, Orchestrated):
-        for node in provider.former_nodes():
+    if provider.orchestration is not None:
+        for node in provider.orchestration.volumes.former_nodes():
             title = f"archive the data of the former pod {sanitize(node)}"
             yield Step.of(
-                ArchiveFormerNode(node, archive_id), title, provider.plan_archive_former(node, archive_id)
+                ArchiveFormerNode(node, archive_id),
+                title,
+                provider.orchestration.volumes.plan_archive_former(node, archive_id),
             )
 
 
@@ -67,7 +71,7 @@ def archive_former_steps(provider: Provider, archive_id: str) -> Iterator[Step]:
 def _archive_former(args: ArchiveFormerNode, context: Context) -> StepResult:
     """Archive the data. The new cluster serves by now, so a failure is only a warning."""
     try:
-        return orchestrated(context.provider).plan_archive_former(args.node, args.shelf).run()
+        return orchestrated(context.provider).volumes.plan_archive_former(args.node, args.shelf).run()
     except ProviderError as error:
         text = f"{sanitize(args.node)} may still have its old data"
         advice = "delete its PVC before you raise the replicas, or the old cluster can start again"
@@ -83,7 +87,7 @@ def save_database_step(request: Request, node: str, path: Path) -> Step:
     return Step.of(
         SaveStoppedNode(node, str(path), request.state.name, f"{known:x}" if known is not None else ""),
         f"save the database of {sanitize(node)}",
-        orchestrated(request.provider).plan_read_database(node, lambda _size, _chunks: ""),
+        orchestrated(request.provider).volumes.plan_read_database(node, lambda _size, _chunks: ""),
     )
 
 
@@ -107,4 +111,4 @@ def _save_database(args: SaveStoppedNode, context: Context) -> Done:
     if path.exists():
         # An interrupted run of this step has written it.
         return saved(snapshots.snapshot_status(path))
-    return orchestrated(context.provider).plan_read_database(args.node, save)
+    return orchestrated(context.provider).volumes.plan_read_database(args.node, save)

@@ -10,13 +10,13 @@ from etcdtui.model.cluster import Node, RunState
 from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.rolling import PullImage, RestartWithVersion, SwitchVersion
 from etcdtui.ops.engine.action import Field, Kind, Request
-from etcdtui.ops.engine.executors import Context, executor, startable
+from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.plan import AnyCheck, Step
 from etcdtui.ops.nodes import start_stop as nodes
 from etcdtui.providers.base import Provider
+from etcdtui.providers.capabilities import lifecycle_of
 from etcdtui.providers.operation import Operation, joined
-from etcdtui.providers.orchestrated import Orchestrated, orchestrated
-from etcdtui.providers.traits import traits
+from etcdtui.providers.orchestrated import orchestrated
 
 PULL_TIMEOUT = 300.0
 """Timeout in seconds for a pod with a new image to become healthy. The image may have to be pulled first."""
@@ -25,19 +25,23 @@ IMAGE_FIELD = Field(
     label="Image",
     kind=Kind.TEXT,
     help="REPOSITORY:TAG; by default the current image, with the version replaced in its tag",
-    offered=lambda provider: traits(provider).runs_images,
+    offered=lambda provider: provider.orchestration is not None,
 )
 
 
 def can_fetch(provider: Provider, version: str) -> bool:
     """Return whether a version can be run although it is not installed."""
-    return isinstance(provider, Orchestrated) and version != "" and provider.can_fetch(version)
+    return (
+        provider.orchestration is not None
+        and version != ""
+        and provider.orchestration.pods.can_fetch(version)
+    )
 
 
 def given_image(request: Request, version: str) -> str:
     """Return the validated option ``--image``, or an empty string. Raises UsageError."""
     given = str(request.options.get("image") or "")
-    if given and not traits(request.provider).runs_images:
+    if given and request.provider.orchestration is None:
         raise UsageError("--image: this cluster does not run in a StatefulSet", "omit the flag")
     if given and not re.fullmatch(rf"[\w./:-]+:v?{re.escape(version)}(?!\d)[\w.-]*", given, re.ASCII):
         hint = f"expected REPOSITORY:TAG, with a tag that starts with {version}"
@@ -47,11 +51,11 @@ def given_image(request: Request, version: str) -> str:
 
 def images(provider: Provider, node: str, version: str, given: str) -> tuple[str, str]:
     """Return a node's current image and its image for a version. Both are empty if it runs no image."""
-    if not isinstance(provider, Orchestrated):
+    if provider.orchestration is None:
         return "", ""
     # This refuses a StatefulSet whose version cannot be changed, even if an image is given.
-    derived = provider.node_image(node, version)
-    return provider.node_image(node), given or derived
+    derived = provider.orchestration.pods.node_image(node, version)
+    return provider.orchestration.pods.node_image(node), given or derived
 
 
 def pull_steps(provider: Provider, steps: Iterable[Step]) -> tuple[Step, ...]:
@@ -65,7 +69,7 @@ def pull_steps(provider: Provider, steps: Iterable[Step]) -> tuple[Step, ...]:
         Step.of(
             pull,
             f"check that {sanitize(pull.image, 200)} can be pulled",
-            orchestrated(provider).plan_pull(pull.beside, pull.image, pull.version),
+            orchestrated(provider).pods.plan_pull(pull.beside, pull.image, pull.version),
         )
         for pull in pulls.values()
     )
@@ -73,7 +77,7 @@ def pull_steps(provider: Provider, steps: Iterable[Step]) -> tuple[Step, ...]:
 
 @executor(PullImage)
 def _pull(args: PullImage, context: Context) -> Operation:
-    return orchestrated(context.provider).plan_pull(args.beside, args.image, args.version)
+    return orchestrated(context.provider).pods.plan_pull(args.beside, args.image, args.version)
 
 
 def upgrade_step(
@@ -81,27 +85,27 @@ def upgrade_step(
 ) -> Step:
     """Return the step that sets a pod's image and restarts it."""
     title = f"restart {sanitize(args.node)} with etcd {sanitize(args.version)}"
-    call = orchestrated(provider).plan_upgrade(args.node, args.image or args.version)
+    call = orchestrated(provider).pods.plan_upgrade(args.node, args.image or args.version)
     return Step.of(args, title, call, guards=guards, verify=verify, verify_timeout=PULL_TIMEOUT)
 
 
 def upgrade_pod(provider: Provider, args: RestartWithVersion) -> Operation:
-    return orchestrated(provider).plan_upgrade(args.node, args.image or args.version)
+    return orchestrated(provider).pods.plan_upgrade(args.node, args.image or args.version)
 
 
 def restart_operation(provider: Provider, node: Node) -> Operation:
     """Return the operation of `restart_pod`. Refuses a pod that loses its data or its member when deleted."""
     nodes.require_kept_data(provider, node)
-    return joined([orchestrated(provider).plan_restart(node.name) or ""])
+    return joined([lifecycle_of(provider).plan_restart(node.name) or ""])
 
 
 def restart_pod(context: Context, name: str) -> str:
     """Restart a pod, or start it if it is stopped. Return the `Node.run` that has to exit, if any."""
     node = context.fresh().node(name)
     if node is None or node.run_state is RunState.STOPPED:
-        startable(context.provider).plan_start(name).perform()
+        lifecycle_of(context.provider).plan_start(name).perform()
         return ""
-    if restart := orchestrated(context.provider).plan_restart(name):
+    if restart := lifecycle_of(context.provider).plan_restart(name):
         restart.run()
     return node.run
 
@@ -109,4 +113,4 @@ def restart_pod(context: Context, name: str) -> str:
 def refresh_mounts(provider: Provider, names: Iterable[str]) -> None:
     """Ask the kubelets to update the mounted files of these pods now."""
     for name in names:
-        orchestrated(provider).refresh_mounts(name)
+        orchestrated(provider).pods.refresh_mounts(name)

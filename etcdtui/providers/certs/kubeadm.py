@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
-from typing import NamedTuple, Protocol, runtime_checkable
+from typing import NamedTuple, Protocol
 
-from etcdtui.errors import NotOffered
 from etcdtui.model.observed.facts import Role
 from etcdtui.providers.operation import Operation
 
@@ -94,15 +93,3 @@ class Kubeadm(Protocol):
 
     def check_kubectl(self) -> str:
         """Wait until a request with kubectl and admin.conf succeeds."""
-
-
-@runtime_checkable
-class HasKubeadm(Protocol):
-    def kubeadm(self, node: str) -> Kubeadm: ...
-
-
-def kubeadm_on(provider: object, node: str) -> Kubeadm:
-    """Raises NotOffered if the provider has no access to hosts."""
-    if not isinstance(provider, HasKubeadm):
-        raise NotOffered("kubeadm needs access to the hosts", "connect with --ssh or --this-host")
-    return provider.kubeadm(node)

@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import NamedTuple, Protocol, runtime_checkable
+from typing import NamedTuple
 
-from etcdtui.config.profiles import TlsPaths
 from etcdtui.errors import GuardRefused
 from etcdtui.providers.certs.neighbors import Neighbor
 from etcdtui.providers.settings.node_config import NodeConfig, tls_paths
@@ -49,17 +48,3 @@ def own_paths(config: NodeConfig) -> dict[str, str]:
     """Return the files that etcdtui may replace: all except CRLs and those for a discovery cluster."""
     paths = tls_paths(config.settings)
     return {name: path for name, path in paths.items() if "crl" not in name and "discovery" not in name}
-
-
-@runtime_checkable
-class HasTlsFiles(Protocol):
-    """A provider whose certificates can be replaced. All methods raise ProviderError."""
-
-    def tls_layout(self, node: str) -> TlsLayout:
-        """Locate a node's TLS files. Changes nothing. Raises GuardRefused if they cannot be replaced."""
-
-    def local_tls(self) -> TlsPaths | None:
-        """Return the files on this machine with which etcdtui connects."""
-
-    def sign_with(self, node: str, key_path: str, data: bytes) -> bytes:
-        """Sign data with a key of a node. A key on a host does not leave it."""

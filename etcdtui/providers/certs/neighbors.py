@@ -3,10 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from contextlib import AbstractContextManager
-from typing import NamedTuple, Protocol, runtime_checkable
-
-from etcdtui.providers.base import Provider
+from typing import NamedTuple
 
 
 class Neighbor(NamedTuple):
@@ -20,9 +17,3 @@ class Neighbor(NamedTuple):
     is_running: bool
     refusal: str = ""
     """The reason why etcdtui cannot restart it, if any."""
-
-
-@runtime_checkable
-class HasNeighbors(Protocol):
-    def open_neighbor(self, node: str, service: str) -> AbstractContextManager[Provider]:
-        """Return a provider whose only node runs this neighbor. Raises ProviderError."""

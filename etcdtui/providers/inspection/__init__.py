@@ -4,9 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Protocol, runtime_checkable
-
-from etcdtui.model.observed.mounts import NodeStorage
 
 TIMEOUT = 12.0
 """Seconds for one command, including all probes that it runs in parallel."""
@@ -37,15 +34,3 @@ class NodeAccess:
     variables: Mapping[str, str] = field(default_factory=dict)
     """The variables of the next start, as `public_variables` returns them."""
     log_command: str = ""
-
-
-@runtime_checkable
-class CanInspect(Protocol):
-    def node_access(self, node: str) -> NodeAccess:
-        """Raises ProviderError if the node is unreachable."""
-
-
-@runtime_checkable
-class HasMounts(Protocol):
-    def node_storage(self, node: str) -> NodeStorage:
-        """Read the node's mounts now, without a prompt. Raises ProviderError or OutcomeUnknown."""

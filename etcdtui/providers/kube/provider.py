@@ -8,14 +8,16 @@ import re
 import shlex
 import threading
 import time
-from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from abc import abstractmethod
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from functools import cached_property, partial
+from functools import cached_property
 from itertools import islice
 from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
 from etcdtui.config.profiles import TlsPaths
+from etcdtui.config.remote import KubeProfile
 from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdError, NodeError, NotPermitted, ProviderError
 from etcdtui.etcd.access import ClientTls, Credentials
@@ -24,14 +26,12 @@ from etcdtui.etcd.errors import EXIT_LOG_LINES, exit_reason
 from etcdtui.model.cluster import ClusterState, Member, Node, RunState
 from etcdtui.model.findings.statefulset import drift
 from etcdtui.model.health import Finding
-from etcdtui.model.notes import Note, warning
 from etcdtui.model.observed.surroundings import public_variables
 from etcdtui.model.state.dependents import Dependent
 from etcdtui.model.state.events import Event, Severity
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown
-from etcdtui.providers.base import LoginPrompter
-from etcdtui.providers.capabilities import managed
+from etcdtui.providers.base import LoginPrompter, Provider
 from etcdtui.providers.endpoints import is_tls, target
 from etcdtui.providers.inspection import NodeAccess
 from etcdtui.providers.kube.connection import permissions
@@ -40,12 +40,7 @@ from etcdtui.providers.kube.connection.kubeconfig import open_access
 from etcdtui.providers.kube.connection.port_forward import PortForward, tunneled
 from etcdtui.providers.kube.connection.websocket import etcdctl_endpoint, execute
 from etcdtui.providers.kube.siblings import (
-    Merge,
-    Method,
-    PartCall,
     Siblings,
-    concat_unique,
-    join_texts,
 )
 from etcdtui.providers.kube.statefulset.node_lock import Lease
 from etcdtui.providers.kube.statefulset.observe.facts import collect_facts, pod_readiness
@@ -57,16 +52,12 @@ from etcdtui.providers.kube.statefulset.settings.password_secret import (
     may_have_root_password,
     read_password,
 )
-from etcdtui.providers.operation import Operation, joined
-from etcdtui.providers.traits import Traits
+from etcdtui.providers.parts.orchestration import Orchestration
+from etcdtui.providers.parts.reading import Inspector
 
 if TYPE_CHECKING:
     from etcdtui.providers.certs.layout import TlsLayout
-    from etcdtui.providers.kube.statefulset.data.data_dir import DataDir
-    from etcdtui.providers.kube.statefulset.ownership.owner_advice import OwnerAdvice
-    from etcdtui.providers.kube.statefulset.pods.lifecycle import Lifecycle
-    from etcdtui.providers.kube.statefulset.pods.scaling import Scaling
-    from etcdtui.providers.kube.statefulset.settings.reconfigure import Reconfiguration
+    from etcdtui.providers.kube.set_parts import SetParts
     from etcdtui.providers.settings.node_config import NodeConfig
 
 FOLLOW_IDLE_TIMEOUT = 3600.0
@@ -149,12 +140,23 @@ class PodLogs(KubeProviderBase):
             raise NodeError(f"{node}: {error.message}", error.hint) from None
 
 
-class KubePods(PodLogs):
+class KubePods(PodLogs, Provider):
     """Reads pods and connects to their etcd. Shared by StatefulSets and static pods."""
 
+    is_remote = True
     reading: Sequence[permissions.Permission] = permissions.READING
     prompter: LoginPrompter | None = None
     _members: Sequence[Member] = ()
+
+    def __init__(
+        self, profile: KubeProfile, *, tls: ClientTls | None = None, credentials: Credentials | None = None
+    ) -> None:
+        super().__init__(profile, tls=tls, credentials=credentials)
+        self.observer = self
+        self.inspector = Inspector(logs=self, node_access=self.node_access, node_config=self.node_config)
+
+    @abstractmethod
+    def node_config(self, node: str) -> NodeConfig: ...
 
     def discover(self, members: Sequence[Member]) -> None:
         self._members = members
@@ -295,7 +297,7 @@ class KubePods(PodLogs):
         return self._tls or (self._reader.tls if self._reader is not None else None)
 
     def renew_credentials(self) -> None:
-        """See `etcdtui.providers.base.Credentialed`. Also reloads the Secrets."""
+        """Also reload the Secrets."""
         super().renew_credentials()
         self._read_password()
         if self._reader is not None and self._tls is None:
@@ -402,120 +404,46 @@ class KubePods(PodLogs):
         return self._state.note() if self._state is not None else ""
 
 
-def _delegate(
-    select: Callable[[KubeProvider], Method], merge: Merge | None = None
-) -> PartCall[KubeProvider, Method]:
-    """Create a `PartCall`. The annotations let mypy infer the signature of the selected method."""
-    return PartCall(select, merge)
-
-
 class KubeProvider(KubePods):
-    """Provider for etcd in a StatefulSet. Implements `Orchestrated` and nearly all other capabilities.
+    """Provider for etcd in a StatefulSet.
 
     If pods of other StatefulSets are members of the cluster, they are included as nodes.
     """
 
-    traits = Traits(
-        restarts_nodes=True, starts_in_order=True, has_volumes=True, runs_images=True, mounts_files=True
-    )
-
-    plan_start = _delegate(lambda kube: kube.lifecycle.plan_start)
-    stop_blocked_reason = _delegate(lambda kube: kube.lifecycle.stop_blocked_reason)
-    plan_stop = _delegate(lambda kube: kube.lifecycle.plan_stop)
-    plan_restart = _delegate(lambda kube: kube.lifecycle.plan_restart)
-    plan_kill = _delegate(lambda kube: kube.lifecycle.plan_kill)
-    plan_stop_all = _delegate(lambda kube: kube.lifecycle.plan_stop_all, joined)
-    start_blocked_reason = _delegate(lambda kube: kube.lifecycle.start_blocked_reason, join_texts)
-    plan_start_all = _delegate(lambda kube: kube.lifecycle.plan_start_all, joined)
-    releases = _delegate(lambda kube: kube.lifecycle.releases)
-    can_fetch = _delegate(lambda kube: kube.lifecycle.can_fetch)
-    node_image = _delegate(lambda kube: kube.lifecycle.node_image)
-    node_release = _delegate(lambda kube: kube.lifecycle.node_release)
-    node_settings = _delegate(lambda kube: kube.reconfiguration.node_settings)
-    try_settings = _delegate(lambda kube: kube.reconfiguration.try_settings)
-    plan_switch = _delegate(lambda kube: kube.lifecycle.plan_switch)
-    plan_upgrade = _delegate(lambda kube: kube.lifecycle.plan_upgrade)
-    loss_reason = _delegate(lambda kube: kube.lifecycle.loss_reason)
-    return_blocked_reason = _delegate(lambda kube: kube.lifecycle.return_blocked_reason)
-    owner_remarks = _delegate(lambda kube: kube.lifecycle.owner_remarks, concat_unique)
-    removal_notes = _delegate(lambda kube: kube.lifecycle.removal_notes, concat_unique)
-
-    budget_notes = _delegate(lambda kube: Budgets(kube).budget_notes, lambda _: ())
-    min_available = _delegate(lambda kube: Budgets(kube).min_available, lambda _: None)
-    plan_min_available = _delegate(lambda kube: Budgets(kube).plan_min_available)
-
-    removal_order = _delegate(lambda kube: kube.scaling.removal_order, concat_unique)
-    propose_nodes = _delegate(lambda kube: kube.scaling.propose_nodes)
-    next_nodes = _delegate(lambda kube: kube.scaling.next_nodes)
-    plan_prepare = _delegate(lambda kube: kube.scaling.plan_prepare)
-    plan_require_data = _delegate(lambda kube: kube.scaling.plan_require_data)
-    plan_decommission = _delegate(lambda kube: kube.scaling.plan_decommission)
-    plan_archive_old_data = _delegate(lambda kube: kube.scaling.plan_archive_old_data)
-    manages_members = _delegate(lambda kube: kube.scaling.manages_members)
-    registers_itself = _delegate(lambda kube: kube.scaling.registers_itself)
-    join_doubt = _delegate(lambda kube: kube.scaling.join_doubt)
-    plan_halt = _delegate(lambda kube: kube.lifecycle.plan_halt)
-    halt_doubt = _delegate(lambda kube: kube.lifecycle.halt_doubt)
-    quarantine_node = _delegate(lambda kube: kube.lifecycle.quarantine_node)
-    foreign_data_reason = _delegate(lambda kube: kube.scaling.foreign_data_reason)
-    plan_size = _delegate(lambda kube: kube.scaling.plan_size)
-    has_old_data = _delegate(lambda kube: kube.scaling.has_old_data)
-    plan_discard = _delegate(lambda kube: kube.scaling.plan_discard)
-    volume_uids = _delegate(lambda kube: kube.scaling.volume_uids)
-    plan_replace_volume = _delegate(lambda kube: kube.scaling.plan_replace_volume)
-
-    read_file = _delegate(lambda kube: kube.reconfiguration.read_file)
-    check_files = _delegate(lambda kube: kube.reconfiguration.check_files)
-    replace_files = _delegate(lambda kube: kube.reconfiguration.replace_files)
-    restore_files = _delegate(lambda kube: kube.reconfiguration.restore_files)
-    preview_settings = _delegate(lambda kube: kube.reconfiguration.preview_settings)
-    apply_settings = _delegate(lambda kube: kube.reconfiguration.apply_settings)
-    running_settings = _delegate(lambda kube: kube.reconfiguration.running_settings)
-    settings_remarks = _delegate(lambda kube: kube.reconfiguration.settings_remarks)
-    revert_settings = _delegate(lambda kube: kube.reconfiguration.restore_files)
-
-    nodes_locked = _delegate(lambda kube: Lease(kube).nodes_locked)
-    lock_nodes = _delegate(lambda kube: Lease(kube).lock_nodes)
-
-    plan_archive = _delegate(lambda kube: kube.data_dir.plan_archive)
-    former_nodes = _delegate(lambda kube: kube.data_dir.former_nodes, concat_unique)
-    plan_archive_former = _delegate(lambda kube: kube.data_dir.plan_archive_former)
-    inspect_data = _delegate(lambda kube: kube.data_dir.inspect_data)
-    inspect_in_place = _delegate(lambda kube: partial(kube.data_dir.inspect_data, may_create_pod=False))
-    data_files = _delegate(lambda kube: kube.data_dir.data_files)
-    scratch_etcd = _delegate(lambda kube: kube.data_dir.scratch_etcd)
-    write_data_file = _delegate(lambda kube: kube.data_dir.write_data_file)
-    plan_unarchive = _delegate(lambda kube: kube.data_dir.plan_unarchive)
-    restore_disks = _delegate(lambda kube: kube.data_dir.restore_disks)
-    plan_dry_run = _delegate(lambda kube: kube.data_dir.plan_dry_run, joined)
-    plan_restore = _delegate(lambda kube: kube.data_dir.plan_restore)
-    plan_read_database = _delegate(lambda kube: kube.data_dir.plan_read_database)
-
-    def describe_start(self, node: str) -> str:
-        return self.plan_start(node).summary
-
-    def describe_stop(self, node: str) -> str:
-        return self.plan_stop(node).summary
-
-    def start_node(self, node: str) -> str:
-        return self.plan_start(node).run().text
-
-    def stop_node(self, node: str, timeout: float) -> str:
-        return self.plan_stop(node, timeout).run().text
+    def __init__(
+        self, profile: KubeProfile, *, tls: ClientTls | None = None, credentials: Credentials | None = None
+    ) -> None:
+        super().__init__(profile, tls=tls, credentials=credentials)
+        self.siblings = Siblings[KubeProvider](self, self._make_sibling)
+        route = self.siblings.route
+        self.locking = Lease(self)
+        self.lifecycle = pods = route(lambda kube: kube.own.lifecycle)
+        self.provisioning = replicas = route(lambda kube: kube.own.scaling)
+        self.data = volumes = route(lambda kube: kube.own.data_dir)
+        self.settings = settings = route(lambda kube: kube.own.reconfiguration)
+        self.orchestration = Orchestration(
+            pods, replicas, volumes, route(Budgets), route(lambda kube: kube.own)
+        )
+        self.inspector = self.inspector._replace(
+            tls_layout=self.tls_layout,
+            dependents=self.dependents,
+            # Looking up a method would import its part now.
+            running_settings=lambda node: settings.running_settings(node),
+            try_settings=lambda node, changes: settings.try_settings(node, changes),
+            inspect_data=lambda node: volumes.inspect_data(node),
+            inspect_in_place=lambda node: volumes.inspect_data(node, may_create_pod=False),
+            needs_helper_pod=True,
+        )
 
     @cached_property
-    def reconfiguration(self) -> Reconfiguration:
-        from etcdtui.providers.kube.statefulset.settings.reconfigure import Reconfiguration
+    def own(self) -> SetParts:
+        """The parts for this StatefulSet alone. `status` does not need their code."""
+        from etcdtui.providers.kube.set_parts import SetParts
 
-        return Reconfiguration(self)
+        return SetParts(self, self.siblings)
 
     def _owner_of(self, node: str) -> KubeProviderBase:
         return self.siblings.of(node)
-
-    @cached_property
-    def siblings(self) -> Siblings[KubeProvider]:
-        """The cluster's other StatefulSets."""
-        return Siblings(self, self._make_sibling)
 
     def node_config(self, node: str) -> NodeConfig:
         from etcdtui.providers.kube.statefulset.settings.node_config import read_config
@@ -532,21 +460,6 @@ class KubeProvider(KubePods):
         from etcdtui.providers.kube.statefulset.settings.tls_files import read_layout
 
         return read_layout(self.siblings.of(node), node, self._client_secret())
-
-    def sign_with(self, node: str, key_path: str, data: bytes) -> bytes:
-        from etcdtui.providers.certs.issue import sign_with
-
-        return sign_with(managed(self).read_file(node, key_path) or b"", data)
-
-    def plan_pull(self, node: str, image: str, version: str) -> Operation:
-        from etcdtui.providers.kube.statefulset.pods.image_pull import plan_pull
-
-        return plan_pull(self.siblings.of(node), image, version)
-
-    def refresh_mounts(self, node: str) -> None:
-        from etcdtui.providers.kube.statefulset.settings.tls_files import refresh_mounts
-
-        refresh_mounts(self.siblings.of(node), node)
 
     def _make_sibling(self, namespace: str, name: str) -> KubeProvider:
         profile = replace(
@@ -582,25 +495,6 @@ class KubeProvider(KubePods):
         super().close()
         self.siblings.close()
 
-    @cached_property
-    def lifecycle(self) -> Lifecycle:
-        from etcdtui.providers.kube.statefulset.pods.lifecycle import Lifecycle
-
-        return Lifecycle(self)
-
-    @cached_property
-    def scaling(self) -> Scaling:
-        from etcdtui.providers.kube.statefulset.pods.scaling import Scaling
-
-        return Scaling(self, self.lifecycle)
-
-    @cached_property
-    def data_dir(self) -> DataDir:
-        """Archives, restores and reads the data of stopped pods."""
-        from etcdtui.providers.kube.statefulset.data.data_dir import DataDir
-
-        return DataDir(self, self.lifecycle, self.scaling)
-
     def findings(self, state: ClusterState) -> tuple[Finding, ...]:
         """Return mismatches between replicas, pods, PVCs and members."""
         if self._state is None:
@@ -620,41 +514,10 @@ class KubeProvider(KubePods):
         """Return a finding for each required permission, and one that shows whether a restore is possible."""
         findings = super().check_permissions(read_only)
         return (
-            findings if read_only or self._reader is None else (*findings, *self.data_dir.restore_findings())
+            findings
+            if read_only or self._reader is None
+            else (*findings, *self.own.data_dir.restore_findings())
         )
-
-    def end_plan(self) -> tuple[Note, ...]:
-        """See `HasOwner.end_plan`."""
-        from etcdtui.providers.kube.statefulset.ownership.handover import hand_over
-
-        return concat_unique(
-            [(*kube.lifecycle.resume_scripts(), *hand_over(kube)) for kube in self.siblings.all()]
-        )
-
-    def _owner_advice(self) -> OwnerAdvice:
-        from etcdtui.providers.kube.statefulset.ownership.owner_advice import OwnerAdvice
-
-        return OwnerAdvice(self)
-
-    def revert_warnings(
-        self, added: Collection[str], removed: Collection[str], version: str
-    ) -> tuple[Note, ...]:
-        return concat_unique(
-            [kube._owner_advice().revert_warnings(added, removed, version) for kube in self.siblings.all()]
-        )
-
-    def tasks_to_keep(self) -> tuple[Note, ...]:
-        return concat_unique([kube._owner_advice().tasks_to_keep() for kube in self.siblings.all()])
 
     def dependents(self, node: str) -> tuple[Dependent, ...]:
         return pod_readiness(self.siblings.of(node).refresh(), node)
-
-    def resize_notes(self, members: int) -> tuple[Note, ...]:
-        self.lifecycle.require_kept(members)
-        unread = (warning(f"{why}: its members may be running") for why in self.siblings.forbidden)
-        return (*unread, *self.owner_remarks())
-
-    def plan_resize(self, members: int) -> Operation | None:
-        """Return None, because the profile has no node settings to update."""
-        del members
-        return None

@@ -17,6 +17,8 @@ OfSet = TypeVar("OfSet", bound=KubeProviderBase)
 """Type of the provider for one StatefulSet."""
 Method = TypeVar("Method", bound=Callable[..., Any])
 
+Part = TypeVar("Part")
+
 
 def join_texts(results: Sequence[str]) -> str:
     """Join the distinct, non-empty results of all StatefulSets with semicolons."""
@@ -28,31 +30,35 @@ def concat_unique(results: Sequence[tuple[Any, ...]]) -> tuple[Any, ...]:
     return tuple(dict.fromkeys(item for result in results for item in result))
 
 
-class PartCall(Generic[OfSet, Method]):
-    """Descriptor that delegates a provider method to one of its lazily imported components.
+def on_all_sets(merge: Merge) -> Callable[[Method], Method]:
+    """Mark a method that `Siblings.route` calls for every StatefulSet. `merge` combines the results."""
 
-    Args:
-        select: returns the component's bound method for a provider. Its signature is the type of the result.
-        merge: combines the results of all StatefulSets. If None, only the StatefulSet that owns the node in
-            the first argument is called.
-    """
+    def mark(method: Method) -> Method:
+        vars(method)["merge"] = merge
+        return method
 
-    def __init__(self, select: Callable[[OfSet], Method], merge: Merge | None = None) -> None:
-        self._select = select
-        self._merge = merge
+    return mark
 
-    def __get__(self, provider: Any, owner: type | None = None) -> Method:
-        if provider is None:
-            return cast(Method, self)
-        if not provider.siblings.found:
-            return self._select(provider)
-        return cast(Method, partial(self._call, provider.siblings))
 
-    def _call(self, siblings: Siblings[OfSet], *args: Any, **options: Any) -> Any:
-        if self._merge is not None:
-            return self._merge([self._select(sibling)(*args, **options) for sibling in siblings.all()])
+class _Routed(Generic[OfSet]):
+    def __init__(self, siblings: Siblings[OfSet], part_of: Callable[[OfSet], object]) -> None:
+        self._siblings = siblings
+        self._part_of = part_of
+
+    def __dir__(self) -> list[str]:
+        return dir(self._part_of(self._siblings.all()[0]))
+
+    def __getattr__(self, name: str) -> Any:
+        own = getattr(self._part_of(self._siblings.all()[0]), name)
+        if not self._siblings.found or not callable(own):
+            return own
+        return partial(self._call, name, getattr(own, "merge", None))
+
+    def _call(self, name: str, merge: Merge | None, /, *args: Any, **options: Any) -> Any:
         node = args[0].name if args and isinstance(args[0], NewNode) else args[0] if args else ""
-        return self._select(siblings.of(str(node)))(*args, **options)
+        sets = self._siblings.all() if merge else [self._siblings.of(str(node))]
+        results = [getattr(self._part_of(one), name)(*args, **options) for one in sets]
+        return merge(results) if merge else results[0]
 
 
 class Siblings(Generic[OfSet]):
@@ -78,6 +84,10 @@ class Siblings(Generic[OfSet]):
 
     def all(self) -> tuple[OfSet, ...]:
         return (self._provider, *self.found.values())
+
+    def route(self, part_of: Callable[[OfSet], Part]) -> Part:
+        """Return a part that passes each call to the StatefulSet of the node in its first argument."""
+        return cast(Part, _Routed(self, part_of))
 
     def of(self, node: str) -> OfSet:
         """Return the provider that owns a node, or the profile's provider if the node is unknown."""

@@ -344,6 +344,14 @@ class LocalCluster:
         used = (self.spec.etcd_path, *(node.etcd_path for node in self.spec.nodes))
         return (*self.offered, *filter(None, used))
 
+    def installed(self) -> dict[str, Binary]:
+        """Return one etcd binary per version, oldest first."""
+        self.refresh()
+        binaries: dict[str, Binary] = {}
+        for binary in find_releases(self.directory, self.known_paths()):
+            binaries.setdefault(binary.version, binary)
+        return dict(sorted(binaries.items(), key=lambda item: version_key(item[0])))
+
     def _usable_binaries(self, names: Sequence[str], result: Started) -> dict[str, Binary]:
         """Return the etcd binary for each node. Nodes without a usable binary get an error in `result`.
 

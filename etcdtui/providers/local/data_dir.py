@@ -5,6 +5,7 @@ from __future__ import annotations
 import contextlib
 import json
 import os
+import shlex
 import shutil
 import signal
 import subprocess
@@ -27,6 +28,7 @@ from etcdtui.paths import replace_file
 from etcdtui.providers.local.binaries import Binary
 from etcdtui.providers.local.cluster import DIRECTORY_LOCK_TIMEOUT, LocalCluster
 from etcdtui.providers.local.cluster_file import JsonFile, locked
+from etcdtui.providers.offline import v2store
 from etcdtui.providers.offline.archive import (
     PART,
     SHELF,
@@ -41,6 +43,7 @@ from etcdtui.providers.offline.data_dir import Disk, LocalFiles, StoredData, ins
 from etcdtui.providers.offline.scratch_etcd import on_this_machine
 from etcdtui.providers.offline.sole_member import RecoverableData, RecoveryTools, SoleMember
 from etcdtui.providers.operation import Operation
+from etcdtui.providers.script import script
 
 ARCHIVES = "aside"
 """Subdirectory of the cluster directory that holds archived data."""
@@ -223,10 +226,11 @@ class LocalData(RecoverableData):
 
 
 class LocalArchive:
-    """`LocalProvider` mixin that reads, archives and restores data directories."""
+    """Reads, archives and restores data directories."""
 
-    directory: Path
-    _cluster: LocalCluster
+    def __init__(self, cluster: LocalCluster) -> None:
+        self._cluster, self.directory = cluster, cluster.directory
+        self.tools = self
 
     def _data(self, node: str) -> LocalData:
         self._cluster.refresh()
@@ -271,9 +275,6 @@ class LocalArchive:
     def plan_archive(self, node: str, archive_id: str) -> Operation:
         return self._data(node).plan_archive(archive_id)
 
-    def plan_archive_old_data(self, node: str, stamp: str = "") -> Operation:
-        return self._data(node).plan_archive_old_data(stamp)
-
     def plan_unarchive(self, node: str, archive_id: str) -> Operation:
         return self._data(node).plan_unarchive(archive_id)
 
@@ -291,6 +292,25 @@ class LocalArchive:
         self, node: str, archive_id: str, *, keep: bool = True, bump: int = 0, sole: SoleMember | None = None
     ) -> Operation:
         return self._data(node).plan_copy(archive_id, keep=keep, bump=bump, sole=sole)
+
+    def plan_v2_check(self, node: str) -> Operation:
+        data = self._cluster.node(node).data_dir
+        # Only etcdutl 3.5 has this command, so use it regardless of the node's version.
+        binaries_3_5 = [
+            binary.path
+            for binary in self._cluster.installed().values()
+            if minor_version(binary.version) == (3, 5)
+        ]
+        tool = str(Path(binaries_3_5[-1]).with_name("etcdutl")) if binaries_3_5 else ""
+        argv = script(v2store.SCRIPT, tool, str(data), str(data / "member" / "wal"))
+
+        def perform() -> str:
+            result = subprocess.run(
+                argv, capture_output=True, text=True, errors="replace", check=False, timeout=v2store.TIMEOUT
+            )
+            return v2store.judge(node, result.returncode, result.stdout)
+
+        return Operation(f"run `etcdutl check v2store` on a copy of {data}", perform, (shlex.join(argv),))
 
 
 def check_no_member(node: str, data_dir: Path) -> None:

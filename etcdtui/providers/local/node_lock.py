@@ -5,6 +5,7 @@ from __future__ import annotations
 import fcntl
 import os
 from pathlib import Path
+from typing import NamedTuple
 
 from etcdtui.errors import NodesLocked, ProviderError, os_errors
 from etcdtui.polling import acquire_flock
@@ -59,3 +60,15 @@ def who_locked(directory: Path) -> NodesLocked | None:
 def _open(directory: Path) -> int:
     with os_errors(ProviderError, f"{directory}: cannot be locked"):
         return os.open(directory / LOCK_FILE, os.O_RDWR | os.O_CREAT | os.O_CLOEXEC, 0o600)
+
+
+class LocalLocking(NamedTuple):
+    directory: Path
+
+    def nodes_locked(self) -> NodesLocked | None:
+        return who_locked(self.directory)
+
+    def lock_nodes(self, holder: str, *, force: bool = False) -> NodeLock:
+        """Take the node lock. `force` is ignored, because the lock is released when its holder exits."""
+        del force
+        return NodeLock(self.directory, holder)

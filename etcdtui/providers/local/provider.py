@@ -1,4 +1,4 @@
-"""The provider for local clusters: lists, starts and stops nodes, reads logs and switches etcd versions."""
+"""The provider for local clusters: launches, watches and shuts down the nodes, and reads their logs."""
 
 from __future__ import annotations
 
@@ -6,53 +6,41 @@ import contextlib
 import shlex
 import signal
 import subprocess
-import time
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from dataclasses import replace
 from functools import partial
 from pathlib import Path
 
 from etcdtui.debug_log import suppress
-from etcdtui.errors import NodeError, NodesLocked, ProviderError, os_errors
+from etcdtui.errors import NodeError, ProviderError, os_errors
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.cluster import ClusterState, Node
 from etcdtui.model.health import Finding
-from etcdtui.model.releases.versions import minor_version, version_key
+from etcdtui.model.releases.versions import version_key
 from etcdtui.polling import wait_until
-from etcdtui.providers.base import STOP_TIMEOUT
-from etcdtui.providers.capabilities import Release
+from etcdtui.providers.base import Provider
 from etcdtui.providers.endpoints import target
 from etcdtui.providers.inspection import NodeAccess
 from etcdtui.providers.local import logs
-from etcdtui.providers.local.binaries import Binary, find_releases, how_to_get_newer, version_of
+from etcdtui.providers.local.binaries import Binary, how_to_get_newer, version_of
 from etcdtui.providers.local.cluster import (
-    DIRECTORY_LOCK_TIMEOUT,
-    JOIN_TIMEOUT,
     LocalCluster,
     Started,
-    check_data,
-    join_error,
-    may_join_later,
 )
 from etcdtui.providers.local.cluster_file import CLUSTER_FILE, locked
 from etcdtui.providers.local.data_dir import LocalArchive
+from etcdtui.providers.local.lifecycle import LocalLifecycle
 from etcdtui.providers.local.node import LocalNode, send, wait_for_exit
 from etcdtui.providers.local.node_config import read_config
-from etcdtui.providers.local.node_lock import NodeLock, who_locked
+from etcdtui.providers.local.node_lock import LocalLocking
 from etcdtui.providers.local.ports import accepts, port_of
 from etcdtui.providers.local.provisioning import LocalProvisioning
 from etcdtui.providers.local.reconfigure import LocalSettings
-from etcdtui.providers.offline import v2store
-from etcdtui.providers.operation import Operation
-from etcdtui.providers.script import script
+from etcdtui.providers.parts.reading import Inspector, Observer
 from etcdtui.providers.settings.node_config import NodeConfig
 
 STARTUP_FAILURE_WINDOW = 0.3
 """Seconds within which etcd usually exits if it cannot start, e.g. with a bad flag or damaged data."""
-KILL_WAIT = 5.0
-"""Timeout in seconds for a process to exit after SIGKILL."""
-_RESTART_DELAY = 0.3
 SIGTERM_WAIT = 1.0
 """Delay in seconds between SIGTERM and SIGKILL when the whole cluster is stopped.
 
@@ -72,7 +60,7 @@ def _port_used_by_other_process(node: LocalNode) -> bool:
     return not wait_until(lambda: node.process() or not accepts(port), _PORT_RELEASE_TIMEOUT, 0.05)
 
 
-class LocalProvider(LocalSettings, LocalProvisioning, LocalArchive):
+class LocalProvider(Provider, Observer):
     """A cluster of local etcd processes in one directory, shared with other consoles on this machine.
 
     Args:
@@ -96,25 +84,26 @@ class LocalProvider(LocalSettings, LocalProvisioning, LocalArchive):
         self._adopted = self._cluster.running()
         self._started: frozenset[str] = frozenset()
         self._launched = False
+        self.name = self._cluster.spec.name
+        self.observer = self
+        self.lifecycle = LocalLifecycle(self._cluster, partial(self._start, settle=STARTUP_FAILURE_WINDOW))
+        self.locking = LocalLocking(self.directory)
+        self.data = data = LocalArchive(self._cluster)
+        self.provisioning = LocalProvisioning(self._cluster, self._forget)
+        self.settings = settings = LocalSettings(self._cluster)
+        self.inspector = Inspector(
+            logs=self,
+            node_access=self.node_access,
+            node_config=self.node_config,
+            running_settings=settings.running_settings,
+            try_settings=settings.try_settings,
+            inspect_data=data.inspect_data,
+        )
         self._closing = False
-
-    # -- identity, lock and state ----------------------------------------------------------
-
-    @property
-    def name(self) -> str:
-        return self._cluster.spec.name
 
     def place(self) -> str:
         """Identify the cluster by its random token."""
         return f"local:{self._cluster.spec.token}"
-
-    def nodes_locked(self) -> NodesLocked | None:
-        return who_locked(self.directory)
-
-    def lock_nodes(self, holder: str, *, force: bool = False) -> NodeLock:
-        """Take the node lock. `force` is ignored, because the lock is released when its holder exits."""
-        del force
-        return NodeLock(self.directory, holder)
 
     def node_names(self) -> tuple[str, ...]:
         return tuple(self._cluster.nodes)
@@ -186,43 +175,6 @@ class LocalProvider(LocalSettings, LocalProvisioning, LocalArchive):
             raise fatal[0]
         self.notes += tuple(map(str, errors.values()))
 
-    def plan_start(self, node: str, version: str = "") -> Operation:
-        """Start etcd without waiting for it to become healthy.
-
-        Only the summary has the command line, because earlier steps of a plan can change it.
-        """
-        self._cluster.refresh()
-        binary = self._installed().get(version) if version else None
-        argv = self._cluster.command(node, binary.path if binary else "")
-        return Operation(shlex.join(argv), partial(self.start_node, node))
-
-    def describe_start(self, node: str) -> str:
-        return self.plan_start(node).summary
-
-    def start_node(self, node: str) -> str:
-        """Raises NodeError if etcd cannot be started or exits immediately, or ProviderError without etcd."""
-        local = self._cluster.node(node)
-        before = local.process()
-        if before is not None and local.ending() and not wait_for_exit([before], STOP_TIMEOUT):
-            # The process was still stopping and has now exited, so start it again. This happens when a stop
-            # is undone.
-            before = None
-        if before is None:
-            self._start_with_retries(node)
-        run = local.run()
-        detail = f"etcd {run.version}, pid {run.pid}" if run else "etcd"
-        return f"{node}: already running ({detail})" if before else f"{node}: started ({detail})"
-
-    def _start_with_retries(self, node: str) -> None:
-        """Start one node. Like systemd, restart it as long as it fails to fetch the cluster version."""
-        deadline = time.monotonic() + JOIN_TIMEOUT
-        while error := self._start(node, STARTUP_FAILURE_WINDOW).get(node) or join_error(
-            self._cluster.node(node)
-        ):
-            if not may_join_later(error) or time.monotonic() >= deadline:
-                raise error
-            time.sleep(_RESTART_DELAY)
-
     def _start(self, node: str | None, settle: float) -> dict[str, NodeError]:
         """Start one node, or all if `node` is None. Return the errors of the nodes that failed to start."""
         launched = self._launched
@@ -241,39 +193,9 @@ class LocalProvider(LocalSettings, LocalProvisioning, LocalArchive):
         self.notes += tuple(map(str, started.lost_data))
         return started.errors | self._cluster.ended_early(started, settle)
 
-    # -- stop and kill ---------------------------------------------------------------------
-
-    def plan_stop(self, node: str, timeout: float = STOP_TIMEOUT) -> Operation:
-        return Operation(self._describe("TERM", node), partial(self.stop_node, node, timeout))
-
-    def describe_stop(self, node: str) -> str:
-        return self.plan_stop(node).summary
-
-    def stop_node(self, node: str, timeout: float) -> str:
-        """Send SIGTERM and wait for etcd to exit. Raises NodeError if it runs after `timeout` seconds."""
-        return self._end(node, "stopped", timeout)
-
-    def plan_kill(self, node: str) -> Operation:
-        """Send SIGKILL and wait for etcd to exit. That can fail, for example if its disk hangs."""
-        return Operation(self._describe("KILL", node), partial(self._end, node, "killed", KILL_WAIT))
-
-    def _describe(self, name: str, node: str) -> str:
-        process = self._cluster.node(node).process()
-        return f"send SIG{name} to etcd (pid {process.pid})" if process else f"nothing: {node} is not running"
-
-    def _end(self, node: str, how: str, timeout: float) -> str:
-        local = self._cluster.node(node)
-        with locked(self.directory, DIRECTORY_LOCK_TIMEOUT):
-            process = local.process()
-            if process is None:
-                return f"{node}: is not running"
-            local.signal(process, how)
-        if wait_for_exit([process], timeout):
-            stopped = how == "stopped"
-            text = f"is still running {timeout:g} s after {'SIGTERM' if stopped else 'SIGKILL'}"
-            hint = "wait, or kill it" if stopped else "check its disk"
-            raise NodeError(f"{node}: pid {process.pid} {text}", hint)
-        return f"{node}: {how} (pid {process.pid})"
+    def _forget(self, node: str) -> None:
+        """A later node of this name is not the one that was running before the launch."""
+        self._adopted -= {node}
 
     # -- shutdown --------------------------------------------------------------------------
 
@@ -352,22 +274,6 @@ class LocalProvider(LocalSettings, LocalProvisioning, LocalArchive):
 
     # -- versions --------------------------------------------------------------------------
 
-    def releases(self) -> tuple[Release, ...]:
-        """Return all installed etcd versions, oldest first. Raises ProviderError for damaged files."""
-        return tuple(Release(binary.version, binary.path) for binary in self._installed().values())
-
-    def _installed(self) -> dict[str, Binary]:
-        """Return one etcd binary per version, oldest first."""
-        self._cluster.refresh()
-        binaries: dict[str, Binary] = {}
-        for binary in find_releases(self.directory, self._cluster.known_paths()):
-            binaries.setdefault(binary.version, binary)
-        return dict(sorted(binaries.items(), key=lambda item: version_key(item[0])))
-
-    def note(self) -> str:
-        """Return an empty string, because a local cluster has no provider summary; see `HasFindings`."""
-        return ""
-
     def findings(self, state: ClusterState) -> tuple[Finding, ...]:
         """Return a warning if the oldest etcd version in use is unsupported or has a known defect."""
         # Imported here, so that the first frame does not wait for the checks.
@@ -377,12 +283,10 @@ class LocalProvider(LocalSettings, LocalProvisioning, LocalArchive):
         running = min(map(self._cluster.next_version, self._cluster.nodes), key=version_key)
         if not binary_defect(running):
             return ()
-        newer = [version for version in self._installed() if version_key(version) > version_key(running)]
+        newer = [
+            version for version in self._cluster.installed() if version_key(version) > version_key(running)
+        ]
         return (outdated_binary(running, newer, how_to_get_newer()),)
-
-    def node_release(self, node: str) -> str:
-        self._cluster.refresh()
-        return self._cluster.next_version(node) or self._cluster.binary_for(node).version
 
     def require_etcd(self) -> None:
         """Raise ProviderError if no etcd binary is available for the first node."""
@@ -393,42 +297,3 @@ class LocalProvider(LocalSettings, LocalProvisioning, LocalArchive):
         return read_config(
             self._cluster.command(node), self.directory / CLUSTER_FILE, check_flags=has_options
         )
-
-    def plan_v2_check(self, node: str) -> Operation:
-        data = self._cluster.node(node).data_dir
-        # Only etcdutl 3.5 has this command, so use it regardless of the node's version.
-        binaries_3_5 = [
-            binary.path for binary in self._installed().values() if minor_version(binary.version) == (3, 5)
-        ]
-        tool = str(Path(binaries_3_5[-1]).with_name("etcdutl")) if binaries_3_5 else ""
-        argv = script(v2store.SCRIPT, tool, str(data), str(data / "member" / "wal"))
-
-        def perform() -> str:
-            result = subprocess.run(
-                argv, capture_output=True, text=True, errors="replace", check=False, timeout=v2store.TIMEOUT
-            )
-            return v2store.judge(node, result.returncode, result.stdout)
-
-        return Operation(f"run `etcdutl check v2store` on a copy of {data}", perform, (shlex.join(argv),))
-
-    def plan_switch(self, node: str, version: str) -> Operation:
-        """Set the etcd version for the node's future starts."""
-        self._cluster.node(node)
-        binaries = self._installed()
-        path = binaries[version].path if version in binaries else f"etcd {version}"
-        summary = f"set etcd_path of {node} in {self.directory / CLUSTER_FILE} to {path}"
-        return Operation(summary, partial(self._switch, node, version, binaries))
-
-    def _switch(self, node: str, version: str, binaries: Mapping[str, Binary]) -> str:
-        if version not in binaries:
-            installed = ", ".join(binaries) or "none"
-            raise ProviderError(f"no etcd {version} on this machine", f"put it on PATH; found: {installed}")
-        binary = binaries[version]
-        with locked(self.directory, DIRECTORY_LOCK_TIMEOUT):
-            spec = self._cluster.refresh()
-            local = self._cluster.node(node)
-            if spec.next_version(local.spec) == version:
-                return f"{node}: already starts with etcd {version}"
-            check_data(spec, local.spec, version, self.directory)
-            self._cluster.save(spec.changed(replace(local.spec, etcd_path=binary.path, next_version=version)))
-        return f"{node}: starts with etcd {version} ({binary.path}) from now on"

@@ -2,11 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import replace
 from functools import partial
 from itertools import count as numbers
-from pathlib import Path
 
 from etcdtui.errors import NodeError, ProviderError, file_errors
 from etcdtui.model.notes import StepResult
@@ -21,12 +20,12 @@ from etcdtui.providers.operation import Operation
 
 
 class LocalProvisioning:
-    """`LocalProvider` mixin that prepares and decommissions nodes."""
+    """Prepares and decommissions nodes. `removed` gets the name of each decommissioned one."""
 
-    directory: Path
-    _cluster: LocalCluster
-    _adopted: frozenset[str]
-    _proposed_ports: frozenset[int] = frozenset()
+    def __init__(self, cluster: LocalCluster, removed: Callable[[str], None]) -> None:
+        self._cluster, self.directory = cluster, cluster.directory
+        self._removed = removed
+        self._proposed_ports = frozenset[int]()
 
     def propose_nodes(self, count: int) -> tuple[NewNode, ...]:
         """Return names and URLs for `count` new nodes without writing anything.
@@ -84,12 +83,16 @@ class LocalProvisioning:
                 local.check_stopped()
             check_no_member(node.name, self.directory / new.data_dir)
             self._cluster.save(spec.changed(new))
-            self._adopted -= {node.name}
+            self._removed(node.name)
         return f"{node.name}: prepared to join as {node.peer_url}"
 
     def plan_require_data(self, node: str) -> Operation:
         summary = f"set --initial-cluster of {node} in {self.directory / CLUSTER_FILE} to itself alone"
         return Operation(summary, partial(self._require_data, node))
+
+    def plan_archive_old_data(self, node: str, stamp: str = "") -> Operation:
+        self._cluster.refresh()
+        return LocalData(self._cluster, self._cluster.node(node).name).plan_archive_old_data(stamp)
 
     def _require_data(self, node: str) -> str:
         with locked(self.directory, DIRECTORY_LOCK_TIMEOUT):

@@ -25,10 +25,9 @@ from etcdtui.providers.settings.trial_start import SHELL, run_trial
 
 
 class LocalFiles:
-    """`LocalProvider` mixin that implements `HasNodeFiles`."""
+    """Implements `HasNodeFiles`."""
 
     directory: Path
-    _cluster: LocalCluster
 
     def read_file(self, node: str, path: str) -> bytes | None:
         with self._file(node, path) as file:
@@ -86,7 +85,10 @@ class LocalFiles:
 
 
 class LocalSettings(LocalFiles):
-    """`LocalProvider` mixin that changes etcd's settings. All nodes share the cluster's flags."""
+    """Changes etcd's settings. All nodes share the cluster's flags."""
+
+    def __init__(self, cluster: LocalCluster) -> None:
+        self._cluster, self.directory = cluster, cluster.directory
 
     def preview_settings(self, node: str, changes: Changes) -> tuple[FileEdit, ...]:
         self.check_files(node, [CLUSTER_FILE])
@@ -147,6 +149,10 @@ class LocalSettings(LocalFiles):
     def settings_remarks(self, node: str, edits: Sequence[FileEdit]) -> tuple[()]:
         del node, edits
         return ()
+
+    def sign_with(self, node: str, key_path: str, data: bytes) -> bytes:
+        del data
+        raise NodeError(f"{node}: {key_path}: a local cluster has no certificates")
 
 
 def _backups(file: Path, backup_id: str) -> tuple[Path, Path]:

@@ -140,7 +140,7 @@ class RestoreTool(NamedTuple):
 
 @dataclass(frozen=True, slots=True)
 class Restore:
-    """The arguments of one node's restore; see `ManagesNodes`."""
+    """The arguments of one node's restore; see `Data`."""
 
     snapshot: str
     members: Mapping[str, str]

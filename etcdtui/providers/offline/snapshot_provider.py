@@ -11,6 +11,8 @@ from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.storage.snapshot_file import SnapshotFile
 from etcdtui.etcd.values import HashKv, KeyPage, KeyValue, MetricsResponse, Watch
 from etcdtui.model.cluster import Alarm, EndpointStatus, Member
+from etcdtui.providers.base import Provider
+from etcdtui.providers.parts.reading import Observer
 
 _MEMBER = 1
 _URL = "file:"
@@ -102,10 +104,11 @@ class SnapshotEndpoint:
         """Do nothing: the provider closes the file."""
 
 
-class SnapshotProvider:
+class SnapshotProvider(Provider):
     """A provider that serves a database file instead of a cluster."""
 
     kind = "file"
+    observer = Observer()
 
     def __init__(self, file: SnapshotFile) -> None:
         self.name = file.path.name

@@ -236,7 +236,7 @@ _START_TIMEOUT = 600
 
 
 class RecoverableData(NodeData):
-    """The data directory of a node at which etcd itself can run; see `HasOfflineTools`."""
+    """The data directory of a node at which etcd itself can run; see `OfflineTools`."""
 
     @abstractmethod
     def files_in(self, path: str) -> DataFiles:

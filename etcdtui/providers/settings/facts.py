@@ -19,7 +19,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.providers.base import Provider
 from etcdtui.providers.certs.member import MemberTls
 from etcdtui.providers.endpoints import is_tls
-from etcdtui.providers.settings.node_config import HasNodeConfig, NodeConfig
+from etcdtui.providers.settings.node_config import NodeConfig
 from etcdtui.tasks import run_all
 
 HANDSHAKE_TIMEOUT = 2.0
@@ -65,8 +65,10 @@ def _read_members(provider: Provider, configs: _Configs, timeout: float, handsha
             role: partial(_read_port, provider, member, role, url, handshake)
             for role, url in _ports(member.row)
         }
-        if not member.tls.config and member.row.node and isinstance(provider, HasNodeConfig):
-            readers[None] = partial(_read_config, provider, member, member.row.node.name)
+        if not member.tls.config and member.row.node and provider.inspector.node_config is not None:
+            readers[None] = partial(
+                _read_config, provider.inspector.node_config, member, member.row.node.name
+            )
         member.errors = dict.fromkeys(readers, f"no answer within {timeout:g} s")
         tasks += [partial(_attempt, member, source, read) for source, read in readers.items()]
     run_all(tasks, "facts", timeout)
@@ -117,8 +119,8 @@ def _attempt(member: _Member, source: Role | None, read: Callable[[], None]) -> 
         del member.errors[source]
 
 
-def _read_config(provider: HasNodeConfig, member: _Member, node: str) -> None:
-    member.tls.config = provider.node_config(node)
+def _read_config(read: Callable[[str], NodeConfig], member: _Member, node: str) -> None:
+    member.tls.config = read(node)
 
 
 def _read_port(provider: Provider, member: _Member, role: Role, url: str, timeout: float) -> None:

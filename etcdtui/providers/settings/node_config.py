@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
-from typing import Protocol, runtime_checkable
 
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.observed.facts import Defect, Flaw, MemberSettings, SettingProblem
@@ -43,15 +42,6 @@ class NodeConfig:
     """By the name of the setting, such as ``peer-cert-file``."""
     kubeadm: KubeadmPki | None = None
     """The certificates of the control plane on the same host, if kubeadm created one."""
-
-
-@runtime_checkable
-class HasNodeConfig(Protocol):
-    def node_config(self, node: str) -> NodeConfig:
-        """Read the configuration for the node's next start. Changes nothing and never prompts.
-
-        Raises ProviderError if the settings cannot be read.
-        """
 
 
 def settings_or_unknown(read: Callable[[], NodeConfig]) -> MemberSettings:

@@ -6,7 +6,6 @@ import re
 import secrets
 import shlex
 from collections.abc import Callable
-from typing import Protocol, runtime_checkable
 
 from etcdtui.errors import NodeError
 from etcdtui.etcd.errors import exit_reason
@@ -54,18 +53,8 @@ _LIMIT_OF_TRIAL = re.compile(
 """Failures that come from the account or the directory of the trial, and not from the settings."""
 
 
-@runtime_checkable
-class CanTrySettings(Protocol):
-    def try_settings(self, node: str, changes: Changes) -> str:
-        """Return the reason why the node's etcd rejects its settings after `changes`; empty if it does not.
-
-        Settings that the running process was started with need no trial. Raises EtcdtuiError if etcd cannot
-        be asked.
-        """
-
-
 def run_trial(etcd: str, launch: Launch, changes: Changes, run: Callable[[bytes], str]) -> str:
-    """See `CanTrySettings`. `run` passes a script to `SHELL` on the node, and returns all output."""
+    """See `Inspector.try_settings`. `run` passes a script to `SHELL` on the node, and returns all output."""
     work = f"/tmp/etcdtui-trial-{secrets.token_hex(8)}"  # noqa: S108  # mkdir is exclusive
     try:
         flags, env, config = isolated(launch, changes, work)

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass
-from typing import Any, Protocol, runtime_checkable
+from typing import Any, Protocol
 
+from etcdtui.config.remote import KubeProfile, SshProfile
 from etcdtui.errors import ProviderError
 from etcdtui.model.bootstrap.plan import GENERATED_SETTINGS
 from etcdtui.model.settings.config_file import load_or_empty
@@ -52,9 +53,14 @@ class PreflightResult:
         )
 
 
-@runtime_checkable
 class Bootstrappable(Protocol):
-    """A provider whose profile has a `bootstrap` section that describes a new cluster."""
+    """The part of a provider whose profile has a `bootstrap` section that describes a new cluster."""
+
+    @property
+    def profile(self) -> KubeProfile | SshProfile: ...
+
+    def planned_nodes(self) -> tuple[str, ...]:
+        """Return the nodes of the planned members. A host without etcd is not a node of the cluster yet."""
 
     def member_names(self) -> tuple[str, ...]:
         """Return the names of the planned members."""

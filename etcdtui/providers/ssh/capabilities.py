@@ -1,32 +1,42 @@
-"""The per-node capabilities of `SshProvider`, which delegate to the node's host."""
+"""The parts of `SshProvider`. Each passes a call to the host of its node."""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping, Sequence
-from typing import TYPE_CHECKING, Concatenate, ParamSpec, TypeVar
+from dataclasses import replace
+from pathlib import Path
+from typing import TYPE_CHECKING, Concatenate, ParamSpec, Protocol, TypeVar
 
 from etcdtui import paths
 from etcdtui.debug_log import suppress
-from etcdtui.errors import NodeError, ProviderError
+from etcdtui.errors import NodeError, NodesLocked, ProviderError
 from etcdtui.model.releases.versions import version_key
 from etcdtui.model.settings.setting import Changes, Setting
-from etcdtui.providers.capabilities import Installation, Release
+from etcdtui.providers.capabilities import NewNode, Release
 from etcdtui.providers.operation import Operation
+from etcdtui.providers.parts.hosts import Installation
 from etcdtui.providers.settings.node_files import FileEdit
 from etcdtui.providers.ssh.connection.hop import Status
 
 if TYPE_CHECKING:
+    from etcdtui.config.remote import HostTls
+    from etcdtui.etcd.api import EtcdWriter
     from etcdtui.etcd.salvage.scratch import ScratchEtcd
+    from etcdtui.model.cluster import ClusterState
     from etcdtui.model.notes import Note
     from etcdtui.model.observed.mounts import NodeStorage
     from etcdtui.model.state.client_access import ApiClient
     from etcdtui.model.state.dependents import Dependent
+    from etcdtui.providers.certs.kubeadm import Kubeadm
     from etcdtui.providers.inspection import NodeAccess
     from etcdtui.providers.offline.archive import Restore
     from etcdtui.providers.offline.sole_member import SoleMember
     from etcdtui.providers.settings.node_config import NodeConfig
+    from etcdtui.providers.setup.host_setup import HostSetup
     from etcdtui.providers.ssh.host.etcd_host import EtcdHost
+    from etcdtui.providers.ssh.host.join.provisioning import Provisioning
     from etcdtui.providers.ssh.host.kubeadm.control_plane import ControlPlane
+    from etcdtui.providers.ssh.host.node_lock import NodeLock
     from etcdtui.providers.ssh.host.releases.versions import Releases
     from etcdtui.providers.tools import Work
 
@@ -34,69 +44,31 @@ P = ParamSpec("P")
 T = TypeVar("T")
 
 
-def _delegate(
-    select: Callable[[EtcdHost], Callable[P, T]], *, configures: bool = False
-) -> Callable[Concatenate[NodeCapabilities, str, P], T]:
-    """Return a method that passes its arguments, except for the node's name, to a part of that host."""
-
-    def call(self: NodeCapabilities, node: str, /, *args: P.args, **kwargs: P.kwargs) -> T:
-        return select(self._configurable_host(node) if configures else self._host(node))(*args, **kwargs)
-
-    return call
-
-
-class NodeCapabilities:
-    """Capability methods that delegate to one `EtcdHost`. Each node is named after its host."""
+class Hosts(Protocol):
+    """What the parts need from the provider."""
 
     name: str
 
-    plan_start = _delegate(lambda host: host.service.plan_start)
-    plan_stop = _delegate(lambda host: host.service.plan_stop)
-    plan_restart = _delegate(lambda host: host.service.plan_restart)
-    plan_kill = _delegate(lambda host: host.service.plan_kill)
-    start_node = _delegate(lambda host: host.service.start)
-    stop_node = _delegate(lambda host: host.service.stop)
-    log_tail = _delegate(lambda host: host.log.tail)
-    log_from = _delegate(lambda host: host.log.since)
-    log_follow = _delegate(lambda host: host.log.follow)
+    @property
+    def local_host(self) -> EtcdHost | None: ...
+    @property
+    def joining(self) -> Provisioning: ...
+    def hosts(self) -> dict[str, EtcdHost]: ...
+    def host(self, node: str) -> EtcdHost: ...
+    def host_tls(self, host: EtcdHost) -> HostTls | None: ...
+    def data_dirs(self) -> dict[EtcdHost, str]: ...
+    def dial_as(self, url: str, cert: bytes, key: bytes) -> EtcdWriter: ...
 
-    inspect_data = _delegate(lambda host: host.data_dir.inspect)
-    plan_require_data = _delegate(lambda host: host.data_dir.plan_require_data)
-    data_files = _delegate(lambda host: host.data_dir.data_files)
-    write_data_file = _delegate(lambda host: host.data_dir.write_file, configures=True)
-    restore_disks = _delegate(lambda host: host.data_dir.restore_disks, configures=True)
-    plan_archive = _delegate(lambda host: host.data_dir.locate().plan_archive, configures=True)
-    plan_archive_old_data = _delegate(
-        lambda host: host.data_dir.locate().plan_archive_old_data, configures=True
-    )
-    plan_unarchive = _delegate(lambda host: host.data_dir.locate().plan_unarchive, configures=True)
-    plan_unstage_restore = _delegate(
-        lambda host: host.data_dir.locate().plan_unstage_restore, configures=True
-    )
-    plan_copy = _delegate(lambda host: host.data_dir.locate().plan_copy, configures=True)
 
-    read_file = _delegate(lambda host: host.files.read)
-    check_files = _delegate(lambda host: host.files.check)
-    replace_files = _delegate(lambda host: host.files.replace)
-    restore_files = _delegate(lambda host: host.files.restore)
-    preview_settings = _delegate(lambda host: host.reconfiguration.preview)
-    apply_settings = _delegate(lambda host: host.reconfiguration.apply)
-    revert_settings = _delegate(lambda host: host.reconfiguration.revert)
-    running_settings = _delegate(lambda host: host.reconfiguration.running)
-    resolve_on = _delegate(lambda host: host.reconfiguration.resolve)
-
-    plan_switch = _delegate(lambda host: host.releases.plan_switch)
-    plan_v2_check = _delegate(lambda host: host.releases.plan_v2_check)
+class _Part:
+    def __init__(self, provider: Hosts) -> None:
+        self._provider = provider
 
     def hosts(self) -> dict[str, EtcdHost]:
-        raise NotImplementedError
+        return self._provider.hosts()
 
     def _host(self, node: str) -> EtcdHost:
-        hosts = self.hosts()
-        node = next((host.name for host in hosts.values() if host.given_name == node), node)
-        if node not in hosts:
-            raise NodeError(f"{node}: unknown host", f"known hosts: {', '.join(hosts)}")
-        return hosts[node]
+        return self._provider.host(node)
 
     def _configurable_host(self, node: str) -> EtcdHost:
         """Return a node's host.
@@ -109,38 +81,292 @@ class NodeCapabilities:
         host.require(Action.CONFIGURE)
         return host
 
-    def missing_tools(self, node: str, work: Collection[Work]) -> tuple[str, ...]:
-        from etcdtui.providers.ssh.host.required_tools import missing_tools
-
-        return missing_tools(self._host(node).files, work)
-
-    # -- StartStop, Killable ---------------------------------------------------------------------------
-
-    def describe_start(self, node: str) -> str:
-        return self.plan_start(node).summary
-
-    def describe_stop(self, node: str) -> str:
-        return self.plan_stop(node).summary
-
-    def require_kubelet(self, node: str) -> None:
-        from etcdtui.providers.ssh.host.service.kubelet import require_working
-
-        if (host := self._host(node)).service.is_static_pod:
-            require_working(host)
-
-    # -- dependents ------------------------------------------------------------------------------------
-
     def _control_plane(self, node: str) -> ControlPlane:
         from etcdtui.providers.ssh.host.kubeadm.control_plane import ControlPlane
 
         urls = (url for host in self.hosts().values() for url in host.etcd.client_urls)
         return ControlPlane(self._host(node), urls)
 
+    def _restore(self, snapshot: str, nodes: Mapping[str, str], token: str, bump: int) -> Restore:
+        from etcdtui.providers.offline.archive import Restore
+
+        return Restore(
+            snapshot, {self._host(name).member_name: urls for name, urls in nodes.items()}, token, bump
+        )
+
+    def _installed(self) -> list[Releases]:
+        hosts = self.hosts().values()
+        return [host.releases for host in hosts if host.connection.status is Status.UP and not host.available]
+
+
+def _delegate(
+    select: Callable[[EtcdHost], Callable[P, T]], *, configures: bool = False
+) -> Callable[Concatenate[_Part, str, P], T]:
+    """Return a method that passes its arguments, except for the node's name, to a part of that host."""
+
+    def call(self: _Part, node: str, /, *args: P.args, **kwargs: P.kwargs) -> T:
+        return select(self._configurable_host(node) if configures else self._host(node))(*args, **kwargs)
+
+    return call
+
+
+class SshReading(_Part):
+    log_tail = _delegate(lambda host: host.log.tail)
+    log_from = _delegate(lambda host: host.log.since)
+    log_follow = _delegate(lambda host: host.log.follow)
+    inspect_data = _delegate(lambda host: host.data_dir.inspect)
+    running_settings = _delegate(lambda host: host.reconfiguration.running)
+
+    def node_config(self, node: str) -> NodeConfig:
+        from etcdtui.providers.ssh.host.settings.node_config import read_config
+
+        with (host := self._host(node)).shell.series():
+            return read_config(host)
+
+    def node_access(self, node: str) -> NodeAccess:
+        from etcdtui.providers.ssh.host.detect.access import host_access
+
+        return host_access(self._host(node))
+
+    def node_storage(self, node: str) -> NodeStorage:
+        from etcdtui.providers.ssh.host.detect.mounts import host_storage
+
+        return host_storage(self._host(node))
+
+    def try_settings(self, node: str, changes: Changes) -> str:
+        from etcdtui.providers.ssh.host.settings.trial_start import try_settings
+
+        return try_settings(self._host(node), changes)
+
     def dependents(self, node: str) -> tuple[Dependent, ...]:
         return self._control_plane(node).dependents()
 
     def api_client(self, node: str) -> ApiClient | None:
         return self._control_plane(node).api_client()
+
+
+class SshLifecycle(_Part):
+    can_kill = True
+    plan_start = _delegate(lambda host: host.service.plan_start)
+    plan_stop = _delegate(lambda host: host.service.plan_stop)
+    plan_restart = _delegate(lambda host: host.service.plan_restart)
+    plan_kill = _delegate(lambda host: host.service.plan_kill)
+    plan_switch = _delegate(lambda host: host.releases.plan_switch)
+
+    def releases(self) -> tuple[Release, ...]:
+        from etcdtui.providers.ssh.host.releases.versions import find_everywhere
+
+        per_host = [installed.releases for installed in find_everywhere(self._installed()).values()]
+        if not per_host:
+            raise ProviderError(f"{self._provider.name}: no host is connected")
+        common = set.intersection(*map(set, per_host))
+        order = sorted(common, key=version_key)
+        return tuple(Release(version, per_host[0][version]) for version in order)
+
+    def node_release(self, node: str) -> str:
+        try:
+            return self._host(node).releases.find().current
+        except ProviderError:
+            return ""
+
+
+class SshLocking(_Part):
+    def nodes_locked(self) -> NodesLocked | None:
+        from etcdtui.providers.ssh.host.node_lock import who_locked
+
+        return who_locked(self._provider.data_dirs())
+
+    def lock_nodes(self, holder: str, *, force: bool = False) -> NodeLock:
+        """Lock all reachable hosts. Raises NodesLocked or ProviderError."""
+        from etcdtui.providers.ssh.host.node_lock import lock_hosts
+
+        return lock_hosts(self._provider.data_dirs(), holder, force=force)
+
+
+class SshProvisioning(_Part):
+    plan_require_data = _delegate(lambda host: host.data_dir.plan_require_data)
+    plan_archive_old_data = _delegate(
+        lambda host: host.data_dir.locate().plan_archive_old_data, configures=True
+    )
+
+    def propose_nodes(self, count: int) -> tuple[NewNode, ...]:
+        return self._provider.joining.propose(count)
+
+    def check_prepare(self, node: NewNode) -> None:
+        """Raise NodeError if the host cannot run a member. Only for planning: it fails once etcd runs."""
+        host = self._configurable_host(node.name)
+        self._provider.joining.check(host, _advertising(host, node))
+
+    def plan_prepare(self, node: NewNode, initial_cluster: Mapping[str, str]) -> Operation:
+        """Write the files that etcd needs on the host to join the cluster."""
+        host = self._host(node.name)
+
+        def prepare() -> str:
+            if not host.probed or host.available:
+                host.refresh()
+            return self._provider.joining.prepare(host, _advertising(host, node), initial_cluster)
+
+        summary = self._provider.joining.summarize(host, _advertising(host, node))
+        return replace(host.shell.operation(summary, prepare), check=lambda: self.check_prepare(node))
+
+    def plan_decommission(self, node: str) -> Operation:
+        from etcdtui.providers.ssh.host.join.provisioning import plan_decommission
+
+        return plan_decommission(self._configurable_host(node))
+
+
+class SshData(_Part):
+    data_files = _delegate(lambda host: host.data_dir.data_files)
+    write_data_file = _delegate(lambda host: host.data_dir.write_file, configures=True)
+    restore_disks = _delegate(lambda host: host.data_dir.restore_disks, configures=True)
+    plan_archive = _delegate(lambda host: host.data_dir.locate().plan_archive, configures=True)
+    plan_unarchive = _delegate(lambda host: host.data_dir.locate().plan_unarchive, configures=True)
+    plan_copy = _delegate(lambda host: host.data_dir.locate().plan_copy, configures=True)
+    plan_v2_check = _delegate(lambda host: host.releases.plan_v2_check)
+
+    @property
+    def tools(self) -> SshData:
+        return self
+
+    def scratch_etcd(self, node: str) -> ScratchEtcd:
+        from etcdtui.providers.ssh.host.data.scratch_etcd import on_host
+
+        return on_host(self._host(node))
+
+    def plan_restore(
+        self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str, *, bump: int = 0,
+        staged: bool = False,
+    ) -> Operation:  # fmt: skip
+        restore = self._restore(snapshot, initial_cluster, token, bump)
+        return self._configurable_host(node).data_dir.locate().plan_restore(restore, staged=staged)
+
+    def check_force_new(self, node: str, archive_id: str) -> SoleMember:
+        host = self._configurable_host(node)
+        host.probe(full=True)
+        host.service.command("stop")  # raises NodeError if the service manager is unknown
+        return host.data_dir.locate().choose_method(host.data_dir.path(), archive_id)[0]
+
+
+class SshSettings(_Part):
+    read_file = _delegate(lambda host: host.files.read)
+    check_files = _delegate(lambda host: host.files.check)
+    replace_files = _delegate(lambda host: host.files.replace)
+    restore_files = _delegate(lambda host: host.files.restore)
+    preview_settings = _delegate(lambda host: host.reconfiguration.preview)
+    apply_settings = _delegate(lambda host: host.reconfiguration.apply)
+    revert_settings = _delegate(lambda host: host.reconfiguration.revert)
+
+    def node_settings(self, node: str) -> tuple[Setting, ...]:
+        from etcdtui.providers.ssh.host.settings.node_config import read_launch
+
+        host = self._host(node)
+        with suppress(NodeError):
+            return read_launch(host, host.probe(full=True), {}).declared()
+        # The files may be readable only after the prompt for the sudo password.
+        host.shell.unlock()
+        return read_launch(host, host.probe(full=True), {}).declared()
+
+    def settings_remarks(self, node: str, edits: Sequence[FileEdit]) -> tuple[Note, ...]:
+        from etcdtui.providers.ssh.host.settings import reconfigure
+
+        del node
+        return reconfigure.remarks(edits)
+
+    def sign_with(self, node: str, key_path: str, data: bytes) -> bytes:
+        from etcdtui.providers.ssh.host.tls.files import sign
+
+        return sign(self._host(node), key_path, data)
+
+
+class SshHostAccess(_Part):
+    resolve_on = _delegate(lambda host: host.reconfiguration.resolve)
+    plan_unstage_restore = _delegate(
+        lambda host: host.data_dir.locate().plan_unstage_restore, configures=True
+    )
+
+    def plan_stage_restore(
+        self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str, *, bump: int = 0
+    ) -> Operation:
+        restore = self._restore(snapshot, initial_cluster, token, bump)
+        return self._configurable_host(node).data_dir.locate().plan_stage_restore(restore)
+
+    def node_addresses(self, node: str) -> tuple[str, ...]:
+        from etcdtui.providers.ssh.host.settings.sources import host_addresses
+
+        return host_addresses(self._host(node))
+
+    def missing_tools(self, node: str, work: Collection[Work]) -> tuple[str, ...]:
+        from etcdtui.providers.ssh.host.required_tools import missing_tools
+
+        return missing_tools(self._host(node).files, work)
+
+    def plan_install(self, version: str, source: str, sha256: str) -> Operation:
+        from etcdtui.providers.ssh.host.releases.versions import plan_install, release_at
+
+        return plan_install(
+            self._installed(), release_at(version, source, sha256), paths.data_dir() / "releases"
+        )
+
+    def installation(self, node: str) -> Installation:
+        from etcdtui.providers.ssh.host.releases.installation import HostInstallation
+
+        host = self._host(node)
+        address = host.connection.hop.host
+        members = [
+            other.latest.pid for other in self.hosts().values() if other.connection.hop.host == address
+        ]
+        return HostInstallation(host.releases, members)
+
+    def require_hosts(
+        self,
+        state: ClusterState,
+        action: str,
+        *,
+        unless_lost: bool = False,
+        former: Sequence[Sequence[str]] = (),
+    ) -> None:
+        from etcdtui.providers.ssh.peers import require_hosts
+
+        hosts = self.hosts().values()
+        if self._provider.local_host is not None:
+            require_hosts(
+                self._provider.local_host, hosts, state, action, unless_lost=unless_lost, former=former
+            )
+
+    def shared_api_endpoint(self) -> str:
+        from etcdtui.providers.ssh.peers import shared_api_endpoint
+
+        return shared_api_endpoint(self._provider.local_host) if self._provider.local_host is not None else ""
+
+    def require_root(self) -> None:
+        from etcdtui.providers.ssh.this_host import require_root
+
+        if self._provider.local_host is not None:
+            require_root(self._provider.local_host)
+
+    def available_nodes(self) -> tuple[NewNode, ...]:
+        return self._provider.joining.available()
+
+    def plan_setup(self, node: NewNode, ca_key: str, taken: Collection[str]) -> HostSetup:
+        from etcdtui.providers.ssh.host_setup import Setup
+
+        host = self._configurable_host(node.name)
+        keys = [Path(ca_key)] if ca_key else sorted(paths.pki_dir(self._provider.name).glob("ca*-key.pem"))
+        setup = Setup(
+            self._provider.joining, host, _advertising(host, node), taken, self._provider.host_tls, keys
+        )
+        return setup.describe()
+
+    def blank_node(self, peer_urls: Collection[str]) -> NewNode | None:
+        return self._provider.joining.blank(peer_urls)
+
+
+class SshControlPlanes(_Part):
+    def require_kubelet(self, node: str) -> None:
+        from etcdtui.providers.ssh.host.service.kubelet import require_working
+
+        if (host := self._host(node)).service.is_static_pod:
+            require_working(host)
 
     def start_dependents(self, node: str) -> str:
         return self._control_plane(node).start()
@@ -162,118 +388,15 @@ class NodeCapabilities:
 
         return tuple(tasks_after_move(self._host(node), addresses))
 
-    # -- data ------------------------------------------------------------------------------------------
+    def kubeadm(self, node: str) -> Kubeadm:
+        from etcdtui.providers.ssh.host.kubeadm.certs import KubeadmCerts
 
-    def scratch_etcd(self, node: str) -> ScratchEtcd:
-        from etcdtui.providers.ssh.host.data.scratch_etcd import on_host
+        return KubeadmCerts(self._host(node).files)
 
-        return on_host(self._host(node))
+    def dial_as(self, url: str, cert: bytes, key: bytes) -> EtcdWriter:
+        return self._provider.dial_as(url, cert, key)
 
-    def plan_restore(
-        self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str, *, bump: int = 0,
-        staged: bool = False,
-    ) -> Operation:  # fmt: skip
-        restore = self._restore(snapshot, initial_cluster, token, bump)
-        return self._configurable_host(node).data_dir.locate().plan_restore(restore, staged=staged)
 
-    def plan_stage_restore(
-        self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str, *, bump: int = 0
-    ) -> Operation:
-        restore = self._restore(snapshot, initial_cluster, token, bump)
-        return self._configurable_host(node).data_dir.locate().plan_stage_restore(restore)
-
-    def _restore(self, snapshot: str, nodes: Mapping[str, str], token: str, bump: int) -> Restore:
-        from etcdtui.providers.offline.archive import Restore
-
-        return Restore(
-            snapshot, {self._host(name).member_name: urls for name, urls in nodes.items()}, token, bump
-        )
-
-    def check_force_new(self, node: str, archive_id: str) -> SoleMember:
-        host = self._configurable_host(node)
-        host.probe(full=True)
-        host.service.command("stop")  # raises NodeError if the service manager is unknown
-        return host.data_dir.locate().choose_method(host.data_dir.path(), archive_id)[0]
-
-    # -- settings and addresses ------------------------------------------------------------------------
-
-    def settings_remarks(self, node: str, edits: Sequence[FileEdit]) -> tuple[Note, ...]:
-        from etcdtui.providers.ssh.host.settings import reconfigure
-
-        del node
-        return reconfigure.remarks(edits)
-
-    def node_addresses(self, node: str) -> tuple[str, ...]:
-        from etcdtui.providers.ssh.host.settings.sources import host_addresses
-
-        return host_addresses(self._host(node))
-
-    # -- versions --------------------------------------------------------------------------------------
-
-    def releases(self) -> tuple[Release, ...]:
-        from etcdtui.providers.ssh.host.releases.versions import find_everywhere
-
-        per_host = [installed.releases for installed in find_everywhere(self._installed()).values()]
-        if not per_host:
-            raise ProviderError(f"{self.name}: no host is connected")
-        common = set.intersection(*map(set, per_host))
-        order = sorted(common, key=version_key)
-        return tuple(Release(version, per_host[0][version]) for version in order)
-
-    def _installed(self) -> list[Releases]:
-        hosts = self.hosts().values()
-        return [host.releases for host in hosts if host.connection.status is Status.UP and not host.available]
-
-    def plan_install(self, version: str, source: str, sha256: str) -> Operation:
-        from etcdtui.providers.ssh.host.releases.versions import plan_install, release_at
-
-        return plan_install(
-            self._installed(), release_at(version, source, sha256), paths.data_dir() / "releases"
-        )
-
-    def installation(self, node: str) -> Installation:
-        from etcdtui.providers.ssh.host.releases.installation import HostInstallation
-
-        host = self._host(node)
-        address = host.connection.hop.host
-        members = [
-            other.latest.pid for other in self.hosts().values() if other.connection.hop.host == address
-        ]
-        return HostInstallation(host.releases, members)
-
-    def node_release(self, node: str) -> str:
-        try:
-            return self._host(node).releases.find().current
-        except ProviderError:
-            return ""
-
-    def node_config(self, node: str) -> NodeConfig:
-        from etcdtui.providers.ssh.host.settings.node_config import read_config
-
-        with (host := self._host(node)).shell.series():
-            return read_config(host)
-
-    def node_access(self, node: str) -> NodeAccess:
-        from etcdtui.providers.ssh.host.detect.access import host_access
-
-        return host_access(self._host(node))
-
-    def node_storage(self, node: str) -> NodeStorage:
-        from etcdtui.providers.ssh.host.detect.mounts import host_storage
-
-        return host_storage(self._host(node))
-
-    def node_settings(self, node: str) -> tuple[Setting, ...]:
-        from etcdtui.providers.ssh.host.settings.node_config import read_launch
-
-        host = self._host(node)
-        with suppress(NodeError):
-            return read_launch(host, host.probe(full=True), {}).declared()
-        # The files may be readable only after the prompt for the sudo password.
-        host.shell.unlock()
-        return read_launch(host, host.probe(full=True), {}).declared()
-
-    def try_settings(self, node: str, changes: Changes) -> str:
-        from etcdtui.providers.ssh.host.settings.trial_start import try_settings
-
-        return try_settings(self._host(node), changes)
+def _advertising(host: EtcdHost, node: NewNode) -> NewNode:
+    """Return the node with the client URL that its host advertises, instead of our local alias."""
+    return replace(node, client_url=host.served_at(node.client_url))

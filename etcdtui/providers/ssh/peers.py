@@ -81,7 +81,7 @@ def stored_peers(host: EtcdHost) -> tuple[list[Peer], bool]:
 
 
 def shared_api_endpoint(host: EtcdHost) -> str:
-    """See `etcdtui.providers.capabilities.MayLackHosts`."""
+    """See `HostAccess`."""
     with suppress(ProviderError, ValueError):
         server = host.files.run(script(_API_ENDPOINT)).text
         if host.service.is_static_pod and (name := urlsplit(server.strip()).hostname):
@@ -107,7 +107,7 @@ def require_hosts(
     unless_lost: bool,
     former: Sequence[Sequence[str]],
 ) -> None:
-    """See `etcdtui.providers.capabilities.MayLackHosts`."""
+    """See `HostAccess`."""
     if state.members_known:
         own = state.row_of_node(local.name)
         members = [member for member in state.members if own is None or member.id != own.member_id]

@@ -8,7 +8,7 @@ import sys
 import threading
 import time
 import weakref
-from collections.abc import Callable, Collection, Container, Iterator, Mapping, Sequence
+from collections.abc import Callable, Container, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cached_property, partial
 from importlib import import_module
@@ -16,22 +16,20 @@ from pathlib import Path
 from typing import TYPE_CHECKING, cast
 from urllib.parse import urlsplit
 
-from etcdtui import paths
 from etcdtui.config.profiles import TlsPaths
 from etcdtui.config.remote import HostTls, SshHost, SshProfile, this_host_name
 from etcdtui.debug_log import suppress
-from etcdtui.errors import EtcdtuiError, NodesLocked, NotYet, ProviderError, UsageError
+from etcdtui.errors import EtcdtuiError, NodeError, NotYet, ProviderError, UsageError
 from etcdtui.etcd.access import ClientTls, Credentials, Login
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.cluster import DEFAULT_TIMEOUT, ClusterState, Member, Node, RunState
 from etcdtui.model.state.advertised import is_loopback
 from etcdtui.model.state.events import Event, Severity
 from etcdtui.model.text import plural, sanitize
-from etcdtui.providers.base import LoggedIn, NoPrompter, Prompter
+from etcdtui.providers.base import LoggedIn, NoPrompter, Prompter, Provider
 from etcdtui.providers.capabilities import NewNode
-from etcdtui.providers.operation import Operation
-from etcdtui.providers.setup.host_setup import HostSetup
-from etcdtui.providers.ssh.capabilities import NodeCapabilities
+from etcdtui.providers.parts.reading import Inspector
+from etcdtui.providers.ssh import capabilities as parts
 from etcdtui.providers.ssh.connection.hints import HintFile
 from etcdtui.providers.ssh.connection.hop import CONNECT_TIMEOUT, Hop, Status, parse_host
 from etcdtui.providers.ssh.connection.secrets import Secrets
@@ -40,7 +38,6 @@ from etcdtui.shared_threads import run_in_daemon
 
 if TYPE_CHECKING:
     from etcdtui.model.health import Finding
-    from etcdtui.providers.certs.kubeadm import Kubeadm
     from etcdtui.providers.certs.layout import TlsLayout
     from etcdtui.providers.ssh.connection.connection import Connection
     from etcdtui.providers.ssh.connection.route import Route
@@ -48,7 +45,6 @@ if TYPE_CHECKING:
     from etcdtui.providers.ssh.host.detect.detection import ServiceSettings
     from etcdtui.providers.ssh.host.etcd_host import EtcdHost
     from etcdtui.providers.ssh.host.join.provisioning import Provisioning
-    from etcdtui.providers.ssh.host.node_lock import NodeLock
 
 CLIENT_PORT = 2379
 _CONNECTION_MODULE = "etcdtui.providers.ssh.connection.connection"
@@ -59,7 +55,7 @@ PROBE_WAIT = 1.3
 """Maximum seconds that `nodes` waits for the slowest host's probe."""
 
 
-class SshProvider(NodeCapabilities, LoggedIn):
+class SshProvider(Provider, LoggedIn):
     """Provider for etcd on SSH hosts. Imports and connections are deferred until they are needed.
 
     Args:
@@ -69,6 +65,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
     """
 
     kind = "ssh"
+    is_remote = True
 
     def __init__(
         self,
@@ -117,6 +114,25 @@ class SshProvider(NodeCapabilities, LoggedIn):
         self._forbidden: set[str] = set()
         self.notes: tuple[str, ...] = ()
 
+        self.observer = self
+        self.lifecycle, self.locking = parts.SshLifecycle(self), parts.SshLocking(self)
+        self.data, self.settings = parts.SshData(self), parts.SshSettings(self)
+        self.provisioning = parts.SshProvisioning(self)
+        self.host_access, self.control_planes = parts.SshHostAccess(self), parts.SshControlPlanes(self)
+        read = parts.SshReading(self)
+        self.inspector = Inspector(
+            logs=read,
+            node_access=read.node_access,
+            node_config=read.node_config,
+            running_settings=read.running_settings,
+            try_settings=read.try_settings,
+            tls_layout=self.tls_layout,
+            node_storage=read.node_storage,
+            inspect_data=read.inspect_data,
+            dependents=read.dependents,
+            api_client=read.api_client,
+        )
+
     def hosts(self) -> dict[str, EtcdHost]:
         """Return the hosts by name. The first call imports paramiko and starts connecting.
 
@@ -133,6 +149,17 @@ class SshProvider(NodeCapabilities, LoggedIn):
                 except EtcdtuiError as error:
                     raise ProviderError(error.message, error.hint) from None
             return dict(self._hosts)
+
+    def host(self, node: str) -> EtcdHost:
+        hosts = self.hosts()
+        node = next((host.name for host in hosts.values() if host.given_name == node), node)
+        if node not in hosts:
+            raise NodeError(f"{node}: unknown host", f"known hosts: {', '.join(hosts)}")
+        return hosts[node]
+
+    @property
+    def local_host(self) -> EtcdHost | None:
+        return self._local
 
     def profile_keys(self) -> Mapping[str, object]:
         """Return the hosts as profile keys, including hosts discovered from the member list."""
@@ -284,31 +311,6 @@ class SshProvider(NodeCapabilities, LoggedIn):
 
     def reach_hint(self) -> str:
         return "add its host with --ssh, or use --this-host there" if self.profile.this_host else ""
-
-    def require_hosts(
-        self,
-        state: ClusterState,
-        action: str,
-        *,
-        unless_lost: bool = False,
-        former: Sequence[Sequence[str]] = (),
-    ) -> None:
-        from etcdtui.providers.ssh.peers import require_hosts
-
-        hosts = self.hosts().values()
-        if self._local is not None:
-            require_hosts(self._local, hosts, state, action, unless_lost=unless_lost, former=former)
-
-    def shared_api_endpoint(self) -> str:
-        from etcdtui.providers.ssh.peers import shared_api_endpoint
-
-        return shared_api_endpoint(self._local) if self._local is not None else ""
-
-    def require_root(self) -> None:
-        from etcdtui.providers.ssh.this_host import require_root
-
-        if self._local is not None:
-            require_root(self._local)
 
     def check_permissions(self, read_only: bool) -> tuple[Finding, ...]:
         from etcdtui.providers.ssh.host.detect.drift import check_host
@@ -609,7 +611,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
         from etcdtui.providers.ssh.host.tls.files import read_layout
         from etcdtui.providers.ssh.host.tls.neighbors import find_neighbors
 
-        host = self._host(node)
+        host = self.host(node)
         first = host.probe(full=True)
         # Once the sudo password is entered, another probe sees more.
         probe = first if host.shell.has_passwordless_root() else None
@@ -622,7 +624,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
     def open_neighbor(self, node: str, service: str) -> Iterator[SshProvider]:
         from etcdtui.providers.ssh.host.tls.neighbors import neighbor_host
 
-        host = self._host(node)
+        host = self.host(node)
         view = neighbor_host(host, service)
         profile = replace(self.profile, host_tls=self.host_tls(host), etcdctl=self.uses_etcdctl(host))
         other = SshProvider(profile, self._tls, self._login.credentials)
@@ -633,18 +635,8 @@ class SshProvider(NodeCapabilities, LoggedIn):
             other.close()
             view.stop_probing()
 
-    def sign_with(self, node: str, key_path: str, data: bytes) -> bytes:
-        from etcdtui.providers.ssh.host.tls.files import sign
-
-        return sign(self._host(node), key_path, data)
-
-    def kubeadm(self, node: str) -> Kubeadm:
-        from etcdtui.providers.ssh.host.kubeadm.certs import KubeadmCerts
-
-        return KubeadmCerts(self._host(node).files)
-
     def renew_credentials(self) -> None:
-        """See `etcdtui.providers.base.Credentialed`. TLS files on the hosts are reread on next use."""
+        """TLS files on the hosts are reread on next use."""
         super().renew_credentials()
         for host in list(self._hosts.values()):
             host.forget_client_tls()
@@ -687,20 +679,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
                 self.notes += (f"{why}: its etcdctl is used instead",)
                 self.add_event(Severity.WARNING, self.notes[-1])
 
-    # -- Lockable -------------------------------------------------------------------------------------
-
-    def nodes_locked(self) -> NodesLocked | None:
-        from etcdtui.providers.ssh.host.node_lock import who_locked
-
-        return who_locked(self._data_dirs())
-
-    def lock_nodes(self, holder: str, *, force: bool = False) -> NodeLock:
-        """Lock all reachable hosts. Raises NodesLocked or ProviderError."""
-        from etcdtui.providers.ssh.host.node_lock import lock_hosts
-
-        return lock_hosts(self._data_dirs(), holder, force=force)
-
-    def _data_dirs(self) -> dict[EtcdHost, str]:
+    def data_dirs(self) -> dict[EtcdHost, str]:
         """Return each host's data directory, or its service or unit name if that is unknown."""
         hosts = self.hosts().values()
         return {host: host.etcd.data_dir or host.etcd.service or host.etcd.unit for host in hosts}
@@ -708,7 +687,7 @@ class SshProvider(NodeCapabilities, LoggedIn):
     # -- new members -----------------------------------------------------------------------------------
 
     @cached_property
-    def _provisioning(self) -> Provisioning:
+    def joining(self) -> Provisioning:
         from etcdtui.providers.ssh.host.join.provisioning import Provisioning
 
         return Provisioning(self.name, self.hosts, self.dial, self._planned)
@@ -720,49 +699,6 @@ class SshProvider(NodeCapabilities, LoggedIn):
         """
         del host
         return None
-
-    def propose_nodes(self, count: int) -> tuple[NewNode, ...]:
-        return self._provisioning.propose(count)
-
-    def available_nodes(self) -> tuple[NewNode, ...]:
-        return self._provisioning.available()
-
-    def check_prepare(self, node: NewNode) -> None:
-        """Raise NodeError if the host cannot run a member. Only for planning: it fails once etcd runs."""
-        host = self._configurable_host(node.name)
-        self._provisioning.check(host, self._advertising(host, node))
-
-    def plan_prepare(self, node: NewNode, initial_cluster: Mapping[str, str]) -> Operation:
-        """Write the files that etcd needs on the host to join the cluster."""
-        host = self._host(node.name)
-
-        def prepare() -> str:
-            if not host.probed or host.available:
-                host.refresh()
-            return self._provisioning.prepare(host, self._advertising(host, node), initial_cluster)
-
-        summary = self._provisioning.summarize(host, self._advertising(host, node))
-        return replace(host.shell.operation(summary, prepare), check=lambda: self.check_prepare(node))
-
-    def plan_setup(self, node: NewNode, ca_key: str, taken: Collection[str]) -> HostSetup:
-        from etcdtui.providers.ssh.host_setup import Setup
-
-        host = self._configurable_host(node.name)
-        keys = [Path(ca_key)] if ca_key else sorted(paths.pki_dir(self.name).glob("ca*-key.pem"))
-        setup = Setup(self._provisioning, host, self._advertising(host, node), taken, self.host_tls, keys)
-        return setup.describe()
-
-    def blank_node(self, peer_urls: Collection[str]) -> NewNode | None:
-        return self._provisioning.blank(peer_urls)
-
-    def _advertising(self, host: EtcdHost, node: NewNode) -> NewNode:
-        """Return the node with the client URL that its host advertises, instead of our local alias."""
-        return replace(node, client_url=host.served_at(node.client_url))
-
-    def plan_decommission(self, node: str) -> Operation:
-        from etcdtui.providers.ssh.host.join.provisioning import plan_decommission
-
-        return plan_decommission(self._configurable_host(node))
 
 
 def _addresses(member: Member) -> list[str]:

@@ -16,7 +16,6 @@ from etcdtui.etcd.values import prefix_range
 from etcdtui.model.cluster import ClusterState, DataLoss, EndpointRow, Route, RunState
 from etcdtui.model.unknown import Unknown, split
 from etcdtui.providers.base import UNATTENDED, Provider
-from etcdtui.providers.traits import traits
 from etcdtui.runtime.diagnosis import held_before
 from etcdtui.runtime.diagnosis.held_before import HeldBefore
 from etcdtui.runtime.diagnosis.only_copy import Evidence, voting_rows
@@ -181,7 +180,7 @@ class DataLossWatcher:
         from etcdtui.ops.engine.safety.data_checks import stored_data
 
         disks: dict[str, StoredData | Unknown] = {}
-        names, has_pods = [], traits(self._provider).has_volumes
+        names, has_pods = [], self._provider.inspector.needs_helper_pod
         for name, row in voting_rows(state).items():
             if row.node is None:
                 continue

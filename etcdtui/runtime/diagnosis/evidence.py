@@ -31,14 +31,11 @@ from etcdtui.model.observed.network import Layer
 from etcdtui.model.observed.surroundings import without_credentials
 from etcdtui.model.state.advertised import is_loopback
 from etcdtui.model.unknown import Unknown
-from etcdtui.providers.capabilities import DataInspectable
-from etcdtui.providers.inspection import TIMEOUT, CanInspect, NodeAccess
+from etcdtui.providers.inspection import TIMEOUT, NodeAccess
 from etcdtui.providers.inspection.node import read_firewall, read_node
 from etcdtui.providers.inspection.peers import PROBE_TIMEOUT, probe_urls
 from etcdtui.providers.offline.data_dir import DataDamaged
 from etcdtui.providers.settings.node_config import tls_paths
-from etcdtui.providers.settings.trial_start import CanTrySettings
-from etcdtui.providers.traits import traits
 from etcdtui.runtime.diagnosis.logs import (
     exit_error,
     has_crashed,
@@ -113,7 +110,7 @@ class _Node:
     @contextlib.contextmanager
     def _reading(self, check: str) -> Iterator[None]:
         """List a probe in `NodeEvidence.unread` until it has succeeded. A failing pod runs no command."""
-        unread = {} if traits(self._session.provider).has_volumes else self.evidence.unread
+        unread = {} if self._session.provider.inspector.needs_helper_pod else self.evidence.unread
         unread[check] = Unknown("no answer in time")
         try:
             yield
@@ -124,12 +121,12 @@ class _Node:
 
     def inspect(self, urls: Mapping[str, bool]) -> None:
         node, provider = self.row.node, self._session.provider
-        if node is None or not isinstance(provider, CanInspect):
+        if node is None or provider.inspector.node_access is None:
             return
         self.evidence.unchecked = f"{self.row.name} cannot be inspected"
         if not node.unreachable:
             with self._reading("files"):
-                self._access = provider.node_access(node.name)
+                self._access = provider.inspector.node_access(node.name)
             read = self._reading("files")(partial(self._read_node, self._access))
             tasks = partial(self.probe, urls), partial(_attempt, read)
             run_all(tasks, "evidence", self._state.scaled(TIMEOUT))
@@ -178,7 +175,7 @@ class _Node:
         evidence.log = run = relevant_run(self.row, list(map(without_credentials, lines)))
         evidence.exit_error = error = exit_error(run)
         evidence.has_crashed, evidence.was_shut_down = has_crashed(run, error), was_shut_down(run)
-        if traits(self._session.provider).has_volumes:
+        if self._session.provider.inspector.needs_helper_pod:
             # The data and the binary of a pod that does not run would need a helper pod.
             return
         failure = startup.recognize(error or next((line for line in run[-200:] if _MISMATCH in line), ""))
@@ -189,10 +186,10 @@ class _Node:
             self._try_settings(node)
 
     def _read_data(self, node: str) -> None:
-        if not isinstance(provider := self._session.provider, DataInspectable):
+        if (provider := self._session.provider).inspector.inspect_data is None:
             return
         with self._reading("lost data"), suppress(DataDamaged):
-            data = provider.inspect_data(node)
+            data = provider.inspector.inspect_data(node)
             numbers = data.cluster_id, data.member_id, data.raft_index, data.latest_revision
             self.evidence.data = DataSummary(*numbers, data.has_writes, data.ahead)
 
@@ -200,8 +197,8 @@ class _Node:
         """Ask etcd whether it still rejects its settings. A trial has its own directory and ports."""
         provider, settings = self._session.whole_provider, self._settings
         is_needed = settings.is_verified and not settings.problems and not self.evidence.has_crashed
-        if is_needed and not self._session.changes_forbidden and isinstance(provider, CanTrySettings):
-            self.evidence.trial = without_credentials(provider.try_settings(node.name, {}))
+        if is_needed and not self._session.changes_forbidden and provider.inspector.try_settings is not None:
+            self.evidence.trial = without_credentials(provider.inspector.try_settings(node.name, {}))
 
     def read_firewall(self) -> None:
         if self._access is not None and not self._access.is_pod:

@@ -17,7 +17,7 @@ from etcdtui.model.findings.settings import uncompacted_history
 from etcdtui.model.observed.facts import ClusterFacts, Role
 from etcdtui.model.observed.mounts import NodeStorage
 from etcdtui.model.unknown import ABSENT
-from etcdtui.providers.base import Credentialed, Provider
+from etcdtui.providers.base import Provider
 from etcdtui.providers.settings.facts import HANDSHAKE_TIMEOUT, read_facts
 from etcdtui.runtime.diagnosis.storage import read_storage
 from etcdtui.runtime.worker import Worker
@@ -122,17 +122,17 @@ class FactsWatcher:
         return (url, hashlib.sha256(certificate).hexdigest()) not in known
 
     def _credential_stamp(self) -> object:
-        return self._provider.credential_files() if isinstance(self._provider, Credentialed) else None
+        return self._provider.observer.credential_files()
 
     def _reload_credentials(self, *, force: bool = False) -> None:
         """Reload our own certificates if they may have been renewed: open connections never do."""
         stamp, now = self._credential_stamp(), time.time()
         own = (fact for fact in self._facts.certificates if fact.role in (Role.CLIENT, Role.CLIENT_CA))
         is_outdated = stamp != self._credential_files or any(fact.problems_at(now) for fact in own)
-        if (force or is_outdated) and isinstance(self._provider, Credentialed):
+        if force or is_outdated:
             self._credential_files = stamp
             with suppress(EtcdtuiError):
-                self._provider.renew_credentials()
+                self._provider.observer.renew_credentials()
 
     def _is_kubernetes(self, state: ClusterState) -> bool | None:
         """Return whether kube-apiserver compacts the store. Only asks if the store looks uncompacted."""

@@ -21,7 +21,7 @@ from etcdtui.model.findings.versions import merge_known_issues
 from etcdtui.model.health import EndpointHealth, Finding, HealthReport
 from etcdtui.model.releases.versions import parse_version
 from etcdtui.model.text import sanitize
-from etcdtui.providers.base import HasFindings, Provider
+from etcdtui.providers.base import Provider
 from etcdtui.tasks import run_all
 
 LEARNER_NOTE = "learner: cannot serve linearizable reads"
@@ -89,7 +89,7 @@ def add_provider_findings(
 ) -> tuple[Finding, ...]:
     """Return the polled findings plus the provider's findings. Known issues are merged into one finding."""
     try:
-        own = provider.findings(state) if isinstance(provider, HasFindings) else ()
+        own = provider.observer.findings(state)
     except EtcdtuiError as error:
         own = (not_checked("nodes", str(error)),)
     return merge_known_issues((*polled, *own))

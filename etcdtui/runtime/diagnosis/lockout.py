@@ -16,7 +16,6 @@ from etcdtui.model.state.dependents import Dependent
 from etcdtui.model.text import sanitize
 from etcdtui.ops.access import lockout
 from etcdtui.ops.engine.safety.service import read_dependents
-from etcdtui.providers.capabilities import HasApiClients
 from etcdtui.runtime.open_cluster import OpenCluster
 
 TIMEOUT = 2.0
@@ -27,7 +26,10 @@ def explain_server(
 ) -> Finding | None:
     """Return the reason why etcd rejects an API server that is not ready, if it does."""
     provider = session.provider
-    if not isinstance(provider, HasApiClients) or (client := provider.api_client(server.node)) is None:
+    if (
+        provider.inspector.api_client is None
+        or (client := provider.inspector.api_client(server.node)) is None
+    ):
         return None
     settings = lockout.settings_for(provider, state, client)
     for obstacle in client_access.obstacles(client, settings) if settings else ():

@@ -6,6 +6,7 @@ import copy
 from collections.abc import Iterable
 from dataclasses import replace
 from functools import partial
+from typing import NoReturn
 
 from etcdtui.config.profiles import Snapshots
 from etcdtui.errors import EtcdtuiError, GuardRefused, ManagedElsewhere, NotOffered, UsageError
@@ -20,8 +21,7 @@ from etcdtui.ops.engine.action import Kind, Request, Scope, prompts, values
 from etcdtui.ops.nodes.restart_check import without_trials
 from etcdtui.ops.reach import plan_within_reach
 from etcdtui.ops.registry import actions_for
-from etcdtui.providers.base import Provider, reach_hint
-from etcdtui.providers.traits import traits
+from etcdtui.providers.base import Provider
 from etcdtui.tasks import run_all
 
 PLANNING_TIMEOUT = 30.0
@@ -46,7 +46,7 @@ class RemedyPlanner:
     ) -> None:
         self._request = Request(state, _without_helper_pods(provider), None, {}, "diagnose", backups)
         self._actions = {action.id: action for action in actions_for(provider, read_only)}
-        self._hint = "" if read_only else reach_hint(provider)
+        self._hint = "" if read_only else provider.observer.reach_hint()
         self._unavailable = (
             "the profile is read-only" if read_only else f"not supported for kind {provider.kind}"
         )
@@ -124,12 +124,12 @@ def _instead(remedy: Remedy, error: Exception) -> str:
 
 def _without_helper_pods(provider: Provider) -> Provider:
     """Return a provider whose planning creates nothing: Kubernetes reads a stopped member's data in a pod."""
-    if not traits(provider).has_volumes:
+    if not provider.inspector.needs_helper_pod:
         return provider
 
-    def refuse(node: str) -> None:
+    def refuse(node: str) -> NoReturn:
         raise NotOffered(f"{node}: reading its data needs a helper pod")
 
     limited = copy.copy(provider)
-    vars(limited)["inspect_data"] = refuse
+    limited.inspector = provider.inspector._replace(inspect_data=refuse)
     return limited

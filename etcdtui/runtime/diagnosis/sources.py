@@ -39,10 +39,7 @@ from etcdtui.model.state.quorum import cut_off
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.engine.safety.data_checks import check_start
 from etcdtui.ops.maintenance.compare import hash_data
-from etcdtui.providers.base import HasNodes
-from etcdtui.providers.capabilities import HasDependents
 from etcdtui.providers.offline.data_dir import DataDamaged
-from etcdtui.providers.traits import traits
 from etcdtui.runtime.diagnosis import held_before, slow_clients
 from etcdtui.runtime.diagnosis.evidence import collect
 from etcdtui.runtime.diagnosis.floods import find_flood
@@ -115,11 +112,11 @@ def with_crashes(session: OpenCluster, state: ClusterState) -> ClusterState | No
     """
     silent = [row.node for row in state.rows if row.node and not row.reading.answered and not row.activity]
     suspects = {node.name: node for node in silent if node.run_state is RunState.RUNNING}
-    if not suspects or not isinstance(session.provider, HasNodes):
+    if not suspects or session.provider.observer.nodes is None:
         return None
     failed: dict[str, Node] = {}
     with suppress(EtcdtuiError):
-        for now in session.provider.nodes():
+        for now in session.provider.observer.nodes():
             if (old := suspects.get(now.name)) is None or now.run_state is RunState.UNKNOWN:
                 continue
             if now.run_state.has_ended:
@@ -206,7 +203,7 @@ def _data(session: OpenCluster, state: ClusterState, row: EndpointRow) -> Iterab
     node, stranger = row.node, state.members_known and row.member is None
     if node is None or stranger or not node.run_state.has_ended or mounts.missing_on(state, row):
         return
-    if traits(session.provider).has_volumes:
+    if session.provider.inspector.needs_helper_pod:
         yield from data_loss.unread_volume(state, row)
         return
     try:
@@ -284,7 +281,9 @@ def _api_servers(session: OpenCluster, state: ClusterState, row: EndpointRow) ->
     node, provider = row.node, session.provider
     if node is None or node.run_state is RunState.UNKNOWN or state.is_foreign(row):
         return
-    for server in provider.dependents(node.name) if isinstance(provider, HasDependents) else ():
+    for server in (
+        provider.inspector.dependents(node.name) if provider.inspector.dependents is not None else ()
+    ):
         if server.is_pod:
             continue
         yield api_servers.readiness(row, server)

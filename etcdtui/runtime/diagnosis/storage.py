@@ -11,13 +11,13 @@ from etcdtui.model.cluster import ClusterState, RunState
 from etcdtui.model.observed.facts import ClusterFacts
 from etcdtui.model.observed.mounts import NodeStorage
 from etcdtui.providers.base import Provider
-from etcdtui.providers.inspection import TIMEOUT, HasMounts
+from etcdtui.providers.inspection import TIMEOUT
 from etcdtui.tasks import run_all
 
 
 def read_storage(provider: Provider, state: ClusterState) -> Mapping[str, NodeStorage]:
     """Read all reachable nodes in parallel. Never raises: see `NodeStorage.unchecked`."""
-    if not isinstance(provider, HasMounts):
+    if (node_storage := provider.inspector.node_storage) is None:
         return {}
     names = [
         node.name for node in state.nodes if not node.unreachable and node.run_state is not RunState.UNKNOWN
@@ -27,7 +27,7 @@ def read_storage(provider: Provider, state: ClusterState) -> Mapping[str, NodeSt
 
     def read(name: str) -> None:
         try:
-            storage[name] = provider.node_storage(name)
+            storage[name] = node_storage(name)
         except EtcdtuiError as error:
             storage[name] = NodeStorage(unchecked=error.message)
 

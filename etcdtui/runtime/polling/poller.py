@@ -16,7 +16,7 @@ import time
 from collections.abc import Callable, Container
 from dataclasses import replace
 from functools import partial
-from typing import TYPE_CHECKING, TypeVar, cast
+from typing import TYPE_CHECKING, TypeVar
 
 from etcdtui.errors import (
     CertificateRefused,
@@ -48,13 +48,7 @@ from etcdtui.model.cluster import (
 )
 from etcdtui.model.state.topology import join_rows, mark_unreachable, members_in_order
 from etcdtui.providers.base import (
-    HasClusterIdentity,
-    HasFindings,
-    HasNodes,
-    ProbesEachNode,
     Provider,
-    Remote,
-    WatchesNodes,
 )
 from etcdtui.runtime.polling import cross_checks
 from etcdtui.runtime.polling.pending import Pending
@@ -133,11 +127,10 @@ class Poller:
     ) -> None:
         self.provider = provider
         # isinstance with a Protocol is too slow for every poll.
-        self._note: Callable[[], str] = provider.note if isinstance(provider, HasFindings) else str
-        self._place: Callable[[], str] = provider.place if isinstance(provider, HasClusterIdentity) else str
-        self._remote = provider if isinstance(provider, Remote) else None
-        self._prober = provider if isinstance(provider, ProbesEachNode) else None
-        self._watcher = provider if isinstance(provider, WatchesNodes) else None
+        self._note: Callable[[], str] = provider.observer.note
+        self._place: Callable[[], str] = provider.observer.place
+        self._remote = provider.observer if provider.observer.is_remote else None
+        self._prober = getattr(provider.observer, "nodes_reusing", None)
         self.refresh = refresh
         self.timeout = timeout
         self.paused = False
@@ -193,7 +186,7 @@ class Poller:
         """Start polling. Does not block."""
         with self._cv:
             work = {"members": self._read_members, "alarms": self._read_alarms, "cross": self._cross_check}
-            if isinstance(self.provider, HasNodes):
+            if self.provider.observer.nodes is not None:
                 work["nodes"] = self._read_nodes
             for name, read in work.items():
                 self._side[name] = Worker(read, partial(self._side_failed, name), self._worker_done)
@@ -681,9 +674,9 @@ class Poller:
             if self._remote is not None:
                 self._remote.discover(members)
             if self._prober and steady:
-                nodes = self._prober.nodes_reusing(steady)
+                nodes = self._prober(steady)
             else:
-                nodes = cast("HasNodes", self.provider).nodes()
+                nodes = (self.provider.observer.nodes or tuple)()
             self._probe_began |= {node.name: began for node in nodes if node.name not in steady}
         except ProviderError as problem:
             error = problem.message
@@ -702,7 +695,7 @@ class Poller:
     # -- the cluster state -----------------------------------------------------------------
 
     def _nodes(self) -> tuple[Node, ...]:
-        return self._watcher.mark_terminating(self._known.nodes) if self._watcher else self._known.nodes
+        return self.provider.observer.mark_terminating(self._known.nodes)
 
     def _state(self, late: set[str], waited: float) -> ClusterState:
         """Return the current state, with the results of `late` workers as unknown. Requires the lock."""

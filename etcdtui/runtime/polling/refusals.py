@@ -10,7 +10,7 @@ import time
 from dataclasses import dataclass, replace
 
 from etcdtui.errors import EtcdtuiError, ProviderError
-from etcdtui.providers.base import Credentialed, Provider
+from etcdtui.providers.base import Provider
 
 INITIAL_BACKOFF, MAX_BACKOFF = 1.0, 8.0
 """Initial and maximum backoff in seconds. The backoff doubles with each rejection."""
@@ -24,14 +24,14 @@ class Refusal:
     at: float
     pause: float
     files: object
-    """The `Credentialed.credential_files` value at the time of the rejection."""
+    """The `Observer.credential_files` value at the time of the rejection."""
 
 
 class Refusals:
     """Tracks rejections by key (an endpoint and request type). Each key is used by one thread at a time."""
 
     def __init__(self, provider: Provider) -> None:
-        self._provider = provider if isinstance(provider, Credentialed) else None
+        self._provider = provider
         self._refused: dict[str, Refusal] = {}
         self._connected_at: dict[str, float] = {}
         self._files = self._stamp()
@@ -76,15 +76,15 @@ class Refusals:
             self._refused[key] = replace(refusal, pause=0.0)
 
     def _stamp(self) -> object:
-        return self._provider.credential_files() if self._provider is not None else None
+        return self._provider.observer.credential_files()
 
     def _renew(self, refusal: Refusal) -> None:
         """Reload the credentials, unless that happened for another endpoint since the rejection."""
         files = self._stamp()
-        if self._provider is None or (files == self._files and self._renewed_at > refusal.at):
+        if files == self._files and self._renewed_at > refusal.at:
             return
         self._renewed_at, self._files = time.monotonic(), files
         try:
-            self._provider.renew_credentials()
+            self._provider.observer.renew_credentials()
         except EtcdtuiError as error:
             raise ProviderError(error.message, error.hint) from None

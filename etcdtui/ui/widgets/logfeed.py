@@ -8,9 +8,10 @@ from typing import TYPE_CHECKING, Protocol, runtime_checkable
 
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.monitoring.log_line import stamp_of
+from etcdtui.providers.parts.reading import Logs
 
 if TYPE_CHECKING:
-    from etcdtui.providers.base import HasLogs
+    pass
 
 MAX_LOG_LINES = 20_000
 """Older lines are dropped."""
@@ -37,7 +38,7 @@ class LogFeed:
         previous: whether to read the log of the previous run, if the source has it.
     """
 
-    def __init__(self, source: HasLogs, node: str, moment: str = "", *, previous: bool = False) -> None:
+    def __init__(self, source: Logs, node: str, moment: str = "", *, previous: bool = False) -> None:
         self._source = source
         self._node = node
         self.moment = moment

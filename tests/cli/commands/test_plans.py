@@ -16,7 +16,7 @@ from unittest.mock import Mock, patch
 import pytest
 
 from etcdtui.errors import NodeError
-from etcdtui.providers.local.provider import LocalProvider
+from etcdtui.providers.local.lifecycle import LocalLifecycle
 from tests.cli.command import Cli, one_line
 from tests.support.timeouts import scaled_timeout
 
@@ -75,7 +75,9 @@ def only(cli: Cli) -> dict[str, object]:
 
 def test_failed_plan_names_the_resume_command_that_finishes_it(demo: Cli) -> None:
     def fail(*args: str, final: bool = False) -> str:
-        with patch.object(LocalProvider, "start_node", Mock(side_effect=NodeError("no start", final=final))):
+        with patch.object(
+            LocalLifecycle, "_start_node", Mock(side_effect=NodeError("no start", final=final))
+        ):
             return demo.here(*args, "demo", "--yes").stderr
 
     assert 0 < (error := fail("restart", "n2")).index("`etcdtui resume ") < error.index("to undo")

@@ -323,7 +323,7 @@ def test_snapshot_is_restored_with_a_host_powered_off(
                     provider, args, machine = session.provider, step.args, hosts[step.args["node"]]
                     assert isinstance(provider, SshProvider)
                     data = provider.hosts()[args["node"]].data_dir.locate()
-                    restore = provider._restore(
+                    restore = provider.data._restore(
                         str(file), args["initial_cluster"], args["token"], args["bump"]
                     )
                     shutil.copy(file, machine.root / "root")

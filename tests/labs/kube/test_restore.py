@@ -285,7 +285,7 @@ def test_recovery_replays_writes_that_are_only_in_the_wal(place: Place, tmp_path
         carried_out(console.session, console.session.prepare("stop-all"))
         provider = console.session.provider
         assert isinstance(provider, KubeProvider)
-        pods = provider.data_dir._pods
+        pods = provider.own.data_dir._pods
         helper = pods.create("etcd-0")
         pods.script(helper, "cd /var/lib/etcd/data && mv member clean && mv crashed member")
         held = provider.inspect_data("etcd-0")

@@ -60,7 +60,7 @@ def test_database_of_a_stopped_node_is_saved_with_a_record(saved: Path, tmp_path
     provider = SimpleNamespace(
         plan_read_database=lambda _node, save: Operation("", lambda: save(len(database), [database]))
     )
-    monkeypatch.setattr(statefulset, "orchestrated", lambda _provider: provider)
+    monkeypatch.setattr(statefulset, "orchestrated", lambda _provider: SimpleNamespace(volumes=provider))
     path = tmp_path / "n1.db"
     args = {"node": "n1", "path": str(path), "cluster": "prod", "cluster_id": "c1"}
     for _ in range(2):

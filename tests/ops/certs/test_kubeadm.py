@@ -11,7 +11,7 @@ from etcdtui.model.state.dependents import Dependent, Readiness
 from etcdtui.ops.certs.kubeadm import plan_kubeadm_renewal
 from etcdtui.ops.engine.action import Request
 from etcdtui.providers.certs.kubeadm import KubeadmFile, KubeadmPki
-from etcdtui.providers.ssh.provider import SshProvider
+from etcdtui.providers.parts.reading import Observer
 from tests.model.findings.test_findings import snapshot
 from tests.ops.certs.support import DAY, Authority
 
@@ -25,10 +25,12 @@ def plan(expired=(), keys=("ca", "etcd/ca"), lost=(), broken=()):
     pems |= dict.fromkeys(("ca", "etcd/ca"), ca.cert)
     files = {name: KubeadmFile(name, f"/pki/{name}.crt", pem.encode()) for name, pem in pems.items()}
     provider = Mock()
-    provider.configure_mock(**{name: Mock() for name in dir(SshProvider) if name[0] != "_"})
+    provider.observer, provider.orchestration = Observer(), None
     provider.name, provider.kind = "mocked", "ssh"
-    provider.kubeadm().read.return_value = KubeadmPki("/pki", files, dict.fromkeys(keys, b""), pods=("api",))
-    provider.dependents = lambda node: [
+    provider.control_planes.kubeadm().read.return_value = KubeadmPki(
+        "/pki", files, dict.fromkeys(keys, b""), pods=("api",)
+    )
+    provider.inspector.dependents = lambda node: [
         Dependent("api", node, Readiness.NOT_READY if node in broken else Readiness.READY)
     ]
     state = snapshot(down=lost)

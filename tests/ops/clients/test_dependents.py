@@ -16,8 +16,8 @@ from etcdtui.ops.clients.dependent_plans import with_dependents
 from etcdtui.ops.engine.executors import cancellable_by, execute
 from etcdtui.ops.engine.plan import Check, Plan, Step
 from etcdtui.ops.engine.review import leading_warnings
-from etcdtui.providers.capabilities import ControlsDependents
 from etcdtui.providers.operation import Operation
+from etcdtui.providers.parts.hosts import ControlPlanes
 from tests.ops.scripted import Clock
 from tests.ops.stored_args import stored_args
 from tests.ops.worlds import simple, stubs
@@ -30,7 +30,7 @@ POD = Dependent("pod", "n1", Readiness.READY, run="1", probe_time=300)
 UNREADY_POD = replace(POD, readiness=Readiness.NOT_READY)
 
 
-class Provider(stubs(ControlsDependents)):
+class Provider(stubs(ControlPlanes)):
     def __init__(self, check=lambda node: READY):
         self.check, self.calls = check, []
 

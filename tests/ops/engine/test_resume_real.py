@@ -10,6 +10,7 @@ from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import replace
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 
@@ -46,11 +47,11 @@ def test_stale_add_member_plan_does_not_touch_a_newer_member(tmp_path: Path) -> 
     with lab(tmp_path, 1) as session:
         cut_off(session, prepare(session, "add-member"), 4)
         (left,) = session.interrupted()
-        session.provider.missing_tools = lambda _node, _work: ("tar",)
+        session.provider.host_access = SimpleNamespace(missing_tools=lambda _node, _work: ("tar",))
         for proceed in (session.resume, session.undo):
             with pytest.raises(GuardRefused, match="n2 lacks tar"):
                 proceed(left)
-        del session.provider.missing_tools
+        del session.provider.host_access
         undo = session.undo(left)
         done(do(session, "remove-member", "n2"))
         done(do(session, "add-member"))

@@ -138,8 +138,8 @@ def test_refusal_by_the_lock_is_logged(cluster, monkeypatch):
 
 
 def test_only_a_plan_that_has_changed_something_needs_a_cleanup(cluster, guarded):
-    cluster.__class__ = type("OwnedCluster", (Owned, Cluster), {})
     restart = planned(cluster)
+    cluster.__class__ = type("OwnedCluster", (Owned, Cluster), {})
     assert run(guarded(""), cluster).outcome is Outcome.DONE
     assert run(restart, cluster.crash(3)).outcome is Outcome.REFUSED
     assert cluster.count("end_plan") == 0

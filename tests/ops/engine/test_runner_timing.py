@@ -21,6 +21,7 @@ from etcdtui.ops.engine.runner import Progress, StepPhase, one_plan_per_cluster,
 from etcdtui.ops.engine.verifications import VERIFICATIONS, CheckResult
 from etcdtui.ops.registry import ACTIONS
 from etcdtui.providers.operation import Operation
+from etcdtui.providers.parts.orchestration import Orchestration
 from tests.ops.scripted import Clock, Cluster, Signal, clock, cluster
 
 __all__ = ["clock", "cluster"]
@@ -407,8 +408,9 @@ def test_plan_with_an_unknown_verb_is_refused_before_its_first_step(cluster: Clu
 class Owned:
     """Makes the scripted cluster look like a StatefulSet that a Helm release owns."""
 
-    def revert_warnings(self, *_):
-        return ()
+    @property
+    def orchestration(self):
+        return Orchestration(None, None, None, None, owner=self)
 
     def end_plan(self):
         with self.call("end_plan"):
@@ -432,9 +434,10 @@ KEEP = (effect("changes a setting", topic=Topic.KEEP_CHANGE), effect("restarts a
     ],
 )
 def test_provider_cleans_up_after_every_plan(cluster, notes, failing, texts):
+    plan = replace(planned(cluster), notes=notes)
     cluster.__class__ = type("OwnedCluster", (Owned, Cluster), {})
     cluster.fail(failing, NodeError("broken"))
-    result = run(replace(planned(cluster), notes=notes), cluster)
+    result = run(plan, cluster)
     assert [note.text for note in result.notes] == texts
     assert result.outcome is (FAILED if failing == "node.start" else DONE)
 

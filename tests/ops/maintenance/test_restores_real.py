@@ -10,7 +10,7 @@ import pytest
 
 from etcdtui.ops.backups import snapshots
 from etcdtui.ops.engine.plan import Outcome
-from etcdtui.providers.local.provider import LocalProvider
+from etcdtui.providers.local.data_dir import LocalArchive
 from etcdtui.providers.offline.data_dir import Disk
 from tests.providers.local.support import etcdctl
 from tests.support.consoles import cluster, console, do, done, prepare, ready
@@ -64,13 +64,13 @@ def test_full_disk_is_found_before_a_node_stops(
 ) -> None:
     with cluster(tmp_path / "c", 1) as provider, console(provider, tmp_path) as session:
         before = ready(session, 1)
-        monkeypatch.setattr(LocalProvider, "restore_disks", lambda *_: (Disk("d", "/data", 10**6),))
+        monkeypatch.setattr(LocalArchive, "restore_disks", lambda *_: (Disk("d", "/data", 10**6),))
         plan = prepare(session, "restore", options={"snapshot": str(saved)})
         assert any("n1: /data has" in verdict.reason for verdict in session.verdicts(plan))
         assert session.execute(plan).outcome is Outcome.REFUSED
         monkeypatch.undo()
         plan = prepare(session, "restore", options={"snapshot": str(saved)})
-        monkeypatch.setattr(LocalProvider, "restore_disks", lambda *_: (Disk("d", "/data", 10**6),))
+        monkeypatch.setattr(LocalArchive, "restore_disks", lambda *_: (Disk("d", "/data", 10**6),))
         failed = session.execute(plan, override="demo")
         assert "n1: /data has" in failed.message
         assert [node.pid for node in session.fresh(3).nodes] == [node.pid for node in before.nodes]

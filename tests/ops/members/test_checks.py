@@ -15,7 +15,9 @@ from etcdtui.ops.engine.guards import evaluate
 from etcdtui.ops.engine.plan import Check
 from etcdtui.ops.engine.verifications import run_check
 from etcdtui.ops.members.checks import MAX_NODE_RESTARTS, RESTART_GRACE, member_name_in
-from etcdtui.providers.capabilities import ManagesNodes, managed
+from etcdtui.providers.capabilities import is_managed, lifecycle_of
+from etcdtui.providers.parts.nodes import Data, Provisioning, Settings
+from etcdtui.providers.released.adapter import adapt
 from tests.model.state.test_membership import at, seen, since
 from tests.ops.random_worlds import peer
 from tests.ops.worlds import ManagingProvider
@@ -223,9 +225,14 @@ def test_growing_requires_a_provider_that_can_stop_nodes() -> None:
     class Prepares:
         name, kind = "lab", "paper"
 
-    calls = {call: lambda *_: "" for call in vars(ManagesNodes) if not call.startswith("_")}
+    calls = {
+        call: lambda *_: ""
+        for call in (*dir(Provisioning), *dir(Data), *dir(Settings))
+        if not call.startswith("_")
+    }
     grows: Any = type("Grows", (Prepares,), calls)()
-    with pytest.raises(NotOffered, match="lab: paper providers cannot manage nodes"):
-        managed(grows)
+    assert not is_managed(adapt(grows))
+    with pytest.raises(NotOffered, match="lab: paper providers cannot start or stop nodes"):
+        lifecycle_of(adapt(grows))
     stops = type("Stops", (ManagingProvider,), calls)()
-    assert managed(stops) is stops
+    assert is_managed(stops)

@@ -72,7 +72,9 @@ def test_failed_halt_ends_the_plan(cluster, monkeypatch, is_down, sent):
         raise NodeError("no confirmation")
 
     monkeypatch.setattr(executors, "halt", pods.halt)
-    monkeypatch.setattr(pods, "orchestrated", lambda _: SimpleNamespace(plan_halt=plan_halt))
+    monkeypatch.setattr(
+        pods, "orchestrated", lambda _: SimpleNamespace(pods=SimpleNamespace(plan_halt=plan_halt))
+    )
     if is_down:
         cluster.crash(3)
     with pytest.raises(NodeError, match="n3 was not halted: no confirmation") as failure:

@@ -54,7 +54,7 @@ def test_learner_peer_url_update_is_allowed_on_fixed_versions(version: str) -> N
 )
 def test_learner_limit_follows_max_learners(flag: str, version: str, allowed: bool) -> None:
     provider, state = ReleasesProvider(), world(3, version=version, learner=4)
-    provider.settings = of_argv(["etcd", flag], "x")
+    provider.declared = of_argv(["etcd", flag], "x")
     plan = make("add-member", state, provider=provider, peer_urls="http://h:2380")
     verdicts = [evaluate(guard, state).ok for step in plan.steps for guard in step.guards[:1]]
     assert verdicts == [allowed] * 2

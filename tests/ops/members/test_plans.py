@@ -24,7 +24,8 @@ from etcdtui.ops.engine.verifications import VERIFICATIONS, run_check
 from etcdtui.ops.members import steps
 from etcdtui.ops.registry import ACTIONS
 from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import HasHosts, NewNode
+from etcdtui.providers.capabilities import NewNode
+from etcdtui.providers.parts.hosts import HostAccess
 from tests.ops.nodes.test_plans import Bare
 from tests.ops.random_worlds import GrowingProvider, Seat, World, client, peer
 from tests.ops.worlds import simple, stubs
@@ -107,7 +108,7 @@ def test_member_joins_as_a_learner_with_its_node() -> None:
     assert undo == ["", "member.remove", "node.retire", "member.remove", "", "member.remove", "", ""]
 
 
-class Hosts(GrowingProvider, stubs(HasHosts)):
+class Hosts(GrowingProvider, stubs(HostAccess)):
     """A provider with a fixed list of available hosts."""
 
     def available_nodes(self) -> tuple[NewNode, ...]:

@@ -19,6 +19,7 @@ from etcdtui.ops.engine.verifications import VERIFICATIONS
 from etcdtui.ops.registry import ACTIONS, actions_for
 from etcdtui.providers.base import Provider
 from tests.ops.worlds import PlanningProvider, answer, member, node, picture, silent, simple, url
+from tests.support.flat import Flat
 
 BY_ID = {a.id: a for a in ACTIONS}
 NODE_ACTIONS = tuple(a for a in ACTIONS if a.group == "node")
@@ -26,7 +27,7 @@ NODE_ACTIONS = tuple(a for a in ACTIONS if a.group == "node")
 RESERVED = {"j", "k", "h", "l", "g", "G", "u", "c", "p", "q", "?", ":", "/"}
 
 
-class Bare:
+class Bare(Flat):
     """A provider without any capabilities."""
 
     name = "bare"

@@ -274,7 +274,7 @@ def test_members_that_join_after_a_recovery_have_every_key(tmp_path: Path, versi
         done(do(session, "recover-quorum", "n3", override=NAME))
         assert ready(session, 1).cluster_id == old
         # The revision is bumped, so watchers that saw a later revision still receive new events.
-        data = provider._data("n3")
+        data = provider.data._data("n3")
         jumps = bool(data.bump_flags(data.find_tool().path, REVISION_BUMP))
         assert (session.state().answers[0].revision > REVISION_BUMP) == jumps
         result = do(session, "scale", voters=3)

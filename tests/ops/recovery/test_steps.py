@@ -25,10 +25,11 @@ from etcdtui.ops.engine.verifications import run_check
 from etcdtui.ops.recovery import actions, steps
 from etcdtui.ops.recovery.v2_keys import V2Transfer
 from etcdtui.ops.statefulset import recovery as statefulset
-from etcdtui.providers.capabilities import HasOfflineTools, is_managed
+from etcdtui.providers.capabilities import is_managed
 from etcdtui.providers.offline.data_dir import StoredData
 from etcdtui.providers.offline.sole_member import SoleMember
 from etcdtui.providers.operation import Operation
+from etcdtui.providers.parts.nodes import OfflineTools
 from etcdtui.suggestions import Command
 from tests.model.state.test_membership import seen
 from tests.ops.engine.safety.test_data_checks import EMPTY, Disks, full
@@ -294,7 +295,7 @@ def test_restore_records_the_initial_revision_except_for_pods() -> None:
     assert not recorded(pods) and not pods.asked
 
 
-class Forces(Archives, stubs(HasOfflineTools)):
+class Forces(Archives, stubs(OfflineTools)):
     """A fake provider that records its calls."""
 
     def __init__(self, held: StoredData) -> None:

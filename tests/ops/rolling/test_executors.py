@@ -40,10 +40,11 @@ def hosts(cluster, monkeypatch):
     provider = SimpleNamespace(
         installation=lambda _node: installation,
         plan_switch=lambda _node, to: Operation("", lambda: change("switch", f"switch to {to}")),
-        start_node=cluster.start_node,
+        plan_start=cluster.lifecycle.plan_start,
+        plan_stop=cluster.lifecycle.plan_stop,
     )
-    monkeypatch.setattr(executors, "managed", lambda _: provider)
-    monkeypatch.setattr(executors, "installations", lambda _: provider)
+    monkeypatch.setattr(executors, "lifecycle_of", lambda _: provider)
+    monkeypatch.setattr(executors, "on_hosts", lambda _: provider)
     monkeypatch.setattr(executors, "check_restart", lambda *_: change("check settings", ""))
     monkeypatch.setattr(polling, "time", cluster.clock)
     return cluster

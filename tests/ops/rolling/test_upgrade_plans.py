@@ -21,7 +21,8 @@ from etcdtui.ops.engine.plan import Check, Plan
 from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ops.engine.verifications import run_check
 from etcdtui.ops.rolling import actions
-from etcdtui.providers.capabilities import HasHosts, Release
+from etcdtui.providers.capabilities import Release
+from etcdtui.providers.parts.hosts import HostAccess
 from tests.etcd.test_newer_fields import HEADER, number, serving, text
 from tests.ops.rolling.test_plans import verbs
 from tests.ops.worlds import ManagingProvider, PlanningProvider, shown, simple, stubs
@@ -32,7 +33,7 @@ class ReleasesProvider(ManagingProvider):
 
     def __init__(self, *versions: str) -> None:
         self.versions = versions
-        self.settings: tuple[Setting, ...] = ()
+        self.declared: tuple[Setting, ...] = ()
         self.settings_of = ""
         """The only node that has `settings`, or empty for all nodes."""
 
@@ -43,7 +44,7 @@ class ReleasesProvider(ManagingProvider):
         return "3.5.1"
 
     def node_settings(self, node: str) -> tuple[Setting, ...]:
-        return self.settings if self.settings_of in ("", node) else ()
+        return self.declared if self.settings_of in ("", node) else ()
 
     def plan_switch(self, node, version):
         return shown(f"switch {node} to {version}")
@@ -112,7 +113,7 @@ def test_impossible_upgrades_are_refused_with_a_reason(
         actions.plan_upgrade(Request(versions(*now), provider, options={"version": target}))
 
 
-class Packaged(ReleasesProvider, stubs(HasHosts)):
+class Packaged(ReleasesProvider, stubs(HostAccess)):
     """A provider that can install releases, but whose nodes run a packaged etcd that cannot be switched."""
 
     def plan_switch(self, node, version):
@@ -152,18 +153,18 @@ def test_upgrade_gates_check_health_alarms_and_the_minimum_35_patch() -> None:
 
 def test_unsupported_settings_are_detected_at_planning() -> None:
     provider = ReleasesProvider("3.5.36", "3.6.17", "3.7.4")
-    provider.settings = (
+    provider.declared = (
         *of_argv(["etcd", "--name=n1", "--enable-v2=true"], "etcd.service"),
         *of_environment({"ETCD_PROXY": "off", "HOME": "/"}, "/etc/default/etcd"),
     )
     with pytest.raises(GuardRefused, match=r"^etcd 3\.6 does not start .*: n1, n2, n3: --enable-v2 \(etcd"):
         actions.plan_upgrade(Request(versions(*("3.5.36",) * 3), provider))
-    provider.settings = provider.settings[-1:]
+    provider.declared = provider.declared[-1:]
     plan = actions.plan_upgrade(Request(versions(*("3.5.36",) * 3), provider))
     assert (
         plan.consequences[0] == "warning: etcd 3.6 ignores settings of n1, n2, n3: proxy (/etc/default/etcd)"
     )
-    provider.settings = of_argv(["etcd", "--max-learners", "2"], "etcd.service")
+    provider.declared = of_argv(["etcd", "--max-learners", "2"], "etcd.service")
     with pytest.raises(GuardRefused, match=r"^etcd 3\.5 does not start .*: --max-learners \(etcd"):
         actions.plan_downgrade(Request(versions(*("3.6.17",) * 3), provider))
 
@@ -236,7 +237,7 @@ def test_downgrade_from_35_to_34_requires_the_compatibility_setting() -> None:
     message = r"without ETCD_NEXT_CLUSTER_VERSION_COMPATIBLE=true: n1, n2, n3 \(set .* 3\.5 ignores both\)"
     with pytest.raises(GuardRefused, match=message):
         actions.plan_downgrade(Request(all_new, provider))
-    provider.settings = of_environment({"ETCD_NEXT_CLUSTER_VERSION_COMPATIBLE": "true"}, "etcd.env")
+    provider.declared = of_environment({"ETCD_NEXT_CLUSTER_VERSION_COMPATIBLE": "true"}, "etcd.env")
     plan = actions.plan_downgrade(Request(all_new, provider))
     assert [s.verb for s in plan.steps[:3]] == ["node.stop", "release.switch", "node.start"]
     assert "without users and authentication" in " ".join(plan.consequences)
@@ -245,7 +246,7 @@ def test_downgrade_from_35_to_34_requires_the_compatibility_setting() -> None:
     provider.settings_of = "n1"
     with pytest.raises(GuardRefused, match=r"true: n2, n3 \("):
         actions.plan_downgrade(Request(one_is_back, provider))
-    provider.settings = ()
+    provider.declared = ()
     assert actions.plan_downgrade(Request(one_is_back, provider)).steps
 
 

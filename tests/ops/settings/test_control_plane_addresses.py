@@ -9,14 +9,15 @@ from etcdtui.errors import GuardRefused
 from etcdtui.model.state.dependents import Dependent, Readiness
 from etcdtui.ops.settings.addresses import _Move, _require_endpoints
 from etcdtui.providers.ssh.host.kubeadm.old_address import sed_script
-from etcdtui.providers.ssh.provider import SshProvider
 
 MOVED = {"10.0.0.1": "10.0.1.1"}
 
 
 def check(readiness, *hosts):
     server = Dependent("kube-apiserver", "n1", readiness, endpoints=tuple(f"https://{h}:2379" for h in hosts))
-    provider = Mock(SshProvider, dependents=lambda _: (server,), resolve_on=lambda *_: ("10.0.0.1",))
+    provider = Mock(
+        inspector=Mock(dependents=lambda _: (server,)), host_access=Mock(resolve_on=lambda *_: ("10.0.0.1",))
+    )
     _require_endpoints(provider, ["n1"], {"n1": _Move("10.0.1.1", MOVED, MOVED, False)})
 
 

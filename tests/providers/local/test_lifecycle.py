@@ -21,7 +21,7 @@ import pytest
 from etcdtui.errors import NodeError, ProviderError, UsageError
 from etcdtui.model.cluster import RunState
 from etcdtui.model.monitoring.log_line import stamp_of
-from etcdtui.providers.base import HasLogs, HasNodes, Killable, Provider, StartStop
+from etcdtui.providers.base import HasNodes, Provider, StartStop
 from etcdtui.providers.local import node as local_node
 from etcdtui.providers.local.demo import attach_demo, open_demo
 from etcdtui.providers.local.ports import is_taken, port_of
@@ -93,7 +93,8 @@ def test_dial_returns_a_working_client(tmp_path: Path) -> None:
 
 def test_provider_implements_the_protocols(tmp_path: Path) -> None:
     with demo(tmp_path, 1, launch=False) as provider:
-        for protocol in (Provider, HasNodes, StartStop, Killable, HasLogs):
+        assert provider.lifecycle.can_kill and provider.inspector.logs
+        for protocol in (Provider, HasNodes, StartStop):
             assert isinstance(provider, protocol)
         assert provider.kind == "local"
         assert provider.name == "demo"

@@ -16,7 +16,7 @@ import pytest
 from etcdtui.errors import NodeError
 from etcdtui.providers.local.reconfigure import LocalFiles
 from etcdtui.providers.script import Script
-from etcdtui.providers.ssh.capabilities import NodeCapabilities
+from etcdtui.providers.ssh.capabilities import SshSettings
 from etcdtui.providers.ssh.host.files import NOTE, UNDO_FILES, WRITE, Files, InstallRecord
 from etcdtui.providers.ssh.host.service import static_pod
 from etcdtui.providers.ssh.host.writer import WRITER
@@ -39,9 +39,7 @@ def on_host(directory, cut=None):
     host = SimpleNamespace(name="n1", etcd=SimpleNamespace(cwd=str(directory)))
     host.files = Files(host)
     host.files.run = partial(run, cut=cut)
-    provider = NodeCapabilities()
-    provider._host = lambda _node: host
-    return provider
+    return SshSettings(SimpleNamespace(host=lambda _node: host))
 
 
 @pytest.fixture(params=["local", "host"])

@@ -25,12 +25,9 @@ from etcdtui.ops.arguments.nodes import DataIsNewer, DataIsOlder, DataProblem
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Check, Plan, Step, checks
 from etcdtui.ops.engine.safety.last_seen import LastSeen, last_seen
-from etcdtui.providers.base import Provider, RestartsInPlace
-from etcdtui.providers.capabilities import DataInspectable, HasHosts, has_hosts, managed
-from etcdtui.providers.inspection import HasMounts
+from etcdtui.providers.base import Provider
+from etcdtui.providers.capabilities import data_of, has_hosts
 from etcdtui.providers.offline.data_dir import DataDamaged, StoredData, find_gap, newest, stored_cluster_id
-from etcdtui.providers.settings.node_config import HasNodeConfig
-from etcdtui.providers.traits import traits
 
 REPLACE = "replace it once the others have a quorum: it then joins as a new member and copies all data"
 UNDO = "if a restore or recovery was interrupted, resume or undo it on the machine that started it"
@@ -40,9 +37,9 @@ START_OTHERS = "start the others first; if they cannot form a quorum, recover th
 
 def stored_data(provider: Provider, node: str) -> StoredData | Unknown:
     """Inspect a stopped node's data. The content of damaged data is unknown too."""
-    if not isinstance(provider, DataInspectable):
+    if (inspect_data := provider.inspector.inspect_data) is None:
         return Unknown(f"{node}: this connection cannot read data directories")
-    return attempt(lambda: provider.inspect_data(node))
+    return attempt(lambda: inspect_data(node))
 
 
 def read_data(provider: Provider, names: Sequence[str]) -> dict[str, StoredData | Unknown]:
@@ -65,7 +62,9 @@ def unmounted(provider: Provider, names: Sequence[str]) -> dict[str, GuardRefuse
 
 
 def _missing_mount(provider: Provider, name: str) -> GuardRefused | None:
-    mounts = provider.node_storage(name).missing() if isinstance(provider, HasMounts) else ()
+    mounts = (
+        provider.inspector.node_storage(name).missing() if provider.inspector.node_storage is not None else ()
+    )
     return GuardRefused(*refuse_missing(name, mounts)) if mounts else None
 
 
@@ -80,7 +79,7 @@ def foreign_data(provider: Provider, plan: Plan, step: Step, state: ClusterState
     """
     member = step.member if step.has(Trait.NEEDS_MEMBER_DATA) and not state.answers else None
     clusters = plan.clusters if step.has(Trait.NEEDS_CLUSTER_DATA) else ()
-    if not isinstance(provider, DataInspectable) or (member is None and not clusters):
+    if provider.inspector.inspect_data is None or (member is None and not clusters):
         return ""
     name = step.node
     try:
@@ -88,10 +87,10 @@ def foreign_data(provider: Provider, plan: Plan, step: Step, state: ClusterState
         if (
             clusters
             and has_hosts(provider)
-            and stored_cluster_id(managed(provider).data_files(name)) in clusters
+            and stored_cluster_id(data_of(provider).data_files(name)) in clusters
         ):
             return ""
-        data = provider.inspect_data(name)
+        data = provider.inspector.inspect_data(name)
     except DataDamaged:
         # Damaged data is a reason to restore.
         return ""
@@ -195,7 +194,7 @@ def awaits_kubelet(provider: Provider, node: Node) -> bool:
     """Return whether a static pod has its manifest but no process. A start ends the kubelet's back-off."""
     if node.run_state is not RunState.STARTING or node.pid is not None or not has_hosts(provider):
         return False
-    return isinstance(provider, RestartsInPlace) and provider.plan_restart(node.name) is not None
+    return provider.lifecycle is not None and provider.lifecycle.plan_restart(node.name) is not None
 
 
 def check_start(provider: Provider, state: ClusterState, name: str) -> StartCheck:
@@ -217,13 +216,13 @@ def check_start(provider: Provider, state: ClusterState, name: str) -> StartChec
 
 def _check_data(provider: Provider, state: ClusterState, name: str) -> StartCheck:
     node = state.node(name)
-    if not isinstance(provider, DataInspectable) or node is None:
+    if provider.inspector.inspect_data is None or node is None:
         return StartCheck(name)
     unknown = node.run_state is RunState.UNKNOWN
     if not (unknown or node.run_state.has_ended or awaits_kubelet(provider, node)):
         return StartCheck(name)
     try:
-        held = provider.inspect_data(name)
+        held = provider.inspector.inspect_data(name)
     except NotOffered as error:
         return _check_out_of_reach(provider, state, name, Unknown(error.message))
     except DataDamaged as error:
@@ -256,7 +255,7 @@ def _check_data(provider: Provider, state: ClusterState, name: str) -> StartChec
 def _check_out_of_reach(provider: Provider, state: ClusterState, name: str, data: Unknown) -> StartCheck:
     """Without a leader, nodes that have lost their data could elect one among themselves."""
     check = StartCheck(name, warnings=(unread_warning(name, data),), is_unread=True)
-    if state.leader_id is not None or quorum_to_elect(state) == 1 or traits(provider).has_volumes:
+    if state.leader_id is not None or quorum_to_elect(state) == 1 or provider.inspector.needs_helper_pod:
         return check
     text = (
         f"the data of {sanitize(name)} cannot be read, and without it the node could found an empty cluster"
@@ -267,9 +266,9 @@ def _check_out_of_reach(provider: Provider, state: ClusterState, name: str, data
 
 def _force_new_source(provider: Provider, node: str) -> str:
     """Return the file in which force-new-cluster is enabled; empty if it is not. Raises ProviderError."""
-    if not (isinstance(provider, HasHosts) and isinstance(provider, HasNodeConfig)):
+    if not (provider.host_access is not None and provider.inspector.node_config is not None):
         return ""
-    settings = provider.node_config(node).settings
+    settings = provider.inspector.node_config(node).settings
     return settings.values[FORCE_NEW_CLUSTER].where if is_enabled(settings, FORCE_NEW_CLUSTER) else ""
 
 
@@ -327,7 +326,7 @@ def _is_outdated(state: ClusterState, last: LastSeen) -> bool:
     return status is not None and status.raft_index < last.raft_index
 
 
-def _check_empty(provider: DataInspectable, state: ClusterState, node: Node, held: StoredData) -> StartCheck:
+def _check_empty(provider: Provider, state: ClusterState, node: Node, held: StoredData) -> StartCheck:
     """Check whether a node without data may start. It may only if it has certainly never run."""
     name = sanitize(node.name)
     row = state.row_of_node(node.name)
@@ -365,7 +364,7 @@ def _check_empty(provider: DataInspectable, state: ClusterState, node: Node, hel
 
 
 def _data_of_others(
-    provider: DataInspectable, state: ClusterState, node: Node
+    provider: Provider, state: ClusterState, node: Node
 ) -> tuple[dict[str, StoredData], list[str]]:
     """Return the data of the other nodes by name, and the names of the nodes whose data is unknown."""
     data: dict[str, StoredData] = {}
@@ -374,14 +373,14 @@ def _data_of_others(
         if other.name == node.name:
             continue
         try:
-            if other.run_state is RunState.UNKNOWN:
+            if other.run_state is RunState.UNKNOWN or provider.inspector.inspect_data is None:
                 unread.append(other.name)
             else:
-                data[other.name] = provider.inspect_data(other.name)
+                data[other.name] = provider.inspector.inspect_data(other.name)
         except (ProviderError, OutcomeUnknown) as error:
             # The files of a running node can change while they are read, and a pod's volume is in use.
             row = state.row_of_node(other.name)
-            is_in_use = isinstance(error, DataDamaged) or traits(provider).has_volumes
+            is_in_use = isinstance(error, DataDamaged) or provider.inspector.needs_helper_pod
             if other.run_state.has_ended or not (is_in_use or (row and row.reading.answered)):
                 unread.append(other.name)
     return data, unread

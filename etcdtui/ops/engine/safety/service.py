@@ -17,7 +17,6 @@ from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.executors import Context
 from etcdtui.ops.engine.lock import candidates
 from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import HasDependents
 from etcdtui.suggestions import Command, is_plain_word
 
 PROBE = "/etcdtui/probe"
@@ -34,12 +33,12 @@ _ALARM_FIXES = {
 
 def read_dependents(provider: Provider, nodes: Iterable[str]) -> tuple[Dependent, ...]:
     """Check the dependents of several nodes in parallel, omitting the nodes that cannot be reached."""
-    if not isinstance(provider, HasDependents):
+    if (dependents := provider.inspector.dependents) is None:
         return ()
 
     def read(node: str) -> tuple[Dependent, ...]:
         try:
-            return provider.dependents(node)
+            return dependents(node)
         except ProviderError:
             return ()
 

@@ -13,7 +13,6 @@ from etcdtui.ops.arguments.nodes import StartAll
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.providers.base import Provider
 from etcdtui.providers.orchestrated import orchestrated
-from etcdtui.providers.traits import traits
 
 
 def stop_foreign_nodes(provider: Provider, plan: Plan, executed: int, state: ClusterState) -> str:
@@ -24,7 +23,7 @@ def stop_foreign_nodes(provider: Provider, plan: Plan, executed: int, state: Clu
     """
     ids = {row.node.name: s.cluster_id for row in state.rows if row.node and (s := row.reading.answer)}
     counts = Counter(filter(None, ids.values()))
-    if len(counts) < 2 or not traits(provider).restarts_nodes:
+    if len(counts) < 2 or provider.orchestration is None:
         return ""
     # A plan that was made while all pods were down has no cluster ID.
     majority = (cluster for cluster, count in counts.items() if 2 * count > len(state.nodes))
@@ -49,7 +48,7 @@ def _started_nodes(steps: Sequence[Step], state: ClusterState) -> Iterator[str |
 
 def _stop(provider: Provider, node: str) -> str:
     try:
-        result = orchestrated(provider).quarantine_node(node)
+        result = orchestrated(provider).pods.quarantine_node(node)
     except EtcdtuiError as error:
         return f"it may still serve clients, so stop it manually now ({sanitize(str(error))})"
     return f"{sanitize(result)}; check its start settings and its data, then make a new plan"

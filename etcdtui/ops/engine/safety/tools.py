@@ -25,7 +25,7 @@ from etcdtui.ops.arguments.rolling import InstallVersion, RestartWithVersion, Sw
 from etcdtui.ops.arguments.settings import Reconfigure
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.providers.base import Provider
-from etcdtui.providers.tools import NeedsTools, PlansNodes, Work
+from etcdtui.providers.tools import Work
 from etcdtui.tasks import run_all
 
 TIMEOUT = 10.0
@@ -46,7 +46,7 @@ def require_tools(plan: Plan, provider: Provider, state: ClusterState) -> None:
 
     No override passes this, because recoveries are always confirmed with one.
     """
-    if not isinstance(provider, NeedsTools):
+    if (host_access := provider.host_access) is None:
         return
     work, missing = defaultdict[str, set[Work]](set), dict[str, tuple[str, ...]]()
     for step in plan.steps:
@@ -56,7 +56,7 @@ def require_tools(plan: Plan, provider: Provider, state: ClusterState) -> None:
 
     def check(name: str) -> None:
         with suppress(ProviderError):
-            missing[name] = provider.missing_tools(name, work[name])
+            missing[name] = host_access.missing_tools(name, work[name])
 
     run_all((partial(check, name) for name in work), "tools", state.scaled(TIMEOUT))
     if lacks := [f"{sanitize(name)} lacks {', '.join(missing[name])}" for name in work if missing.get(name)]:
@@ -66,8 +66,8 @@ def require_tools(plan: Plan, provider: Provider, state: ClusterState) -> None:
 def _nodes(step: Step, provider: Provider, state: ClusterState) -> list[str]:
     """Return the nodes on which a step runs scripts."""
     verb = VERBS.get(step.verb, StepArgs)
-    if verb is CheckForBootstrap and isinstance(provider, PlansNodes):
-        return list(provider.planned_nodes())
+    if verb is CheckForBootstrap and provider.bootstrap is not None:
+        return list(provider.bootstrap.planned_nodes())
     if step.node:
         return [step.node] if verb in _WORK or verb.lock is Lock.NODES else []
     return [node.name for node in state.nodes] if verb in _WORK or step.has(Trait.ALL_NODES) else []

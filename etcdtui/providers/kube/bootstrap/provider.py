@@ -27,6 +27,7 @@ from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.connection.api import Api, Json
 from etcdtui.providers.kube.connection.kubeconfig import open_access
 from etcdtui.providers.kube.provider import CONNECT_TIMEOUT, KubeProvider
+from etcdtui.providers.kube.set_parts import SetParts
 from etcdtui.providers.kube.statefulset.observe.resources import MANAGER
 from etcdtui.providers.kube.statefulset.observe.state import has_started
 from etcdtui.providers.kube.statefulset.provider_base import (
@@ -73,6 +74,8 @@ class KubeBootstrapProvider(KubeProvider):
         self.boot: KubeBootstrap = profile.bootstrap
         self._store = PkiStore(home / "pki" / self.name, self.name)
         self._own: Api | None = None
+        self.own = _ProfileParts(self, self.siblings)
+        self.bootstrap = self
 
     # -- without a StatefulSet --------------------------------------------------------------------------
 
@@ -133,7 +136,9 @@ class KubeBootstrapProvider(KubeProvider):
             self._api(), self._manifests().namespace, read_only, additional=additional
         )
         return (
-            (*findings, *self.data_dir.restore_findings()) if self._exists() and not read_only else findings
+            (*findings, *self.own.data_dir.restore_findings())
+            if self._exists() and not read_only
+            else findings
         )
 
     def _failure_reason(self, node: Node) -> str:
@@ -147,6 +152,8 @@ class KubeBootstrapProvider(KubeProvider):
 
     def member_names(self) -> tuple[str, ...]:
         return self._offline_manifests().pods
+
+    planned_nodes = member_names
 
     def peer_urls(self) -> tuple[str, ...]:
         made, scheme = self._offline_manifests(), "http" if self.boot.tls is Tls.NONE else "https"
@@ -200,19 +207,12 @@ class KubeBootstrapProvider(KubeProvider):
                 with suppress(ProviderError):
                     stuck = self._stuck_pods()
             for pod in stuck:
-                result = result.then(self.plan_restart(pod).perform())
+                result = result.then(self.own.lifecycle.plan_restart(pod).perform())
             return result
 
         return replace(operation, perform=perform)
 
     # -- after scaling ----------------------------------------------------------------------------------
-
-    def resize_notes(self, members: int) -> tuple[Note, ...]:
-        own = (
-            f"profile {self.name} has {plural(self.boot.members, 'member')}: set `members: {members}` in "
-            "its `bootstrap`, so that render and bootstrap match the cluster"
-        )
-        return (*([] if members == self.boot.members else [effect(own)]), *super().resize_notes(members))
 
     def plan_resize(self, members: int) -> Operation:
         """The request is not shown, because it depends on the files that the earlier steps leave."""
@@ -289,3 +289,22 @@ class KubeBootstrapProvider(KubeProvider):
     def _find_set(self) -> Json | None:
         made = self._manifests()
         return self._api().find(f"/apis/apps/v1/namespaces/{made.namespace}/statefulsets/{made.name}")
+
+
+class _ProfileParts(SetParts):
+    """The profile is the owner of these objects."""
+
+    _client: KubeBootstrapProvider
+
+    def resize_notes(self, members: int) -> tuple[Note, ...]:
+        own = (
+            f"profile {self._client.name} has {plural(self._client.boot.members, 'member')}: set "
+            f"`members: {members}` in its `bootstrap`, so that render and bootstrap match the cluster"
+        )
+        return (
+            *([] if members == self._client.boot.members else [effect(own)]),
+            *super().resize_notes(members),
+        )
+
+    def plan_resize(self, members: int) -> Operation:
+        return self._client.plan_resize(members)

@@ -49,6 +49,7 @@ from etcdtui.providers.ssh.bootstrap.discovery import (
 )
 from etcdtui.providers.ssh.bootstrap.files import BOOTSTRAP_PROBE_TIMEOUT, MemberInstall
 from etcdtui.providers.ssh.bootstrap.preflight import preflight_hosts
+from etcdtui.providers.ssh.capabilities import SshHostAccess, SshProvisioning
 from etcdtui.providers.ssh.connection.hop import parse_host
 from etcdtui.providers.ssh.host.detect.detection import ServiceSettings, is_configured
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
@@ -79,6 +80,7 @@ class SshBootstrapProvider(SshProvider):
         self._downloads = home / "releases"
         self._additional_urls: dict[str, None] = {}
         self.replan(profile.bootstrap)
+        self.provisioning, self.host_access, self.bootstrap = _Provisioning(self), _HostAccess(self), self
 
     def _service_settings(self, name: str, own: SshHost) -> ServiceSettings:
         """Return the service settings from the profile, or else the settings that the bootstrap creates."""
@@ -87,10 +89,10 @@ class SshBootstrapProvider(SshProvider):
             return configured
         return files.host_profile(self.boot, member)
 
-    def _data_dirs(self) -> dict[EtcdHost, str]:
+    def data_dirs(self) -> dict[EtcdHost, str]:
         """Return the data directory of each host, falling back to the planned one before the bootstrap."""
         planned = {name: etcd_config.data_dir(self.boot, member) for name, member in self._members.items()}
-        return {host: known or planned.get(host.name, "") for host, known in super()._data_dirs().items()}
+        return {host: known or planned.get(host.name, "") for host, known in super().data_dirs().items()}
 
     def seeds(self) -> tuple[str, ...]:
         """Return the client URLs from the member table and the URLs that the hosts advertise."""
@@ -105,7 +107,7 @@ class SshBootstrapProvider(SshProvider):
     def host_for(self, url: str) -> EtcdHost:
         """Return the host that serves a URL. The member table takes precedence over detected URLs."""
         name = self._planned_host_for(url)
-        return self._host(name) if name else super().host_for(url)
+        return self.host(name) if name else super().host_for(url)
 
     def _planned_host_for(self, url: str) -> str:
         """Return the name of the host with this client URL in the member table, or an empty string."""
@@ -141,50 +143,13 @@ class SshBootstrapProvider(SshProvider):
 
     # -- additional hosts ------------------------------------------------------------------------------
 
-    def check_prepare(self, node: NewNode) -> None:
-        """Run the preflight checks if the host is new."""
-        host = self._host(node.name)
-        if not self._is_new(host):
-            return super().check_prepare(node)
-        # The preflight treats a port as taken if it is in use on any address of the host. `port_faults`
-        # checks the node's own URLs instead.
-        results = preflight_hosts([(host, self._plan_for(node))], self.boot, self.name, check_ports=False)
-        wrong = [text for result in results for text in result.wrong]
-        if wrong := [*wrong, *port_faults(host, (node.peer_url, node.client_url))]:
-            hint = "fix this first; the membership has not changed"
-            raise NodeError(f"{host.name}: {'; '.join(wrong)}", hint)
-        return None
-
-    def plan_setup(self, node: NewNode, ca_key: str, taken: Collection[str]) -> HostSetup:
-        """Return only the warnings about provided certificates. `plan_prepare` installs everything."""
-        del ca_key, taken
-        if self.boot.tls is not Tls.PROVIDED or not self._is_new(self._host(node.name)):
-            return HostSetup()
-        problems = provided.host_problems(self.boot, self._plan_for(node), utc_now())
-        return HostSetup(notes=tuple(warning(problem.text) for problem in problems))
-
-    def plan_prepare(self, node: NewNode, initial_cluster: Mapping[str, str]) -> Operation:
-        """Prepare a node. A host outside the member table is set up like the bootstrapped hosts."""
-        host = self._host(node.name)
-        if host.name not in self._members and (not host.probed or host.available):
-            host.probe(full=True)
-        if not self._is_new(host):
-            return super().plan_prepare(node, initial_cluster)
-        member, sibling = self._plan_for(node), self._provisioning.sibling(host)
-        self._check_release(sibling)
-        members = {name: urls for name, urls in initial_cluster.items() if name != node.name}
-        members[member.name] = initial_cluster.get(node.name, node.peer_url)
-        install = MemberInstall(host.name, self._host, self.boot, member, self.name)
-        join = install.plan_join(members, files.token_in(sibling.etcd.settings), self._store, self._tarball)
-        return replace(join, check=lambda: self.check_prepare(node))
-
     def _is_new(self, host: EtcdHost) -> bool:
         """Return whether a host is not in the member table and was never set up."""
         return host.name not in self._members and host.available and not is_remembered(host)
 
     def _plan_for(self, node: NewNode) -> MemberPlan:
         """Build a member table row for an additional host."""
-        names = self._provisioning.member_names(self._host(node.name))
+        names = self.joining.member_names(self.host(node.name))
         name = node.member or member_name(node.name, names, set(names.values()))
         peer, client = urlsplit(node.peer_url), urlsplit(node.client_url)
         ports = client.port or CLIENT_PORT, peer.port or PEER_PORT
@@ -207,7 +172,7 @@ class SshBootstrapProvider(SshProvider):
         return releases.local_tarball(self.boot.release, self._downloads)
 
     def _installs(self) -> list[MemberInstall]:
-        return [MemberInstall(name, self._host, self.boot, m, self.name) for name, m in self._members.items()]
+        return [MemberInstall(name, self.host, self.boot, m, self.name) for name, m in self._members.items()]
 
     # -- Bootstrappable ----------------------------------------------------------------------------------
 
@@ -272,7 +237,7 @@ class SshBootstrapProvider(SshProvider):
 
     def preflight(self) -> tuple[PreflightResult, ...]:
         """Check ports, data directory, architecture, clock, disk and certificates on all hosts."""
-        pairs = [(self._host(name), member) for name, member in self._members.items()]
+        pairs = [(self.host(name), member) for name, member in self._members.items()]
         results = preflight_hosts(pairs, self.boot, self.name)
         wrong = provided.client_errors(self.boot, self._tls, utc_now())
         if not wrong:
@@ -283,10 +248,6 @@ class SshBootstrapProvider(SshProvider):
     def planned_nodes(self) -> tuple[str, ...]:
         return tuple(self._members)
 
-    def missing_tools(self, node: str, work: Collection[Work]) -> tuple[str, ...]:
-        unpacks = Work.INSTALL in work and self.boot.release.source is not Source.INSTALLED
-        return missing_tools(self._host(node).files, (*work, *[Work.UNPACK] * unpacks))
-
     def wants_users(self) -> bool:
         return self.boot.auth
 
@@ -296,7 +257,7 @@ class SshBootstrapProvider(SshProvider):
 
     def teardown_steps(self, *, delete: bool) -> tuple[BootstrapStep, ...]:
         """Return the steps that remove everything except the etcd binaries, including on additional hosts."""
-        known = [self._host(name).etcd.settings for name in self._members]
+        known = [self.host(name).etcd.settings for name in self._members]
         token = next(filter(None, map(files.token_in, known)), "")
         if not token:
             # The token stays empty if the host is unreachable. Each teardown step checks the hosts again
@@ -344,7 +305,7 @@ class SshBootstrapProvider(SshProvider):
                     f"delete the keys below {registry_prefix(self.boot, self.name)}", self._retract
                 )
             case "stop" | "data aside" | "data delete" | "files away":
-                additional = [self._host(host) for host in also]
+                additional = [self.host(host) for host in also]
                 self._require_own(additional)
                 return self._plan_teardown(name, token, additional)
         raise ProviderError(f"{self.name}: unknown bootstrap step: {sanitize(step, 80)}")
@@ -446,3 +407,59 @@ class SshBootstrapProvider(SshProvider):
         result = retract(self.dial, self.boot, self.name)
         record.drop("announced")
         return result
+
+
+class _Provisioning(SshProvisioning):
+    _provider: SshBootstrapProvider
+
+    def check_prepare(self, node: NewNode) -> None:
+        """Run the preflight checks if the host is new."""
+        host = self._host(node.name)
+        if not self._provider._is_new(host):
+            return super().check_prepare(node)
+        # The preflight treats a port as taken if it is in use on any address of the host. `port_faults`
+        # checks the node's own URLs instead.
+        results = preflight_hosts(
+            [(host, self._provider._plan_for(node))],
+            self._provider.boot,
+            self._provider.name,
+            check_ports=False,
+        )
+        wrong = [text for result in results for text in result.wrong]
+        if wrong := [*wrong, *port_faults(host, (node.peer_url, node.client_url))]:
+            hint = "fix this first; the membership has not changed"
+            raise NodeError(f"{host.name}: {'; '.join(wrong)}", hint)
+        return None
+
+    def plan_prepare(self, node: NewNode, initial_cluster: Mapping[str, str]) -> Operation:
+        """Prepare a node. A host outside the member table is set up like the bootstrapped hosts."""
+        host = self._host(node.name)
+        if host.name not in self._provider._members and (not host.probed or host.available):
+            host.probe(full=True)
+        if not self._provider._is_new(host):
+            return super().plan_prepare(node, initial_cluster)
+        member, sibling = self._provider._plan_for(node), self._provider.joining.sibling(host)
+        self._provider._check_release(sibling)
+        members = {name: urls for name, urls in initial_cluster.items() if name != node.name}
+        members[member.name] = initial_cluster.get(node.name, node.peer_url)
+        install = MemberInstall(host.name, self._host, self._provider.boot, member, self._provider.name)
+        join = install.plan_join(
+            members, files.token_in(sibling.etcd.settings), self._provider._store, self._provider._tarball
+        )
+        return replace(join, check=lambda: self.check_prepare(node))
+
+
+class _HostAccess(SshHostAccess):
+    _provider: SshBootstrapProvider
+
+    def plan_setup(self, node: NewNode, ca_key: str, taken: Collection[str]) -> HostSetup:
+        """Return only the warnings about provided certificates. `plan_prepare` installs everything."""
+        del ca_key, taken
+        if self._provider.boot.tls is not Tls.PROVIDED or not self._provider._is_new(self._host(node.name)):
+            return HostSetup()
+        problems = provided.host_problems(self._provider.boot, self._provider._plan_for(node), utc_now())
+        return HostSetup(notes=tuple(warning(problem.text) for problem in problems))
+
+    def missing_tools(self, node: str, work: Collection[Work]) -> tuple[str, ...]:
+        unpacks = Work.INSTALL in work and self._provider.boot.release.source is not Source.INSTALLED
+        return missing_tools(self._host(node).files, (*work, *[Work.UNPACK] * unpacks))

@@ -22,8 +22,7 @@ from etcdtui.ops.engine.safety.data_checks import (
     data_without_leader,
     foreign_data,
 )
-from etcdtui.providers.capabilities import HasHosts
-from etcdtui.providers.inspection import HasMounts
+from etcdtui.providers.parts.hosts import HostAccess
 from etcdtui.providers.settings.node_config import NodeConfig
 from tests.ops.engine.safety.test_data_checks import (
     ALL_DOWN,
@@ -53,7 +52,7 @@ from tests.ops.worlds import (
 )
 
 
-class Hosts(Disks, ManagingProvider, stubs(HasHosts), stubs(HasMounts)):
+class Hosts(Disks, ManagingProvider, stubs(HostAccess)):
     flags, unmounted, static_pods, broken_kubelets = (), (), (), ()
 
     def having(self, **fields):
@@ -92,7 +91,7 @@ STARTING = with_node(ONE_DOWN, 3, run_state=RunState.STARTING)
         (Hosts().having(static_pods=["n3"]), {"pid": 7}, False),
         (Hosts().having(static_pods=["n3"]), {"run_state": RunState.STOPPED}, False),
         (Hosts(), {}, False),
-        (SimpleNamespace(plan_restart=shown), {}, False),
+        (SimpleNamespace(lifecycle=SimpleNamespace(plan_restart=shown), host_access=None), {}, False),
     ],
 )
 def test_only_a_static_pod_without_a_process_awaits_the_kubelet(provider, fields, awaits):

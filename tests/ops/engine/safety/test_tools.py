@@ -18,7 +18,7 @@ STATE = SimpleNamespace(nodes=NODES.values(), node=NODES.get, scaled=lambda seco
 
 class WithoutDd:
     def __init__(self):
-        self.asked = set()
+        self.asked, self.host_access, self.bootstrap = set(), self, None
 
     def missing_tools(self, node, work):
         self.asked.add(node)

@@ -208,8 +208,8 @@ def test_unreadable_prestop_script_may_remove_the_member(poll, monkeypatch, hook
 @pytest.mark.parametrize("members", [2, 3])
 def test_pod_that_cannot_be_halted_is_replaced_only_with_an_override(poll, monkeypatch, members):
     provider, state = poll(Cluster(members=members))
-    monkeypatch.setattr(provider.scaling, "manages_members", lambda: True)
-    monkeypatch.setattr(provider.lifecycle, "halt_doubt", lambda _: "no confirmation")
+    monkeypatch.setattr(provider.own.scaling, "manages_members", lambda: True)
+    monkeypatch.setattr(provider.own.lifecycle, "halt_doubt", lambda _: "no confirmation")
     made = plan(provider, state, "replace-member", "etcd-2")
     (refusal,) = (verdict for verdict in review(made, state) if not verdict.ok)
     assert refusal.overridable and "etcd-2 cannot be halted" in refusal.reason
@@ -220,6 +220,6 @@ def test_read_only_session_inspects_data_without_creating_a_pod(poll, monkeypatc
     monkeypatch.setattr(DataDir, "inspect_data", REAL_INSPECT)
     provider, _ = poll(Cluster(replicas=1, lost=(2,)))
     reading = Session(provider, profile="test", read_only=True).provider
-    assert reading.traits == provider.traits and reading.inspect_data("etcd-2").empty
+    assert reading.inspector.needs_helper_pod and reading.inspector.inspect_data("etcd-2").empty
     with pytest.raises(NotOffered, match="helper pod"):
         reading.inspect_data("etcd-1")

@@ -15,7 +15,6 @@ from etcdtui.errors import GuardRefused
 from etcdtui.model.bootstrap.plan import MemberPlan, Tls
 from etcdtui.model.settings import etcd_config
 from etcdtui.ops.engine.plan import Outcome
-from etcdtui.providers.setup.bootstrap import Bootstrappable
 from etcdtui.runtime.session import Session
 from tests.providers.local.support import wait_until
 from tests.providers.ssh.stage import ADDRESSES, VERSION, Stage, run_to_its_end
@@ -58,7 +57,7 @@ def grown(stage: Stage, session: Session) -> Iterator[MemberPlan]:
 def seen(session: Session, answering: int = 4) -> None:
     """Wait until the additional host is detected and `answering` members respond."""
     provider = session.provider
-    assert isinstance(provider, Bootstrappable)
+    assert provider.bootstrap is not None
     wait_until(lambda: provider.additional_nodes() == ("n3",), "the further host is known", 30)
     wait_until(lambda: len(session.state().answers) == answering, f"{answering} answer", 30)
 
@@ -110,7 +109,7 @@ def test_cluster_shrinks_and_regrows_with_the_planned_urls(stage: Stage) -> None
     """Kill and restart a member, then remove one and add it again with the planned ports."""
     session = stage.session(stage.boot)
     run_to_its_end(session)
-    assert isinstance(session.provider, Bootstrappable)
+    assert session.provider.bootstrap is not None
     done(do(session, "kill-node", "n1"))
     done(do(session, "start-node", "n1"))
     ready(session, 3)

@@ -42,7 +42,6 @@ from etcdtui.model.bootstrap.plan import (
 from etcdtui.model.cluster import RunState
 from etcdtui.ops.engine.plan import Outcome
 from etcdtui.providers.base import NoPrompter
-from etcdtui.providers.setup.bootstrap import Bootstrappable
 from etcdtui.providers.ssh.bootstrap import preflight
 from etcdtui.providers.ssh.bootstrap.discovery import announce, retract
 from etcdtui.providers.ssh.bootstrap.provider import SshBootstrapProvider
@@ -215,7 +214,7 @@ def test_wrong_tarball_is_refused(stage: Stage) -> None:
         (replace(release, version="3.5.9"), f"the etcd in it is {VERSION}, and the plan says 3.5.9"),
     ):
         session = stage.session(replace(stage.boot, release=wrong))
-        assert isinstance(session.provider, Bootstrappable)
+        assert session.provider.bootstrap is not None
         with pytest.raises(ProviderError, match=words):
             session.provider.plan_step("release").run()
         session.close()
@@ -224,7 +223,7 @@ def test_wrong_tarball_is_refused(stage: Stage) -> None:
     (opt / f"v{VERSION}/etcd").write_text("#!/bin/sh\necho etcd Version: 3.4.0\n")
     (opt / f"v{VERSION}/etcd").chmod(0o755)
     session = stage.session(stage.boot)
-    assert isinstance(session.provider, Bootstrappable)
+    assert session.provider.bootstrap is not None
     session.provider.plan_step("release").run()
     session.close()
     assert (
@@ -411,14 +410,14 @@ def test_members_join_through_a_discovery_service(stage: Stage, tmp_path: Path) 
         there = ReleasePlan("", Source.INSTALLED, str(etcd_binary("3.6")))
         boot = replace(stage.boot, release=there, discovery=DiscoveryConfig(Discovery.SERVICE, url=url))
         session = stage.session(boot)
-        assert isinstance(session.provider, Bootstrappable)
+        assert session.provider.bootstrap is not None
         with pytest.raises(ProviderError, match="has no cluster with that token"):
             session.provider.plan_step("service").run()
         # For https, the host's curl makes the request, because it trusts the same CAs as etcd will.
         sealed = stage.session(
             replace(boot, discovery=DiscoveryConfig(Discovery.SERVICE, url="https://127.0.0.1:9/x"))
         )
-        assert isinstance(sealed.provider, Bootstrappable)
+        assert sealed.provider.bootstrap is not None
         if shutil.which("curl"):
             with pytest.raises(ProviderError, match=r"the discovery service https://127\.0\.0\.1:9/x: curl"):
                 sealed.provider.plan_step("service").run()

@@ -10,7 +10,6 @@ import pytest
 
 from etcdtui.config.remote import SshProfile
 from etcdtui.errors import NodesLocked
-from etcdtui.providers.base import Lockable
 from etcdtui.providers.ssh.host.detect.detection import DetectedService
 from etcdtui.providers.ssh.provider import SshProvider
 from tests.providers.local.support import wait_until
@@ -61,7 +60,7 @@ def test_host_lock_is_released_with_its_console_and_can_be_taken_over(tmp_path: 
 def test_hosts_can_be_locked_before_the_bootstrap(stage: Stage) -> None:
     """Two consoles that bootstrap the same cluster also exclude each other."""
     with closing(stage.session(stage.boot)) as first, closing(stage.session(stage.boot)) as second:
-        assert isinstance(first.provider, Lockable) and isinstance(second.provider, Lockable)
+        assert first.provider.locking is not None and second.provider.locking is not None
         lock = first.provider.lock_nodes("the first")
         taken = second.provider.nodes_locked()
         assert taken is not None and taken.holder == "the first"

@@ -23,6 +23,7 @@ from etcdtui.model.state.membership import member_id
 from etcdtui.model.text import si_bytes
 from etcdtui.providers.kube.connection.api import ApiError
 from etcdtui.providers.kube.connection.websocket import execute
+from etcdtui.providers.kube.siblings import concat_unique, on_all_sets
 from etcdtui.providers.kube.statefulset.bitnami.scripts import MEMBER_ID, REMOVAL_LOG
 from etcdtui.providers.kube.statefulset.data.helper_pod import (
     HELPER_COMMAND_TIMEOUT,
@@ -50,7 +51,7 @@ from etcdtui.providers.offline.archive import (
 )
 from etcdtui.providers.offline.data_dir import Disk, ShellFiles, StoredData, download, inspect, measure
 from etcdtui.providers.offline.sole_member import COMMIT, commit_arguments
-from etcdtui.providers.operation import Operation
+from etcdtui.providers.operation import Operation, joined
 from etcdtui.providers.script import Script, tools_of
 
 _STATE = "initial-cluster-state"
@@ -218,6 +219,8 @@ class PodData(NodeData):
 class DataDir:
     """Archives, restores and reads the data directories of stopped pods through a helper pod."""
 
+    tools = None
+
     def __init__(self, client: KubeProviderBase, lifecycle: Lifecycle, scaling: Scaling) -> None:
         self._client = client
         self._lifecycle = lifecycle
@@ -235,6 +238,7 @@ class DataDir:
     def plan_unarchive(self, node: str, archive_id: str) -> Operation:
         return self._data(node).plan_unarchive(archive_id)
 
+    @on_all_sets(concat_unique)
     def former_nodes(self) -> tuple[str, ...]:
         state = self._client.state()
         return tuple(pod for pod in state.pods_with_pvcs() if pod not in state.node_names)
@@ -283,6 +287,7 @@ class DataDir:
             return (restorable(str(error)),)
         return (restorable(),)
 
+    @on_all_sets(joined)
     def plan_dry_run(self) -> Operation:
         """Start a helper pod without a PVC, check that it has the required commands, and delete it."""
 
@@ -301,7 +306,7 @@ class DataDir:
         return Operation(summary, perform, check=self._require_restorable)
 
     def restore_disks(self, node: str) -> tuple[Disk, ...]:
-        """Return the free space on a running pod's volume; see `ManagesNodes`.
+        """Return the free space on a running pod's volume; see `Data`.
 
         Queries the kubelet first, then a shell in the pod. Returns no disks if neither is available.
         """
@@ -339,7 +344,7 @@ class DataDir:
     # -- data of a stopped node ---------------------------------------------------------
 
     def inspect_data(self, node: str, *, may_create_pod: bool = True) -> StoredData:
-        """Inspect the data on a pod's volume, through a helper pod unless it runs; see `DataInspectable`."""
+        """Inspect the data on a pod's volume, through a helper pod unless it runs; see `Inspector`."""
         place = self._pods.place(node)
         pvcs = self._client.state().etcd.pvc_names(node)
         if not set(pvcs) <= self._client.pvc_uids().keys():

@@ -39,7 +39,7 @@ class OwnerAdvice:
     def revert_warnings(
         self, added: Collection[str], removed: Collection[str], version: str
     ) -> tuple[Note, ...]:
-        """See `HasOwner.revert_warnings`."""
+        """See `Owner.revert_warnings`."""
         if not self._source:
             return ()
         etcd = self._etcd
@@ -49,7 +49,7 @@ class OwnerAdvice:
         return (*self._warnings(size, version or image_version(etcd.image)), advice)
 
     def tasks_to_keep(self) -> tuple[Note, ...]:
-        """See `HasOwner.tasks_to_keep`."""
+        """See `Owner.tasks_to_keep`."""
         if not self._source:
             return ()
         etcd, tasks = self._etcd, []

@@ -10,6 +10,7 @@ from etcdtui.model.state.quorum import quorum_of
 from etcdtui.model.text import plural, sanitize
 from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.connection.api import ApiError, ApiRequest, api_errors, lines_of
+from etcdtui.providers.kube.siblings import on_all_sets
 from etcdtui.providers.kube.statefulset.observe.resources import MANAGED_BY, MANAGER, Json
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.operation import Operation
@@ -21,6 +22,7 @@ class Budgets:
     def __init__(self, client: KubeProviderBase) -> None:
         self._client = client
 
+    @on_all_sets(lambda _: None)
     def min_available(self) -> int | None:
         """Return ``minAvailable`` of etcdtui's budget. None if there is none or patching it is forbidden."""
         self._client.refresh_all()
@@ -53,6 +55,7 @@ class Budgets:
             f"set minAvailable of PodDisruptionBudget {name} to {nodes}", perform, lines_of(request)
         )
 
+    @on_all_sets(lambda _: ())
     def budget_notes(self, nodes: int) -> tuple[Note, ...]:
         state, quorum, remarks = self._client.state(), quorum_of(nodes), []
         for budget in state.budgets or ():

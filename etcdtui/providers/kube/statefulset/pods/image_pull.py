@@ -26,7 +26,7 @@ class _NotChecked(ProviderError):
 
 
 def plan_pull(client: KubeProviderBase, image: str, version: str) -> Operation:
-    """See `Orchestrated.plan_pull`. The requests depend on the pods that are ready at that time."""
+    """See `Pods.plan_pull`. The requests depend on the pods that are ready at that time."""
     summary = (
         f"run `etcd --version` of {sanitize(image, 200)} in a temporary pod on each member's Kubernetes node"
     )

@@ -18,6 +18,7 @@ from etcdtui.providers.base import STOP_TIMEOUT
 from etcdtui.providers.capabilities import Release
 from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.connection.api import STRATEGIC_PATCH, ApiError, ApiRequest, api_errors, lines_of
+from etcdtui.providers.kube.siblings import concat_unique, join_texts, on_all_sets
 from etcdtui.providers.kube.statefulset.bitnami.disaster_recovery import DisasterRecovery
 from etcdtui.providers.kube.statefulset.bitnami.image_scripts import ImageScripts
 from etcdtui.providers.kube.statefulset.bitnami.pre_stop import PreStop
@@ -25,13 +26,15 @@ from etcdtui.providers.kube.statefulset.data.data_dir_search import with_data_di
 from etcdtui.providers.kube.statefulset.observe.resources import Json, mentions_etcd
 from etcdtui.providers.kube.statefulset.observe.spec import DATA_DIR, FOREIGN_VOLUMES, STOPPED_FROM, EtcdSet
 from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState, waiting_reason
+from etcdtui.providers.kube.statefulset.pods.image_pull import plan_pull
 from etcdtui.providers.kube.statefulset.provider_base import (
     MAX_PATCH_ATTEMPTS,
     OBJECT_POLL_INTERVAL,
     POD_TERMINATION_GRACE,
     KubeProviderBase,
 )
-from etcdtui.providers.operation import Operation
+from etcdtui.providers.kube.statefulset.settings.tls_files import refresh_mounts
+from etcdtui.providers.operation import Operation, joined
 from etcdtui.providers.orchestrated import RECOVER_HINT
 
 KUBELET_TIMEOUT = 20.0
@@ -75,6 +78,8 @@ def _is_halted(pod: Json, container: str) -> bool:
 
 class Lifecycle:
     """Starts, stops and upgrades the pods of a StatefulSet without changing the cluster membership."""
+
+    can_kill = True
 
     def __init__(self, client: KubeProviderBase) -> None:
         self._client = client
@@ -325,6 +330,7 @@ class Lifecycle:
 
     # -- all nodes -------------------------------------------------------------------------
 
+    @on_all_sets(joined)
     def plan_stop_all(self) -> Operation:
         """Scale to 0 replicas, record the previous count, and wait until the pods are gone."""
         etcd, request = self._client.state().etcd, self.scale_request(0)
@@ -369,6 +375,7 @@ class Lifecycle:
             if why := state.loss_with_pod(node):
                 raise ProviderError(f"{node}: {why}", "move the data to PVCs (volumeClaimTemplates) first")
 
+    @on_all_sets(join_texts)
     def start_blocked_reason(self) -> str:
         """Return a message naming the stopped pods that have lost their data while others still have theirs.
 
@@ -383,6 +390,7 @@ class Lifecycle:
             return ""
         return f"{', '.join(lost)} would start without data: {next(iter(lost.values()))}"
 
+    @on_all_sets(joined)
     def plan_start_all(self) -> Operation:
         """Restore the previous number of replicas. It fails if some volumes are gone."""
         state = self._client.refresh()
@@ -461,15 +469,20 @@ class Lifecycle:
         if scaler is not None and scaler.would_revert(replicas):
             raise ProviderError(f"{scaler.sentence()}: it would revert scaling to {replicas}", scaler.way)
 
+    @on_all_sets(concat_unique)
     def owner_remarks(self) -> tuple[Note, ...]:
         return tuple(owner.note() for owner in self._client.state().etcd.owners)
 
+    @on_all_sets(concat_unique)
     def removal_notes(self) -> tuple[Note, ...]:
         if self._client.state().etcd.deletes_pvcs:
             return (
                 effect("Kubernetes deletes their PVCs with all data (persistentVolumeClaimRetentionPolicy)"),
             )
         return (effect("their PVCs are kept, and deleted when nodes with these names are added again"),)
+
+    def refresh_mounts(self, node: str) -> None:
+        refresh_mounts(self._client, node)
 
     # -- versions --------------------------------------------------------------------------
 
@@ -503,6 +516,10 @@ class Lifecycle:
         del node
         etcd = self._client.state().etcd
         return self._image(etcd, version) if version else etcd.image
+
+    def plan_pull(self, node: str, image: str, version: str) -> Operation:
+        del node
+        return plan_pull(self._client, image, version)
 
     def plan_switch(self, node: str, version: str) -> Operation:
         """Set the image of a version, or a complete image reference, in the template.

@@ -22,6 +22,7 @@ from etcdtui.polling import attempts
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.connection.api import ApiRequest, api_errors, lines_of
+from etcdtui.providers.kube.siblings import concat_unique, on_all_sets
 from etcdtui.providers.kube.statefulset.bitnami.join_command import bypass_blocked_reason
 from etcdtui.providers.kube.statefulset.observe.resources import POD, options
 from etcdtui.providers.kube.statefulset.observe.spec import EtcdSet, host_of
@@ -52,6 +53,7 @@ class Scaling:
         self._lifecycle = lifecycle
         self._joining = Joining(client)
 
+    @on_all_sets(concat_unique)
     def removal_order(self) -> tuple[str, ...]:
         """Return the nodes, highest ordinal first."""
         return tuple(reversed(self._client.state().node_names))

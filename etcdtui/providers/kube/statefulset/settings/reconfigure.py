@@ -125,6 +125,13 @@ class Reconfiguration:
         require_reviewed(node, [FileEdit(path, "", "") for path in edits], paths)
         return self._write({path: new for path, (_, new) in edits.items()}, backup_id)
 
+    revert_settings = restore_files
+
+    def sign_with(self, node: str, key_path: str, data: bytes) -> bytes:
+        from etcdtui.providers.certs.issue import sign_with  # noqa: PLC0415  # imports cryptography
+
+        return sign_with(self.read_file(node, key_path) or b"", data)
+
     def node_settings(self, node: str) -> tuple[Setting, ...]:
         return read_launch(self._client, node).declared()
 

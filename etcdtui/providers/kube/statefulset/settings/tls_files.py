@@ -23,7 +23,7 @@ REFRESH_INTERVAL = 2.0
 
 
 def read_layout(provider: KubeProviderBase, node: str, client_secret: str) -> TlsLayout:
-    """See `HasTlsFiles.tls_layout`. The paths are ``secret/NAME/KEY`` and ``configmap/NAME/KEY``."""
+    """See `Inspector.tls_layout`. The paths are ``secret/NAME/KEY`` and ``configmap/NAME/KEY``."""
     reader, config = provider.reader(), read_config(provider, node)
     statefulset, objects = reader.api.get(reader.set_path), dict[str, Json]()
 

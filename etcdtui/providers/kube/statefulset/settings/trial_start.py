@@ -27,7 +27,7 @@ class _LowMemory(NodeError):
 
 
 def try_settings(provider: KubeProviderBase, node: str, changes: Changes) -> str:
-    """See `CanTrySettings.try_settings`."""
+    """See `Inspector.try_settings`."""
     launch, running = (read_launch(provider, node, is_static=own) for own in (False, True))
     if launch.config_path and not launch.is_complete:
         raise NodeError("a script may rewrite its configuration file")

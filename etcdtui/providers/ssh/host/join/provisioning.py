@@ -122,7 +122,7 @@ class Provisioning:
         return tuple(node for node in nodes if node.peer_url not in members)
 
     def blank(self, peer_urls: Collection[str]) -> NewNode | None:
-        """See `SetsUpHosts.blank_node`."""
+        """See `HostAccess.blank_node`."""
         for host in self._hosts().values():
             with suppress(ProviderError):
                 if host.available and (node := self._node(host)).peer_url in peer_urls:

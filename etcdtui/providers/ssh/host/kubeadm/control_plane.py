@@ -169,14 +169,14 @@ class ControlPlane:
         return f"{host.name}: restarting the control plane and the kubelet"
 
     def task_after_rebuild(self) -> str:
-        """Return the operator's task; see `ControlsDependents`."""
+        """Return the operator's task; see `ControlPlanes`."""
         server = self._find()
         if server is None or not server.is_static_pod:
             return f"restart {', '.join(COMPONENTS[1:])} and the kubelets, which may have cached the old data"
         return "restart the kubelets of worker nodes and your own controllers: they have cached the old data"
 
     def tasks_after_removal(self, lost: Sequence[str]) -> Iterator[str]:
-        """Yield the operator's tasks; see `HasControlPlane`."""
+        """Yield the operator's tasks; see `ControlPlanes`."""
         if lost and self._host.etcd.manifest == MANIFEST:
             # kubeadm names each member after its Kubernetes node.
             yield f"delete the nodes that are lost for good: `kubectl delete node {shlex.join(lost)}`"

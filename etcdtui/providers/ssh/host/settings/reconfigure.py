@@ -42,7 +42,7 @@ class Reconfiguration:
         return edits
 
     def apply(self, changes: Changes, paths: Sequence[str], backup_id: str) -> str:
-        """See `ManagesNodes.apply_settings`."""
+        """See `Settings.apply_settings`."""
         source = settings.read(self._host)
         edits = _edits(self._host, source, changes)
         require_reviewed(self._host.name, edits, paths)
@@ -61,7 +61,7 @@ class Reconfiguration:
         return result
 
     def revert(self, paths: Sequence[str], backup_id: str) -> str:
-        """See `ManagesNodes.revert_settings`."""
+        """See `Settings.revert_settings`."""
         if COMMAND_LINE not in paths:
             result = self._files.restore([_real_path(self._host, path) for path in paths], backup_id)
             self._reload()

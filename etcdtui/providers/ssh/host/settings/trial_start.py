@@ -48,7 +48,7 @@ started=$(($(awk '$1 == "btime" { print $2 }' /proc/stat) + $(cut -d ' ' -f 22 "
 
 
 def try_settings(host: Host, changes: Changes) -> str:
-    """See `CanTrySettings.try_settings`."""
+    """See `Inspector.try_settings`."""
     probe = host.probe(full=True)
     process = running_process(probe, host.configured, host.etcd)
     launch = read_launch(host, probe, {})

@@ -57,7 +57,7 @@ exit 0
 def read_layout(
     host: EtcdHost, client: HostTls, neighbors: Iterable[Neighbor] = (), probe: ProbeResult | None = None
 ) -> TlsLayout:
-    """See `HasTlsFiles.tls_layout`. `client` has the paths of the client files on the host."""
+    """See `Inspector.tls_layout`. `client` has the paths of the client files on the host."""
     if (owner := host.etcd.supervisor) and (way := owner.certificates or _OWNERS.get(owner.name)):
         raise GuardRefused(f"{host.name}: {owner.name} manages these certificates", way)
     host.shell.unlock()
@@ -105,7 +105,7 @@ def survey(host: EtcdHost, places: Iterable[str]) -> tuple[str, dict[str, Public
 
 
 def sign(host: EtcdHost, key_path: str, data: bytes) -> bytes:
-    """See `HasTlsFiles.sign_with`."""
+    """See `Settings.sign_with`."""
     host.shell.unlock()
     argv = ["openssl", "dgst", "-sha256", "-passin", "pass:", "-sign", key_path]
     what = f"{host.name}: cannot sign with {sanitize(key_path, 200)}"

@@ -118,10 +118,10 @@ def test_replace_is_refused_if_the_new_pod_could_reuse_old_data(
     """The old member would be removed, and the new member would never start."""
     etcd = seen(provider, read_set(made), config=FILES).etcd
     with pytest.raises(NotOffered, match="a new pod may get the old data again"):
-        provider.scaling._require_replaceable(etcd, "etcd-1")
+        provider.own.scaling._require_replaceable(etcd, "etcd-1")
     # The pod's log shows that its data is gone, so replacing it is allowed.
     provider.failures["etcd-1"] = ("run", "member 1 has already been bootstrapped")
-    provider.scaling._require_replaceable(etcd, "etcd-1")
+    provider.own.scaling._require_replaceable(etcd, "etcd-1")
 
 
 def test_ordered_ready_pod_waits_for_unready_lower_ordinals(provider: KubeProvider) -> None:
@@ -333,7 +333,7 @@ def test_single_pod_statefulset_rejoins_using_its_own_config_file(provider: Kube
     text = "name: etcd-0\ninitial-cluster: etcd-0=http://etcd-0:2380\ninitial-cluster-state: new\n"
     state = seen(provider, read_set(manifest("config-files", replicas=1)), config={"etcd-0.yaml": text})
     members = {"etcd-0": "http://etcd-0:2380", "b-0": "http://b-0:2380"}
-    made = yaml.safe_load(provider.scaling._file_of(state, "etcd-0", members))
+    made = yaml.safe_load(provider.own.scaling._file_of(state, "etcd-0", members))
     assert made["initial-cluster"] == "etcd-0=http://etcd-0:2380,b-0=http://b-0:2380"
     assert (made["name"], made["initial-cluster-state"]) == ("etcd-0", "existing")
 

@@ -4,7 +4,7 @@ import base64
 import gzip
 import json
 import random
-from unittest.mock import create_autospec
+from unittest.mock import Mock, create_autospec
 
 import pytest
 import yaml
@@ -22,7 +22,7 @@ from etcdtui.providers.kube.statefulset.pods.update_strategy import (
     without_join_settings,
 )
 from etcdtui.providers.kube.statefulset.settings.password_secret import root_password_sources
-from etcdtui.providers.owned import HasOwner
+from etcdtui.providers.parts.orchestration import Owner
 
 CHART = {"ETCD_ON_K8S": "yes", "ETCD_LOG_LEVEL": "info", "ETCD_CLUSTER_DOMAIN": "d", "ETCD_AUTO_TLS": "true"}
 PARTITION = {"type": "RollingUpdate", "rollingUpdate": {"partition": 2}}
@@ -180,8 +180,9 @@ def test_root_password_is_traced_to_its_secret(fields, expected):
 def test_specific_helm_warning_replaces_the_general_one(specific):
     general = (owners_of({"annotations": {"meta.helm.sh/release-name": "db"}})[0].note(),)
     advice = effect("advice follows", topic=Topic.KEEP_CHANGE)
-    provider = create_autospec(HasOwner, instance=True)
-    provider.revert_warnings.return_value = (*specific, advice)
+    owner = create_autospec(Owner, instance=True)
+    provider = Mock(orchestration=Mock(owner=owner))
+    owner.revert_warnings.return_value = (*specific, advice)
     step = Step("release.switch", {"node": "db-0", "version": "3.6.5"}, "", "")
     plan = with_owner_warnings(
         Plan("p", "upgrade", "", "db", 1, (step,), notes=general), provider, ClusterState("db")

@@ -1,0 +1,128 @@
+"""Starts, stops and kills one local etcd, and switches its version."""
+
+from __future__ import annotations
+
+import shlex
+import time
+from collections.abc import Callable, Mapping
+from dataclasses import replace
+from functools import partial
+
+from etcdtui.errors import NodeError, ProviderError
+from etcdtui.providers.base import STOP_TIMEOUT
+from etcdtui.providers.capabilities import Release
+from etcdtui.providers.local.binaries import Binary
+from etcdtui.providers.local.cluster import (
+    DIRECTORY_LOCK_TIMEOUT,
+    JOIN_TIMEOUT,
+    LocalCluster,
+    check_data,
+    join_error,
+    may_join_later,
+)
+from etcdtui.providers.local.cluster_file import CLUSTER_FILE, locked
+from etcdtui.providers.local.node import wait_for_exit
+from etcdtui.providers.operation import Operation
+
+KILL_WAIT = 5.0
+"""Timeout in seconds for a process to exit after SIGKILL."""
+_RESTART_DELAY = 0.3
+
+
+class LocalLifecycle:
+    """`start` starts a node's process, and returns the errors by node."""
+
+    can_kill = True
+
+    def __init__(self, cluster: LocalCluster, start: Callable[[str], Mapping[str, NodeError]]) -> None:
+        self._cluster, self.directory, self._start = cluster, cluster.directory, start
+
+    def plan_start(self, node: str, version: str = "") -> Operation:
+        """Start etcd without waiting for it to become healthy.
+
+        Only the summary has the command line, because earlier steps of a plan can change it.
+        """
+        self._cluster.refresh()
+        binary = self._cluster.installed().get(version) if version else None
+        argv = self._cluster.command(node, binary.path if binary else "")
+        return Operation(shlex.join(argv), partial(self._start_node, node))
+
+    def _start_node(self, node: str) -> str:
+        """Raises NodeError if etcd cannot be started or exits immediately, or ProviderError without etcd."""
+        local = self._cluster.node(node)
+        before = local.process()
+        if before is not None and local.ending() and not wait_for_exit([before], STOP_TIMEOUT):
+            # The process was still stopping and has now exited, so start it again. This happens when a stop
+            # is undone.
+            before = None
+        if before is None:
+            self._start_with_retries(node)
+        run = local.run()
+        detail = f"etcd {run.version}, pid {run.pid}" if run else "etcd"
+        return f"{node}: already running ({detail})" if before else f"{node}: started ({detail})"
+
+    def _start_with_retries(self, node: str) -> None:
+        """Start one node. Like systemd, restart it as long as it fails to fetch the cluster version."""
+        deadline = time.monotonic() + JOIN_TIMEOUT
+        while error := self._start(node).get(node) or join_error(self._cluster.node(node)):
+            if not may_join_later(error) or time.monotonic() >= deadline:
+                raise error
+            time.sleep(_RESTART_DELAY)
+
+    def plan_stop(self, node: str, timeout: float = STOP_TIMEOUT) -> Operation:
+        return Operation(self._describe("TERM", node), partial(self._end, node, "stopped", timeout))
+
+    def plan_restart(self, node: str) -> None:
+        """No service manager starts a local etcd again."""
+
+    def plan_kill(self, node: str) -> Operation:
+        """Send SIGKILL and wait for etcd to exit. That can fail, for example if its disk hangs."""
+        return Operation(self._describe("KILL", node), partial(self._end, node, "killed", KILL_WAIT))
+
+    def _describe(self, name: str, node: str) -> str:
+        process = self._cluster.node(node).process()
+        return f"send SIG{name} to etcd (pid {process.pid})" if process else f"nothing: {node} is not running"
+
+    def _end(self, node: str, how: str, timeout: float) -> str:
+        local = self._cluster.node(node)
+        with locked(self.directory, DIRECTORY_LOCK_TIMEOUT):
+            process = local.process()
+            if process is None:
+                return f"{node}: is not running"
+            local.signal(process, how)
+        if wait_for_exit([process], timeout):
+            stopped = how == "stopped"
+            text = f"is still running {timeout:g} s after {'SIGTERM' if stopped else 'SIGKILL'}"
+            hint = "wait, or kill it" if stopped else "check its disk"
+            raise NodeError(f"{node}: pid {process.pid} {text}", hint)
+        return f"{node}: {how} (pid {process.pid})"
+
+    def releases(self) -> tuple[Release, ...]:
+        """Return all installed etcd versions, oldest first. Raises ProviderError for damaged files."""
+        return tuple(Release(binary.version, binary.path) for binary in self._cluster.installed().values())
+
+    def node_release(self, node: str) -> str:
+        self._cluster.refresh()
+        return self._cluster.next_version(node) or self._cluster.binary_for(node).version
+
+    def plan_switch(self, node: str, version: str) -> Operation:
+        """Set the etcd version for the node's future starts."""
+        self._cluster.node(node)
+        binaries = self._cluster.installed()
+        path = binaries[version].path if version in binaries else f"etcd {version}"
+        summary = f"set etcd_path of {node} in {self.directory / CLUSTER_FILE} to {path}"
+        return Operation(summary, partial(self._switch, node, version, binaries))
+
+    def _switch(self, node: str, version: str, binaries: Mapping[str, Binary]) -> str:
+        if version not in binaries:
+            installed = ", ".join(binaries) or "none"
+            raise ProviderError(f"no etcd {version} on this machine", f"put it on PATH; found: {installed}")
+        binary = binaries[version]
+        with locked(self.directory, DIRECTORY_LOCK_TIMEOUT):
+            spec = self._cluster.refresh()
+            local = self._cluster.node(node)
+            if spec.next_version(local.spec) == version:
+                return f"{node}: already starts with etcd {version}"
+            check_data(spec, local.spec, version, self.directory)
+            self._cluster.save(spec.changed(replace(local.spec, etcd_path=binary.path, next_version=version)))
+        return f"{node}: starts with etcd {version} ({binary.path}) from now on"

@@ -1,0 +1,141 @@
+"""The parts that only providers with a shell on their hosts have."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Mapping, Sequence
+from typing import TYPE_CHECKING, Protocol
+
+if TYPE_CHECKING:
+    from etcdtui.etcd.api import EtcdWriter
+    from etcdtui.model.cluster import ClusterState
+    from etcdtui.providers.certs.kubeadm import Kubeadm
+    from etcdtui.providers.operation import Operation
+    from etcdtui.providers.parts.nodes import NewNode
+    from etcdtui.providers.setup.host_setup import HostSetup
+    from etcdtui.providers.tools import Work
+
+
+class Installation(Protocol):
+    """The etcd binary of a host."""
+
+    def other_users(self) -> Mapping[str, str]:
+        """Return the other clusters' services that use the binary, with their running versions if known."""
+
+    def task_after_change(self, version: str) -> str:
+        """Return how to keep the tool that installed etcd from reverting the version. May be empty."""
+
+    def runs_installed_binary(self) -> bool:
+        """Return whether the member is running, and its binary has not been replaced since it started."""
+
+    def plan_command(self, command: str, version: str, waiting: Callable[[str], None] = ...) -> Operation:
+        """Run a shell command as root, unless it has already installed the version.
+
+        Args:
+            waiting: receives the progress. If it raises, the command keeps running.
+
+        Raises NodeError if the command fails, or if the binary has another version afterwards.
+        """
+
+
+class HostAccess(Protocol):
+    """A fixed set of hosts, with their own addresses and installed software. Some may be unknown."""
+
+    def hosts(self) -> Mapping[str, object]:
+        """Return the known hosts by name."""
+
+    def require_root(self) -> None:
+        """Raise ProviderError if this account cannot change the node that etcdtui runs on. May prompt."""
+
+    def shared_api_endpoint(self) -> str:
+        """Return the address in this host's admin.conf if it is another host, such as a load balancer."""
+
+    def require_hosts(
+        self,
+        state: ClusterState,
+        action: str,
+        *,
+        unless_lost: bool = False,
+        former: Sequence[Sequence[str]] = (),
+    ) -> None:
+        """Raise GuardRefused if a member's host is missing. May block for a few seconds.
+
+        Args:
+            unless_lost: whether hosts that are off the network may be missing.
+            former: the peer URLs of each member in a snapshot.
+        """
+
+    def missing_tools(self, node: str, work: Collection[Work]) -> tuple[str, ...]:
+        """Return the programs that a node lacks for this work. May block and raise ProviderError."""
+
+    def plan_setup(self, node: NewNode, ca_key: str, taken: Collection[str]) -> HostSetup:
+        """Check a host and its certificates, and change nothing.
+
+        Args:
+            ca_key: the path of a CA key on this machine, or empty.
+            taken: the member names in use.
+        """
+
+    def blank_node(self, peer_urls: Collection[str]) -> NewNode | None:
+        """Return the host at a member's address if it has no etcd, as after a reinstallation."""
+
+    def available_nodes(self) -> tuple[NewNode, ...]:
+        """Return the hosts without a member, in the order of `propose_nodes`. Raises ProviderError."""
+
+    def node_addresses(self, node: str) -> tuple[str, ...]:
+        """Return the IP addresses that the node has now."""
+
+    def resolve_on(self, node: str, name: str) -> tuple[str, ...]:
+        """Return the IP addresses of a DNS name, as the node resolves it."""
+
+    def plan_install(self, version: str, source: str, sha256: str) -> Operation:
+        """Install a version on all nodes that have a member, without restarting them. Idempotent.
+
+        Args:
+            source: path or URL of the tarball; empty to only check that the version is installed.
+
+        Raises ProviderError if the version is missing on a node, or a node cannot switch versions.
+        """
+
+    def plan_stage_restore(
+        self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str, *, bump: int = 0
+    ) -> Operation:
+        """Do the slow part of `Data.plan_restore` in a temporary directory. etcd may be running."""
+
+    def plan_unstage_restore(self, node: str) -> Operation:
+        """Delete the temporary directory of `plan_stage_restore`. Idempotent."""
+
+    def installation(self, node: str) -> Installation:
+        """Return the installation on a node, without contacting it."""
+
+
+class ControlPlanes(Protocol):
+    """The Kubernetes components on the hosts. They are the dependents that have `Dependent.can_restart`."""
+
+    def require_kubelet(self, node: str) -> None:
+        """Raise NodeError if the node is a static pod, and its kubelet fails to start."""
+
+    def start_dependents(self, node: str) -> str:
+        """Start the crashed dependents now, without the back-off of their service manager."""
+
+    def plan_restart_dependents(self, node: str) -> Operation:
+        """Restart the dependents. They may not be ready yet on return."""
+
+    def plan_reset_dependents(self, node: str) -> Operation:
+        """Restart the dependents and their own clients on the node, while etcd is stopped.
+
+        Returns once the old processes are gone.
+        """
+
+    def task_after_rebuild(self, node: str) -> str:
+        """Return the instruction for the operator after a restore or recovery. `node` has dependents."""
+
+    def tasks_after_removal(self, node: str, removed: Sequence[str]) -> tuple[str, ...]:
+        """Return instructions for replacing removed members. `node` remains and has dependents."""
+
+    def tasks_after_move(self, node: str, addresses: Mapping[str, str]) -> tuple[str, ...]:
+        """Return instructions for updating a node's files. `addresses` has the new by the old IP address."""
+
+    def dial_as(self, url: str, cert: bytes, key: bytes) -> EtcdWriter:
+        """Return a client for an endpoint that presents another certificate, and sends no password."""
+
+    def kubeadm(self, node: str) -> Kubeadm: ...

@@ -1,0 +1,179 @@
+"""The part for nodes that a controller starts, like a StatefulSet's pods.
+
+Operations are idempotent, and do not wait unless documented.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Collection, Iterator, Mapping
+from typing import TYPE_CHECKING, NamedTuple, Protocol
+
+if TYPE_CHECKING:
+    from etcdtui.model.notes import Note, StepResult
+    from etcdtui.providers.operation import Operation
+    from etcdtui.providers.parts.nodes import NewNode
+
+
+class Pods(Protocol):
+    def stop_blocked_reason(self, node: str) -> str:
+        """Return the reason a node cannot be stopped, with an alternative; empty if it can be stopped."""
+
+    def plan_stop_all(self) -> Operation:
+        """Stop all nodes and record their number."""
+
+    def start_blocked_reason(self) -> str:
+        """Return the reason stopped nodes must not start, such as missing volumes; empty if they may."""
+
+    def plan_start_all(self) -> Operation:
+        """Start as many nodes as there were before `plan_stop_all`."""
+
+    def loss_reason(self, node: str) -> str:
+        """Return the reason a node may lose its data when it stops; empty if the data persists."""
+
+    def return_blocked_reason(self, node: str) -> str:
+        """Return the reason the orchestrator would not restart a node that stops now; empty if it would."""
+
+    def owner_remarks(self) -> tuple[Note, ...]:
+        """Return warnings about other tools that manage the nodes and may revert changes."""
+
+    def removal_notes(self) -> tuple[Note, ...]:
+        """Describe the effect of a removal on the node's volumes."""
+
+    def plan_halt(self, node: str) -> Operation:
+        """Stop a node's etcd and scripts until the node is recreated, and wait. Fails unless confirmed."""
+
+    def halt_doubt(self, node: str) -> str:
+        """Return the reason `plan_halt` would fail, such as an unconfirmed earlier halt; else empty."""
+
+    def quarantine_node(self, node: str) -> str:
+        """Stop a node that runs another cluster, wait, and protect its volumes from `plan_discard`."""
+
+    def refresh_mounts(self, node: str) -> None:
+        """Ask for the node's files to be updated now. Never raises."""
+
+    def can_fetch(self, version: str) -> bool:
+        """Return whether a version can be run although it is not installed yet."""
+
+    def node_image(self, node: str, version: str = "") -> str:
+        """Return the image that a node starts with, or the matching image for another version."""
+
+    def plan_pull(self, node: str, image: str, version: str) -> Operation:
+        """Pull an image for a node's StatefulSet. It fails unless the image provides that version."""
+
+    def plan_upgrade(self, node: str, version: str) -> Operation:
+        """Restart a node with another version of etcd, or with a complete image reference."""
+
+
+class Replicas(Protocol):
+    def removal_order(self) -> tuple[str, ...]:
+        """Return all nodes in the order in which they must be removed."""
+
+    def manages_members(self) -> bool:
+        """Return whether scripts on the nodes change the member list."""
+
+    def registers_itself(self, node: str) -> bool:
+        """Return whether a node adds its member when it starts and removes it when it is decommissioned."""
+
+    def next_nodes(self, count: int) -> tuple[NewNode, ...]:
+        """Return the next nodes, whether or not they register themselves. Raises ProviderError."""
+
+    def join_doubt(self, node: str) -> str:
+        """Return the reason a node without data may bootstrap its own cluster; empty if it cannot."""
+
+    def plan_size(self, nodes: int) -> Operation:
+        """Add one node, or remove the last one."""
+
+    def foreign_data_reason(self, node: str) -> str:
+        """Describe the volumes that `quarantine_node` has protected; empty if there are none."""
+
+    def has_old_data(self, node: str) -> bool:
+        """Return whether a previous node of this name has left data."""
+
+    def plan_discard(self, node: str) -> Operation:
+        """Delete the data of a removed node."""
+
+    def volume_uids(self, node: str) -> dict[str, str]:
+        """Return the UIDs of a node's current volumes. Replacement volumes get different UIDs."""
+
+    def plan_replace_volume(self, node: str, uids: Mapping[str, str]) -> Operation:
+        """Delete the volumes with these UIDs and wait until the node starts with new ones."""
+
+
+class Volumes(Protocol):
+    def former_nodes(self) -> tuple[str, ...]:
+        """Return the names that have a volume but no node. Scaling up would start etcd on that data."""
+
+    def plan_archive_former(self, node: str, archive_id: str) -> Operation:
+        """Archive the data of one of the `former_nodes`, and keep etcd from starting on its volume."""
+
+    def plan_dry_run(self) -> Operation:
+        """Check everything that a restore needs, and clean up."""
+
+    def plan_read_database(
+        self, node: str, save: Callable[[int, Iterator[bytes]], StepResult | str]
+    ) -> Operation:
+        """Pass the size in bytes and the contents of a stopped node's database to `save`.
+
+        It fails if the node is running or has no data. The iterator raises ProviderError if the transfer is
+        interrupted or the data is damaged.
+        """
+
+
+class Budget(Protocol):
+    def min_available(self) -> int | None:
+        """Return the number of nodes that must stay available during a drain; None if not managed here."""
+
+    def plan_min_available(self, nodes: int) -> Operation:
+        """Set the number of nodes that must stay available during a drain."""
+
+    def budget_notes(self, nodes: int) -> tuple[Note, ...]:
+        """Return warnings about third-party disruption budgets that do not suit this number of nodes."""
+
+
+class Owner(Protocol):
+    """The source of the objects, such as a Helm release or the profile. It gets them back after each plan."""
+
+    def end_plan(self) -> tuple[Note, ...]:
+        """Revert temporary changes, and return the tasks that are left to the operator.
+
+        Runs after a plan with any outcome, while its locks are held. It must rely only on the objects,
+        because the plan may have started in another process. Raises ProviderError.
+        """
+
+    def revert_warnings(
+        self, added: Collection[str], removed: Collection[str], version: str
+    ) -> tuple[Note, ...]:
+        """Return warnings about the owner's next apply, and a `Topic.KEEP_CHANGE`. Empty without an owner.
+
+        Args:
+            added: the nodes that a plan adds.
+            removed: the nodes that it removes.
+            version: the etcd version that it installs, if any.
+        """
+
+    def tasks_to_keep(self) -> tuple[Note, ...]:
+        """Return the changes that the owner's source needs to match the cluster. Raises ProviderError."""
+
+    def resize_notes(self, members: int) -> tuple[Note, ...]:
+        """Return the profile change for this number of members, and the `owner_remarks`.
+
+        Raises ProviderError if an autoscaler would revert the change.
+        """
+
+    def plan_resize(self, members: int) -> Operation | None:
+        """Update the settings of all nodes for this number of members; None if the profile has none."""
+
+
+class Orchestration(NamedTuple):
+    """With this part, plans rely on the following.
+
+    A controller starts etcd again whenever it exits, and may have to reschedule the node first. The nodes are
+    numbered, and are added, removed, started and stopped in order or all together. Their data is on volumes,
+    which outlive them. A version is an image, and a changed file arrives through a mount, after a delay.
+    """
+
+    pods: Pods
+    replicas: Replicas
+    volumes: Volumes
+    budget: Budget
+    owner: Owner

@@ -1,0 +1,168 @@
+"""The parts that change nothing. A read-only session holds only these."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator, Mapping, Sequence
+from typing import TYPE_CHECKING, NamedTuple, Protocol
+
+if TYPE_CHECKING:
+    from etcdtui.config.profiles import TlsPaths
+    from etcdtui.etcd.access import Credentials
+    from etcdtui.model.cluster import ClusterState, Member, Node
+    from etcdtui.model.health import Finding
+    from etcdtui.model.observed.mounts import NodeStorage
+    from etcdtui.model.settings.setting import Changes
+    from etcdtui.model.state.client_access import ApiClient
+    from etcdtui.model.state.dependents import Dependent
+    from etcdtui.model.state.events import Event
+    from etcdtui.providers.certs.layout import TlsLayout
+    from etcdtui.providers.inspection import NodeAccess
+    from etcdtui.providers.offline.data_dir import StoredData
+    from etcdtui.providers.settings.node_config import NodeConfig
+
+
+class Observer:
+    """Connects to a cluster and watches its nodes. The defaults describe plain endpoints."""
+
+    is_remote = False
+    """Whether nodes are reached through tunnels, and more of them may be found in the member list."""
+    nodes: Callable[[], tuple[Node, ...]] | None = None
+    """Reads the nodes now, which may take a few seconds. None if only endpoints are known."""
+    check_permissions: Callable[[bool], tuple[Finding, ...]] | None = None
+    """Returns a finding for each permission. With True, it skips those that only changes need."""
+    log_in: Callable[[Credentials | None], None] | None = None
+    """Switches to another etcd user, or to none, including on open connections. Must not block."""
+
+    # -- connection ------------------------------------------------------------------------
+
+    def start_connecting(self) -> None:
+        """Start the logins without waiting for them. `connect` reports any error."""
+
+    def connect(self, timeout: float) -> str:
+        """Connect within `timeout` seconds and return a one-line result.
+
+        Raises ProviderError only if nothing is reachable.
+        """
+        del timeout
+        return ""
+
+    def connect_now(self) -> None:
+        """Retry failed connections immediately and repeat declined prompts. Must not block."""
+
+    def use_timeout(self, seconds: float) -> None:
+        """Extend the provider's own timeouts in proportion to this request timeout."""
+
+    def profile_keys(self) -> Mapping[str, object]:
+        """Return the profile settings that would select the same nodes. Must not block."""
+        return {}
+
+    def reach_hint(self) -> str:
+        """Return the flags that reach the nodes of further members, if any are needed. Must not block."""
+        return ""
+
+    # -- nodes -----------------------------------------------------------------------------
+
+    def discover(self, members: Sequence[Member]) -> None:
+        """Include the nodes of these members in the next call of `nodes`. Must not block."""
+
+    def on_change(self, callback: Callable[[], None]) -> None:
+        """Register a function that is called from another thread when a node may have changed."""
+
+    def mark_terminating(self, nodes: tuple[Node, ...]) -> tuple[Node, ...]:
+        """Return earlier nodes with the deletions seen since. Must not block or take a lock."""
+        return nodes
+
+    def new_events(self) -> tuple[Event, ...]:
+        """Return the events since the last call, oldest first. Must not block."""
+        return ()
+
+    def place(self) -> str:
+        """Return a unique cluster identity such as a UID, or "" while it is unknown. Must not block."""
+        return ""
+
+    def note(self) -> str:
+        """Return a short, possibly empty summary as of the last `nodes` call. Must not block."""
+        return ""
+
+    def findings(self, state: ClusterState) -> tuple[Finding, ...]:
+        """Return the provider's own findings for the health check. Must not block."""
+        del state
+        return ()
+
+    # -- credentials -----------------------------------------------------------------------
+
+    def etcd_user(self) -> Credentials | None:
+        """Return the current etcd user, or None if not authenticating."""
+        return None
+
+    def offer_login(self) -> None:
+        """Offer a root password that was found, unless there is a user. Blocks until answered."""
+
+    def local_tls(self) -> TlsPaths | None:
+        """Return the files on this machine with which etcdtui connects."""
+        return None
+
+    def credential_files(self) -> object:
+        """Return a value that changes when a local credential file is replaced. Must not block."""
+        return None
+
+    def renew_credentials(self) -> None:
+        """Reload the certificates and the password for all later `dial` calls. May block.
+
+        Raises ProviderError or UsageError if they cannot be read. The old credentials are then kept.
+        """
+
+
+class Logs(Protocol):
+    def log_tail(self, node: str, lines: int) -> tuple[str, ...]:
+        """Return the last lines of the node's log, oldest first. The text is untrusted."""
+
+    def log_from(self, node: str, moment: str, lines: int) -> tuple[str, ...]:
+        """Return the first lines since a point in time, oldest first. The text is untrusted.
+
+        Args:
+            moment: ``YYYY-MM-DD HH:MM:SS`` on the node's clock, as used in its log lines.
+        """
+
+    def log_follow(self, node: str, stop: Callable[[], bool], lines: int = 0) -> Iterator[str]:
+        """Yield new lines until `stop()` returns True. The text is untrusted.
+
+        Args:
+            lines: number of existing lines to yield first, with no gap before the new ones.
+        """
+
+
+class Inspector(NamedTuple):
+    """Reads the details of one node on request. None stands for something that such nodes do not have."""
+
+    logs: Logs | None = None
+    node_access: Callable[[str], NodeAccess] | None = None
+    node_config: Callable[[str], NodeConfig] | None = None
+    """The configuration for the next start. Never prompts."""
+    running_settings: Callable[[str], Mapping[str, str] | None] = lambda _: None
+    """The settings that the running process was started with, or None if none is running."""
+    try_settings: Callable[[str, Changes], str] | None = None
+    """The reason why etcd rejects its settings after some changes; empty if it does not.
+
+    It starts etcd on scratch data, unless the running process has these settings. Raises EtcdtuiError if etcd
+    cannot be asked.
+    """
+    tls_layout: Callable[[str], TlsLayout] | None = None
+    """Locates the TLS files. Raises GuardRefused if they cannot be replaced."""
+    node_storage: Callable[[str], NodeStorage] | None = None
+    """The mounts. Never prompts, and may raise OutcomeUnknown."""
+    inspect_data: Callable[[str], StoredData] | None = None
+    """The IDs, raft index, revision, size and date of the stored data. Raises NodeError if it is damaged."""
+    needs_helper_pod: bool = False
+    """Whether `inspect_data` creates a pod to read a stopped node, which is too much for a mere check."""
+    inspect_in_place: Callable[[str], StoredData] | None = None
+    """Like `inspect_data`, but fails instead of creating that pod."""
+    dependents: Callable[[str], tuple[Dependent, ...]] | None = None
+    """Finds the known clients of the node's member, and checks their readiness now."""
+    api_client: Callable[[str], ApiClient | None] | None = None
+    """How the node's Kubernetes API server connects to this cluster, if it does. Reads no private key."""
+
+    def without_helpers(self) -> Inspector:
+        """Return an inspector that starts neither a pod nor a trial etcd."""
+        inspect = self.inspect_in_place if self.needs_helper_pod else self.inspect_data
+        return self._replace(try_settings=None, inspect_data=inspect)
