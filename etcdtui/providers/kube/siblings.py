@@ -45,9 +45,6 @@ class _Routed(Generic[OfSet]):
         self._siblings = siblings
         self._part_of = part_of
 
-    def __dir__(self) -> list[str]:
-        return dir(self._part_of(self._siblings.all()[0]))
-
     def __getattr__(self, name: str) -> Any:
         own = getattr(self._part_of(self._siblings.all()[0]), name)
         if not self._siblings.found or not callable(own):

@@ -48,7 +48,7 @@ class StartStop(Protocol, metaclass=Capability):
 
 Startable = StartStop
 _PARTS = (
-    "observer", "inspector", "lifecycle", "locking", "provisioning", "data", "settings", "host_access",
+    "inspector", "lifecycle", "locking", "provisioning", "data", "settings", "host_access",
     "control_planes", "orchestration",
 )  # fmt: skip
 
@@ -59,7 +59,7 @@ def is_flat(kind: type) -> bool:
 
 def find_in_parts(provider: Any, name: str) -> Any:
     """Return a method of a flat provider from the part that has it now. Raises AttributeError."""
-    if name[0] != "_" and name not in _PARTS and hasattr(provider, "observer"):
+    if name[0] != "_" and name != "observer" and hasattr(provider, "observer"):
         start_stop = {
             "describe_start": lambda node: provider.lifecycle.plan_start(node).summary,
             "describe_stop": lambda node: provider.lifecycle.plan_stop(node).summary,
@@ -68,9 +68,12 @@ def find_in_parts(provider: Any, name: str) -> Any:
         }
         if name in start_stop and provider.lifecycle is not None:
             return start_stop[name]
+        if name == "nodes":
+            return provider.observer.nodes
+        if name in ("log_tail", "log_from", "log_follow"):
+            return getattr(provider.inspector.logs, name)
         parts = [getattr(provider, part) for part in _PARTS]
-        for part in (*parts, provider.inspector.logs, *(provider.orchestration or ())):
-            # An observer that is also a provider must not pass on the parts that a read-only session lacks.
-            if name in dir(part) and callable(method := getattr(part, name)):
+        for part in (*parts, *(provider.orchestration or ())):
+            if callable(method := getattr(part, name, None)):
                 return method
     raise AttributeError(f"{type(provider).__name__!r} object has no attribute {name!r}")
