@@ -54,7 +54,7 @@ class OurPoll:
         """Return the milliseconds until a state with a new response of every member is published."""
         time.sleep(POLL_INTERVAL)
         began = time.monotonic()
-        self._poller.changed()
+        self._poller.configure(paused=False)
         with self._published:
             if not self._published.wait_for(lambda: self._has_all_since(began), 20):
                 raise TimeoutError("not all members responded")

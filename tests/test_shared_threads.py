@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import queue
 import threading
 import time
 
@@ -60,3 +61,14 @@ def test_failing_tasks_do_not_exhaust_the_pool() -> None:
             assert failed.acquire(timeout=scaled_timeout(20))
     finally:
         threading.excepthook = hook
+
+
+def test_all_threads_exit_when_only_canceled_timers_are_left() -> None:
+    shared = SharedThreads()
+    for _ in range(2):
+        threads, cancel = queue.Queue(), shared.run_at(time.monotonic() + 600, bool)
+        shared.run_at(0, lambda threads=threads: threads.put(threading.current_thread()))
+        thread = threads.get(timeout=scaled_timeout(20))
+        cancel()
+        thread.join(scaled_timeout(5))
+        assert not thread.is_alive() and not shared._clock_runs

@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, cast
 
 from etcdtui.config.profiles import LocalProfile, Profile, UiSettings
 from etcdtui.config.remote import KubeProfile
-from etcdtui.debug_log import suppress
+from etcdtui.debug_log import log_error, suppress
 from etcdtui.errors import EtcdtuiError, ProviderError, UsageError
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.cluster import ClusterState
@@ -25,7 +25,7 @@ from etcdtui.providers.factory import ALL_HOSTS_CONNECT_TIMEOUT, open_for_consol
 from etcdtui.providers.parts.reading import Observer
 from etcdtui.runtime.session import Session
 from etcdtui.runtime.startup import prepare
-from etcdtui.shared_threads import SHARED, spawn
+from etcdtui.tasks import Tasks, parallel
 
 if TYPE_CHECKING:
     from etcdtui.providers.kube.statefulset.selection import Candidate
@@ -109,7 +109,8 @@ class Fleet:
         self._clusters: dict[str, _Cluster] = {}
         self.configured = configured
         self._started = False
-        self._closed = False
+        self.tasks = Tasks("fleet")
+        """The background work that ends when the fleet closes."""
         self._lock = threading.Lock()
         self.changes = 0
         """Counter that increases whenever a summary changes."""
@@ -163,11 +164,10 @@ class Fleet:
 
     def close(self) -> None:
         """Close all sessions in parallel."""
+        self.tasks.close()
         with self._lock:
-            self._closed = True
             sessions = [c.session for c in self._clusters.values() if c.session is not None and not c.adopted]
-        for thread in [spawn(session.close, "close") for session in sessions]:
-            thread.join()
+        parallel("close", lambda session: session.close(), sessions)
 
     # -- one cluster -----------------------------------------------------------------------
 
@@ -219,7 +219,7 @@ class Fleet:
         return opened.provider
 
     def _start(self, cluster: _Cluster) -> None:
-        SHARED.run(lambda: self._open_quietly(cluster))
+        self.tasks.schedule("open", lambda: self._open_quietly(cluster))
 
     def _open_quietly(self, cluster: _Cluster) -> None:
         """Open a cluster without prompting. Any failure is reported in its summary."""
@@ -244,12 +244,15 @@ class Fleet:
                 self._report(cluster, Summary(cluster.profile.name, condition, finding=finding))
                 return
             except Exception as error:  # noqa: BLE001  # top level of the thread
+                log_error("opening a cluster", error)
                 text = save_crash(error)
                 self._report(cluster, Summary(cluster.profile.name, Condition.UNREACHABLE, finding=text))
                 return
         self._connect(cluster, provider)
 
     def _connect(self, cluster: _Cluster, provider: Provider) -> None:
+        if self.tasks.closed.is_set():
+            return
         try:
             provider.observer.connect(ALL_HOSTS_CONNECT_TIMEOUT)
         except EtcdtuiError as error:
@@ -287,7 +290,7 @@ class Fleet:
         session.subscribe(lambda state: self._seen(cluster, state))
         session.start_background_tasks()
         with self._lock:
-            closed = self._closed
+            closed = self.tasks.closed.is_set()
             cluster.session = session
         if closed:
             session.close()

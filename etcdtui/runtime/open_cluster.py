@@ -13,6 +13,7 @@ from etcdtui.ops.engine.executors import Context
 from etcdtui.providers.base import Provider
 from etcdtui.providers.parts.reading import Logs
 from etcdtui.runtime.diagnosis.data_loss import Depth
+from etcdtui.tasks import Tasks
 
 
 class OpenCluster(Context, Protocol):
@@ -41,6 +42,13 @@ class OpenCluster(Context, Protocol):
     @property
     def on_finding(self) -> OnFinding:
         """The profile's alert targets."""
+
+    @property
+    def tasks(self) -> Tasks:
+        """The background work that ends when the cluster is closed."""
+
+    def fresh(self, *, compare_all: bool = False) -> ClusterState:
+        """Like `Context.fresh`. `compare_all` compares the members' revisions even if they look alike."""
 
     def note(self, severity: Severity, text: str, kind: str = "action", plan: str = "") -> None:
         """Add an event to the timeline."""

@@ -1,15 +1,15 @@
-"""A thread-safe session with one cluster: its state, events, health checks and actions."""
+"""A thread-safe session with one cluster: its state, events, diagnosis and actions."""
 
 from __future__ import annotations
 
+import contextlib
 import math
 import shlex
 import threading
 import time
 from collections import deque
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import replace
-from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any, cast
 
 from etcdtui import paths
@@ -24,15 +24,16 @@ from etcdtui.model.unknown import Unknown
 from etcdtui.providers.base import Provider, ReadOnlyProvider
 from etcdtui.providers.parts.reading import Logs
 from etcdtui.providers.released.adapter import adapt
+from etcdtui.runtime.diagnosis.data_loss import DataLossWatcher, Depth
+from etcdtui.runtime.diagnosis.service import DiagnosisService
+from etcdtui.runtime.polling.poller import Poller
+from etcdtui.runtime.polling.state import NEVER
 from etcdtui.tasks import Tasks
 
 if TYPE_CHECKING:
     from pathlib import Path
 
     from etcdtui.etcd.values import KeyValue
-    from etcdtui.model.health import EndpointHealth, Finding, HealthReport
-    from etcdtui.model.observed.evidence import Evidence
-    from etcdtui.model.observed.facts import ClusterFacts
     from etcdtui.model.views.charts import Values
     from etcdtui.ops.engine.action import Action, Prompt
     from etcdtui.ops.engine.guards import Verdict
@@ -43,20 +44,15 @@ if TYPE_CHECKING:
     from etcdtui.ops.engine.runner import Progress
     from etcdtui.ops.shortcuts import Shortcut
     from etcdtui.runtime.actions import ActionService
-    from etcdtui.runtime.diagnosis.data_loss import DataLossWatcher, Depth
-    from etcdtui.runtime.diagnosis.facts import FactsWatcher
-    from etcdtui.runtime.diagnosis.remedies import RemedyPlanner
-    from etcdtui.runtime.diagnosis.remedy_watcher import RemedyWatcher
-    from etcdtui.runtime.monitoring.alerts import Alerts
-    from etcdtui.runtime.monitoring.backups import Backups
     from etcdtui.runtime.monitoring.history import History
     from etcdtui.runtime.polling.planned_work import PlannedWork
-    from etcdtui.runtime.polling.poller import Poller
 
 MAX_EVENTS = 2000
 """The number of events that the timeline retains."""
 FIRST_ANSWER_WAIT = 3.0
 """Seconds before a cluster that has never responded is reported as down. It may still be starting."""
+CLOSE_TIMEOUT = 0.5
+"""Seconds that `close` waits for the tasks, after it has closed the connections that they may block on."""
 
 
 class Session:
@@ -100,20 +96,17 @@ class Session:
         self.read_only = read_only
         self.changes_forbidden = read_only
         """Whether the operator forbids changes. False if only the command, like `diagnose`, is read-only."""
-        self._remedies: RemedyWatcher | None = None
         self._audit = audit
         self._change_lock = change_lock
         self._store = store
         self.prometheus = prometheus
         self.snapshots, self.on_finding = Snapshots(), OnFinding()
         """The profile's settings for scheduled snapshots and alerts; see `start_background_tasks`."""
-        self._background_tasks: list[Alerts | Backups | DataLossWatcher | FactsWatcher] = []
-        self._facts_watcher: FactsWatcher | None = None
-        self._opened_at = time.time()
+        self._is_watching = False
+        self._on_close: list[Callable[[], None]] = []
         self.history: History | None = None
         """The stored history of the cluster; None unless `keep_history` was called."""
         self._planned: PlannedWork | None = None
-        self._reading: Poller | None = None
         self._changes: ActionService | None = None
         self._latest = ClusterState(
             provider.name, refresh=refresh, timeout=timeout, pending=("the first poll",)
@@ -122,7 +115,7 @@ class Session:
         self._agreed = self._latest
         """The state whose leader and quorum were last compared for the timeline."""
         self._replacement = ReplacementDetector()
-        self._started = self._closed = False
+        self._started = False
         self._opened = False
         self._reported_interrupted = False
         self._began = time.monotonic()
@@ -132,6 +125,13 @@ class Session:
         self._watchers: list[Callable[[ClusterState], None]] = []
         self._listeners: list[Callable[[Event], None]] = []
         self._lock = threading.RLock()
+        self._poller = Poller(
+            self.provider, self._arrived, refresh=refresh, timeout=timeout, tasks=self.tasks
+        )
+        self._data = DataLossWatcher(
+            self.tasks, self.provider, self.reader, self._know_loss, self._data_check_failed
+        )
+        self.diagnosis = DiagnosisService(self, self._poller)
 
     @classmethod
     def of(
@@ -151,22 +151,6 @@ class Session:
         session.snapshots, session.on_finding = profile.snapshots, profile.on_finding
         return session
 
-    @property
-    def _poller(self) -> Poller:
-        # Created on first use, so that the console's first frame does not wait for its imports.
-        if self._reading is None:
-            from etcdtui.runtime.polling.poller import Poller
-
-            refresh, timeout = self._latest.refresh, self._latest.timeout
-            poller = Poller(self.provider, self._arrived, refresh=refresh, timeout=timeout)
-            if self.snapshots.every:
-                from etcdtui.runtime.monitoring.backups import last_state
-
-                poller.backups = last_state(self.profile, self.snapshots.every)
-            with self._lock:
-                self._reading = self._reading or poller
-        return self._reading
-
     # -- start and stop --------------------------------------------------------------------
 
     def start(self) -> None:
@@ -174,24 +158,32 @@ class Session:
         if not self._started:
             self._started = True
             self._began = time.monotonic()
-            self._poller.start()
+            if self.snapshots.every and self._poller.settings.backups is None:
+                from etcdtui.runtime.monitoring.backups import last_state
+
+                self._poller.configure(backups=last_state(self.profile, self.snapshots.every))
+        self._poller.start()
 
     def close(self) -> None:
-        """Stop polling, and close the connections and the provider."""
-        self._closed = True
+        """End all tasks, and close the connections and the provider. A step that fails skips no other."""
         self.tasks.close()
-        self._remember(self._latest)
-        if self._latest.answers:
-            self._data.remember(self._latest)
-        for task in self._background_tasks:
-            task.close()
-        if self._remedies is not None:
-            self._remedies.close()
-        if self._reading is not None:
-            self._reading.close()
-        if self.history is not None:
-            self.history.close()
-        self.provider.close()
+        with contextlib.ExitStack() as in_reverse:
+            in_reverse.callback(self.tasks.close, CLOSE_TIMEOUT)
+            with self._lock:
+                parts, self._on_close = self._on_close, []
+            for close in (self.provider.close, self._poller.close, *parts):
+                in_reverse.callback(close)
+            self._remember(self._latest)
+            if self._latest.answers:
+                self._data.remember(self._latest)
+
+    def _own(self, close: Callable[[], None]) -> None:
+        """Close a part with the session, or now if the session was closed while the part started."""
+        with self._lock:
+            if not self.tasks.closed.is_set():
+                self._on_close.append(close)
+                return
+        close()
 
     # -- state and events ------------------------------------------------------------------
 
@@ -213,12 +205,15 @@ class Session:
 
     snapshot = state  # the name that the recipes of released versions use
 
-    def fresh(self, timeout: float | None = None) -> ClusterState:
-        """Return a cluster state from polls that started after this call; see `Poller.fresh`.
+    def fresh(
+        self, timeout: float | None = None, *, not_before: float | None = None, compare_all: bool = False
+    ) -> ClusterState:
+        """Return a cluster state from polls that started now or at `not_before`; see `Poller.fresh`.
 
         It also becomes the latest state, so that later plans are based on it.
         """
-        state = self._poller.fresh(self._poller.patience if timeout is None else timeout)
+        self.start()
+        state = self._poller.fresh(timeout, not_before=not_before, compare_all=compare_all)
         self._keep_latest(state)
         return state
 
@@ -232,10 +227,10 @@ class Session:
             fresh: whether all polls must have started after this call.
         """
         self.start()
-        since = time.monotonic() if fresh else None
-        state = self.fresh() if fresh else self.state()
+        not_before = time.monotonic() if fresh else NEVER
+        state = self.fresh(not_before=not_before) if fresh else self.state()
         if state.pending:
-            self._keep_latest(state := self._poller.settled(deadline, since))
+            self._keep_latest(state := self._poller.settled(deadline, not_before))
         return state
 
     def _keep_latest(self, state: ClusterState) -> ClusterState:
@@ -261,11 +256,7 @@ class Session:
 
     def read_metrics(self, every: float) -> None:
         """Also scrape the members' metrics, at an interval of `every` seconds."""
-        from etcdtui.runtime.monitoring.metrics import MetricsReader
-
-        if self._poller.metrics is None:
-            self._poller.metrics = MetricsReader(every)
-        self._poller.metrics.every = every
+        self._poller.configure(metrics_interval=every)
 
     def keep_history(self) -> None:
         """Store states, events and metrics on disk for a day. Errors are reported in the timeline."""
@@ -284,6 +275,7 @@ class Session:
         except OSError as error:
             trouble(str(error))
             return
+        self._own(history.close)
         self.subscribe(record)
         self.subscribe_events(history.note)
         # Record earlier events too, but leave room in the queue for new ones. The history skips duplicates.
@@ -299,49 +291,28 @@ class Session:
             on_saved: if given, scheduled snapshots are also saved, and it is called with a line for each.
         """
         self.watch_plans()
-        if self._background_tasks:
+        if self._is_watching:
             return
-        self._background_tasks += self._facts, self._data
+        self._is_watching = True
         self.subscribe(self._data.on_poll)
-        self.subscribe(self._facts.on_poll)
+        self.diagnosis.watch_facts()
         if self.snapshots.every:
             from etcdtui.runtime.monitoring.backups import Backups
 
-            self._background_tasks.append(Backups(self, self.snapshots, on_saved))
+            self._own(Backups(self, self.snapshots, on_saved).join)
         if self.on_finding.command or self.on_finding.url:
             from etcdtui.runtime.monitoring.alerts import Alerts
 
-            self._background_tasks.append(Alerts(self, self.on_finding))
+            self._own(Alerts(self, self.on_finding).close)
 
-    @property
-    def _facts(self) -> FactsWatcher:
-        from etcdtui.runtime.diagnosis.facts import FactsWatcher
+    def _know_loss(self, loss: DataLoss | None) -> None:
+        if loss != self._poller.settings.data_loss:
+            self._poller.configure(data_loss=loss)
+            with self._lock:
+                self._latest = replace(self._latest, data_loss=loss)
 
-        def publish(facts: ClusterFacts) -> None:
-            self._poller.facts = facts
-
-        def failed(text: str) -> None:
-            self.note(Severity.WARNING, f"certificates and settings are not checked: {text}", "provider")
-
-        if self._facts_watcher is None:
-            self._facts_watcher = FactsWatcher(self.provider, self.reader, publish, failed, self._opened_at)
-        return self._facts_watcher
-
-    @cached_property
-    def _data(self) -> DataLossWatcher:
-        from etcdtui.runtime.diagnosis.data_loss import DataLossWatcher
-
-        def publish(loss: DataLoss | None) -> None:
-            if loss != self._poller.data_loss:
-                self._poller.data_loss = loss
-                with self._lock:
-                    self._latest = replace(self._latest, data_loss=loss)
-                self._poller.changed()
-
-        def failed(text: str) -> None:
-            self.note(Severity.WARNING, f"the members' data is not compared: {text}", "provider")
-
-        return DataLossWatcher(self.provider, self.reader, publish, failed)
+    def _data_check_failed(self, text: str) -> None:
+        self.note(Severity.WARNING, f"the members' data is not compared: {text}", "provider")
 
     def check_data(self, state: ClusterState, depth: Depth = "quiet") -> ClusterState:
         """Return a state with its `data_loss` up to date. Later states have it too. May block."""
@@ -357,7 +328,7 @@ class Session:
         self._data.forget(self._latest)
 
     def know_backups(self, state: BackupState) -> None:
-        self._poller.backups = state
+        self._poller.configure(backups=state)
 
     def charts(self, row: EndpointRow, until: float, seconds: float, count: int) -> Mapping[str, Values]:
         """Return a member's metrics over time, from Prometheus if configured, or else from the history.
@@ -380,22 +351,20 @@ class Session:
 
     @property
     def refresh(self) -> float:
-        return self._poller.refresh
+        return self._poller.settings.refresh
 
     @refresh.setter
     def refresh(self, seconds: float) -> None:
-        self._poller.refresh = seconds
-        self._poller.changed()
+        self._poller.configure(refresh=seconds)
 
     @property
     def paused(self) -> bool:
         """Whether polling is paused. Actions and health checks still poll."""
-        return self._poller.paused
+        return self._poller.settings.paused
 
     @paused.setter
     def paused(self, value: bool) -> None:
-        self._poller.paused = value
-        self._poller.changed()
+        self._poller.configure(paused=value)
 
     def subscribe(self, callback: Callable[[ClusterState], None]) -> Callable[[], None]:
         return self._join(self._watchers, callback)
@@ -438,7 +407,7 @@ class Session:
 
     def _add_events(self, old: ClusterState, state: ClusterState) -> None:
         """Add the events since the previous state to the timeline."""
-        if len(state.answers) < len(old.answers) and not self._closed:
+        if len(state.answers) < len(old.answers) and not self.tasks.closed.is_set():
             self._remember(state)
             self._data.remember(old)
         if events := self.provider.observer.new_events():
@@ -527,108 +496,6 @@ class Session:
         if row is None or not row.endpoint:
             raise Unreachable(f"member {member_id:x} has no endpoint")
         return cast("EtcdWriter", self._poller.api(row.endpoint))
-
-    def check_health(
-        self,
-        state: ClusterState | None = None,
-        timeout: float | None = None,
-        on_result: Callable[[EndpointHealth], object] = bool,
-    ) -> HealthReport:
-        """Check the health of all endpoints and of the cluster.
-
-        Args:
-            state: a current cluster state; None polls the cluster first.
-            timeout: seconds that an endpoint has to respond; by default etcdctl's timeouts, up to 7 s.
-            on_result: called from another thread with each endpoint's result as soon as it is available.
-        """
-        from etcdtui.runtime.diagnosis import health
-
-        state = state or self.settled(fresh=True)
-        limits = {
-            "dial_timeout": min(timeout or math.inf, state.scaled(2)),
-            "timeout": timeout or state.scaled(5),
-        }
-        report = health.check(state, self.reader, wall_time=time.time(), on_result=on_result, **limits)
-        return replace(report, findings=health.add_provider_findings(report.findings, self.provider, state))
-
-    def diagnose(
-        self,
-        on_result: Callable[[EndpointHealth], object] = bool,
-        *,
-        compare_data: bool = False,
-        watch_until: float = 0.0,
-    ) -> HealthReport:
-        """Check the health, read all other sources of facts, and plan the remedies.
-
-        Args:
-            on_result: see `check_health`.
-            compare_data: whether to compare the hashes of the voters' data. A CORRUPT alarm implies it.
-            watch_until: the monotonic time until which the members are polled before they are judged.
-        """
-        from etcdtui.model.findings.causes.folding import without_conflicts
-        from etcdtui.runtime.diagnosis.sources import investigate, with_crashes
-        from etcdtui.runtime.diagnosis.watching import outline, read_while_watching
-
-        self.settled()
-        early = read_while_watching(self, self._read_facts, watch_until)
-        self.settled()
-        self._keep_latest(self._poller.fresh(self._poller.patience, compare_all=True))
-        state = self.settled()
-        if early is not None and early.outline == outline(state):
-            facts, evidence = early.facts, early.evidence
-        else:
-            state = self.check_data(state, "thorough")
-            facts, evidence = self._read_facts(state), None
-        state = replace(state, facts=facts.condensed(time.time()))
-
-        def examine(state: ClusterState, evidence: Evidence | None = None) -> HealthReport:
-            check = partial(self.check_health, state, on_result=on_result)
-            return investigate(self, state, facts, check, with_hashes=compare_data, evidence=evidence)
-
-        report = examine(state, evidence)
-        if corrected := with_crashes(self, state):
-            state, report = corrected, examine(corrected)
-        return replace(report, findings=without_conflicts(self.plan_remedies(report.findings, state)))
-
-    def _read_facts(self, state: ClusterState) -> ClusterFacts:
-        from etcdtui.model.findings.causes.incident import distinct_rows
-        from etcdtui.runtime.diagnosis.sources import FACTS_TIMEOUT
-
-        return self._facts.read(replace(state, rows=distinct_rows(state)), state.scaled(FACTS_TIMEOUT))
-
-    def compare_data(self) -> Finding:
-        """Compare the data of all voters. This reads their whole databases."""
-        from etcdtui.runtime.diagnosis.sources import compare_data
-
-        return self.plan_remedies([compare_data(self)], self.state())[0]
-
-    def plan_remedies(self, findings: Sequence[Finding], state: ClusterState) -> tuple[Finding, ...]:
-        """Return the findings, each with the first remedy that can be planned now, or with none."""
-        if not any(finding.remedies for finding in findings):
-            return tuple(findings)
-        return self._remedy_planner(state).choose_all(findings)
-
-    def watch_remedies(self) -> None:
-        """Keep `ClusterState.refused_remedies` up to date from now on. Call it once."""
-
-        def publish(refused: frozenset[str]) -> None:
-            self._poller.refused_remedies = refused
-            self._poller.changed()
-
-        def update(state: ClusterState) -> None:
-            if self._remedies is None:
-                # Imported here, in the poller's thread, so that the first frame does not wait for it.
-                from etcdtui.runtime.diagnosis.remedy_watcher import RemedyWatcher
-
-                self._remedies = RemedyWatcher(self._remedy_planner, publish)
-            self._remedies.update(state)
-
-        self.subscribe(update)
-
-    def _remedy_planner(self, state: ClusterState) -> RemedyPlanner:
-        from etcdtui.runtime.diagnosis.remedies import RemedyPlanner
-
-        return RemedyPlanner(state, self.whole_provider, self.snapshots, read_only=self.changes_forbidden)
 
     # -- actions ---------------------------------------------------------------------------
 

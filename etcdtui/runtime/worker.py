@@ -1,87 +1,46 @@
-"""Background workers that poll on demand."""
+"""Background work that runs on demand and never overlaps with itself."""
 
 from __future__ import annotations
 
 import threading
-import time
 from collections.abc import Callable
 
-from etcdtui.shared_threads import SHARED
+from etcdtui.debug_log import log_error
+from etcdtui.tasks import Tasks
+
+
+def report_internal_error(name: str, error: Exception) -> str:
+    """Log the traceback of an unexpected exception, and return a line for the operator."""
+    log_error(name, error)
+    return f"internal error: {type(error).__name__}: {error}"
 
 
 class Worker:
-    """Runs one kind of poll in a shared thread whenever it is woken. Its polls never overlap.
-
-    Args:
-        work: the blocking poll. It must convert expected errors to data.
-        failed: called with the message of any unexpected exception.
-        done: called after every poll, in the polling thread.
-        ended: called once after the worker is closed and its last poll has finished.
-    """
+    """Calls `work` whenever it is woken, until `tasks` is closed. `failed` gets a line for each exception."""
 
     def __init__(
-        self,
-        work: Callable[[], object],
-        failed: Callable[[str], None],
-        done: Callable[[Worker], None] = lambda _: None,
-        ended: Callable[[], None] = lambda: None,
+        self, tasks: Tasks, name: str, work: Callable[[], object], failed: Callable[[str], object] = bool
     ) -> None:
-        self.began = float("-inf")
-        """Monotonic start time of the last completed poll."""
-        self.running_since: float | None = None
-        """Monotonic start time of the running poll, or None."""
-        self._work = work
-        self._failed = failed
-        self._done = done
-        self._ended = ended
+        self._tasks, self._name, self._work, self._failed = tasks, name, work, failed
         self._lock = threading.Lock()
-        self._wanted = False
-        self._has_thread = False
-        """Whether a shared thread is running this worker or is scheduled to."""
-        self._closed = False
-
-    @property
-    def busy(self) -> bool:
-        """Whether a poll is running or pending."""
-        return self._wanted or self.running_since is not None
+        self._is_wanted = self._is_busy = False
 
     def wake(self, *, again: bool = False) -> None:
-        """Start a poll. If one is already running, queue another only if `again` is set."""
+        """Start a call. If one is already running, queue another only if `again` is set."""
         with self._lock:
-            if not again and self.running_since is not None:
-                return
-            self._wanted = True
-            starts, self._has_thread = not self._has_thread, True
-        if starts:
-            SHARED.run(self._read)
+            was_idle, self._is_busy = not self._is_busy, True
+            self._is_wanted |= was_idle or again
+        if was_idle:
+            self._tasks.schedule(self._name, self._run)
 
-    def close(self) -> None:
-        """Stop after the current poll. Does not block."""
-        with self._lock:
-            self._closed = True
-            starts, self._has_thread = not self._has_thread, True
-        if starts:
-            SHARED.run(self._read)
-
-    def _read(self) -> None:
-        while self._begin():
-            began = self.running_since or 0.0
+    def _run(self) -> None:
+        while self._take_wake() and not self._tasks.closed.is_set():
             try:
                 self._work()
-            except Exception as error:  # noqa: BLE001 - the thread must survive and report any error
-                self._failed(f"internal error: {type(error).__name__}: {error}")
-            self.began, self.running_since = began, None
-            self._done(self)
+            except Exception as error:  # noqa: BLE001  # later calls must still run
+                self._failed(report_internal_error(self._name, error))
 
-    def _begin(self) -> bool:
-        """Start the pending poll. If there is none, release the thread and return False."""
+    def _take_wake(self) -> bool:
         with self._lock:
-            begins = self._wanted and not self._closed
-            if begins:
-                self.running_since = time.monotonic()
-            self._wanted = False
-            # A closed worker keeps `_has_thread` set, so that `ended` is called only once.
-            self._has_thread, ends = begins or self._closed, self._closed
-        if ends:
-            self._ended()
-        return begins
+            self._is_busy, self._is_wanted = self._is_wanted, False
+            return self._is_busy

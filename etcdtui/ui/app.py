@@ -242,7 +242,7 @@ class EtcdtuiApp(AppActions):
         if session.history is None:
             session.keep_history()
             session.start_background_tasks()
-            session.watch_remedies()
+            session.diagnosis.watch_remedies()
         session.start()
 
     def on_unmount(self) -> None:

@@ -232,7 +232,7 @@ class AppActions(Console):
         def check() -> HealthReport:
             if not is_live:
                 return cached_report
-            return self.session.diagnose(lambda health: post(self, lambda: screen.show_endpoint(health)))
+            return self.session.diagnosis.run(lambda health: post(self, lambda: screen.show_endpoint(health)))
 
         def start() -> None:
             run(self, check, screen.show_report, lambda e: screen.show_error(str(e)))
@@ -242,7 +242,12 @@ class AppActions(Console):
                 self.action_perform(finding.remedy, finding.row, finding.remedies)
 
         def compare() -> None:
-            run(self, self.session.compare_data, screen.show_finding, lambda e: screen.show_error(str(e)))
+            run(
+                self,
+                self.session.diagnosis.compare_data,
+                screen.show_finding,
+                lambda e: screen.show_error(str(e)),
+            )
 
         cached_report = preliminary_report(self.main.state, checked=is_live)
         # Here the palette's key starts a remedy that has no key of its own.

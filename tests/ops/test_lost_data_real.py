@@ -305,7 +305,7 @@ def test_unreadable_data_is_not_lost_in_any_session(tmp_path: Path) -> None:
         # Root can read any file, but not through a loop of symlinks.
         wal.symlink_to(wal)
         with console(provider, tmp_path, read_only=True) as reading:
-            reports = [own.diagnose().findings for own in (session, reading)]
+            reports = [own.diagnosis.run().findings for own in (session, reading)]
         writable, read_only = ({(f.code, f.severity, f.certainty) for f in own} for own in reports)
         assert writable == read_only and ("lost-data", "not checked", "") in writable
         assert "replace-member" not in {finding.remedy for finding in reports[0]}

@@ -96,7 +96,11 @@ class Replay:
         if self.profile == "swapped":
             return
         state = self.state
-        outputs = status_objects(state), member_objects(state), self.session.check_health(state).objects()
+        outputs = (
+            status_objects(state),
+            member_objects(state),
+            self.session.diagnosis.check_health(state).objects(),
+        )
         for command, rows in zip(OUTPUTS, outputs, strict=True):
             today, released = by_address(comparable(rows)), {}
             for record in self.own("output"):

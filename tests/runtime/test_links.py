@@ -73,7 +73,7 @@ def check(locks: Locks) -> None:
     ours = {pair: at for pair, at in locks.inside.items() if all("._" in name for name in pair)}
     assert {pair: at for pair, at in ours.items() if pair not in documented()} == {}
     assert locks.circles() == []
-    assert locks.inside_of("Poller").keys() <= {"Worker._lock", "threading"}
+    assert locks.inside_of("Poller") == {}
 
 
 @pytest.mark.parametrize("way", [directly, by_ssh])

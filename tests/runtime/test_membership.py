@@ -117,7 +117,7 @@ def test_uptime_from_the_metrics_matches_the_age_of_the_process(tmp_path: Path) 
     """The Date header and the start time both have a resolution of one second."""
     began = time.monotonic()
     with running(tmp_path, 1) as cluster, closing(dial(target(url := cluster.urls[0]))) as api:
-        ready, reader = time.monotonic(), MetricsReader(60)
+        ready, reader = time.monotonic(), MetricsReader()
         reader.read(url, api, scaled_timeout(20))
         measures = reader.measures()[url]
         assert measures.member == api.member_list(20)[0].hex_id

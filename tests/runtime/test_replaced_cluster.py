@@ -10,7 +10,7 @@ import pytest
 
 from etcdtui.etcd.rpc import dial
 from etcdtui.providers.endpoints import EndpointsProvider, target
-from etcdtui.runtime.polling import poller
+from etcdtui.runtime.polling import step
 from etcdtui.runtime.session import Session
 from tests.providers.local.support import wait_until
 from tests.runtime.watch import Watch, settled
@@ -27,7 +27,7 @@ def test_replaced_cluster_is_reported(
 ) -> None:
     """With the same token, the new cluster also has the same IDs."""
     # Disable the periodic refresh, so that only a detected change rereads the member list.
-    monkeypatch.setattr(poller, "MEMBER_LIST_INTERVAL", float("inf"))
+    monkeypatch.setattr(step, "MEMBER_LIST_INTERVAL", float("inf"))
     with running(tmp_path / "etcd", 1) as cluster:
         (member,) = cluster.procs
         etcd = dial(target(member.client_url))

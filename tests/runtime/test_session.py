@@ -204,7 +204,7 @@ def test_read_only_session_exposes_no_mutating_calls(local: LocalProvider, tmp_p
             "alarm_disarm",
         ):
             assert not hasattr(reader, call)
-        wait_until(lambda: session.check_health().healthy, "the check finds it healthy")
+        wait_until(lambda: session.diagnosis.check_health().healthy, "the check finds it healthy")
 
 
 def test_endpoints_provider_offers_no_node_actions(local: LocalProvider, tmp_path: Path) -> None:
@@ -235,11 +235,11 @@ def test_plan_for_another_cluster_does_nothing(local: LocalProvider, tmp_path: P
 def test_health_report_marks_a_killed_member_unhealthy(local: LocalProvider, tmp_path: Path) -> None:
     with opened(local, tmp_path) as (session, watch):
         watch.until(ready(3))
-        wait_until(lambda: session.check_health().healthy, "the check finds it healthy")
-        report = session.check_health()
+        wait_until(lambda: session.diagnosis.check_health().healthy, "the check finds it healthy")
+        report = session.diagnosis.check_health()
         assert [e.name for e in report.endpoints] == ["n1", "n2", "n3"]
         local.plan_kill("n2").run()
-        after = session.check_health()
+        after = session.diagnosis.check_health()
         assert not after.healthy
         assert [e.health for e in after.endpoints] == [True, False, True]
 

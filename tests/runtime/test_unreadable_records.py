@@ -26,6 +26,7 @@ from etcdtui.ops.engine.safety import last_seen
 from etcdtui.runtime.diagnosis import held_before, sources
 from etcdtui.runtime.keys.revisions import revision_at
 from etcdtui.runtime.monitoring.history import History
+from etcdtui.tasks import Tasks
 from tests.ops.worlds import CLUSTER, simple
 from tests.providers.local.support import wait_until
 from tests.support.consoles import cluster, console, do, done, ready
@@ -59,7 +60,10 @@ def test_diagnosis_names_the_file_that_it_could_not_open(name, monkeypatch):
     local = [source for source in sources.SOURCES if source.check in ("records", "alerts", "restored data")]
     monkeypatch.setattr(sources, "SOURCES", local)
     session = SimpleNamespace(
-        profile="prod", on_finding=OnFinding(command=("true",)), snapshots=Snapshots(every=60)
+        tasks=Tasks("test"),
+        profile="prod",
+        on_finding=OnFinding(command=("true",)),
+        snapshots=Snapshots(every=60),
     )
     (finding,) = sources.gather(session, STATE)
     assert finding.severity is Severity.NOT_CHECKED

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import queue
 import sys
 import threading
 from collections.abc import Iterator
@@ -9,7 +10,7 @@ from collections.abc import Iterator
 import pytest
 
 from etcdtui.runtime.worker import Worker
-from tests.providers.local.support import wait_until
+from etcdtui.tasks import Tasks
 from tests.support.timeouts import scaled_timeout
 
 
@@ -26,21 +27,17 @@ def test_no_wake_is_lost() -> None:
     """A poller that missed a wake-up would never poll again."""
     done = threading.Semaphore(0)
     # Each wake races with the worker's thread finding that it has no more work.
-    worker = Worker(lambda: None, pytest.fail, done=lambda _: done.release())
+    worker = Worker(Tasks("test"), "release", done.release, pytest.fail)
     for number in range(5000):
         worker.wake(again=True)
         assert done.acquire(timeout=scaled_timeout(20)), f"wake {number} was lost"
-    worker.close()
 
 
-def test_ended_callback_runs_once_with_concurrent_closes() -> None:
-    for _ in range(300):
-        ended = list[int]()
-        worker = Worker(lambda: None, pytest.fail, ended=lambda: ended.append(1))  # noqa: B023
-        threads = [threading.Thread(target=call) for call in (worker.wake, worker.close, worker.close)]
-        for thread in threads:
-            thread.start()
-        for thread in threads:
-            thread.join()
-        wait_until(lambda: bool(ended), "it ends", 20)  # noqa: B023
-        assert ended == [1]
+def test_exception_is_reported_and_its_traceback_is_logged(caplog) -> None:
+    caplog.set_level("DEBUG", "etcdtui")
+    errors = queue.Queue()
+    worker = Worker(Tasks("test"), "divide", lambda: 1 // 0, errors.put)
+    for _ in range(2):
+        worker.wake(again=True)
+        assert errors.get(timeout=scaled_timeout(20)).startswith("internal error: ZeroDivisionError")
+    assert "divide: ZeroDivisionError at runtime.worker:" in caplog.text

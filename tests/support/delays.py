@@ -79,7 +79,7 @@ def plans(session, node):
 
 
 def findings(session):
-    report = session.diagnose()
+    report = session.diagnosis.run()
     return sorted((f.check, f.severity, f.row, f.remedy) for f in report.findings)
 
 

@@ -37,7 +37,7 @@ def _descriptors():
     tables = "".join(Path("/proc/net", name).read_text() for name in ("tcp", "unix")).splitlines()
     for link in Path("/proc/self/fd").iterdir():
         with contextlib.suppress(OSError):
-            if (target := os.readlink(link)).startswith(("socket:", "pipe:")):
+            if (target := str(link.readlink())).startswith(("socket:", "pipe:")):
                 inode = target.partition("[")[2][:-1]
                 yield target, f"{target} {next((line for line in tables if f' {inode}' in line), '')}"
 
@@ -81,12 +81,12 @@ def _poll(session):
     session.read_metrics(1)
     session.keep_history()
     session.start_background_tasks()
-    session.watch_remedies()
+    session.diagnosis.watch_remedies()
     assert session.settled().answers or session.tasks.closed.is_set()
 
 
 def _diagnose(session):
-    session.diagnose()
+    session.diagnosis.run()
 
 
 def _follow_log(session):

@@ -8,6 +8,7 @@ from collections import deque
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 from etcdtui.errors import EtcdtuiError
@@ -247,6 +248,7 @@ class ScriptedSession(Session):
         self._listeners: list[Callable[[Event], None]] = []
         self._events = deque[Event]()
         self.started = threading.Event()
+        self.diagnosis = SimpleNamespace(run=self.diagnose, watch_remedies=lambda: None)
         self.poked = 0
         self.reconnected = 0
         self.health_runs = 0
@@ -269,9 +271,6 @@ class ScriptedSession(Session):
 
     def keep_history(self) -> None:
         """Do nothing: the test provides the history."""
-
-    def watch_remedies(self) -> None:
-        """All remedies count as possible."""
 
     def start_background_tasks(self, tell: Callable[[str], None] | None = None) -> None:
         """Do nothing: the profile has no background tasks."""

@@ -46,7 +46,7 @@ def _diagnose(args: argparse.Namespace, session: Session, show: Callable[[str], 
     from etcdtui.runtime.diagnosis.sources import find_slow_clients
     from etcdtui.runtime.diagnosis.writers import find_most_written
 
-    report = session.diagnose(
+    report = session.diagnosis.run(
         lambda _: show("checking health and logs"), compare_data=args.data, watch_until=until
     )
     findings, state = [], session.state()

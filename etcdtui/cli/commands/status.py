@@ -116,8 +116,8 @@ def _check_health(session: Session, state: ClusterState, timeout: float | None) 
     from etcdtui.runtime.diagnosis.storage import with_storage
 
     state = with_storage(session.provider, session.check_data(state))
-    report = session.check_health(state, timeout)
-    findings = session.plan_remedies(combine(state, report.findings), state)
+    report = session.diagnosis.check_health(state, timeout)
+    findings = session.diagnosis.plan_remedies(combine(state, report.findings), state)
     return dataclasses.replace(report, findings=findings)
 
 

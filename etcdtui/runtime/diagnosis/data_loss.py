@@ -20,7 +20,7 @@ from etcdtui.runtime.diagnosis import held_before
 from etcdtui.runtime.diagnosis.held_before import HeldBefore
 from etcdtui.runtime.diagnosis.only_copy import Evidence, voting_rows
 from etcdtui.runtime.worker import Worker
-from etcdtui.tasks import run_all
+from etcdtui.tasks import Tasks, run_all
 
 if TYPE_CHECKING:
     from etcdtui.providers.offline.data_dir import StoredData
@@ -52,22 +52,21 @@ class DataLossWatcher:
 
     def __init__(
         self,
+        tasks: Tasks,
         provider: Provider,
         reader_of: Callable[[str], EtcdReader],
         publish: Callable[[DataLoss | None], None],
         failed: Callable[[str], None],
     ) -> None:
         self._provider, self._reader_of, self._publish = provider, reader_of, publish
-        self._worker = Worker(lambda: self.check(self._state, "quiet"), failed)
+        self._closed = tasks.closed
+        self._worker = Worker(tasks, "data check", lambda: self.check(self._state, "quiet"), failed)
         self._state = ClusterState(provider.name)
         self._timeout = REQUEST_TIMEOUT
         self._outline: object = None
         self.unread: Mapping[str, Unknown] = {}
         """The silent voters whose data the last check for a plan could not compare, by node."""
         self._due_at = self._valid_from = self._checked_at = 0.0
-
-    def close(self) -> None:
-        self._worker.close()
 
     def on_poll(self, state: ClusterState) -> None:
         """Start a background check if the members have changed. Does not block."""
@@ -104,6 +103,9 @@ class DataLossWatcher:
         loss = evidence.loss()
         if depth == "planning":
             self.unread = evidence.unread
+        if self._closed.is_set():
+            # The close may have cut the reads short, and they must not replace the stored record.
+            return loss or state.data_loss
         # A slow check may have read more than a later one, so it can report a loss, but not end one.
         if state.taken_at >= self._valid_from and (loss or state.taken_at >= self._checked_at):
             self._checked_at = max(self._checked_at, state.taken_at)

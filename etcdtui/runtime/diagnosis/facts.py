@@ -7,21 +7,18 @@ import itertools
 import time
 from collections.abc import Callable
 from dataclasses import replace
+from typing import TYPE_CHECKING
 
 from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError, NotPermitted
-from etcdtui.etcd.api import EtcdReader
-from etcdtui.etcd.kubernetes import COMPACTION_KEY
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.findings.settings import uncompacted_history
 from etcdtui.model.observed.facts import ClusterFacts, Role
-from etcdtui.model.observed.mounts import NodeStorage
+from etcdtui.model.state.events import Severity
 from etcdtui.model.unknown import ABSENT
-from etcdtui.providers.base import Provider
-from etcdtui.providers.settings.facts import HANDSHAKE_TIMEOUT, read_facts
-from etcdtui.runtime.diagnosis.storage import read_storage
 from etcdtui.runtime.worker import Worker
-from etcdtui.shared_threads import spawn
+
+if TYPE_CHECKING:
+    from etcdtui.runtime.open_cluster import OpenCluster
 
 FIRST_READ_DELAY = 2.0
 HANDSHAKE_INTERVAL = 30.0
@@ -34,34 +31,31 @@ READ_TIMEOUT = 20.0
 
 
 class FactsWatcher:
-    """Reads the facts of one cluster on request, or in the background while `on_poll` is called.
+    """Reads the facts of one cluster on request, or in the background after `watch`.
 
     Args:
-        reader_of: returns the open connection to an endpoint.
         publish: receives the condensed facts after every read.
-        failed: receives the text of an unexpected exception in the background.
-        opened_at: Unix time at which the session started.
     """
 
-    def __init__(
-        self,
-        provider: Provider,
-        reader_of: Callable[[str], EtcdReader],
-        publish: Callable[[ClusterFacts], None],
-        failed: Callable[[str], None],
-        opened_at: float,
-    ) -> None:
-        self._provider, self._reader_of, self._publish = provider, reader_of, publish
-        self._facts = ClusterFacts(valid_since=opened_at)
-        self._worker = Worker(self._refresh, failed)
-        self._state = ClusterState(provider.name)
+    def __init__(self, session: OpenCluster, publish: Callable[[ClusterFacts], None]) -> None:
+        self._session, self._publish = session, publish
+        self._provider, self._reader_of = session.provider, session.reader
+        self._facts = ClusterFacts(valid_since=time.time())
+        self._worker = Worker(session.tasks, "facts", self._refresh, self._failed)
+        self._state = session.state()
         self._credential_files = self._credential_stamp()
         self._read_state: object = None
         self._turns = itertools.count()
-        self._read_at = time.monotonic() - MIN_READ_INTERVAL + FIRST_READ_DELAY
-        self._checked_at = time.monotonic()
+        self._read_at = self._checked_at = time.monotonic()
 
-    def on_poll(self, state: ClusterState) -> None:
+    def watch(self) -> None:
+        self._read_at = time.monotonic() - MIN_READ_INTERVAL + FIRST_READ_DELAY
+        self._session.subscribe(self._on_poll)
+
+    def _failed(self, text: str) -> None:
+        self._session.note(Severity.WARNING, f"certificates and settings are not checked: {text}", "provider")
+
+    def _on_poll(self, state: ClusterState) -> None:
         """Start a background read if one is due. Does not block."""
         self._state, now = state, time.monotonic()
         if state.paused or not state.rows or now - self._read_at < MIN_READ_INTERVAL:
@@ -69,23 +63,22 @@ class FactsWatcher:
         if now - self._checked_at >= HANDSHAKE_INTERVAL or _state_of(state) != self._read_state:
             self._worker.wake()
 
-    def close(self) -> None:
-        self._worker.close()
-
     def read(self, state: ClusterState, timeout: float) -> ClusterFacts:
         """Read all facts now, and return them in full."""
+        from etcdtui.providers.settings.facts import read_facts
+        from etcdtui.runtime.diagnosis.storage import read_storage
+
         self._read_at = self._checked_at = time.monotonic()
         self._read_state = _state_of(state)
         self._reload_credentials()
-        storage: dict[str, NodeStorage] = {}
-        reading = spawn(lambda: storage.update(read_storage(self._provider, state)), "storage")
+        reading = self._session.tasks.submit("storage", lambda: read_storage(self._provider, state))
         facts, now = read_facts(self._provider, state, timeout), time.time()
         if self._facts.certificates and self._facts.valid_since and _has_invalid_certificate(facts, now):
             # Our copy of a CA file on a host or in a Secret is outdated after a CA rotation.
             self._reload_credentials(force=True)
             facts, now = read_facts(self._provider, state, timeout), time.time()
         valid_since = None if _has_invalid_certificate(facts, now) else self._facts.valid_since or now
-        reading.join()
+        storage = {} if reading.cancelled() else reading.result()
         compacts = self._is_kubernetes(state)
         self._facts = replace(facts, valid_since=valid_since, kubernetes_compacts=compacts, storage=storage)
         self._publish(self._facts.condensed(now))
@@ -107,6 +100,8 @@ class FactsWatcher:
 
     def _serves_another_certificate(self, state: ClusterState) -> bool:
         """Check one member, each in turn: a handshake costs about as much CPU as a poll of the cluster."""
+        from etcdtui.providers.settings.facts import HANDSHAKE_TIMEOUT
+
         known = {
             (fact.url, fact.certificate.fingerprint) for fact in self._facts.certificates if fact.certificate
         }
@@ -136,6 +131,10 @@ class FactsWatcher:
 
     def _is_kubernetes(self, state: ClusterState) -> bool | None:
         """Return whether kube-apiserver compacts the store. Only asks if the store looks uncompacted."""
+        from etcdtui.etcd.kubernetes import COMPACTION_KEY
+        from etcdtui.model.findings.settings import uncompacted_history
+        from etcdtui.providers.settings.facts import HANDSHAKE_TIMEOUT
+
         leader = state.leader_row
         if leader is not None and uncompacted_history(state) is not None:
             try:
@@ -149,6 +148,8 @@ class FactsWatcher:
 
 def _state_of(state: ClusterState) -> object:
     """Return a value that changes when the facts should be read again."""
+    from etcdtui.model.findings.settings import uncompacted_history
+
     rows = [(row.name, row.endpoint, row.reading.answered, row.node is None) for row in state.rows]
     return rows, uncompacted_history(state) is None
 

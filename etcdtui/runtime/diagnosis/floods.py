@@ -84,7 +84,7 @@ def _read_quota(session: OpenCluster, state: ClusterState) -> int | None:
     """Return the smallest known quota. Before etcd 3.6 only the metrics have it, so scrape them if needed."""
     quotas = [status.db_size_quota or measured_quota(state, row) for row, status in state.answering]
     if not any(quotas) and not state.metrics_errors and (leader := state.leader_row) is not None:
-        metrics = MetricsReader(0)
+        metrics = MetricsReader()
         metrics.read(leader.endpoint, session.reader(leader.endpoint), state.scaled(_METRICS_TIMEOUT))
         return measured_quota(replace(state, measures=metrics.measures()), leader)
     return min(filter(None, quotas), default=None)

@@ -10,6 +10,7 @@ from etcdtui.model.cluster import ClusterState
 from etcdtui.model.findings import findings as polled_findings
 from etcdtui.model.health import Remedy
 from etcdtui.runtime.worker import Worker
+from etcdtui.tasks import Tasks
 
 if TYPE_CHECKING:
     from etcdtui.runtime.diagnosis.remedies import RemedyPlanner
@@ -27,16 +28,16 @@ class RemedyWatcher:
     """
 
     def __init__(
-        self, planner: Callable[[ClusterState], RemedyPlanner], publish: Callable[[frozenset[str]], None]
+        self,
+        tasks: Tasks,
+        planner: Callable[[ClusterState], RemedyPlanner],
+        publish: Callable[[frozenset[str]], None],
     ) -> None:
         self._planner, self._publish = planner, publish
         self._planned_for: Hashable = None
         self._planned_at = 0.0
         self._state = ClusterState("")
-        self._worker = Worker(self._plan, lambda _error: None)
-
-    def close(self) -> None:
-        self._worker.close()
+        self._worker = Worker(tasks, "remedies", self._plan)
 
     def update(self, state: ClusterState) -> None:
         """Take note of a new state; does not block. A healthy cluster causes no planning."""

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import time
 from collections.abc import Callable, Iterable
+from concurrent import futures
 from dataclasses import replace
 from functools import partial
 from typing import NamedTuple
@@ -49,7 +50,6 @@ from etcdtui.runtime.monitoring.alerts import failed_deliveries
 from etcdtui.runtime.monitoring.backups import read_state
 from etcdtui.runtime.open_cluster import OpenCluster
 from etcdtui.runtime.polling.readings import is_proxy_list
-from etcdtui.shared_threads import spawn
 
 DIAGNOSIS_TIMEOUT = 5.0
 """Default seconds for a source. A source that takes longer is reported as not checked."""
@@ -91,10 +91,12 @@ def investigate(
         evidence: the result of the probes, if they have already run.
     """
     nodes: dict[str, NodeEvidence] = {}
-    probing = spawn(lambda: nodes.update(evidence or collect(session, state, facts)), "evidence")
+    probing = session.tasks.spawn(
+        "evidence", lambda: nodes.update(evidence or collect(session, state, facts))
+    )
     report = check_health()
     findings = complete(session, state, report, with_hashes=with_hashes)
-    probing.join()
+    futures.wait([probing])
     findings += tuple(
         not_checked(check, f"{name}: {unknown.reason}")
         for name, node in nodes.items()
@@ -187,9 +189,9 @@ def gather(session: OpenCluster, state: ClusterState) -> tuple[Finding, ...]:
             errors[index] = str(error)
 
     began = time.monotonic()
-    threads = [spawn(partial(run, index), "diagnose") for index in range(len(jobs))]
-    for thread, (source, _) in zip(threads, jobs, strict=True):
-        thread.join(max(0.0, began + state.scaled(source.timeout) - time.monotonic()))
+    tasks = [session.tasks.spawn(job[0].check, partial(run, index)) for index, job in enumerate(jobs)]
+    for task, (source, _) in zip(tasks, jobs, strict=True):
+        futures.wait([task], max(0.0, began + state.scaled(source.timeout) - time.monotonic()))
     findings = []
     for index, (source, row) in enumerate(jobs):
         error = errors.get(index, f"no result within {state.scaled(source.timeout):g} s")
@@ -248,7 +250,7 @@ def _stale_term(session: OpenCluster, state: ClusterState, row: EndpointRow) -> 
     if row in cut_off(state) and state.is_ours(before):
         wait, after = stuck.step_down_time(state, row), None
         if wait <= _MAX_STEP_DOWN_WAIT:
-            time.sleep(wait)
+            session.tasks.closed.wait(wait)
             after = session.reader(row.endpoint).status(state.scaled(_CONNECT_TIMEOUT))
         yield from stuck.stale_term(row, before, after, leadership[0], wait)
 
@@ -260,7 +262,7 @@ def _member_lists(session: OpenCluster, state: ClusterState) -> Iterable[Finding
         return ()
     differences: tuple[Finding, ...] = ()
     for pause in (0.0, _MEMBER_CHANGE_TIMEOUT):
-        time.sleep(pause)
+        session.tasks.closed.wait(pause)
         lists = {
             row.name: session.reader(row.endpoint).member_list(state.scaled(_CONNECT_TIMEOUT)) for row in rows
         }

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable
+from concurrent.futures import wait
 from dataclasses import replace
 from functools import partial
 from typing import NamedTuple
@@ -14,7 +15,6 @@ from etcdtui.model.observed.evidence import Evidence
 from etcdtui.model.observed.facts import ClusterFacts
 from etcdtui.runtime.diagnosis.evidence import collect
 from etcdtui.runtime.open_cluster import OpenCluster
-from etcdtui.shared_threads import spawn
 
 MAX_LEAD = 5.0
 """Seconds before the end of a long watch at which the probes start, so that their results are recent."""
@@ -51,18 +51,18 @@ def read_while_watching(
     """
     if time.monotonic() >= until:
         return None
-    _sleep_until(until - MAX_LEAD)
+    _sleep_until(session, until - MAX_LEAD)
     state, results = session.state(), None
     if not state.pending and all(row.reading.answered for row in state.rows):
         # If this finds a loss, the outline changes.
-        checking = spawn(partial(session.check_data, state, "thorough"), "data")
+        checking = session.tasks.spawn("data", partial(session.check_data, state, "thorough"))
         facts = read_facts(state)
         evidence = collect(session, replace(state, facts=facts.condensed(time.time())), facts)
-        checking.join()
+        wait([checking])
         results = EarlyResults(outline(state), facts, evidence)
-    _sleep_until(until)
+    _sleep_until(session, until)
     return results
 
 
-def _sleep_until(when: float) -> None:
-    time.sleep(max(0.0, when - time.monotonic()))
+def _sleep_until(session: OpenCluster, when: float) -> None:
+    session.tasks.closed.wait(max(0.0, when - time.monotonic()))

@@ -7,11 +7,9 @@ Long operations are iterators, so the caller can stop early.
 
 from __future__ import annotations
 
-import threading
 import time
 from bisect import bisect_left
 from collections.abc import Generator, Iterator, Sequence
-from concurrent.futures import Executor, ThreadPoolExecutor
 from contextlib import closing
 from functools import partial
 from itertools import groupby
@@ -26,6 +24,7 @@ from etcdtui.model.state.quorum import TRANSFER_LAG, raft_lag
 from etcdtui.model.text import sanitize
 from etcdtui.model.views.key_tree import Entry, Size, Usage, UsageTree, WriteCount, Writes, child_of
 from etcdtui.runtime.keys.cursor import SHORT_RANGE_KEYS, UNKNOWN, Cursor, Sizes, is_before
+from etcdtui.tasks import Tasks, on_timeout
 
 if TYPE_CHECKING:
     from etcdtui.runtime.open_cluster import OpenCluster
@@ -354,7 +353,7 @@ class KeyReader:
                 self.revision = 0
 
     def _pages(
-        self, prefix: bytes, *, keys_only: bool, beside: Executor | None = None
+        self, prefix: bytes, *, keys_only: bool, beside: Tasks | None = None
     ) -> Iterator[tuple[KeyPage, int]]:
         """Yield each page of a prefix, together with the total number of keys."""
         cursor, limit, total = self._cursor(prefix, keys_only=keys_only), _SAMPLE, 0
@@ -379,7 +378,7 @@ class KeyReader:
         """Yield the keys under a prefix whose names contain `text`."""
         searched = 0
         # etcd serves a Range request on one CPU, so read two ranges in parallel.
-        with ThreadPoolExecutor(1, "etcdtui-keys") as beside:
+        with Tasks("keys") as beside:
             for page, total in _prefetched(self._pages(prefix, keys_only=True, beside=beside)):
                 searched += len(page.keys)
                 yield Found(tuple(map(_entry, page.containing(text))), searched, total)
@@ -456,14 +455,8 @@ def _stale_reason(row: EndpointRow, state: ClusterState) -> str:
 
 def reports(watch: Watch, seconds: float) -> Generator[KeyEvents, None, None]:
     """Yield a watch's events for `seconds`, then close the watch."""
-    timer = threading.Timer(seconds, watch.close)
-    timer.daemon = True
-    timer.start()
-    try:
+    with closing(watch), on_timeout(seconds, watch.close):
         yield from watch
-    finally:
-        timer.cancel()
-        watch.close()
 
 
 def count_writes(watch: Watch, seconds: float) -> Iterator[tuple[int, list[Writes]]]:
@@ -492,10 +485,10 @@ def size_of(kv: KeyValue) -> int:
 
 def _prefetched(pages: Iterator[T]) -> Iterator[T]:
     """Yield each page while the next one is read in the background."""
-    with ThreadPoolExecutor(1, "etcdtui-keys") as pool:
-        coming = pool.submit(next, pages, None)
+    with Tasks("keys") as tasks:
+        coming = tasks.submit("page", lambda: next(pages, None))
         while (page := coming.result()) is not None:
-            coming = pool.submit(next, pages, None)
+            coming = tasks.submit("page", lambda: next(pages, None))
             yield page
 
 

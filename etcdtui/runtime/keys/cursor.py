@@ -11,10 +11,11 @@ one namespace help to predict the pods of the next.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from concurrent.futures import Executor, Future
+from concurrent.futures import Future
 from typing import NamedTuple
 
 from etcdtui.etcd.values import KeyPage
+from etcdtui.tasks import Tasks
 
 Depth = tuple[int, int]
 Sizes = dict[Depth, int]
@@ -189,7 +190,7 @@ class Cursor:
         self.left = left
         """Number of keys from the cursor to the end. `UNKNOWN` until the first response."""
         self._counted = counted
-        self.beside: Callable[[], Executor | None] = lambda: None
+        self.beside: Callable[[], Tasks | None] = lambda: None
         """Returns the executor for prefetching the next range, or None to disable prefetching."""
         self._prefetch: _Prefetch | None = None
         shared = b"" if end == b"\0" else at[: common(at, end) + 1]
@@ -308,11 +309,11 @@ class Cursor:
 
     def _start_prefetch(self, start: bytes, limit: int, most: int) -> _Prefetch | None:
         """Start prefetching the following range, if that is likely to help."""
-        pool = None if self._empty_ranges else self.beside()
-        end = self._names.end(start, int(most * self._range_scale)) if pool and start != self._end else b""
-        if pool is None or not (is_before(start, end) and is_before(end, self._end)):
+        tasks = None if self._empty_ranges else self.beside()
+        end = self._names.end(start, int(most * self._range_scale)) if tasks and start != self._end else b""
+        if tasks is None or not (is_before(start, end) and is_before(end, self._end)):
             return None
-        return _Prefetch(start, end, pool.submit(self._read, start, end, limit))
+        return _Prefetch(start, end, tasks.submit("range", lambda: self._read(start, end, limit)))
 
     def _next_end(self, most: int, guess: int) -> bytes:
         if self.left <= most or self.left == UNKNOWN or self._empty_ranges > _MAX_EMPTY_RANGES:

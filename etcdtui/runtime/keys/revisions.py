@@ -28,6 +28,7 @@ from etcdtui.runtime.keys.browser import KeyReader, was_compacted
 from etcdtui.runtime.monitoring.history import History, history_file
 from etcdtui.runtime.session import Session
 from etcdtui.suggestions import Command
+from etcdtui.tasks import on_timeout
 
 _HISTORY_TIMEOUT = 120.0
 """Seconds that a watch of all keys may be idle."""
@@ -270,13 +271,8 @@ class ClusterHistory:
             responses = iter(watch)
             while True:
                 timeout = _NEXT_EVENT_TIMEOUT if has_events else first_timeout
-                timer = threading.Timer(timeout if prefix else _HISTORY_TIMEOUT, watch.close)
-                timer.daemon = True
-                timer.start()
-                try:
+                with on_timeout(timeout if prefix else _HISTORY_TIMEOUT, watch.close):
                     response = next(responses, None)
-                finally:
-                    timer.cancel()
                 if response is None:
                     return self._is_optional and not has_events
                 for event in response.events:

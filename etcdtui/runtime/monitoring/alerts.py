@@ -39,7 +39,7 @@ from etcdtui.model.state.events import Severity
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown
 from etcdtui.runtime.open_cluster import OpenCluster
-from etcdtui.shared_threads import spawn
+from etcdtui.tasks import Tasks
 
 EVENT_KIND = "alert"
 """The `Event.kind` of the events about deliveries."""
@@ -66,17 +66,21 @@ class Alerts:
         if problem := _Record.read(session.profile).problem:
             session.note(Severity.WARNING, problem, EVENT_KIND)
         senders = {"command": partial(_run_command, settings.command), "url": partial(_post, settings.url)}
+        # Not the session's tasks, because queued alerts are still delivered while the session closes.
+        self._tasks = Tasks("alerts")
         self._targets = [
             _Target(name, session.profile, senders[name], self._on_attempt) for name in _configured(settings)
         ]
+        for target in self._targets:
+            self._tasks.spawn("delivery", target.run)
         self._unsubscribe = session.subscribe(self._on_poll)
 
     def close(self) -> None:
         """Stop watching. Waits a few seconds for alerts that were not attempted yet."""
         self._unsubscribe()
-        deadline = time.monotonic() + _CLOSE_TIMEOUT
-        for thread in [target.stop() for target in self._targets]:
-            thread.join(max(0.0, deadline - time.monotonic()))
+        for target in self._targets:
+            target.stop()
+        self._tasks.close(_CLOSE_TIMEOUT)
 
     def _on_poll(self, state: ClusterState) -> None:
         if not self._session.can_judge(state) or state.paused:
@@ -233,7 +237,6 @@ class _Target:
         self._queues: dict[str, deque[_Alert]] = {}
         self._wakeup = threading.Condition()
         self._is_stopping = False
-        self._thread = spawn(self._run, f"alerts-{name}")
 
     def update(self, active: Mapping[str, str], state: ClusterState) -> None:
         """Queue an alert for each change that has lasted for one poll interval. Does no I/O."""
@@ -254,14 +257,13 @@ class _Target:
                 self._queues.setdefault(key, deque(maxlen=_MAX_QUEUED)).append(alert)
                 self._wakeup.notify()
 
-    def stop(self) -> threading.Thread:
-        """Let the thread exit once no alert is due; return it."""
+    def stop(self) -> None:
+        """Let `run` return once no alert is due."""
         with self._wakeup:
             self._is_stopping = True
             self._wakeup.notify()
-        return self._thread
 
-    def _run(self) -> None:
+    def run(self) -> None:
         while alert := self._next_due():
             error = self._deliver(alert.payload)
             with self._wakeup:

@@ -4,16 +4,16 @@ from __future__ import annotations
 
 import json
 import math
-import threading
 import time
 from collections.abc import Callable
+from concurrent.futures import wait
 from pathlib import Path
 from typing import Any
 
 from etcdtui import paths
 from etcdtui.config.profiles import Snapshots
 from etcdtui.config.state_file import read_record
-from etcdtui.debug_log import suppress
+from etcdtui.debug_log import log_error, suppress
 from etcdtui.errors import EtcdtuiError, GuardRefused
 from etcdtui.model.cluster import BackupState
 from etcdtui.model.state.events import Severity
@@ -26,7 +26,6 @@ from etcdtui.ops.backups.snapshots import directory_for
 from etcdtui.ops.backups.store import SnapshotStore
 from etcdtui.runtime.diagnosis import held_before
 from etcdtui.runtime.open_cluster import OpenCluster
-from etcdtui.shared_threads import spawn
 from etcdtui.suggestions import Command
 
 _LIST_INTERVAL = 600.0
@@ -68,7 +67,7 @@ class _Stopped(EtcdtuiError):
 
 
 class Backups:
-    """Saves or watches the scheduled snapshots of one cluster, in its own thread.
+    """Saves or watches the scheduled snapshots of one cluster, until its session closes.
 
     Args:
         log: the recorder's output, called with one line per event. None in a console, which never saves.
@@ -78,19 +77,18 @@ class Backups:
         self, session: OpenCluster, settings: Snapshots, log: Callable[[str], None] | None = None
     ) -> None:
         self._session, self._settings, self._log = session, settings, log
-        self._stop = threading.Event()
+        self._stop = session.tasks.closed
         self._store: SnapshotStore | None = None
         self._claim: Claim | None = None
         self._error = self._waiting_for = ""
         # These times are monotonic.
         self._first_seen: dict[str, float] = {}
         self._saved_at = self._listed_at = self._failed_at = -math.inf
-        self._thread = spawn(self._run, "snapshots")
+        self._task = session.tasks.spawn("snapshots", self._run)
 
-    def close(self) -> None:
-        """Stop the thread. A save in progress is discarded."""
-        self._stop.set()
-        self._thread.join(5)
+    def join(self) -> None:
+        """Wait until a closing session has discarded a save in progress, and released its claim."""
+        wait([self._task], 5)
 
     def _run(self) -> None:
         if isinstance(stored := read_state(self._session.profile, self._settings.every), Unknown):
@@ -106,6 +104,7 @@ class Backups:
                 self._record_failure(str(error))
             except BaseException as error:  # noqa: BLE001  # a Rust panic in obstore is not an Exception
                 # If this thread exited, the recorder would keep running without saving anything.
+                log_error("scheduled snapshot", error)
                 self._record_failure(f"unexpected error: {type(error).__name__}: {sanitize(str(error), 200)}")
 
     def _interval(self) -> float:
@@ -201,7 +200,7 @@ class Backups:
     def _record_failure(self, error: str) -> None:
         """Report a new error. A console stays silent, because it may just lack the storage credentials."""
         self._store, self._claim, self._failed_at = None, None, time.monotonic()
-        if self._log is None:
+        if self._log is None or self._stop.is_set():
             return
         if error != self._error:
             self._report(Severity.WARNING, f"no snapshot was saved: {error}")

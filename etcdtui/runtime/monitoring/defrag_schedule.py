@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import time
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 
@@ -10,7 +9,6 @@ from etcdtui.debug_log import suppress
 from etcdtui.errors import AlreadyDone, EtcdtuiError
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.plan import Outcome
-from etcdtui.shared_threads import spawn
 
 if TYPE_CHECKING:
     from etcdtui.runtime.session import Session
@@ -40,16 +38,15 @@ def defragment_if_needed(session: Session, **options: object) -> str:
 
 
 def schedule_defrag(session: Session, interval: float, log: Callable[[str], None]) -> None:
-    """Apply the rule of `defrag` every `interval` seconds, until the process exits.
+    """Apply the rule of `defrag` every `interval` seconds, until the session closes.
 
     An exit in the middle is safe: a member finishes its defragmentation without the client.
     """
 
     def run() -> None:
-        while True:
-            time.sleep(interval)
+        while not session.tasks.closed.wait(interval):
             if line := defragment_if_needed(session):
                 with suppress(OSError):
                     log(sanitize(line))
 
-    spawn(run, "defrag")
+    session.tasks.spawn("defrag", run)

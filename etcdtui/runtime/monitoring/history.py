@@ -27,6 +27,7 @@ from etcdtui.model.state.events import Event, Severity
 from etcdtui.model.text import plural
 from etcdtui.model.views.charts import CHARTS, Values
 from etcdtui.runtime.worker import Worker
+from etcdtui.tasks import Tasks
 
 T = TypeVar("T")
 
@@ -98,9 +99,9 @@ class History:
             self._open()
         except sqlite3.Error as error:
             raise OSError(f"{file}: {error}") from None
-        self._closed = threading.Event()
+        self._tasks = Tasks("history")
         # Write in a separate worker, so that a hanging disk does not block polling.
-        self._writer = Worker(self._write, self._give_up)
+        self._writer = Worker(self._tasks, "write", self._write, self._give_up)
 
     def _open(self) -> None:
         """Create any missing tables, and add columns for charts that are newer than the file."""
@@ -119,7 +120,7 @@ class History:
     def close(self) -> None:
         """Flush queued writes for up to one second, and close the file."""
         self._enqueue(None)
-        self._closed.wait(1)
+        self._tasks.closed.wait(1)
 
     # -- writing ---------------------------------------------------------------------------
 
@@ -152,7 +153,7 @@ class History:
                 self._work.task_done()
             with self._lock:
                 self._db.close()
-            self._closed.set()
+            self._tasks.close()
 
     def _give_up(self, trouble: str) -> None:
         if not self.trouble:

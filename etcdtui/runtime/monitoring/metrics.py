@@ -17,10 +17,9 @@ RETRY_INTERVAL = 60.0
 
 
 class MetricsReader:
-    """Scrapes each endpoint once in `every` seconds, when its worker calls `read`. Stores the measures."""
+    """Scrapes endpoints on request, and stores their measures."""
 
-    def __init__(self, every: float) -> None:
-        self.every = every
+    def __init__(self) -> None:
         self._scrapes: dict[str, tuple[Scrape, ...]] = {}
         self._measures: dict[str, Measures] = {}
         self._due: dict[str, float] = {}
@@ -31,7 +30,7 @@ class MetricsReader:
         return dict(self._measures)
 
     def read(self, url: str, reader: EtcdReader, timeout: float) -> None:
-        """Scrape an endpoint if it is due. A failure is recorded in `errors`."""
+        """Scrape an endpoint unless it has failed recently. A failure is recorded in `errors`."""
         now, asked = time.monotonic(), time.time()
         if now < self._due.get(url, 0):
             return
@@ -46,8 +45,6 @@ class MetricsReader:
             self.errors.pop(url, None)
         else:
             self.errors[url] = "/metrics has no etcd metrics"
-        # A tick may come a little early.
-        self._due[url] = now + 0.9 * self.every
         self._scrapes[url] = scrapes = keep(self._scrapes.get(url, ()), scrape)
         before, measures = self._measures.get(url), measure(scrapes)
         clock = _clock(published.date, asked, answered, before.clock if before is not None else None)

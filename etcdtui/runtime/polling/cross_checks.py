@@ -9,8 +9,6 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable, Iterator, Sequence
-from dataclasses import replace
-from functools import partial
 from itertools import permutations
 
 from etcdtui.debug_log import suppress
@@ -19,15 +17,16 @@ from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.errors import is_permission_denied
 from etcdtui.model.cluster import EndpointStatus, RevisionGap
 from etcdtui.model.state.quorum import quorum_of
-from etcdtui.runtime.polling.readings import CrossCheckResults, PollerState, is_proxy_list
-from etcdtui.shared_threads import spawn
+from etcdtui.runtime.polling.readings import is_proxy_list
+from etcdtui.runtime.polling.state import CrossCheckResults, Observed
+from etcdtui.tasks import parallel
 
 Connect = Callable[[str], EtcdReader]
 _GAP_ATTEMPTS = 3
 """On a busy cluster, a member has often not yet applied the entries that the other has committed."""
 
 
-def quorum_in_doubt(known: PollerState) -> bool:
+def quorum_in_doubt(known: Observed) -> bool:
     """Return whether there may be a quorum although too few voters respond, as behind a load balancer."""
     answers = [reading.answer for reading in known.readings.values() if reading.answer is not None]
     if not any(status.leader for status in answers):
@@ -44,7 +43,7 @@ def quorum_in_doubt(known: PollerState) -> bool:
     return len(known.nodes) < len(voters) or may_run >= quorum
 
 
-def needs_comparison(known: PollerState) -> bool:
+def needs_comparison(known: Observed) -> bool:
     """Return whether revisions or member IDs look contradictory and have not been compared yet."""
     answers = [status for reading in known.readings.values() if (status := reading.answer) is not None]
     if len({s.revision for s in answers}) < 2 and len({s.member_id for s in answers}) == len(answers):
@@ -53,7 +52,7 @@ def needs_comparison(known: PollerState) -> bool:
     return any(_suspected_gaps(known)) or any(unresolved_twins(known))
 
 
-def _statuses(known: PollerState) -> dict[str, EndpointStatus]:
+def _statuses(known: Observed) -> dict[str, EndpointStatus]:
     """Return the current statuses by URL, except for proxies and clones."""
     return {
         url: reading.answer
@@ -78,7 +77,7 @@ def _has_caught_up(member: EndpointStatus, other: EndpointStatus) -> bool:
     return applied is not None and applied >= other.raft_index and _comparable(member, other)
 
 
-def _suspected_gaps(known: PollerState) -> Iterator[str]:
+def _suspected_gaps(known: Observed) -> Iterator[str]:
     """Yield the URLs of members whose revision looks too low for their applied index."""
     confirmed = {(gap.behind, gap.ahead) for gap in known.cross.gaps}
     for (url, member), (_, other) in permutations(_statuses(known).items(), 2):
@@ -87,7 +86,7 @@ def _suspected_gaps(known: PollerState) -> Iterator[str]:
             yield url
 
 
-def unresolved_twins(known: PollerState) -> Iterator[tuple[str, str]]:
+def unresolved_twins(known: Observed) -> Iterator[tuple[str, str]]:
     """Yield the pairs of URLs that report the same member and have not been compared yet."""
     first_urls: dict[tuple[int, int], str] = {}
     for url, status in _statuses(known).items():
@@ -96,11 +95,11 @@ def unresolved_twins(known: PollerState) -> Iterator[tuple[str, str]]:
             yield first, url
 
 
-def without_outdated(known: PollerState) -> CrossCheckResults:
+def without_outdated(known: Observed) -> CrossCheckResults:
     """Return the results that are still valid after the latest poll."""
     results = known.cross
     if results.quorum_confirmed and not quorum_in_doubt(known):
-        results = replace(results, quorum_confirmed=False)
+        results = results._replace(quorum_confirmed=False)
     if not results.gaps and not results.clones:
         return results
     statuses = {status.member_id: status for status in _statuses(known).values()}
@@ -116,40 +115,40 @@ def without_outdated(known: PollerState) -> CrossCheckResults:
         return status is not None and status.member_id in statuses
 
     gaps, clones = tuple(filter(is_open, results.gaps)), frozenset(filter(is_clone, results.clones))
-    return replace(results, gaps=gaps, clones=clones)
+    return results._replace(gaps=gaps, clones=clones)
 
 
-def run(
-    known: PollerState, connect: Connect, timeout: float, *, compare_all: bool = False
-) -> CrossCheckResults:
+def run(known: Observed, connect: Connect, timeout: float, *, compare_all: bool = False) -> CrossCheckResults:
     """Send the requests that are needed, and return the updated results. Blocks.
 
     Args:
-        known: a copy of the poller's state. Proxies that are discovered are added to it.
         compare_all: whether to compare the revisions of all members, not only of the suspected ones.
     """
     results, statuses = known.cross, _statuses(known)
+    if compare_all:
+        results = results._replace(all_compared_at=time.monotonic())
     if quorum_in_doubt(known):
         began = time.monotonic()
-        results = replace(results, quorum_confirmed=_read(known, connect, timeout), quorum_read_at=began)
+        results = results._replace(quorum_confirmed=_read(known, connect, timeout), quorum_read_at=began)
     gaps = {(gap.behind, gap.ahead): gap for gap in results.gaps}
     suspects = statuses if compare_all else dict.fromkeys(_suspected_gaps(known))
     pairs = [(a, b) for a in suspects for b in statuses if _comparable(statuses[a], statuses[b])]
     for gap in _confirm_gaps(pairs, connect, timeout):
         gaps.setdefault((gap.behind, gap.ahead), gap)
-    results = replace(results, gaps=tuple(gaps.values()))
-    for first, second in list(unresolved_twins(known)):
+    results = results._replace(gaps=tuple(gaps.values()))
+    proxies = set[str]()
+    for first, second in unresolved_twins(known):
         is_clone = False
         with suppress(EtcdtuiError):
-            is_clone = _are_two_processes(known, first, second, connect, timeout)
+            is_clone = _are_two_processes(proxies, first, second, connect, timeout)
         if is_clone:
-            results = replace(results, clones=results.clones | {second})
+            results = results._replace(clones=results.clones | {second})
         else:
-            results = replace(results, aliases=results.aliases | {frozenset((first, second))})
-    return results
+            results = results._replace(aliases=results.aliases | {frozenset((first, second))})
+    return results._replace(proxies=frozenset(proxies))
 
 
-def _read(known: PollerState, connect: Connect, timeout: float) -> bool:
+def _read(known: Observed, connect: Connect, timeout: float) -> bool:
     """Return whether a linearizable read succeeds. The leader answers it only after a quorum confirmed."""
     answers = ((url, reading.answer) for url, reading in known.readings.items())
     listed = {member.id for member in known.members if not member.is_learner}
@@ -172,15 +171,13 @@ def _read(known: PollerState, connect: Connect, timeout: float) -> bool:
 
 def _confirm_gaps(pairs: Sequence[tuple[str, str]], connect: Connect, timeout: float) -> list[RevisionGap]:
     """Compare all pairs of URLs at the same time; see `_confirm_gap`."""
-    gaps: list[RevisionGap | None] = [None] * len(pairs)
 
-    def compare(index: int) -> None:
+    def compare(pair: tuple[str, str]) -> RevisionGap | None:
         with suppress(EtcdtuiError):
-            gaps[index] = _confirm_gap(connect(pairs[index][0]), connect(pairs[index][1]), timeout)
+            return _confirm_gap(connect(pair[0]), connect(pair[1]), timeout)
+        return None
 
-    for thread in [spawn(partial(compare, index), "compare") for index in range(len(pairs))]:
-        thread.join()
-    return [gap for gap in gaps if gap is not None]
+    return [gap for gap in parallel("compare", compare, pairs) if gap is not None]
 
 
 def _confirm_gap(member: EtcdReader, other: EtcdReader, timeout: float) -> RevisionGap | None:
@@ -202,12 +199,12 @@ def _confirm_gap(member: EtcdReader, other: EtcdReader, timeout: float) -> Revis
     return None
 
 
-def _are_two_processes(known: PollerState, first: str, second: str, connect: Connect, timeout: float) -> bool:
-    """Return whether two URLs with the same member ID provably lead to different processes."""
+def _are_two_processes(proxies: set[str], first: str, second: str, connect: Connect, timeout: float) -> bool:
+    """Return whether two URLs with the same member ID provably lead to two processes. Adds to `proxies`."""
     urls = (first, second, first)
     lists = [frozenset(connect(url).member_list(timeout)) for url in urls]
-    if proxies := {url for url, members in zip(urls, lists, strict=True) if is_proxy_list(members)}:
-        known.proxies |= proxies
+    if found := {url for url, members in zip(urls, lists, strict=True) if is_proxy_list(members)}:
+        proxies |= found
         return False
     before, between, after = (connect(url).status(timeout) for url in urls)
     if not before.member_id == between.member_id == after.member_id:

@@ -2,14 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+import math
 from dataclasses import replace
 
 from etcdtui.model.cluster import ClusterState, Route, State
 from etcdtui.model.state.quorum import quorum_status, voters_agree
 from etcdtui.model.text import sanitize
 from etcdtui.runtime.polling.cross_checks import needs_comparison, quorum_in_doubt
-from etcdtui.runtime.polling.readings import PollerState, outnumbered_clusters
+from etcdtui.runtime.polling.readings import outnumbered_clusters
+from etcdtui.runtime.polling.state import Observed, Pending, PollerState, Source, Topic
 
 DISCOVERY_TIMEOUT = 30.0
 """Seconds after which etcdtui stops waiting. A login and a probe of a host can both time out before that."""
@@ -19,43 +20,27 @@ FOLLOW_TIMEOUT = 3.0
 """Seconds in which the remaining voters normally learn about a new leader."""
 
 
-class Pending:
-    """Tracks the unfinished work of a poller, and limits the wait for it. Guarded by the poller's lock."""
-
-    def __init__(self) -> None:
-        self.workers: Collection[str] = ()
-        """The workers that have to poll again before the last state can settle."""
-        self._since: dict[str, float] = {}
-
-    def mark(self, state: ClusterState, known: PollerState, began: Mapping[str, float]) -> ClusterState:
-        """Return the state with its `pending` and `timed_out`.
-
-        Args:
-            began: by worker, the start time of its last completed poll.
-        """
-        work = _unfinished(state, known, began)
-        limit = FOLLOW_TIMEOUT if quorum_status(state).has_quorum else ELECTION_TIMEOUT
-        is_electing = self._is_recent("election", not voters_agree(state), state.taken_at, limit)
-        in_time = self._is_recent("discovery", bool(work), state.taken_at, state.scaled(DISCOVERY_TIMEOUT))
-        self.workers = [*work.values(), *(known.readings if is_electing else ())]
-        if work and not in_time:
-            return replace(state, timed_out=tuple(work), nodes_timed_out=_are_nodes_late(state, known))
-        pending = (*work, *(["the leader election"] if is_electing else []))
-        return replace(state, pending=pending) if pending else state
-
-    def _is_recent(self, condition: str, holds: bool, now: float, seconds: float) -> bool:
-        """Return whether a condition holds, and began less than `seconds` ago."""
-        if not holds:
-            self._since.pop(condition, None)
-        return holds and now - self._since.setdefault(condition, now) < seconds
+def mark_pending(poller: PollerState, state: ClusterState, not_before: float) -> tuple[Pending, ClusterState]:
+    """Return the unfinished work, and the cluster state with its `pending` and `timed_out`."""
+    work, known, now = _unfinished(state, poller, not_before), poller.known, state.taken_at
+    discovery_since = min(poller.pending.discovery_since, now) if work else math.inf
+    election_since = math.inf if voters_agree(state) else min(poller.pending.election_since, now)
+    limit = FOLLOW_TIMEOUT if quorum_status(state).has_quorum else ELECTION_TIMEOUT
+    is_electing = 0 <= now - election_since < limit
+    if now - discovery_since >= state.scaled(DISCOVERY_TIMEOUT):
+        state = replace(state, timed_out=tuple(work), nodes_timed_out=_are_nodes_late(state, known))
+    elif work or is_electing:
+        state = replace(state, pending=(*work, *(["the leader election"] if is_electing else [])))
+    sources = (*work.values(), *(known.readings if is_electing else ()))
+    return Pending(sources, discovery_since, election_since), state
 
 
-def _are_nodes_late(state: ClusterState, known: PollerState) -> bool:
+def _are_nodes_late(state: ClusterState, known: Observed) -> bool:
     """The poller reports an overdue list of nodes as an error that the provider has not raised."""
     return bool(state.provider_error) and not known.provider_error
 
 
-def _may_lack_nodes(known: PollerState) -> bool:
+def _may_lack_nodes(known: Observed) -> bool:
     """Return whether the nodes must be listed again for the current members.
 
     The first member list needs no second probe of the hosts if each member's node is already known.
@@ -70,13 +55,14 @@ def _may_lack_nodes(known: PollerState) -> bool:
     return known.listed_for != known.members
 
 
-def _unfinished(state: ClusterState, known: PollerState, began: Mapping[str, float]) -> dict[str, str]:
-    """Return the missing results in the order of discovery, each with the worker that produces it."""
-    work = {}
-    if "nodes" in began and (_are_nodes_late(state, known) or _may_lack_nodes(known)):
-        work["the list of nodes"] = "nodes"
+def _unfinished(state: ClusterState, poller: PollerState, not_before: float) -> dict[str, Source]:
+    """Return the missing results in the order of discovery, each with its source."""
+    known, work = poller.known, dict[str, Source]()
+    began = {source: reads.started_at for source, reads in poller.reads.items()}
+    if Topic.NODES in began and (_are_nodes_late(state, known) or _may_lack_nodes(known)):
+        work["the list of nodes"] = Topic.NODES
     if not state.provider_error:
-        work |= {f"the probe of {sanitize(node.name)}": "nodes" for node in state.nodes if node.pending}
+        work |= {f"the probe of {sanitize(node.name)}": Topic.NODES for node in state.nodes if node.pending}
     for row in state.rows:
         # A poll before the node's first probe may have used the wrong route or no TLS files.
         probed_at = known.probed_at.get(row.node.name, 0) if row.node else 0
@@ -91,11 +77,11 @@ def _unfinished(state: ClusterState, known: PollerState, began: Mapping[str, flo
     is_unread = known.members_unasked or not (state.members_known or state.members_error)
     last_joined = max((reading.answering_since or 0 for reading in known.readings.values()), default=0)
     # The first endpoint that answered may belong to another cluster than the majority.
-    is_doubtful = began.get("members", 0) < last_joined and outnumbered_clusters(known.readings.values())
+    is_doubtful = began.get(Topic.MEMBERS, 0) < last_joined and outnumbered_clusters(known.readings.values())
     if can_ask and (is_unread or is_doubtful or known.members_pending):
-        work["the member list"] = "members"
-    if known.cross.quorum_read_at < last_joined and quorum_in_doubt(known):
-        work["a linearizable read"] = "cross"
-    if began.get("cross", 0) < last_joined and needs_comparison(known):
-        work["the comparison of the members"] = "cross"
+        work["the member list"] = Topic.MEMBERS
+    if known.cross.quorum_read_at < max(last_joined, not_before) and quorum_in_doubt(known):
+        work["a linearizable read"] = Topic.CROSS_CHECKS
+    if began.get(Topic.CROSS_CHECKS, 0) < last_joined and needs_comparison(known):
+        work["the comparison of the members"] = Topic.CROSS_CHECKS
     return work

@@ -1,13 +1,11 @@
-"""The poller's state, and functions that derive alarms, revisions and the endpoints to poll from it."""
+"""Pure functions that derive readings, alarms, revisions and the endpoints to poll."""
 
 from __future__ import annotations
 
-import os
 import re
-import time
 from collections import Counter
 from collections.abc import Collection, Iterable, Mapping
-from dataclasses import dataclass, field, replace
+from dataclasses import replace
 
 from etcdtui.errors import (
     CertificateRefused,
@@ -19,51 +17,18 @@ from etcdtui.errors import (
     NotYet,
     ProviderError,
     TlsFailed,
+    Unreachable,
 )
-from etcdtui.model.cluster import Alarm, EndpointStatus, Member, Node, Reading, RevisionGap, State
+from etcdtui.model.cluster import Alarm, EndpointStatus, Member, Reading, State
 from etcdtui.model.text import rtt_step
+from etcdtui.runtime.polling.state import Observed
 
 PROXY_HIDES_MEMBERS = "the endpoint is an etcd gRPC proxy, which hides the members"
+SLOW_HINT = "this says nothing about the member; try again, or raise --timeout"
 
 
-@dataclass(frozen=True)
-class CrossCheckResults:
-    quorum_confirmed: bool = False
-    quorum_read_at: float = float("-inf")
-    """Start time of the last linearizable read, in monotonic seconds."""
-    gaps: tuple[RevisionGap, ...] = ()
-    clones: frozenset[str] = frozenset()
-    """URLs of processes that have the member ID of another endpoint."""
-    aliases: frozenset[frozenset[str]] = frozenset()
-    """Pairs of URLs that lead to the same process."""
-
-
-@dataclass
-class PollerState:
-    """Mutable state of the poller, guarded by its lock."""
-
-    readings: dict[str, Reading] = field(default_factory=dict)
-    members: tuple[Member, ...] = ()
-    members_by_name: tuple[Member, ...] = ()
-    """The same members for the state. Providers get etcd's order, from which they order new nodes."""
-    members_known: bool = False
-    members_error: str = ""
-    members_denied: bool = False
-    members_pending: bool = False
-    """Whether the last request for the member list had no result for a reason of our own."""
-    members_unasked: bool = False
-    """Whether no endpoint was there to ask for the member list at the last attempt."""
-    alarms: tuple[Alarm, ...] | None = None
-    alarms_error: str = ""
-    nodes: tuple[Node, ...] = ()
-    provider_error: str = ""
-    listed_for: tuple[Member, ...] | None = None
-    """The member list with which the nodes were last listed. None before the first attempt."""
-    probed_at: dict[str, float] = field(default_factory=dict)
-    """By node, the monotonic time at which its first probe had finished."""
-    proxies: frozenset[str] = frozenset()
-    """URLs of etcd gRPC proxies."""
-    cross: CrossCheckResults = CrossCheckResults()
+class NobodyToAsk(Unreachable):
+    """No endpoint has responded, so no request was sent."""
 
 
 def is_proxy_list(members: Collection[Member]) -> bool:
@@ -202,41 +167,18 @@ def current_revision(readings: Iterable[Reading]) -> tuple[float, int] | None:
     return max(known, key=lambda item: item[1])
 
 
-MAX_START_DELAY_RATIO = 0.25
-"""Fraction of the timeout by which a poll may start late before this process is considered CPU-starved."""
-MAX_CPU_WAIT_RATIO = 0.5
-"""Fraction of the timeout that a poll may spend waiting for a CPU, summed over all waits."""
+def best_endpoints(known: Observed) -> list[str]:
+    """Return the endpoints to ask for the member list, the most up-to-date one first.
 
-
-def cpu_wait_seconds() -> float:
-    """Return the total seconds this thread has waited for a CPU, or 0 if the system does not report it."""
-    try:
-        # This runs for every poll of every member, and a file object would take twice as long.
-        descriptor = os.open("/proc/thread-self/schedstat", os.O_RDONLY)
-        try:
-            return int(os.read(descriptor, 100).split()[1]) / 1e9
-        finally:
-            os.close(descriptor)
-    except OSError:
-        return 0.0
-
-
-class CpuStarvation:
-    """Tracks when this process was last CPU-starved, which probably affects all of its threads."""
-
-    def __init__(self) -> None:
-        self._late_at = float("-inf")
-
-    def note_turn(self, due: float, timeout: float) -> None:
-        """Record that a poll cycle scheduled for `due` is starting now."""
-        if time.monotonic() - due > MAX_START_DELAY_RATIO * timeout:
-            self._late_at = time.monotonic()
-
-    def note_reading(self, waited: float, timeout: float) -> None:
-        """Record how long a poll waited for a CPU. A TLS handshake can be descheduled many times."""
-        if waited > MAX_CPU_WAIT_RATIO * timeout:
-            self._late_at = time.monotonic()
-
-    def was_recent(self, timeout: float) -> bool:
-        """Return whether CPU starvation was so recent that a timed-out poll says nothing about the member."""
-        return time.monotonic() - self._late_at < 2 * timeout
+    Endpoints that denied the status request come last: some etcd versions deny it to a user who may read the
+    member list.
+    """
+    readings = {url: reading for url, reading in known.readings.items() if url not in known.cross.clones}
+    readings = {url: reading for url, reading in readings.items() if url not in known.proxies} or readings
+    live = [(url, reading.answer) for url, reading in readings.items() if reading.answer is not None]
+    live.sort(key=lambda x: (x[1].raft_applied_index or x[1].raft_index, x[1].is_leader), reverse=True)
+    # Indexes of different clusters cannot be compared, and `ClusterState.cluster_id` is the majority's.
+    others = outnumbered_clusters(readings.values())
+    live.sort(key=lambda x: x[1].cluster_id in others)
+    refusing = (url for url, reading in readings.items() if reading.state is State.NOT_PERMITTED)
+    return [*(url for url, _ in live), *refusing]

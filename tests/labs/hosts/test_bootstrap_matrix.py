@@ -171,7 +171,7 @@ def test_bootstrap_write_restart_and_destroy(
             shot = session.fresh(5)
             assert {m.name for m in shot.members} == {f"m-{m.name}" for m in machines}
             assert {r.reading.status.version for r in shot.rows if r.reading.status} == {way.version}
-            assert session.check_health().healthy
+            assert session.diagnosis.check_health().healthy
             first, last = (session.writer(shot.members[at].id) for at in (0, -1))
             first.put(b"written", b"yes", 5)
             entry = last.get(b"written", 5)

@@ -57,7 +57,9 @@ def refusal(seen, action, node=""):
 
 def messages(seen):
     return [
-        f.message for f in ranked(seen.session.diagnose().findings) if f.check in ("certificates", "settings")
+        f.message
+        for f in ranked(seen.session.diagnosis.run().findings)
+        if f.check in ("certificates", "settings")
     ]
 
 
@@ -149,7 +151,7 @@ def test_recovery_stops_a_looping_unit_and_uses_the_current_peer_url(hosts, tmp_
     wait_until(lambda: state() == "auto-restart", "the unit waits for its next attempt", 30)
     with opened(hosts, tmp_path) as seen:
         seen.until(lambda s: len(s.nodes) == 3 and s.nodes[1].run_state == "failed")
-        assert "damaged data" in [finding.check for finding in ranked(seen.session.diagnose().findings)]
+        assert "damaged data" in [finding.check for finding in ranked(seen.session.diagnosis.run().findings)]
         seen.until(lambda s: s.nodes[1].run_state == "failed", 40)
         plan = seen.session.prepare("recover-quorum", None, {"node": "n1"})
         assert plan.steps[0].title == "stop n2"

@@ -82,7 +82,7 @@ def test_hardened_members_do_not_start_empty(hosts: Lab, tmp_path: Path) -> None
     prompter = Answers(pat="pat-secret")
     with opened(hosts, tmp_path, hosts=("pat@n1", "n2", "n3"), prompter=prompter) as seen:
         seen.settled()
-        assert any(finding.severity == "advice" for finding in seen.session.diagnose().findings)
+        assert any(finding.severity == "advice" for finding in seen.session.diagnosis.run().findings)
         assert not [prompt for prompt in prompter.prompts if "sudo" in prompt]
         seen.done("harden")
     on_all(hosts, f"systemctl stop etcd; rm -r {DATA['systemd']}/member")

@@ -16,7 +16,7 @@ pytestmark = pytest.mark.timeout(240)
 
 def bootstrapping(seen: Seen) -> list[str]:
     """Return the health check's findings about hosts that would start with an empty data directory."""
-    return [f.message for f in seen.session.check_health().findings if f.check == "initial state"]
+    return [f.message for f in seen.session.diagnosis.check_health().findings if f.check == "initial state"]
 
 
 @pytest.mark.parametrize("turn", [0, *(pytest.param(n, marks=pytest.mark.long) for n in (1, 2))], ids=MIXED)

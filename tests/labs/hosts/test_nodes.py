@@ -52,7 +52,7 @@ def detail_of(state: ClusterState, name: str) -> str:
 
 
 def drift_of(seen: Seen) -> str:
-    return " / ".join(f.message for f in seen.session.check_health().findings if f.check == "drift")
+    return " / ".join(f.message for f in seen.session.diagnosis.check_health().findings if f.check == "drift")
 
 
 def collect(

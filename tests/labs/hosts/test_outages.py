@@ -325,7 +325,7 @@ def test_full_disk_is_reported_before_etcd_crashes(lab: Lab, cluster: LabCluster
 
 def full_disks(seen: Seen) -> list[str]:
     """Return the critical disk space findings, and assert that they make the cluster unhealthy."""
-    report = seen.session.check_health()
+    report = seen.session.diagnosis.check_health()
     items = [
         f.message for f in report.findings if f.check == "disk space" and f.severity is Severity.CRITICAL
     ]

@@ -9,7 +9,7 @@ from etcdtui.providers.ssh.connection.connection import Connection
 from etcdtui.providers.ssh.endpoint import TunneledEndpoint
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.provider import SshProvider
-from etcdtui.runtime.polling.poller import Poller
+from etcdtui.runtime.polling.reader import ClusterReader
 from etcdtui.runtime.session import Session
 from tests.labs.hosts.opened import opened
 from tests.support.delays import assert_delays_change_nothing
@@ -18,7 +18,7 @@ STAGES = {
     "login to the first host": (Connection, "_connect", lambda connection: connection.hop.name == "n1"),
     "probe of the first host": (Host, "probe", lambda host: host.name == "n1"),
     "tunnel": (TunneledEndpoint, "_connect"),
-    "member list": (Poller, "_call", lambda _poller, _url, purpose, _call: purpose == "members"),
+    "member list": (ClusterReader, "_call", lambda _reader, _url, purpose, _call: purpose == "members"),
     "route to a discovered host": (SshProvider, "_add_discovered"),
     "login to a discovered host": (Connection, "_connect", lambda connection: connection.hop.name == "n3"),
     "probe of a discovered host": (Host, "probe", lambda host: host.name == "n3"),

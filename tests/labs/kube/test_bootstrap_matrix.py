@@ -153,7 +153,7 @@ def test_full_cluster_lifecycle(place: Place, tmp_path: Path, way: Combination) 
             way.image.rpartition(":")[2]
         }
         # Retry, because pods of other tests start at the same time and can make a health check time out.
-        wait_until(lambda: session.check_health().healthy, "all are healthy", 60, 0.5)
+        wait_until(lambda: session.diagnosis.check_health().healthy, "all are healthy", 60, 0.5)
         first, last = (session.writer(shot.members[at].id) for at in (0, -1))
         first.put(b"written", b"yes", 5)
         entry = last.get(b"written", 5)

@@ -80,7 +80,7 @@ def test_scale_lose_a_pvc_restore_and_tear_down(place: Place, tmp_path: Path) ->
 
         wait_until(lost, "etcd-1 came without its data", 90, 0.5)
         # The pod has not rejoined under its old ID, and the health check immediately suggests the remedy.
-        results = [f for f in session.check_health().findings if f.remedy == "replace-member"]
+        results = [f for f in session.diagnosis.check_health().findings if f.remedy == "replace-member"]
         assert results and all("etcd-1" in finding.message for finding in results)
         life.do("replace-member", "etcd-1")
         assert life.voters() == five and life.held() == {b"blue"}

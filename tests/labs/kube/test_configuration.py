@@ -23,7 +23,7 @@ def test_restart_is_refused_while_the_config_map_has_a_fatal_setting(kube, place
     with console_on(place, tmp_path, tls_secret="etcd-tls") as console:
         session = console.session
         console.until(lambda shot: len(shot.answers) == 2 and shot.members_known and shot.leader_id)
-        messages = [finding.message for finding in ranked(session.diagnose().findings)]
+        messages = [finding.message for finding in ranked(session.diagnosis.run().findings)]
         assert any(
             "server certificate of etcd-0, etcd-1" in text and "expires in 19d" in text for text in messages
         )

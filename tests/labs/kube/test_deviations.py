@@ -161,7 +161,9 @@ def test_cluster_can_span_two_statefulsets(place: Place, tmp_path: Path) -> None
     place.wait_ready(3)
     with console_on(place, tmp_path, statefulset="a") as console:
         assert [node.name for node in console.ready(3).nodes] == list(members)
-        drift = [f.message for f in console.session.check_health().findings if "remove" in f.message]
+        drift = [
+            f.message for f in console.session.diagnosis.check_health().findings if "remove" in f.message
+        ]
         assert drift == []
         with written(console):
             console.do("stop-node", "b-0")

@@ -55,7 +55,7 @@ def test_pods_members_and_pvcs_match_kubectl(three: Place, tmp_path: Path) -> No
         # The controllers update these statuses some time after the pods are ready.
         note = f"{three.name}/etcd 3/3 ready, PDB allows 1"
         console.until(lambda s: s.provider_note == note)
-        report = console.session.check_health()
+        report = console.session.diagnosis.check_health()
         assert [f.message for f in report.findings if f.check == "drift"] == [
             "replicas, pods, PVCs and members agree"
         ]

@@ -67,7 +67,7 @@ def test_cluster_is_recovered_from_the_only_volume_with_data(place: Place, tmp_p
     place.wait_ready(2)
     with console_on(place, tmp_path) as console:
         console.until(lambda state: state.members_known and state.leader_id and len(state.answers) == 2)
-        first = ranked(console.session.diagnose().findings)[0]
+        first = ranked(console.session.diagnosis.run().findings)[0]
         assert "etcd-2 may have the only copy" in first.message and first.remedy == "recover-quorum", first
         refused = console.session.execute(console.prepare("start-all"), override="test")
         assert refused.loses_data and "etcd-2 has the only copy" in refused.message, refused.message

@@ -60,7 +60,7 @@ def test_recovery_needs_an_override_and_leaves_no_old_copy(place: Place, tmp_pat
     with console_on(place, tmp_path) as console, contextlib.closing(watcher):
         console.until(lambda state: state.members_known and len(state.nodes) == 2 and not state.leader_id)
         watcher.start()
-        writable, read_only = (ranked(own.diagnose().findings) for own in (console.session, watcher))
+        writable, read_only = (ranked(own.diagnosis.run().findings) for own in (console.session, watcher))
         assert (writable[0].code, writable[0].remedy) == (Code.SCALED_DOWN, "start-all")
         assert [(own.code, own.members, own.follows, own.certainty) for own in writable] == [
             (own.code, own.members, own.follows, own.certainty) for own in read_only
@@ -83,7 +83,7 @@ def test_advised_start_brings_the_members_back(
     scale(place, replicas)
     with console_on(place, tmp_path) as console:
         console.until(lambda state: len(state.nodes) == size and not state.leader_id)
-        first, *others = ranked(console.session.diagnose().findings)
+        first, *others = ranked(console.session.diagnosis.run().findings)
         assert (first.code, first.remedy) == (Code.SCALED_DOWN, "start-all")
         assert not [finding for finding in others if finding.remedy]
         console.do("start-all")

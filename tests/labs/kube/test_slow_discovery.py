@@ -6,7 +6,7 @@ import pytest
 
 from etcdtui.providers.kube.provider import KubeProvider
 from etcdtui.providers.kube.statefulset.observe.reader import StatefulSetReader
-from etcdtui.runtime.polling.poller import Poller
+from etcdtui.runtime.polling.reader import ClusterReader
 from tests.labs.kube.support import console_on
 from tests.support.delays import assert_delays_change_nothing, held
 from tests.support.kube import wait_until
@@ -17,7 +17,7 @@ STAGES = {
     "StatefulSet": (StatefulSetReader, "__init__"),
     "pods": (StatefulSetReader, "refresh"),
     "port-forward": (KubeProvider, "_forward_to", lambda _provider, pod, *_: pod == "etcd-2"),
-    "member list": (Poller, "_call", lambda _poller, _url, purpose, _call: purpose == "members"),
+    "member list": (ClusterReader, "_call", lambda _reader, _url, purpose, _call: purpose == "members"),
 }
 
 

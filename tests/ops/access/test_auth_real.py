@@ -74,7 +74,7 @@ def test_enable_and_disable_authentication(cluster: EtcdCluster, tmp_path: Path,
         done(do(session, "auth-enable", **GIVEN, **further))
         # The console keeps working: it reads, writes and locks as root.
         wait_until(lambda: healthy(session), "it reads as root")
-        wait_until(lambda: session.check_health().healthy, "its health check is one of root")
+        wait_until(lambda: session.diagnosis.check_health().healthy, "its health check is one of root")
         done(do(session, "snapshot-save", directory=str(tmp_path / "saved")))
         done(do(session, "compact", keep="1"))
         # Other clients must log in, and the additional user has exactly the requested access.

@@ -112,7 +112,7 @@ def intact_data(hosts):
     aside.rename(data)
 
     def judge(session):
-        for finding in session.diagnose().findings:
+        for finding in session.diagnosis.run().findings:
             if finding.remedy in PRECONDITIONS or "member remove" in manual_of(finding):
                 yield f"the fix replaces data: {finding.message}"
             is_true = finding.code in (Code.NO_FAILURE_TOLERANCE, Code.VERSION_HAS_ISSUES)
@@ -142,7 +142,7 @@ def only_copy(hosts):
                 verdicts = session.verdicts(plan)
                 if starts != {N3} and all(v.yields(override=True, accept_data_loss=False) for v in verdicts):
                     yield f"{action} would start an empty member"
-        for finding in session.diagnose().findings:
+        for finding in session.diagnosis.run().findings:
             if finding.remedy == "restore" or finding.code is Code.ALL_COPIES_LOST:
                 yield f"n3's data is given up: {finding.message}"
 
@@ -213,7 +213,7 @@ def findings_by_mode(hosts):
             faults.probes.clear()
             with faults.session(read_only=mode != "writable") as session:
                 session.changes_forbidden = mode == "forbidden"
-                findings = sorted((f.code, f.severity, f.certainty) for f in session.diagnose().findings)
+                findings = sorted((f.code, f.severity, f.certainty) for f in session.diagnosis.run().findings)
             results[f"{situation} {mode}"] = findings, any("trial_start" in name for name in faults.probes)
     return results
 

@@ -10,6 +10,7 @@ from etcdtui.model.cluster import Alarm
 from etcdtui.model.findings import findings
 from etcdtui.runtime.diagnosis.remedies import RemedyPlanner
 from etcdtui.runtime.diagnosis.remedy_watcher import RemedyWatcher
+from etcdtui.tasks import Tasks
 from etcdtui.ui.rendering.finding_lines import finding_lines
 from etcdtui.ui.rendering.headline import headline
 from tests.ops.test_remedies import Endpoints
@@ -24,12 +25,11 @@ def test_header_drops_a_remedy_that_the_planner_refuses():
         planned.append(state)
         return RemedyPlanner(state, Endpoints(), Snapshots())
 
-    watcher = RemedyWatcher(planner, refused.put)
+    watcher = RemedyWatcher(Tasks("test"), planner, refused.put)
     corrupt = replace(healthy(), alarms=(Alarm(IDS[1], "CORRUPT"),))
     for state in (healthy(), corrupt, replace(corrupt, seq=99)):
         watcher.update(state)
     shown = replace(corrupt, refused_remedies=refused.get(timeout=scaled_timeout(10)))
-    watcher.close()
     assert planned == [corrupt]
     assert (headline(corrupt).remedy, headline(shown).remedy) == ("replace-member", "")
     text = "".join(span.text for line in finding_lines(findings(shown), {}) for span in line)

@@ -20,18 +20,18 @@ from tests.ops.worlds import answer, member, node, picture, url
         ("5000", [], Severity.WARNING, "n1 is stuck, or was cut off less than 10.5 s ago"),
     ],
 )
-def test_former_leader_gets_two_election_timeouts_to_step_down(
-    timeout, waits, severity, message, monkeypatch
-):
+def test_former_leader_gets_two_election_timeouts_to_step_down(timeout, waits, severity, message):
     readings = {url(1): answer(1, leader=1, term=5), **{url(n): answer(n, leader=2, term=6) for n in (2, 3)}}
     state = picture(tuple(map(member, (1, 2, 3))), tuple(map(node, (1, 2, 3))), readings)
     values = {"election-timeout": Setting("election-timeout", timeout, "unit")} if timeout else {}
     state = replace(state, facts=ClusterFacts(settings={"n1": MemberSettings(values)}))
     reader = SimpleNamespace(status=lambda _timeout: readings[url(1)].status)
     slept = []
-    monkeypatch.setattr(sources, "time", SimpleNamespace(sleep=slept.append))
+    tasks = SimpleNamespace(closed=SimpleNamespace(wait=slept.append))
 
-    (finding,) = sources._stale_term(SimpleNamespace(reader=lambda _url: reader), state, state.find("n1"))
+    (finding,) = sources._stale_term(
+        SimpleNamespace(reader=lambda _url: reader, tasks=tasks), state, state.find("n1")
+    )
 
     assert (slept, finding.severity) == (waits, severity)
     assert finding.message.startswith(message)

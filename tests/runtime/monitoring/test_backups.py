@@ -23,6 +23,7 @@ from etcdtui.ops.backups.store import SnapshotStore
 from etcdtui.runtime.monitoring import backups
 from etcdtui.runtime.monitoring.backups import Backups, last_state
 from etcdtui.runtime.session import Session
+from etcdtui.tasks import Tasks
 from tests.model.build import down, snapshot, up
 from tests.ops.backups.conftest import SavedMember, fake_s3, names
 from tests.ops.maintenance.conftest import saved
@@ -41,6 +42,7 @@ class FakeSession:
     def __init__(self, whole: bytes, cluster: ClusterState | None = None) -> None:
         self.member, self.backup_states = SavedMember(whole), list[BackupState]()
         self.cluster = cluster or snapshot([up(1)], wall_time=time.time())
+        self.tasks = Tasks("test")
         self.known = threading.Event()
 
     def state(self) -> ClusterState:
@@ -76,7 +78,8 @@ def start(monkeypatch: pytest.MonkeyPatch) -> Iterator[Callable[..., tuple[FakeS
 
     yield begin
     for item in running:
-        item.close()
+        item._session.tasks.close()
+        item.join()
 
 
 def snapshot_findings(state: BackupState, after: float = 0) -> list[tuple[str, str]]:

@@ -9,7 +9,7 @@ import pytest
 
 from etcdtui.model.cluster import EndpointStatus, Member, Reading
 from etcdtui.runtime.polling import cross_checks
-from etcdtui.runtime.polling.readings import PollerState
+from etcdtui.runtime.polling.state import Observed
 
 
 class Cluster:
@@ -44,7 +44,7 @@ class Cluster:
     def poll(self):
         order = self.rng.sample((1, 2, 3), 3)
         readings = {str(member): Reading(None, self.status(member), read_at=0.0) for member in order}
-        return PollerState(readings, tuple(Member(member) for member in order), members_known=True)
+        return Observed(readings, tuple(Member(member) for member in order), members_known=True)
 
 
 @pytest.mark.slow
@@ -63,10 +63,10 @@ def test_busy_healthy_members_never_look_diverged():
 def test_lost_writes_are_found_and_forgotten_after_the_repair(speed, lost):
     cluster = Cluster(Random(1), speed, lost)
     known = cluster.poll()
-    known.cross = cross_checks.run(known, cluster.connect, 1, compare_all=True)
+    known = known._replace(cross=cross_checks.run(known, cluster.connect, 1, compare_all=True))
     assert {(gap.behind, gap.ahead) for gap in known.cross.gaps} == {(3, 1), (3, 2)}
     assert cross_checks.without_outdated(known).gaps == known.cross.gaps
-    known.readings = Cluster(Random(1), 0).poll().readings
+    known = known._replace(readings=Cluster(Random(1), 0).poll().readings)
     assert not cross_checks.without_outdated(known).gaps
 
 

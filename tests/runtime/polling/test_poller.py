@@ -11,17 +11,19 @@ import time
 from collections.abc import Iterator
 from pathlib import Path
 from types import SimpleNamespace
-from typing import NoReturn, cast
+from typing import NoReturn
 
 import pytest
 
-from etcdtui.errors import DeadlineExceeded, EtcdtuiError, Unreachable
-from etcdtui.etcd.api import EtcdReader
-from etcdtui.model.cluster import ClusterState, Node, RunState, State
+from etcdtui.errors import DeadlineExceeded
+from etcdtui.model.cluster import ClusterState, State
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.providers.endpoints import EndpointsProvider
-from etcdtui.runtime.polling.poller import TOO_BUSY, Poller
-from etcdtui.shared_threads import spawn
+from etcdtui.runtime.polling.poller import Poller
+from etcdtui.runtime.polling.reader import ClusterReader
+from etcdtui.runtime.polling.state import Observation, PollerState, Settings, Started
+from etcdtui.runtime.polling.step import TOO_BUSY, step
+from etcdtui.tasks import Tasks
 from tests.providers.local.support import wait_until
 from tests.runtime.watch import Watch, settled, state_of
 from tests.support.etcd import EtcdCluster, joining, running
@@ -124,28 +126,11 @@ def test_seed_that_changes_before_the_start_leaves_no_row() -> None:
         assert [row.endpoint for row in poller.fresh(scaled_timeout(10)).rows] == seeds
 
 
-def test_member_is_not_down_because_this_machine_is_too_busy() -> None:
-    provider, silent = EndpointsProvider("test", ["127.0.0.1:1"]), DeadlineExceeded("no answer")
-    poller = Poller(provider, lambda _: None)
-    (url,) = provider.seeds()
-
-    def reading(error: EtcdtuiError) -> tuple[State, str]:
-        poller._store_error(url, error)
-        found = poller._known.readings[url]
-        return found.state, found.reason
-
-    assert reading(silent) == (State.DOWN, "no answer")
-    poller._starvation.note_turn(time.monotonic() - poller.timeout, poller.timeout)
-    assert reading(silent) == (State.UNKNOWN, TOO_BUSY)
-    # A refused connection proves that the member is down, even if this process is CPU-starved.
-    assert reading(Unreachable("refused")) == (State.DOWN, "refused")
-
-
 @pytest.mark.skipif(not Path("/proc/thread-self/schedstat").exists(), reason="this kernel counts no waiting")
 def test_member_is_not_down_if_its_poll_was_cpu_starved() -> None:
     """The poll starts on time, but many short CPU waits use up its deadline, as in a TLS handshake."""
     provider = EndpointsProvider("test", ["127.0.0.1:1"])
-    poller = Poller(provider, lambda _: None, timeout=0.2)
+    state = step(PollerState(Settings(timeout=0.2)), Started(provider.seeds()), 0)
     (url,) = provider.seeds()
     spin = f"import os\nwhile os.getppid() == {os.getpid()}: pass"
 
@@ -155,16 +140,16 @@ def test_member_is_not_down_if_its_poll_was_cpu_starved() -> None:
             pass
         raise DeadlineExceeded("no answer")
 
-    def read() -> None:
+    def read() -> Observation:
         # The affinity applies only to this thread and the process it starts.
         os.sched_setaffinity(0, [min(os.sched_getaffinity(0))])
         with subprocess.Popen([sys.executable, "-Sc", spin]) as other:
-            poller._read_status(url)
+            seen = ClusterReader(provider, bool).observe(url, state, 0)
             other.kill()
+        return seen
 
-    poller._apis[url] = cast("EtcdReader", SimpleNamespace(status=handshake))
-    spawn(read, "test").join()
-    reading = poller._known.readings[url]
+    provider.dial = lambda _: SimpleNamespace(status=handshake, on_disconnect=bool)
+    reading = step(state, Tasks("test").submit("read", read).result(), 1).known.readings[url]
     assert (reading.state, reading.reason) == (State.UNKNOWN, TOO_BUSY)
 
 
@@ -204,8 +189,7 @@ def test_new_member_appears_automatically(tmp_path: Path) -> None:
 def test_fresh_polls_again_even_when_paused(cluster: EtcdCluster) -> None:
     with polling(cluster.urls, refresh=60) as (poller, watch):
         watch.until(settled(3))
-        poller.paused = True
-        poller.changed()
+        poller.configure(paused=True)
         asked = time.monotonic()
         shot = poller.fresh(5)
         assert all(r.reading.read_at is not None and r.reading.read_at >= asked for r in shot.rows)
@@ -264,117 +248,3 @@ def test_close_does_not_wait_for_an_unresponsive_member(tmp_path: Path) -> None:
         poller.close()
         assert time.monotonic() - began < scaled_timeout(5)
         cluster.procs[0].thaw()
-
-
-class SlowNodes(EndpointsProvider):
-    """Stands in for hosts that take a while to probe. It proves nothing about SSH."""
-
-    listed, running = 0, ()
-
-    def nodes(self):
-        time.sleep(0.01)
-        self.listed += 1
-        return self.running
-
-
-@pytest.fixture
-def slow_nodes(tmp_path, monkeypatch):
-    """Yield two members, and a poller that reuses the list of nodes for a minute."""
-    monkeypatch.setattr("etcdtui.runtime.polling.poller.NODES_REUSE", 6000)
-    monkeypatch.setattr("etcdtui.runtime.polling.poller.MAX_NODES_REUSE", 60)
-    monkeypatch.setattr("etcdtui.runtime.polling.poller.ELECTION_POLL_WINDOW", 600)
-    with running(tmp_path, 2) as cluster:
-        watch, provider = Watch(), SlowNodes("test", cluster.urls)
-        with contextlib.closing(Poller(provider, watch, refresh=600)) as poller:
-            poller.start()
-            watch.until(settled(2))
-            poller.fresh(60)
-            wait_until(lambda: not poller._side["nodes"].busy, "the nodes are listed")
-            yield cluster, poller, watch, provider
-
-
-def test_only_repeated_checks_reuse_the_list_of_nodes(slow_nodes) -> None:
-    _, poller, _, provider = slow_nodes
-    before = provider.listed
-    state = poller.fresh(60, is_repeat=True)
-    assert (provider.listed, state.provider_error) == (before, "")
-    poller.fresh(60)
-    assert provider.listed == before + 1
-
-    # Only the list shows whether a node that does not respond keeps crashing.
-    provider.running = (Node("silent", RunState.RUNNING),)
-    poller.fresh(60)
-    poller.fresh(60, is_repeat=True)
-    assert provider.listed == before + 3
-
-
-def test_list_of_nodes_is_not_reused_if_a_member_died_while_it_was_read(slow_nodes) -> None:
-    cluster, poller, watch, provider = slow_nodes
-
-    def list_while_a_member_dies():
-        del provider.nodes
-        killed = time.monotonic()
-        follower.kill()
-        # The follower may have answered this poll already, and a paused poller starts no other.
-        poller._workers[follower.client_url].wake(again=True)
-        watch.until(lambda state: len(state.answers) == 1, since=killed)
-        return ()
-
-    follower = next(member for member in cluster.procs if member is not cluster.leader())
-    before, provider.nodes = provider.listed, list_while_a_member_dies
-    poller.paused = True  # otherwise the quick polls of the election list the nodes anyway
-    poller.fresh(60)
-    poller.fresh(60, is_repeat=True)
-    assert provider.listed > before
-
-
-def test_quick_polls_of_an_election_list_the_nodes_only_after_a_change(slow_nodes) -> None:
-    cluster, poller, watch, provider = slow_nodes
-    before = provider.listed
-    cluster.leader().kill()
-    _, lost = watch.until(lambda state: len(state.answers) == 1 and state.leader_id is None)
-    wait_until(lambda: provider.listed > before, "the nodes are listed again")
-    before = provider.listed
-    watch.until(lambda state: state.seq > lost.seq + 30)
-    assert provider.listed <= before + 3
-    assert not poller.fresh(60, is_repeat=True).provider_error
-
-
-class ProbedNodes(EndpointsProvider):
-    """Records which nodes would be probed. It proves nothing about SSH."""
-
-    def __init__(self, cluster):
-        super().__init__("test", cluster.urls)
-        self.probed = set()
-        self.all = tuple(Node(p.name, RunState.RUNNING, peer_urls=(p.peer_url,)) for p in cluster.procs)
-
-    def nodes(self):
-        return self.nodes_reusing(())
-
-    def nodes_reusing(self, names):
-        self.probed |= {node.name for node in self.all if node.name not in names}
-        return self.all
-
-
-def test_waits_probe_only_the_nodes_whose_members_have_not_kept_responding(tmp_path, monkeypatch):
-    monkeypatch.setattr("etcdtui.runtime.polling.poller.MAX_NODES_REUSE", 0)
-    monkeypatch.setattr("etcdtui.runtime.polling.poller.STEADY_PROBE_TTL", 600)
-    with running(tmp_path, 3) as cluster:
-        watch, provider = Watch(), ProbedNodes(cluster)
-        with contextlib.closing(Poller(provider, watch, refresh=600)) as poller:
-
-            def probed(*, is_repeat):
-                wait_until(lambda: not poller._side["nodes"].busy, "the nodes are listed")
-                provider.probed = set()
-                poller.fresh(60, is_repeat=is_repeat)
-                return provider.probed
-
-            poller.start()
-            watch.until(settled(3))
-            assert probed(is_repeat=False) == probed(is_repeat=False) == {"n1", "n2", "n3"}
-            assert probed(is_repeat=True) == set()
-            cluster.procs[0].kill()
-            wait_until(lambda: probed(is_repeat=True) == {"n1"}, "only the silent node is probed")
-            assert probed(is_repeat=False) == {"n1", "n2", "n3"}
-            monkeypatch.setattr("etcdtui.runtime.polling.poller.STEADY_PROBE_TTL", 0)
-            assert probed(is_repeat=True) == {"n1", "n2", "n3"}

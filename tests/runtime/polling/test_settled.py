@@ -20,9 +20,9 @@ from etcdtui.ops.engine.plan import Outcome
 from etcdtui.providers.base import Remote
 from etcdtui.providers.local.provider import LocalProvider
 from etcdtui.providers.ssh.provider import SshProvider
-from etcdtui.runtime.polling.pending import Pending
-from etcdtui.runtime.polling.poller import Poller
-from etcdtui.runtime.polling.readings import PollerState
+from etcdtui.runtime.polling.pending import mark_pending
+from etcdtui.runtime.polling.reader import ClusterReader
+from etcdtui.runtime.polling.state import Observed, PollerState, Reads, Settings, Topic
 from etcdtui.runtime.session import Session
 from etcdtui.ui.rendering.cluster import header_lines
 from tests.ops.worlds import simple
@@ -34,9 +34,9 @@ from tests.support.timeouts import scaled_timeout
 
 STAGES = {
     "nodes": (LocalProvider, "nodes"),
-    "every status": (Poller, "_call", lambda _poller, _url, purpose, _call: purpose == "status"),
-    "one status": (Poller, "_call", lambda poller, url, *_: url == poller.provider.seeds()[1]),
-    "member list": (Poller, "_call", lambda _poller, _url, purpose, _call: purpose == "members"),
+    "every status": (ClusterReader, "_call", lambda _reader, _url, purpose, _call: purpose == "status"),
+    "one status": (ClusterReader, "_call", lambda reader, url, *_: url == reader.provider.seeds()[1]),
+    "member list": (ClusterReader, "_call", lambda _reader, _url, purpose, _call: purpose == "members"),
 }
 
 
@@ -94,29 +94,6 @@ def failing(error, times=math.inf):
     return hinder
 
 
-def test_first_member_list_is_requested_with_the_status_and_then_read_again(directory, tmp_path):
-    provider = Hindered(directory, lambda _index: None)
-    dial = provider.dial
-
-    def outdated_at_first(url):
-        api, has_listed = dial(url), threading.Event()
-
-        def member_list(timeout):
-            members, is_first = api.member_list(timeout), not has_listed.is_set()
-            has_listed.set()
-            return members[:2] if is_first else members
-
-        def status(timeout):
-            assert has_listed.wait(scaled_timeout(20))
-            return api.status(timeout)
-
-        return Mock(wraps=api, target=api.target, member_list=member_list, status=status)
-
-    provider.dial = outdated_at_first
-    with session_on(provider, tmp_path) as session:
-        wait_until(lambda: len(session.state().members) == 3, "the list is read again", 8)
-
-
 def test_state_lists_what_is_pending_and_a_key_press_waits_for_it(directory, tmp_path):
     released = threading.Event()
     provider = Hindered(directory, lambda index: index and released.wait())
@@ -146,7 +123,8 @@ def test_state_lists_what_is_pending_and_a_key_press_waits_for_it(directory, tmp
     ],
 )
 def test_failed_attempt_counts_as_finished(directory, tmp_path, monkeypatch, hinder, outcome):
-    monkeypatch.setattr("etcdtui.runtime.polling.readings.CpuStarvation.was_recent", lambda *_: False)
+    for limit in ("MAX_START_DELAY_RATIO", "MAX_CPU_WAIT_RATIO"):
+        monkeypatch.setattr(f"etcdtui.runtime.polling.step.{limit}", math.inf)
     with session_on(Hindered(directory, hinder), tmp_path) as session:
         state = session.settled()
     assert (state.pending, state.timed_out, state.find("n3").reading.outcome) == ((), (), outcome)
@@ -163,7 +141,9 @@ def test_our_timeout_is_no_verdict_and_refuses_changes(directory, tmp_path, monk
         assert status.status(Namespace(output="table")) == 1
         assert "incomplete: etcdtui timed out waiting for the status of n3" in capsys.readouterr().err
         assert [
-            f.message for f in session.check_health().findings if f.is_problem and f.check != "known issues"
+            f.message
+            for f in session.diagnosis.check_health().findings
+            if f.is_problem and f.check != "known issues"
         ] == []
         result = session.execute(session.prepare("stop-node", session.state().find("n3")))
         assert result.outcome is Outcome.REFUSED and "timed out waiting" in result.message
@@ -193,7 +173,7 @@ def test_older_list_is_not_settled_after_a_fresh_poll_timed_out(
         session.settled()
         # The poll is too young to count as hanging when `fresh` gives up.
         monkeypatch.setattr(session, "fresh", partial(session.fresh, 0))
-        monkeypatch.setattr(Poller, "_hanging", lambda *_: set())
+        monkeypatch.setattr(Settings, "poll_timeout", 3600)
         with held(*STAGES[stage]):
             wait_until(
                 lambda: session.settled(time.monotonic() + 0.3, fresh=True).pending == (missing,),
@@ -226,6 +206,6 @@ def test_timeouts_grow_with_the_profile(tmp_path, timeout, factor):
 def test_first_member_list_waits_for_more_nodes_only_if_one_is_missing(known_nodes, expected):
     members = simple(3).members
     nodes = tuple(Node(member.name, peer_urls=member.peer_urls) for member in members[:known_nodes])
-    known = PollerState(readings={}, members=members, nodes=nodes, listed_for=())
-    state = Pending().mark(simple(3), known, {"nodes": 0})
+    known = Observed(readings={}, members=members, nodes=nodes, listed_for=())
+    _, state = mark_pending(PollerState(Settings(), known, {Topic.NODES: Reads(0)}), simple(3), 0)
     assert ("the list of nodes" in state.pending) == expected

@@ -496,7 +496,7 @@ def test_bootstrap_with_each_size_source_and_tls_mode(
         first = ready(session, len(boot.members)).members[0]
         if boot.auth:
             # etcdtui continues to work as root, and other users are denied.
-            wait_until(lambda: session.check_health().healthy, "all are healthy")
+            wait_until(lambda: session.diagnosis.check_health().healthy, "all are healthy")
             run_to_its_end(session)
             # etcd uses a certificate's common name as the user, and the client certificate's name is root.
             other = TlsPaths(files.ca, files.server_cert, files.server_key)

@@ -27,10 +27,10 @@ def test_unmounted_disk_is_named_and_gets_no_new_member(stage: Stage, monkeypatc
         log.write(
             '{"level":"fatal","msg":"discovery failed","error":"member has already been bootstrapped"}\n'
         )
-    assert ranked(session.diagnose().findings)[0].remedy == "replace-member"
+    assert ranked(session.diagnosis.run().findings)[0].remedy == "replace-member"
 
     fstab.write_text(f"LABEL=etcd {data} ext4 defaults,nofail 0 2\n")
-    first, *others = ranked(session.diagnose().findings)
+    first, *others = ranked(session.diagnosis.run().findings)
     assert (first.check, first.remedy) == ("mounts", "") and f"run `mount {data}`" in manual_of(first)
     assert not any(
         "member remove" in manual_of(other) or other.remedy == "replace-member" for other in others
@@ -56,6 +56,6 @@ def test_unmounted_disk_is_named_and_gets_no_new_member(stage: Stage, monkeypatc
     fstab.unlink()
     data.rmdir()
     disk.rename(data)
-    remedies = {finding.remedy for finding in ranked(session.diagnose().findings)}
+    remedies = {finding.remedy for finding in ranked(session.diagnosis.run().findings)}
     assert "start-node" in remedies and "replace-member" not in remedies
     session.close()

@@ -1,0 +1,136 @@
+"""The health checks, diagnosis and remedies of one session. Their code is imported on first use."""
+
+from __future__ import annotations
+
+import math
+import time
+from collections.abc import Callable, Sequence
+from dataclasses import replace
+from functools import partial
+from typing import TYPE_CHECKING
+
+from etcdtui.model.cluster import ClusterState
+from etcdtui.runtime.diagnosis.facts import FactsWatcher
+from etcdtui.runtime.polling.poller import Poller
+
+if TYPE_CHECKING:
+    from etcdtui.model.health import EndpointHealth, Finding, HealthReport
+    from etcdtui.model.observed.evidence import Evidence
+    from etcdtui.model.observed.facts import ClusterFacts
+    from etcdtui.runtime.diagnosis.remedies import RemedyPlanner
+    from etcdtui.runtime.open_cluster import OpenCluster
+
+
+class DiagnosisService:
+    """Examines a session's cluster. The poller includes the results in its later states."""
+
+    def __init__(self, session: OpenCluster, poller: Poller) -> None:
+        self._session, self._poller = session, poller
+        self._facts = FactsWatcher(session, lambda facts: poller.configure(facts=facts))
+
+    def watch_facts(self) -> None:
+        """Keep `ClusterState.facts` up to date from now on. Call it once."""
+        self._facts.watch()
+
+    def watch_remedies(self) -> None:
+        """Keep `ClusterState.refused_remedies` up to date from now on. Call it once."""
+        from etcdtui.runtime.diagnosis.remedy_watcher import RemedyWatcher
+
+        def publish(refused: frozenset[str]) -> None:
+            self._poller.configure(refused_remedies=refused)
+
+        self._session.subscribe(RemedyWatcher(self._session.tasks, self._remedy_planner, publish).update)
+
+    def check_health(
+        self,
+        state: ClusterState | None = None,
+        timeout: float | None = None,
+        on_result: Callable[[EndpointHealth], object] = bool,
+    ) -> HealthReport:
+        """Check the health of all endpoints and of the cluster.
+
+        Args:
+            state: a current cluster state; None polls the cluster first.
+            timeout: seconds that an endpoint has to respond; by default etcdctl's timeouts, up to 7 s.
+            on_result: called from another thread with each endpoint's result as soon as it is available.
+        """
+        from etcdtui.runtime.diagnosis import health
+
+        state = state or self._session.settled(fresh=True)
+        limits = {
+            "dial_timeout": min(timeout or math.inf, state.scaled(2)),
+            "timeout": timeout or state.scaled(5),
+        }
+        report = health.check(
+            state, self._session.reader, wall_time=time.time(), on_result=on_result, **limits
+        )
+        return replace(
+            report, findings=health.add_provider_findings(report.findings, self._session.provider, state)
+        )
+
+    def run(
+        self,
+        on_result: Callable[[EndpointHealth], object] = bool,
+        *,
+        compare_data: bool = False,
+        watch_until: float = 0.0,
+    ) -> HealthReport:
+        """Check the health, read all other sources of facts, and plan the remedies.
+
+        Args:
+            on_result: see `check_health`.
+            compare_data: whether to compare the hashes of the voters' data. A CORRUPT alarm implies it.
+            watch_until: the monotonic time until which the members are polled before they are judged.
+        """
+        from etcdtui.model.findings.causes.folding import without_conflicts
+        from etcdtui.runtime.diagnosis.sources import investigate, with_crashes
+        from etcdtui.runtime.diagnosis.watching import outline, read_while_watching
+
+        self._session.settled()
+        early = read_while_watching(self._session, self._read_facts, watch_until)
+        self._session.settled()
+        self._session.fresh(compare_all=True)
+        state = self._session.settled()
+        if early is not None and early.outline == outline(state):
+            facts, evidence = early.facts, early.evidence
+        else:
+            state = self._session.check_data(state, "thorough")
+            facts, evidence = self._read_facts(state), None
+        state = replace(state, facts=facts.condensed(time.time()))
+
+        def examine(state: ClusterState, evidence: Evidence | None = None) -> HealthReport:
+            check = partial(self.check_health, state, on_result=on_result)
+            return investigate(
+                self._session, state, facts, check, with_hashes=compare_data, evidence=evidence
+            )
+
+        report = examine(state, evidence)
+        if corrected := with_crashes(self._session, state):
+            state, report = corrected, examine(corrected)
+        return replace(report, findings=without_conflicts(self.plan_remedies(report.findings, state)))
+
+    def _read_facts(self, state: ClusterState) -> ClusterFacts:
+        from etcdtui.model.findings.causes.incident import distinct_rows
+        from etcdtui.runtime.diagnosis.sources import FACTS_TIMEOUT
+
+        return self._facts.read(replace(state, rows=distinct_rows(state)), state.scaled(FACTS_TIMEOUT))
+
+    def compare_data(self) -> Finding:
+        """Compare the data of all voters. This reads their whole databases."""
+        from etcdtui.runtime.diagnosis.sources import compare_data
+
+        return self.plan_remedies([compare_data(self._session)], self._session.state())[0]
+
+    def plan_remedies(self, findings: Sequence[Finding], state: ClusterState) -> tuple[Finding, ...]:
+        """Return the findings, each with the first remedy that can be planned now, or with none."""
+        if not any(finding.remedies for finding in findings):
+            return tuple(findings)
+        return self._remedy_planner(state).choose_all(findings)
+
+    def _remedy_planner(self, state: ClusterState) -> RemedyPlanner:
+        from etcdtui.runtime.diagnosis.remedies import RemedyPlanner
+
+        session = self._session
+        return RemedyPlanner(
+            state, session.whole_provider, session.snapshots, read_only=session.changes_forbidden
+        )

@@ -1,0 +1,155 @@
+"""The poller's connections and blocking reads. Each read becomes an `Observation`, even if it fails."""
+
+from __future__ import annotations
+
+import os
+import threading
+import time
+from collections.abc import Callable
+from functools import partial
+from typing import TYPE_CHECKING, TypeVar
+
+from etcdtui.errors import CertificateRefused, EtcdtuiError, LoginRefused, NotPermitted, ProviderError
+from etcdtui.etcd.api import EtcdReader
+from etcdtui.model.cluster import NO_ANSWER
+from etcdtui.providers.base import Provider
+from etcdtui.runtime.polling import cross_checks
+from etcdtui.runtime.polling.readings import NobodyToAsk, best_endpoints
+from etcdtui.runtime.polling.refusals import Refusals
+from etcdtui.runtime.polling.state import (
+    AlarmList,
+    MemberList,
+    Metrics,
+    MetricsOf,
+    NodeList,
+    Observation,
+    Observed,
+    PollerState,
+    Source,
+    Topic,
+    Value,
+)
+from etcdtui.runtime.worker import report_internal_error
+
+if TYPE_CHECKING:
+    from etcdtui.runtime.monitoring.metrics import MetricsReader
+
+SESSION_CLOSED = "the connection to the cluster has been closed"
+_T = TypeVar("_T")
+
+
+class ClusterReader:
+    """Reads the sources of one cluster, each in one thread at a time."""
+
+    def __init__(self, provider: Provider, on_disconnect: Callable[[], None]) -> None:
+        self.provider, self._on_disconnect = provider, on_disconnect
+        self.refusals = Refusals(provider)
+        self._scrapers: dict[str, MetricsReader] = {}
+        self._lock = threading.Lock()
+        self._apis: dict[str, EtcdReader] = {}
+        self._is_closed = False
+
+    def api(self, url: str) -> EtcdReader:
+        """Return the connection to an endpoint. Raises ProviderError or ConfigError."""
+        api = self._apis.get(url)
+        if api is None and not self._is_closed:
+            new_api = self.provider.dial(url)
+            with self._lock:
+                api = None if self._is_closed else self._apis.setdefault(url, new_api)
+            if api is new_api:
+                new_api.on_disconnect(self._on_disconnect)
+            else:
+                new_api.close()
+        if api is None:
+            raise ProviderError(SESSION_CLOSED)
+        return api
+
+    def disconnect(self, url: str) -> None:
+        with self._lock:
+            api = self._apis.pop(url, None)
+        if api is not None:
+            api.close()
+
+    def close(self) -> None:
+        with self._lock:
+            self._is_closed, urls = True, list(self._apis)
+        for url in urls:
+            self.disconnect(url)
+
+    def observe(self, source: Source, state: PollerState, started_at: float) -> Observation:
+        waited, began = _cpu_wait_seconds(), time.monotonic()
+        try:
+            return Observation(source, self._read(source, state), started_at, time.monotonic() - began)
+        except EtcdtuiError as error:
+            failure = error
+        except Exception as error:  # noqa: BLE001  # without a result, the source would never be read again
+            failure = ProviderError(report_internal_error("poll", error))
+        value = NodeList(failure, state.known.members) if source is Topic.NODES else failure
+        return Observation(source, value, started_at, time.monotonic() - began, _cpu_wait_seconds() - waited)
+
+    def _read(self, source: Source, state: PollerState) -> Value:
+        known, timeout = state.known, state.settings.timeout
+        match source:
+            case str():
+                return self._call(source, "status", lambda api: api.status(timeout))
+            case Topic.MEMBERS:
+                return self._ask(known, lambda url, api: MemberList(api.member_list(timeout), url))
+            case Topic.ALARMS:
+                return self._ask(known, lambda _url, api: AlarmList(api.alarms(timeout)))
+            case Topic.NODES:
+                observer = self.provider.observer
+                observer.discover(known.members)
+                return NodeList(observer.nodes() if observer.nodes else (), known.members)
+            case Topic.CROSS_CHECKS:
+                compare_all = known.cross.all_compared_at < state.compare_all_after
+                return cross_checks.run(known, self.api, timeout, compare_all=compare_all)
+            case MetricsOf():
+                return self._scrape(source.url, timeout)
+
+    def _scrape(self, url: str, timeout: float) -> Metrics:
+        from etcdtui.runtime.monitoring.metrics import MetricsReader
+
+        scraper = self._scrapers.setdefault(url, MetricsReader())
+        scraper.read(url, self.api(url), timeout)
+        return Metrics(scraper.measures().get(url), scraper.errors.get(url, ""))
+
+    def _ask(self, known: Observed, call: Callable[[str, EtcdReader], _T]) -> _T:
+        """Send a request to the most up-to-date endpoint that responds."""
+        error: EtcdtuiError = NobodyToAsk(NO_ANSWER)
+        for url in best_endpoints(known)[:3]:
+            try:
+                return self._call(url, "members", partial(call, url))
+            except NotPermitted:
+                raise
+            except EtcdtuiError as problem:
+                error = problem
+        raise error
+
+    def _call(self, url: str, purpose: str, call: Callable[[EtcdReader], _T]) -> _T:
+        """Send a request, unless the endpoint just rejected our credentials. Retry if they were replaced."""
+        key = f"{purpose} {url}"
+        self.refusals.check(key)
+        while True:
+            try:
+                answer = call(self.api(url))
+            except (CertificateRefused, LoginRefused) as error:
+                # The open connection would keep presenting the rejected credentials.
+                self.disconnect(url)
+                if not self.refusals.add(key, error):
+                    raise
+            else:
+                self.refusals.accepted(key)
+                return answer
+
+
+def _cpu_wait_seconds() -> float:
+    """Return the total seconds this thread has waited for a CPU, or 0 if the system does not report it."""
+    try:
+        # This runs for every poll of every member, and a file object would take twice as long.
+        descriptor = os.open("/proc/thread-self/schedstat", os.O_RDONLY)
+        try:
+            return int(os.read(descriptor, 100).split()[1]) / 1e9
+        finally:
+            os.close(descriptor)
+    except OSError:
+        return 0.0

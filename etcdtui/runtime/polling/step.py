@@ -1,0 +1,423 @@
+"""Decides what to read and when to publish. Pure: no I/O, no clock and no threads.
+
+Every tick reads the status of all endpoints. The member list can only change through a raft entry, so it is
+read again only after a member has applied an entry, or after `MEMBER_LIST_INTERVAL`. Alarms come from the
+status responses, because listing them is a raft proposal and monitoring must not cause writes. Listing the
+nodes can run a script on every host, so some ticks skip it. A caller's `not_before` overrides the intervals.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Iterable
+
+from etcdtui.errors import DeadlineExceeded, EtcdtuiError, NotPermitted, NotYet
+from etcdtui.model.cluster import EndpointStatus, Reading, RunState, State
+from etcdtui.model.state.topology import members_in_order
+from etcdtui.runtime.polling import cross_checks
+from etcdtui.runtime.polling.readings import (
+    PROXY_HIDES_MEMBERS,
+    SLOW_HINT,
+    NobodyToAsk,
+    answered,
+    applied_last,
+    before_3_4,
+    is_proxy_list,
+    lost,
+    outnumbered_clusters,
+    unsettled,
+    wanted_urls,
+)
+from etcdtui.runtime.polling.state import (
+    AlarmList,
+    Asked,
+    Configured,
+    CrossCheckResults,
+    Event,
+    MemberList,
+    Metrics,
+    MetricsOf,
+    NodeList,
+    Observation,
+    Observed,
+    PollerState,
+    PublishFailed,
+    Reads,
+    SeedsChanged,
+    SettingChanges,
+    Signal,
+    Source,
+    Started,
+    Topic,
+)
+
+ELECTION_POLL_INTERVAL = 0.05
+"""Seconds between polls while an election seems to be in progress."""
+ELECTION_POLL_WINDOW = 10.0
+"""Seconds of fast polling after which the normal interval applies again."""
+MEMBER_LIST_INTERVAL = 10.0
+"""Seconds after which the member list is read again even if no raft entry was applied."""
+NODES_INTERVAL_RATIO, MAX_NODES_INTERVAL = 250, 2.5
+"""Ticks list the nodes again after this many times as long as it took, up to a limit in seconds."""
+GRACE = 0.3
+"""Seconds that a tick waits for slow endpoints, such as SSH tunnels, unless something has changed."""
+MAX_START_DELAY_RATIO = 0.25
+"""Fraction of the timeout by which a poll may start late before this process is considered CPU-starved."""
+MAX_CPU_WAIT_RATIO = 0.5
+"""Fraction of the timeout that a poll may spend waiting for a CPU, summed over all waits."""
+TOO_BUSY = "the poll timed out because this machine is overloaded"
+
+
+def step(state: PollerState, event: Event, now: float) -> PollerState:
+    """Return the state after an event. The caller starts the `new_reads`, and sets a timer for `timer_at`."""
+    match event:
+        case Configured():
+            state = _configure(state, event.changes, now)
+        case Started() if not state.reads:
+            state = _start(state, event, now)
+        case _ if state.reads:
+            state = _apply(state, event, now)
+    started = {
+        source: reads._replace(running_since=now)
+        for source, reads in state.reads.items()
+        if reads.running_since is None and reads.is_busy
+    }
+    return state._replace(reads={**state.reads, **started}) if started else state
+
+
+def new_reads(old: PollerState, new: PollerState) -> dict[Source, float]:
+    """Return the reads that a step has started, each with the `started_at` of its observation."""
+    return {
+        source: reads.running_since
+        for source, reads in new.reads.items()
+        if reads.running_since is not None
+        if source not in old.reads or old.reads[source].running_since != reads.running_since
+    }
+
+
+def older_than(state: PollerState, not_before: float) -> set[Source]:
+    """Return the statuses and lists whose last finished read started too early."""
+    return {
+        source
+        for source, reads in state.reads.items()
+        if reads.started_at < not_before
+        if isinstance(source, str) or source in (Topic.MEMBERS, Topic.NODES)
+    }
+
+
+def is_answered(state: PollerState, asked: Asked) -> bool:
+    """Return whether a caller has nothing left to wait for."""
+    is_scraping = any(
+        isinstance(source, MetricsOf) and reads.is_busy and reads.started_at < asked.not_before
+        for source, reads in state.reads.items()
+    )
+    return not (older_than(state, asked.not_before) or is_scraping or _needs_cross_checks(state, asked))
+
+
+def _apply(state: PollerState, event: Event, now: float) -> PollerState:
+    match event:
+        case Observation():
+            state = _observe(state, event, now)
+        case Asked():
+            state = _ask(state, event, now)
+        case SeedsChanged():
+            state = _match_endpoints(state._replace(known=state.known._replace(seeds=event.seeds)), now)
+        case PublishFailed():
+            state = state._replace(known=state.known._replace(provider_error=event.text))
+        case Signal.TIMER:
+            state = _on_timer(state, now)
+        case Signal.CHANGE | Signal.TERMINATING if not state.settings.paused:
+            state = _ask(_publish_by(state, now) if event is Signal.TERMINATING else state, Asked(now), now)
+        case Signal.SETTLING:
+            state = _read_if_idle(state, state.pending.sources, now, ELECTION_POLL_INTERVAL)
+    return state
+
+
+# -- scheduling ----------------------------------------------------------------------------
+
+
+def _read(state: PollerState, sources: Iterable[Source], not_before: float) -> PollerState:
+    """Request reads that start at `not_before` or later. A running read finishes first."""
+    reads = dict(state.reads)
+    for source in sources:
+        if source in reads and reads[source].not_before < not_before:
+            reads[source] = reads[source]._replace(not_before=not_before)
+    return state._replace(reads=reads)
+
+
+def _read_if_idle(
+    state: PollerState, sources: Iterable[Source], now: float, interval: float = 0.0
+) -> PollerState:
+    """Read the sources that are idle, and whose last read started at least `interval` seconds ago."""
+    idle = (source for source in sources if source in state.reads and not state.reads[source].is_busy)
+    return _read(state, (source for source in idle if now - state.reads[source].started_at >= interval), now)
+
+
+def _publish_by(state: PollerState, when: float) -> PollerState:
+    return state._replace(publish_at=min(state.publish_at, when))
+
+
+def _start(state: PollerState, event: Started, now: float) -> PollerState:
+    topics = (topic for topic in Topic if topic is not Topic.NODES or state.settings.has_nodes)
+    state = state._replace(
+        reads=dict.fromkeys(topics, Reads()), known=state.known._replace(seeds=event.seeds)
+    )
+    state = _tick(_match_endpoints(state, now), now)
+    return state._replace(next_tick=now + event.jitter * state.settings.refresh)
+
+
+def _configure(state: PollerState, changes: SettingChanges, now: float) -> PollerState:
+    old, state = state.settings, state._replace(settings=state.settings._replace(**changes))
+    if state.reads and changes.keys() & {"refresh", "paused"}:
+        state = state._replace(next_tick=now)
+    return _publish_by(state, now) if state.reads and state.settings != old else state
+
+
+def _ask(state: PollerState, asked: Asked, now: float) -> PollerState:
+    if asked.not_before > now:
+        return state
+    if asked.not_before > state.tick_began:
+        state = _begin_tick(state, now)
+    if older := older_than(state, asked.not_before):
+        return _read(state, older, asked.not_before)
+    if asked.compare_all:
+        state = state._replace(compare_all_after=max(state.compare_all_after, asked.not_before))
+    state = _prune_cross_checks(state)
+    return _read_if_idle(state, [Topic.CROSS_CHECKS], now) if _needs_cross_checks(state, asked) else state
+
+
+def _on_timer(state: PollerState, now: float) -> PollerState:
+    if now - state.timer_at > MAX_START_DELAY_RATIO * state.settings.timeout:
+        state = state._replace(starved_at=now)
+    if now >= state.next_tick:
+        state = _tick(state, now)
+    if now < state.publish_at:
+        return state
+    state = _prune_cross_checks(state)
+    if not state.settings.paused and _needs_cross_checks(state, Asked(state.tick_began)):
+        state = _read_if_idle(state, [Topic.CROSS_CHECKS], now)
+        # Without their result, a cluster behind a load balancer would look down for a moment.
+        if now < (until := min(state.held_until, now + GRACE)):
+            return state._replace(publish_at=until, held_until=until)
+    return state._replace(publish_at=math.inf, held_until=math.inf, publications=state.publications + 1)
+
+
+def _begin_tick(state: PollerState, now: float) -> PollerState:
+    return _follow_election(state._replace(tick_began=now, next_tick=now + state.settings.refresh), now)
+
+
+def _follow_election(state: PollerState, now: float) -> PollerState:
+    """Advance the next tick during an election, so that a new leader is shown as soon as it is elected."""
+    if state.known.cross.quorum_confirmed or not unsettled(state.known.readings.values()):
+        return state._replace(unsettled_since=math.inf)
+    since = min(state.unsettled_since, now)
+    soon = now + ELECTION_POLL_INTERVAL if now - since < ELECTION_POLL_WINDOW else math.inf
+    return state._replace(unsettled_since=since, next_tick=min(state.next_tick, soon))
+
+
+def _tick(state: PollerState, now: float) -> PollerState:
+    state = _begin_tick(state, now)
+    if state.settings.paused:
+        return _publish_by(state, now)
+    state = _read_if_idle(state, state.known.readings, now)
+    state = _read_if_idle(state, [Topic.MEMBERS], now, MEMBER_LIST_INTERVAL)
+    if state.settings.has_nodes:
+        state = _read_if_idle(state, [Topic.NODES], now, _nodes_interval(state))
+    if before_3_4(state.known.readings.values()):
+        state = _read_if_idle(state, [Topic.ALARMS], now, MEMBER_LIST_INTERVAL)
+    return _publish_by(state, now + GRACE)
+
+
+def _nodes_interval(state: PollerState) -> float:
+    known, reads = state.known, state.reads[Topic.NODES]
+    if reads.started_at < state.answers_changed_at:
+        return 0.0
+    interval = min(NODES_INTERVAL_RATIO * reads.duration, MAX_NODES_INTERVAL)
+    all_run = not known.provider_error and all(node.run_state is RunState.RUNNING for node in known.nodes)
+    if all_run and known.nodes and all(reading.answered for reading in known.readings.values()):
+        return interval
+    # Only the list shows what a silent node does. Skip only the quick ticks of an election.
+    return min(interval, 0.8 * state.settings.refresh)
+
+
+def _prune_cross_checks(state: PollerState) -> PollerState:
+    return state._replace(known=state.known._replace(cross=cross_checks.without_outdated(state.known)))
+
+
+def _needs_cross_checks(state: PollerState, asked: Asked) -> bool:
+    known, since = state.known, asked.not_before
+    return (
+        (asked.compare_all and known.cross.all_compared_at < since)
+        or (known.cross.quorum_read_at < since and cross_checks.quorum_in_doubt(known))
+        or (cross_checks.needs_comparison(known) and state.reads[Topic.CROSS_CHECKS].started_at < since)
+    )
+
+
+def _match_endpoints(state: PollerState, now: float) -> PollerState:
+    """Start reading new endpoints, and forget the endpoints that are no longer needed."""
+    known = state.known
+    # An endpoint is dropped as a duplicate only once it is known to be the same process.
+    keep = {*known.proxies, *known.cross.clones, *(url for _, url in cross_checks.unresolved_twins(known))}
+    direct = {url: reading for url, reading in known.readings.items() if url not in keep}
+    wanted = wanted_urls(known.seeds, known.members, direct)
+    readings, reads = dict(known.readings), dict(state.reads)
+    for url in direct.keys() - wanted:
+        del readings[url], reads[url], reads[MetricsOf(url)]
+    for url in wanted:
+        if url not in readings:
+            readings[url], reads[url], reads[MetricsOf(url)] = Reading(), Reads(not_before=now), Reads()
+    return state._replace(known=known._replace(readings=readings), reads=reads)
+
+
+# -- observations --------------------------------------------------------------------------
+
+
+def _observe(state: PollerState, seen: Observation, now: float) -> PollerState:
+    reads = state.reads.get(seen.source)
+    if reads is None or reads.running_since != seen.started_at:
+        # Its endpoint was dropped during the read, and may have a newer result by now.
+        return state
+    finished = Reads(seen.started_at, seen.duration, None, reads.not_before)
+    state = state._replace(reads={**state.reads, seen.source: finished})
+    if seen.cpu_wait > MAX_CPU_WAIT_RATIO * state.settings.timeout:
+        state = state._replace(starved_at=now)
+    state = _store(state, seen, now)
+    if not any(reads.is_busy for source, reads in state.reads.items() if source != seen.source):
+        return _publish_by(state, now)
+    is_scheduled = state.publish_at < math.inf
+    return state if is_scheduled else _publish_by(state, max(now, state.tick_began + GRACE))
+
+
+def _store(state: PollerState, seen: Observation, now: float) -> PollerState:
+    known = state.known
+    match seen.source, seen.value:
+        case str(url), EndpointStatus() as status:
+            state = _store_status(
+                state, url, answered(known.readings[url], status, now - seen.duration, now), now
+            )
+        case str(url), EtcdtuiError() as error:
+            state, error = _excuse(state, seen, error, now)
+            state = _store_status(state, url, lost(known.readings[url], error, now), now)
+        case _, MemberList() as listed:
+            state = _store_members(state, listed, now)
+        case Topic.MEMBERS, EtcdtuiError() as error:
+            state = _with_members_error(*_excuse(state, seen, error, now))
+        case _, NodeList() as nodes:
+            state = _store_nodes(state, nodes, now)
+        case _, CrossCheckResults() as results:
+            state = state._replace(
+                known=known._replace(cross=results, proxies=known.proxies | results.proxies)
+            )
+            outdated = [Topic.MEMBERS] if results.clones != known.cross.clones else []
+            state = _match_endpoints(_read(state, outdated, now), now)
+        case _:
+            state = state._replace(known=_with_extras(known, seen))
+    return state
+
+
+def _with_extras(known: Observed, seen: Observation) -> Observed:
+    """Store a result that causes no further read."""
+    match seen.source, seen.value:
+        case _, AlarmList(alarms):
+            known = known._replace(alarms=alarms, alarms_error="")
+        case Topic.ALARMS, EtcdtuiError() as error:
+            known = known._replace(alarms=None, alarms_error=error.message)
+        case MetricsOf(url), Metrics() as metrics:
+            known = known._replace(metrics={**known.metrics, url: metrics})
+        case MetricsOf(url), EtcdtuiError() as error:
+            known = known._replace(metrics={**known.metrics, url: Metrics(None, error.message)})
+        case Topic.CROSS_CHECKS, EtcdtuiError() as error:
+            # With these times, the requests are not repeated before the next poll.
+            began = seen.started_at
+            cross = known.cross._replace(quorum_confirmed=False, quorum_read_at=began, all_compared_at=began)
+            known = known._replace(cross=cross, provider_error=error.message)
+    return known
+
+
+def _excuse(
+    state: PollerState, seen: Observation, error: EtcdtuiError, now: float
+) -> tuple[PollerState, EtcdtuiError]:
+    """Turn a timeout into NotYet if the request also had to open a tunnel, or if this machine is too busy."""
+    timeout, is_timeout = state.settings.timeout, isinstance(error, DeadlineExceeded)
+    is_first = state.settings.is_remote and seen.source not in state.tried and not isinstance(error, NotYet)
+    if is_first and (is_timeout or seen.duration >= timeout):
+        state = state._replace(tried=state.tried | {seen.source})
+        return state, NotYet("the first request timed out; retrying")
+    is_ours = is_timeout and now - state.starved_at < 2 * timeout
+    return state, NotYet(TOO_BUSY, SLOW_HINT) if is_ours else error
+
+
+def _store_status(state: PollerState, url: str, new: Reading, now: float) -> PollerState:
+    old = state.known.readings[url]
+    known = state.known._replace(readings={**state.known.readings, url: new})
+    state = state._replace(known=known, tried=state.tried | {url} if new.answered else state.tried)
+    has_changed = old.state is not new.state
+    if old.status is not None and new.status is not None:
+        has_changed |= old.status.leader != new.status.leader
+        if old.status.member_id != new.status.member_id:
+            # A load balancer has switched to another member.
+            state = _match_endpoints(state, now)
+    if has_changed:
+        # Publish the change without waiting for the slower endpoints of this tick.
+        state = _follow_election(_publish_by(state, now + 0.002), now)
+    if new.answered != old.answered:
+        state = state._replace(answers_changed_at=now)
+        if known.members_known:
+            state = _match_endpoints(state, now)
+        if outnumbered_clusters(state.known.readings.values()):
+            state = _read(state, [Topic.MEMBERS], now)
+    if new.answered and (interval := state.settings.metrics_interval) is not None:
+        # A tick may come a little early.
+        state = _read_if_idle(state, [MetricsOf(url)], now, 0.9 * interval)
+    return _refresh_members(state, new, now)
+
+
+def _refresh_members(state: PollerState, reading: Reading, now: float) -> PollerState:
+    """Read the member list if it may have changed. After a denied status, read it only if it is missing."""
+    known = state.known
+    # Compare with !=, because the index goes down when another cluster replaces this one.
+    if reading.answered and (applied := applied_last(known.readings.values())) != state.applied:
+        return _read(state._replace(applied=applied), [Topic.MEMBERS], now)
+    is_missing = (known.members_error or not known.members_known) and not known.members_denied
+    if is_missing and (reading.answered or reading.state is State.NOT_PERMITTED):
+        return _read_if_idle(
+            state, [Topic.MEMBERS], now, state.settings.refresh if known.members_known else 0
+        )
+    return state
+
+
+def _with_members_error(state: PollerState, error: EtcdtuiError | None) -> PollerState:
+    known = state.known._replace(
+        members_error="" if error is None else error.message,
+        members_pending=isinstance(error, NotYet),
+        members_unasked=isinstance(error, NobodyToAsk),
+        members_denied=isinstance(error, NotPermitted),
+    )
+    return state._replace(known=known)
+
+
+def _store_members(state: PollerState, listed: MemberList, now: float) -> PollerState:
+    members, url = listed
+    if is_proxy_list(members):
+        state = _with_members_error(state, NotPermitted(PROXY_HIDES_MEMBERS))
+        if url in state.known.proxies:
+            return state
+        known = state.known._replace(proxies=state.known.proxies | {url}, members_pending=True)
+        return _read(state._replace(known=known), [Topic.MEMBERS], now)
+    if not state.known.members_known:
+        state = _publish_by(state, now)
+    known = state.known._replace(
+        members=members, members_by_name=members_in_order(members), members_known=True
+    )
+    state = _match_endpoints(_with_members_error(state._replace(known=known), None), now)
+    return state if members == known.listed_for else _read(state, [Topic.NODES], now)
+
+
+def _store_nodes(state: PollerState, listed: NodeList, now: float) -> PollerState:
+    known = state.known._replace(listed_for=listed.members)
+    if isinstance(listed.nodes, EtcdtuiError):
+        known = known._replace(provider_error=listed.nodes.message)
+    else:
+        probed = {node.name: now for node in listed.nodes if state.settings.is_remote and not node.pending}
+        known = known._replace(nodes=listed.nodes, provider_error="", probed_at={**probed, **known.probed_at})
+    return _match_endpoints(state._replace(known=known), now)
