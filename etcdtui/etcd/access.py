@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import re
 import tempfile
 from collections.abc import Callable
 from dataclasses import dataclass, field
@@ -95,6 +96,11 @@ class Target:
     """The etcd user; None without authentication."""
     find_metrics: Callable[[], Target | None] | None = field(default=None, compare=False, repr=False)
     """Returns the listener with the metrics if this one serves only gRPC. That may turn out later."""
+
+    @property
+    def log_name(self) -> str:
+        """The host and port, without the parts of the URL that can hold a password."""
+        return re.split("[/?#]", self.url.rpartition("@")[2].split("://", 1)[-1])[0] or "unix socket"
 
     def for_metrics(self) -> Target:
         return (self.find_metrics and self.find_metrics()) or self

@@ -1,4 +1,4 @@
-"""Unix sockets for the local end of tunnels, accessible only to the current user.
+"""Sockets that close with their owner, and private unix sockets for the local end of tunnels.
 
 Loopback ports would be open to all users of the machine, which may be a shared jump host.
 """
@@ -13,12 +13,17 @@ import shutil
 import socket
 import ssl
 import tempfile
-import threading
 from collections.abc import Callable
+from contextlib import ExitStack
+from functools import partial
 from pathlib import Path
+from typing import Any, TypeVar
+from weakref import WeakKeyDictionary
 
 from etcdtui.debug_log import suppress
+from etcdtui.tasks import Tasks
 
+T = TypeVar("T")
 PREFIX = "etcdtui-"
 _LOCKED_DIRS: dict[Path, int] = {}
 """Locked file descriptors of our socket directories. The lock stops other consoles and systemd-tmpfiles from
@@ -111,8 +116,66 @@ def _is_abandoned(directory: Path) -> bool:
     return True
 
 
+def shut_down(connection: Any) -> None:
+    """Wake the threads that are blocked on a socket, which closing it would not do."""
+    if connection is not None and connection.fileno() >= 0:
+        with suppress(OSError):
+            # SSLSocket.shutdown would free TLS state that those threads still use.
+            socket.socket.shutdown(connection, socket.SHUT_RDWR)
+
+
+class IoTasks(Tasks):
+    """Tasks, and the sockets and processes that they or their owner's callers block on."""
+
+    def __init__(self, owner: str) -> None:
+        super().__init__(owner)
+        self._owned: WeakKeyDictionary[Any, Callable[[Any], object]] = WeakKeyDictionary()
+
+    def own(self, resource: T, stop: Callable[[T], object] = shut_down) -> T:
+        """Have `close` stop a resource unless it was garbage collected. After `close`, stop it at once."""
+        with self._lock:
+            if not self.closed.is_set():
+                self._owned[resource] = stop
+                return resource
+        stop(resource)
+        return resource
+
+    def connect(self, address: str | tuple[str, int], timeout: float | None) -> socket.socket:
+        """Like `socket.create_connection`, but `close` interrupts it. A string is the path of a socket."""
+        candidates: list[tuple[Any, ...]] = [(socket.AF_UNIX, address)]
+        if not isinstance(address, str):
+            candidates = list(socket.getaddrinfo(*address, type=socket.SOCK_STREAM))
+        failure: OSError = ConnectionAbortedError("the connection was closed by etcdtui")
+        for family, *_, remote in candidates:
+            try:
+                with ExitStack() as on_failure:
+                    connection = self.own(on_failure.enter_context(socket.socket(family)))
+                    if self.closed.is_set():
+                        break
+                    connection.settimeout(timeout)
+                    connection.connect(remote)
+                    if family != socket.AF_UNIX:
+                        connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+                    on_failure.pop_all()
+                # A shutdown just before the attempt may have had no effect.
+                return self.own(connection)
+            except OSError as error:
+                failure = error
+        raise failure
+
+    def close(self, timeout: float | None = 0.0) -> None:
+        with self._lock:
+            self.closed.set()
+            owned = list(self._owned.items())
+            self._owned.clear()
+        for resource, stop in reversed(owned):
+            with suppress(OSError):
+                stop(resource)
+        super().close(timeout)
+
+
 class Listener:
-    """Listens on a unix socket until closed, and serves each connection in its own daemon thread.
+    """Listens on a unix socket until closed, and serves each connection in its own task.
 
     If the socket file is deleted, e.g. by a /tmp cleanup, it is recreated within a few seconds.
 
@@ -125,17 +188,18 @@ class Listener:
 
     def __init__(self, path: Path, serve: Callable[[socket.socket], None]) -> None:
         self.path = path
-        self.closed = False
+        self.tasks = IoTasks(f"socket {path.name}")
         self._serve = serve
         self._socket = self._listen()
-        threading.Thread(target=self._accept, name=f"etcdtui-{path.name}", daemon=True).start()
+        self.tasks.spawn("accept", self._accept)
+
+    @property
+    def closed(self) -> bool:
+        return self.tasks.closed.is_set()
 
     def close(self) -> None:
-        """Stop accepting connections, without waiting for open ones."""
-        self.closed = True
-        # close() alone does not wake a thread that is blocked in accept(), but shutdown() does.
-        with suppress(OSError):
-            self._socket.shutdown(socket.SHUT_RDWR)
+        """Stop accepting connections, and shut down the open ones without waiting."""
+        self.tasks.close()
         self._socket.close()
         with suppress(OSError):
             self.path.unlink()
@@ -148,10 +212,9 @@ class Listener:
         self.path.chmod(0o600)
         listener.listen(16)
         listener.settimeout(_SOCKET_CHECK_INTERVAL)
-        return listener
+        return self.tasks.own(listener)
 
     def _accept(self) -> None:
-        name = f"etcdtui-{self.path.name}-carry"
         while not self.closed:
             try:
                 near, _ = self._socket.accept()
@@ -161,8 +224,10 @@ class Listener:
                         self._socket = self._listen()
                 continue
             except OSError:
-                return
-            threading.Thread(target=self._serve, args=(near,), name=name, daemon=True).start()
+                break
+            if self.tasks.spawn("carry", partial(self._serve, self.tasks.own(near))).cancelled():
+                near.close()
+        self._socket.close()
 
 
 def relay(local: socket.socket, remote: socket.socket) -> None:

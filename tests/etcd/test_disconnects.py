@@ -231,7 +231,9 @@ def test_closing_is_no_disconnect(cluster: EtcdCluster) -> None:
 
 def _watched(url: str) -> bool:
     """Return whether an idle connection to the endpoint is open."""
-    for key in list(WATCHER._selector.get_map().values()) if WATCHER._selector else ():
+    with WATCHER._lock:
+        keys = list(WATCHER._selector.get_map().values()) if WATCHER._selector else []
+    for key in keys:
         with contextlib.suppress(OSError):
             if key.data[0].socket.getpeername()[1] == port_of(url):
                 return True

@@ -16,6 +16,7 @@ from etcdtui.errors import Refused
 from etcdtui.etcd.access import Target
 from etcdtui.etcd.rpc import dial
 from etcdtui.etcd.rpc.metrics import MetricsConnection
+from etcdtui.etcd.sockets import IoTasks
 from etcdtui.model.monitoring import metrics
 from tests.support.timeouts import scaled_timeout
 
@@ -56,7 +57,7 @@ def test_endless_response_times_out(answer: Callable[[socket.socket], None]) -> 
     with member(answer) as address:
         began = time.monotonic()
         with pytest.raises((OSError, HTTPException, ValueError)):
-            MetricsConnection(Target(f"http://{address}", address)).read(1)
+            MetricsConnection(Target(f"http://{address}", address), IoTasks("")).read(1)
         assert time.monotonic() - began < scaled_timeout(3)
 
 

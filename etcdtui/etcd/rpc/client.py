@@ -6,6 +6,7 @@ import ssl
 import threading
 import time
 from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
@@ -14,13 +15,15 @@ import etcd3
 import grpc
 from etcd3 import etcdrpc
 
-from etcdtui.debug_log import suppress
+from etcdtui.debug_log import logger, suppress, timed
 from etcdtui.errors import DeadlineExceeded, EtcdError, NoToken, NotPermitted, Unreachable
 from etcdtui.etcd.access import ClientTls, Credentials, Login, Target
 from etcdtui.etcd.errors import NOT_LOGGED_IN, explain, is_auth_not_enabled, is_from_learner, is_stale_token
 from etcdtui.etcd.rpc.disconnects import Disconnects
 from etcdtui.etcd.rpc.tls import Relay, is_unix, needs_relay, server_name
+from etcdtui.etcd.sockets import IoTasks
 
+_LOG = logger("etcd")
 MAX_RESPONSE_BYTES = 64 << 20
 _OPTIONS: tuple[tuple[str, int], ...] = (
     ("grpc.max_receive_message_length", MAX_RESPONSE_BYTES),
@@ -113,7 +116,8 @@ class GrpcConnection:
 
     def __init__(self, target: Target) -> None:
         self.target = target
-        self.disconnects = Disconnects(target)
+        self.tasks = IoTasks(target.log_name)
+        self.disconnects = Disconnects(target, self.tasks)
         self._login = target.login or Login()
         self._auth_lock = threading.Lock()
         self._token: Metadata = None
@@ -126,8 +130,7 @@ class GrpcConnection:
         """Raised by every request."""
         self._relay_lock = threading.Lock()
         self._relay: Relay | None = None
-        self._closed = False
-        self._client = Client(target)
+        self._client = self.tasks.own(Client(target), Client.close)
         if target.tls is not None and needs_relay(target.tls):
             self._switch_to_relay()
         self._answered_at = 0.0
@@ -166,10 +169,11 @@ class GrpcConnection:
             return result
         return self._send(name, path, fields, timeout, deadline, self._authenticate(token, deadline, timeout))
 
-    def stream(self, method: Method, request: Callable[[], Any], timeout: float) -> Iterator[Any]:
+    def stream(self, path: str, method: Method, request: Callable[[], Any], timeout: float) -> Iterator[Any]:
         """Yield the responses of a streaming method. The timeout covers the whole stream.
 
         Args:
+            path: service and method, for the log.
             request: returns the request, or an iterator of requests. Called again for a retry.
         """
         deadline = time.monotonic() + timeout
@@ -181,9 +185,10 @@ class GrpcConnection:
             except ValueError:
                 raise self._closed_error() from None
             try:
-                for response in responses:
-                    started = True
-                    yield response
+                with self.logged(path):
+                    for response in responses:
+                        started = True
+                        yield response
             except grpc.RpcError as exc:
                 if not started and self._retry_through_relay(client, exc):
                     continue
@@ -205,12 +210,18 @@ class GrpcConnection:
 
     def close(self) -> None:
         self._login.connections.discard(self)
-        self.disconnects.close()
-        with self._relay_lock:
-            self._closed = True
-        self._client.close()
-        if self._relay:
-            self._relay.close()
+        self.tasks.close()
+
+    @contextmanager
+    def logged(self, path: str) -> Iterator[None]:
+        """Log a request or a stream with its status code. The details of an error can contain a key."""
+        with timed(_LOG, f"{self.target.log_name} {path}") as call:
+            try:
+                yield
+                call.outcome = "OK"
+            except (grpc.RpcError, GeneratorExit) as exc:
+                call.outcome = "closed" if isinstance(exc, GeneratorExit) else exc.code().name
+                raise
 
     def error(self, exc: Any, timeout: float) -> EtcdError:
         """Convert a gRPC error to an EtcdError, and update the state of the connection."""
@@ -233,7 +244,8 @@ class GrpcConnection:
     ) -> Any:
         request, client = getattr(etcdrpc, f"{name}Request")(**fields), self._usable_client()
         try:
-            response = client.method(name, path)(request, timeout=_remaining(deadline), metadata=token)
+            with self.logged(path):
+                response = client.method(name, path)(request, timeout=_remaining(deadline), metadata=token)
         except grpc.RpcError as exc:
             if not self._retry_through_relay(client, exc):
                 raise self.error(exc, timeout) from None
@@ -267,7 +279,7 @@ class GrpcConnection:
 
     def _switch_to_relay(self) -> None:
         with self._relay_lock:
-            if self._relay is not None or self._closed:
+            if self._relay is not None or self.tasks.closed.is_set():
                 return
             try:
                 self._relay = Relay(self.target)
@@ -279,6 +291,8 @@ class GrpcConnection:
                 return
             direct = self._client
             self._client = Client(replace(self.target, address=self._relay.address, tls=None))
+        self.tasks.own(self._relay, Relay.close)
+        self.tasks.own(self._client, Client.close)
         direct.close()
 
     @property
@@ -362,6 +376,7 @@ class GrpcConnection:
                 request.add_done_callback(self._keepalive_request_done)
 
     def _keepalive_request_done(self, request: Any) -> None:
+        _LOG.debug("%s Maintenance/Status as a keepalive: %s", self.target.log_name, request.code().name)
         if request.code() is grpc.StatusCode.UNAVAILABLE:
             self.disconnects.broken()
 

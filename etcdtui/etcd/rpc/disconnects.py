@@ -11,13 +11,14 @@ import selectors
 import socket
 import ssl
 import threading
-import time
 from collections.abc import Callable
+from functools import partial
 
 from etcdtui.debug_log import suppress
 from etcdtui.etcd.access import Target
 from etcdtui.etcd.rpc.tls import connect
-from etcdtui.shared_threads import SHARED
+from etcdtui.etcd.sockets import IoTasks, shut_down
+from etcdtui.tasks import Tasks
 
 _PREFACE = b"PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n"
 _SETTINGS, _PING, _GOAWAY = 4, 6, 7
@@ -32,9 +33,9 @@ def _frame(kind: int, flags: int = 0, payload: bytes = b"") -> bytes:
 class IdleConnection:
     """Just enough HTTP/2 (RFC 9113) to keep a connection open. Raises OSError or ValueError."""
 
-    def __init__(self, target: Target) -> None:
+    def __init__(self, target: Target, tasks: IoTasks) -> None:
         # The certificate is not verified because no secret is sent and no response is trusted.
-        self.socket = connect(target)
+        self.socket = connect(target, tasks)
         self._buffer = b""
         self._has_settings = False
 
@@ -72,29 +73,28 @@ class IdleConnection:
 
 
 class _Watcher:
-    """Watches all idle connections in one thread."""
+    """Watches all idle connections in one task, which exits with the last connection."""
 
     def __init__(self) -> None:
         self._lock = threading.Lock()
+        self._tasks = Tasks("etcd")
         self._selector: selectors.BaseSelector | None = None
 
-    def watch(self, connection: IdleConnection, on_close: Callable[[], None]) -> None:
+    def watch(self, connection: IdleConnection, on_close: Callable[[], object]) -> None:
         """Call `on_close`, which must not block, when the server closes the connection."""
-        with self._lock:
-            if self._selector is None:
-                self._selector = selectors.DefaultSelector()
-                threading.Thread(
-                    target=self._run, args=(self._selector,), name="etcdtui-ends", daemon=True
-                ).start()
         # OpenSSL may have buffered data already, in which case the socket would not become readable.
-        if connection.is_open():
-            self._selector.register(connection.socket, selectors.EVENT_READ, (connection, on_close))
-        else:
+        if not connection.is_open():
             connection.socket.close()
             on_close()
+            return
+        with self._lock:
+            is_first = self._selector is None
+            self._selector = selector = self._selector or selectors.DefaultSelector()
+            selector.register(connection.socket, selectors.EVENT_READ, (connection, on_close))
+        if is_first:
+            self._tasks.spawn("disconnects", partial(self._run, selector))
 
-    @staticmethod
-    def _run(selector: selectors.BaseSelector) -> None:
+    def _run(self, selector: selectors.BaseSelector) -> None:
         while True:
             for key, _ in selector.select():
                 connection, on_close = key.data
@@ -102,6 +102,11 @@ class _Watcher:
                     selector.unregister(connection.socket)
                     connection.socket.close()
                     on_close()
+            with self._lock:
+                if not selector.get_map():
+                    self._selector = None
+                    selector.close()
+                    return
 
 
 WATCHER = _Watcher()
@@ -114,12 +119,12 @@ _MIN_RECONNECT_DELAY, _MAX_RECONNECT_DELAY = 0.2, 600.0
 class Disconnects:
     """Runs callbacks in a shared thread whenever an established connection to an endpoint is lost."""
 
-    def __init__(self, target: Target) -> None:
+    def __init__(self, target: Target, tasks: IoTasks) -> None:
         self._target = target
+        self._tasks = tasks
         self._lock = threading.Lock()
         self._callbacks: tuple[Callable[[], None], ...] = ()
         self._answered = False
-        self._closed = False
         self._watching = False
         """True while the idle connection is open or connecting, and during the reconnect delay."""
         self._connection: socket.socket | None = None
@@ -139,31 +144,23 @@ class Disconnects:
 
     def broken(self) -> None:
         """Record that a request lost its connection, and close the idle connection, which may be dead too."""
-        if (connection := self._connection) is not None:
-            with suppress(OSError):
-                # This wakes the watcher thread. SSLSocket.shutdown would free TLS state that the thread uses.
-                socket.socket.shutdown(connection, socket.SHUT_RDWR)
-
-    def close(self) -> None:
-        """Stop watching, without waiting for a running callback."""
-        self._closed = True
-        self.broken()
+        shut_down(self._connection)
 
     def _watch(self) -> None:
         with self._lock:
-            if self._watching or self._closed or not (self._answered and self._callbacks):
+            if self._watching or not (self._answered and self._callbacks):
                 return
             self._watching = True
-        SHARED.run(self._connect)
+        self._tasks.schedule("idle connection", self._connect)
 
     def _connect(self) -> None:
         idle = None
         with suppress(OSError, ValueError):
-            idle = IdleConnection(self._target)
-            # Store the socket before checking `_closed`, so that a concurrent `close` cannot miss it.
+            idle = IdleConnection(self._target, self._tasks)
             self._connection = idle.socket
-            if not self._closed and idle.handshake():
-                WATCHER.watch(idle, lambda: SHARED.run(lambda: self._disconnected(_MIN_RECONNECT_DELAY)))
+            if idle.handshake():
+                report = partial(self._disconnected, _MIN_RECONNECT_DELAY)
+                WATCHER.watch(idle, partial(self._tasks.schedule, "disconnected", report))
                 return
         if idle is not None:
             idle.socket.close()
@@ -175,11 +172,11 @@ class Disconnects:
         self._connection = None
         self._answered = False
         for callback in self._callbacks:
-            if self._closed:
+            if self._tasks.closed.is_set():
                 return
             callback()
         self._delay = delay
-        SHARED.run_at(time.monotonic() + delay, self._reconnect)
+        self._tasks.schedule("reconnect", self._reconnect, delay)
 
     def _reconnect(self) -> None:
         with self._lock:

@@ -101,13 +101,16 @@ class Endpoint:
             yield etcdrpc.WatchRequest(create_request=etcdrpc.WatchCreateRequest(**fields))
             ended()
 
-        return self._grpc.stream(watch_method, requests, ENDLESS_STREAM_TIMEOUT)
+        return self._grpc.stream("Watch/Watch", watch_method, requests, ENDLESS_STREAM_TIMEOUT)
 
     def keep_alive(self, lease: int, timeout: float) -> Any:
         """Renew a lease once and return the protobuf response. Its TTL is 0 if the lease has expired."""
         request = etcdrpc.LeaseKeepAliveRequest(ID=lease)
         responses = self._grpc.stream(
-            lambda client: client.leasestub.LeaseKeepAlive, lambda: iter([request]), timeout
+            "Lease/LeaseKeepAlive",
+            lambda client: client.leasestub.LeaseKeepAlive,
+            lambda: iter([request]),
+            timeout,
         )
         return next(responses, etcdrpc.LeaseKeepAliveResponse())
 
@@ -120,7 +123,7 @@ class Endpoint:
         def from_metrics() -> EndpointStatus | None:
             from etcdtui.etcd.rpc.metrics import status_without_leader
 
-            return status_without_leader(self.target, timeout / 2)
+            return status_without_leader(self.target, timeout / 2, self._grpc.tasks)
 
         response = self._grpc.call("Status", READS["Status"], {}, timeout, fallback=from_metrics)
         return response if isinstance(response, EndpointStatus) else messages.endpoint_status(response)
@@ -201,7 +204,10 @@ class Endpoint:
 
     def snapshot(self, timeout: float) -> Iterator[bytes]:
         responses = self._grpc.stream(
-            lambda client: client.maintenancestub.Snapshot, etcdrpc.SnapshotRequest, timeout
+            "Maintenance/Snapshot",
+            lambda client: client.maintenancestub.Snapshot,
+            etcdrpc.SnapshotRequest,
+            timeout,
         )
         return (response.blob for response in responses)
 
@@ -215,7 +221,7 @@ class Endpoint:
         if self._metrics is None or self._metrics.target != target:
             if self._metrics is not None:
                 self._metrics.close()
-            self._metrics = MetricsConnection(target)
+            self._metrics = MetricsConnection(target, self._grpc.tasks)
         try:
             return self._metrics.read(timeout)
         except (OSError, HTTPException, ValueError) as error:
@@ -227,18 +233,21 @@ class Endpoint:
     def v2_values(self, directory: str, timeout: float) -> dict[str, str]:
         from etcdtui.etcd.rpc.metrics import read_v2_values
 
-        return read_v2_values(self.target, directory, timeout)
+        return read_v2_values(self.target, self._grpc.tasks, directory, timeout)
 
     def http_request(self, path: str, body: bytes | None, timeout: float) -> tuple[int, str]:
         from etcdtui.etcd.rpc.metrics import request
 
-        return request(self.target, path, body, timeout)
+        return request(self.target, self._grpc.tasks, path, body, timeout)
 
     def certificate(self, timeout: float) -> bytes:
         if self.target.tls is None:
             return b""
         try:
-            with connect(self.target, timeout, "http/1.1") as connection:
+            with (
+                self._grpc.logged("TLS handshake"),
+                connect(self.target, self._grpc.tasks, timeout, "http/1.1") as connection,
+            ):
                 return cast("SSLSocket", connection).getpeercert(binary_form=True) or b""
         except (OSError, ValueError) as error:
             raise Unreachable(
@@ -250,8 +259,6 @@ class Endpoint:
 
     def close(self) -> None:
         self._grpc.close()
-        if self._metrics is not None:
-            self._metrics.close()
 
     def put(self, key: bytes, value: bytes, timeout: float, *, lease: int = 0) -> int:
         return int(self.change("Put", timeout, key=key, value=value, lease=lease).header.revision)

@@ -10,20 +10,25 @@ import contextlib
 import io
 import re
 import socket
+import threading
 import time
 import zlib
 from http import HTTPStatus
 from http.client import BadStatusLine, HTTPConnection, HTTPException, RemoteDisconnected, UnknownProtocol
 from typing import Any, cast
 
+from etcdtui.debug_log import logger, timed
 from etcdtui.errors import NotPermitted, Refused
 from etcdtui.etcd.access import Target
 from etcdtui.etcd.rpc.tls import connect
+from etcdtui.etcd.sockets import IoTasks
 from etcdtui.etcd.values import MetricsResponse
 from etcdtui.model.cluster import EndpointStatus
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import read_json
 
+_LOG = logger("etcd")
+_V2_KEYS = "/v2/keys"
 _SAMPLE = re.compile(
     rb'^(etcd_(?:server|mvcc|debugging_mvcc)_\w+)(?:\{\w+="([^"]*)"\})? (\S+)$', re.MULTILINE
 )
@@ -37,13 +42,15 @@ def describe_error(error: Exception) -> str:
     return sanitize(getattr(error, "strerror", None) or str(error), 160) or type(error).__name__
 
 
-def status_without_leader(target: Target, timeout: float) -> EndpointStatus | None:
+def status_without_leader(
+    target: Target, timeout: float, tasks: IoTasks | None = None
+) -> EndpointStatus | None:
     """Return the status of a member that has no leader. The cluster ID and the raft term are 0.
 
     Return None if the member has a leader or its metrics cannot be read in time.
     """
     try:
-        with contextlib.closing(MetricsConnection(target.for_metrics())) as connection:
+        with contextlib.closing(MetricsConnection(target.for_metrics(), tasks or IoTasks(""))) as connection:
             matches = _SAMPLE.findall(connection.read(timeout).metrics)
         samples = {name: (label, value) for name, label, value in matches}
 
@@ -77,15 +84,26 @@ RECONNECT_INTERVAL = 3600.0
 class MetricsConnection:
     """A keep-alive HTTP connection to the /metrics of an endpoint, or to another path. Not thread-safe."""
 
-    def __init__(self, target: Target, path: str = "/metrics") -> None:
-        self.target, self._path = target, path
+    def __init__(self, target: Target, tasks: IoTasks, path: str = "/metrics") -> None:
+        self.target, self._tasks, self._path = target, tasks, path
         self.status = 0
         """The HTTP status of the last response."""
         self._http = HTTPConnection("etcd")
         self._opened = 0.0
+        self._in_use = threading.RLock()
+        """Keeps another thread from closing the socket, whose number could be reused during a read."""
+        tasks.own(self, MetricsConnection.close)
 
     def read(self, timeout: float) -> MetricsResponse:
         """Return the metrics and the certificate. Raises OSError, HTTPException or ValueError."""
+        try:
+            with self._in_use:
+                return self._read_with_retry(timeout)
+        finally:
+            if self._tasks.closed.is_set():
+                self.close()
+
+    def _read_with_retry(self, timeout: float) -> MetricsResponse:
         deadline = time.monotonic() + timeout
         if time.monotonic() - self._opened > RECONNECT_INTERVAL:
             self.close()
@@ -100,17 +118,23 @@ class MetricsConnection:
         return self._read(timeout, deadline)
 
     def close(self) -> None:
-        """Close the connection; the next `read` reconnects."""
-        self._http.close()
+        """Close the connection unless another thread is reading. The next `read` reconnects."""
+        if self._in_use.acquire(blocking=False):
+            self._http.close()
+            self._in_use.release()
 
     def _read(self, timeout: float, deadline: float) -> MetricsResponse:
         try:
-            if self._http.sock is None:
-                self._http.sock = _DeadlineSocket(connect(self.target, timeout, "http/1.1", verify=True))
-                self._opened = time.monotonic()
-            cast(_DeadlineSocket, self._http.sock).deadline = deadline
-            self._http.request("GET", self._path, headers={"Accept-Encoding": "gzip"})
-            answer = self._http.getresponse()
+            with _logged(self.target, "GET", self._path) as call:
+                if self._http.sock is None:
+                    self._http.sock = _DeadlineSocket(
+                        connect(self.target, self._tasks, timeout, "http/1.1", verify=True)
+                    )
+                    self._opened = time.monotonic()
+                cast(_DeadlineSocket, self._http.sock).deadline = deadline
+                self._http.request("GET", self._path, headers={"Accept-Encoding": "gzip"})
+                answer = self._http.getresponse()
+                call.outcome = f"HTTP {answer.status}"
             self.status, body = answer.status, b""
             while part := answer.read1(1 << 16):
                 body += part
@@ -128,15 +152,22 @@ class MetricsConnection:
             raise
 
 
-def request(target: Target, path: str, body: bytes | None, timeout: float) -> tuple[int, str]:
+def _logged(target: Target, method: str, path: str) -> timed:
+    """The path of a v2 request contains a key, which is left out."""
+    return timed(_LOG, f"{target.log_name} {method} {_V2_KEYS if path.startswith(_V2_KEYS) else path}")
+
+
+def request(target: Target, tasks: IoTasks, path: str, body: bytes | None, timeout: float) -> tuple[int, str]:
     """See `EtcdReader.http_request`."""
-    with contextlib.closing(HTTPConnection("localhost")) as http:
+    method = "GET" if body is None else "POST"
+    with _logged(target, method, path) as call, contextlib.closing(HTTPConnection("localhost")) as http:
         try:
-            http.sock = connection = _DeadlineSocket(connect(target, timeout, "http/1.1", verify=True))
+            http.sock = connection = _DeadlineSocket(connect(target, tasks, timeout, "http/1.1", verify=True))
             connection.deadline = time.monotonic() + timeout
-            http.request("GET" if body is None else "POST", path, body)
+            http.request(method, path, body)
             response = http.getresponse()
             text = response.read(400).decode(errors="replace").strip()
+            call.outcome = f"HTTP {response.status}"
             return response.status, text if _is_text(text) else "(binary data)"
         except (OSError, HTTPException, ValueError) as error:
             raise Refused(f"{target.url}: no HTTP response: {describe_error(error)}") from None
@@ -147,9 +178,11 @@ def _is_text(text: str) -> bool:
     return "\ufffd" not in sanitize(text[:-1])
 
 
-def read_v2_values(target: Target, directory: str, timeout: float) -> dict[str, str]:
+def read_v2_values(target: Target, tasks: IoTasks, directory: str, timeout: float) -> dict[str, str]:
     """List keys with the v2 API, which uses HTTP and JSON. See `EtcdReader.v2_values`."""
-    with contextlib.closing(MetricsConnection(target, f"/v2/keys{directory}?recursive=true")) as connection:
+    with contextlib.closing(
+        MetricsConnection(target, tasks, f"{_V2_KEYS}{directory}?recursive=true")
+    ) as connection:
         try:
             values, nodes = {}, [read_json(connection.read(timeout).metrics)["node"]]
             while nodes:

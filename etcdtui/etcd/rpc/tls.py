@@ -13,7 +13,15 @@ from urllib.parse import urlsplit
 
 from etcdtui.debug_log import suppress
 from etcdtui.etcd.access import ClientTls, Target
-from etcdtui.etcd.sockets import Listener, address_of, delete_directory, make_directory, new_path, relay
+from etcdtui.etcd.sockets import (
+    IoTasks,
+    Listener,
+    address_of,
+    delete_directory,
+    make_directory,
+    new_path,
+    relay,
+)
 
 CONNECT_TIMEOUT = 5.0
 
@@ -48,11 +56,17 @@ def needs_relay(tls: ClientTls) -> bool:
 
 
 def connect(
-    target: Target, timeout: float = CONNECT_TIMEOUT, protocol: str = "h2", *, verify: bool = False
+    target: Target,
+    tasks: IoTasks,
+    timeout: float = CONNECT_TIMEOUT,
+    protocol: str = "h2",
+    *,
+    verify: bool = False,
 ) -> socket.socket:
     """Connect to the endpoint, with TLS if the target uses it. Raises OSError or ValueError.
 
     Args:
+        tasks: closing them shuts the connection down, also while it is being opened.
         timeout: applies to the connection attempt, the handshake, and each later read and write.
         protocol: the protocol to offer with ALPN.
         verify: whether to verify the server's certificate, unless the target disables verification. Required
@@ -60,17 +74,24 @@ def connect(
     """
     tls = target.tls
     context = _context(tls, protocol, verify=verify and tls.verify) if tls is not None else None
-    if is_unix(target):
-        connection = socket.socket(socket.AF_UNIX)
-        connection.settimeout(timeout)
-        connection.connect(target.address.removeprefix("unix:"))
-    else:
-        host, _, port = target.address.rpartition(":")
-        connection = socket.create_connection((host.strip("[]"), int(port)), timeout)
-        connection.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+    connection = _open_socket(target, tasks, timeout)
     if context is None:
         return connection
-    return context.wrap_socket(connection, server_hostname=server_name(target) or None)
+    name = server_name(target) or None
+    secure = tasks.own(context.wrap_socket(connection, server_hostname=name, do_handshake_on_connect=False))
+    try:
+        secure.do_handshake()
+    except BaseException:
+        secure.close()
+        raise
+    return secure
+
+
+def _open_socket(target: Target, tasks: IoTasks, timeout: float) -> socket.socket:
+    if is_unix(target):
+        return tasks.connect(target.address.removeprefix("unix:"), timeout)
+    host, _, port = target.address.rpartition(":")
+    return tasks.connect((host.strip("[]"), int(port)), timeout)
 
 
 def _context(tls: ClientTls, protocol: str, *, verify: bool) -> ssl.SSLContext:
@@ -106,14 +127,13 @@ class Relay:
         self.address = address_of(self._listener.path)
 
     def close(self) -> None:
-        """Stop accepting connections. Open connections close with the gRPC channel."""
         self._listener.close()
         delete_directory(self._directory)
 
     def _serve(self, local: socket.socket) -> None:
         with local:
             try:
-                with connect(self._target, verify=True) as remote:
+                with connect(self._target, self._listener.tasks, verify=True) as remote:
                     self.error = ""
                     relay(local, remote)
             except (OSError, ValueError) as error:

@@ -44,7 +44,7 @@ class Watches:
         watch = StreamedWatch(self._connection, request, self._forget)
         with self._lock:
             self._open.add(watch)
-        return watch
+        return self._connection.tasks.own(watch, StreamedWatch.interrupt)
 
     def _forget(self, watch: StreamedWatch) -> None:
         with self._lock:
@@ -74,12 +74,13 @@ class StreamedWatch:
 
     def __iter__(self) -> Iterator[KeyEvents]:
         try:
-            for answer in self._call:
-                if answer.canceled:
-                    reason = _COMPACTED if answer.compact_revision else answer.cancel_reason
-                    raise explain("UNKNOWN", reason, self._connection.target, 0)
-                events = tuple(map(_event, answer.events))
-                yield KeyEvents(answer.header.revision, events, answer.fragment)
+            with self._connection.logged("Watch/Watch"):
+                for answer in self._call:
+                    if answer.canceled:
+                        reason = _COMPACTED if answer.compact_revision else answer.cancel_reason
+                        raise explain("UNKNOWN", reason, self._connection.target, 0)
+                    events = tuple(map(_event, answer.events))
+                    yield KeyEvents(answer.header.revision, events, answer.fragment)
         except grpc.RpcError as exc:
             if self._interrupted:
                 raise Unreachable(f"{self._connection.target.url} closed the watch") from None
@@ -89,7 +90,7 @@ class StreamedWatch:
             self.close()
 
     def interrupt(self) -> None:
-        """Cancel the watch because its member is stopping. The consumer gets an error."""
+        """Cancel the watch because its member stops or its connection closes. The consumer gets an error."""
         self._interrupted = True
         self.close()
 

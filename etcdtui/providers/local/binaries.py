@@ -14,6 +14,7 @@ from etcdtui import paths
 from etcdtui.errors import ProviderError
 from etcdtui.model.releases.versions import version_key
 from etcdtui.model.text import sanitize
+from etcdtui.providers.child_process import run_program
 from etcdtui.providers.local.cluster_file import JsonFile, write_json
 from etcdtui.suggestions import Command
 
@@ -87,11 +88,7 @@ def version_of(path: Path) -> str:
     """Return the version that ``etcd --version`` prints. Raises ProviderError if it fails or is not etcd."""
     environment = {key: value for key, value in os.environ.items() if not key.startswith("ETCD_")}
     try:
-        result = subprocess.run(
-            [str(path), "--version"],
-            capture_output=True, text=True, errors="replace", timeout=10, check=False,
-            env=environment, stdin=subprocess.DEVNULL,
-        )  # fmt: skip
+        result = run_program([str(path), "--version"], 10, env=environment)
     except OSError as error:
         raise ProviderError(f"{path}: cannot run: {error.strerror}", _how_to_install()) from None
     except subprocess.TimeoutExpired:

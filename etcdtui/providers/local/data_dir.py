@@ -7,7 +7,6 @@ import json
 import os
 import shlex
 import shutil
-import signal
 import subprocess
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
@@ -25,6 +24,7 @@ from etcdtui.model.releases.versions import minor_version
 from etcdtui.model.settings.arguments import of_argv
 from etcdtui.model.settings.effective import resolve
 from etcdtui.paths import replace_file
+from etcdtui.providers.child_process import run_program
 from etcdtui.providers.local.binaries import Binary
 from etcdtui.providers.local.cluster import DIRECTORY_LOCK_TIMEOUT, LocalCluster
 from etcdtui.providers.local.cluster_file import JsonFile, locked
@@ -71,18 +71,14 @@ class LocalData(RecoverableData):
         self, argv: Sequence[str], timeout: float, stdin: bytes = b"", fds: Sequence[int] = ()
     ) -> Output:
         # Use a separate process group, so that an etcd started by a script is terminated with it.
-        with os_errors(NodeError, f"{self.node}: {argv[0]}"), subprocess.Popen(
-            argv, stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE,
-            env=tool_environment(), start_new_session=True, pass_fds=fds,
-        ) as child:  # fmt: skip
-            try:
-                out, err = child.communicate(stdin, timeout)
-            except subprocess.TimeoutExpired:
-                raise NodeError(f"{self.node}: {argv[0]} did not finish within {timeout:g} s") from None
-            finally:
-                if child.poll() is None:
-                    os.killpg(child.pid, signal.SIGTERM)
-        return Output(child.returncode, out.decode(errors="replace"), err.decode(errors="replace"))
+        try:
+            with os_errors(NodeError, f"{self.node}: {argv[0]}"):
+                result = run_program(
+                    argv, timeout, stdin, env=tool_environment(), start_new_session=True, pass_fds=fds
+                )
+        except subprocess.TimeoutExpired:
+            raise NodeError(f"{self.node}: {argv[0]} did not finish within {timeout:g} s") from None
+        return Output(result.returncode, result.stdout, result.stderr)
 
     def call_tool(self, argv: Sequence[str], timeout: float) -> Output:
         # The tool inherits the lock. If the console is killed, no second restore writes to the same files.
@@ -305,9 +301,7 @@ class LocalArchive:
         argv = script(v2store.SCRIPT, tool, str(data), str(data / "member" / "wal"))
 
         def perform() -> str:
-            result = subprocess.run(
-                argv, capture_output=True, text=True, errors="replace", check=False, timeout=v2store.TIMEOUT
-            )
+            result = run_program(argv, v2store.TIMEOUT)
             return v2store.judge(node, result.returncode, result.stdout)
 
         return Operation(f"run `etcdutl check v2store` on a copy of {data}", perform, (shlex.join(argv),))

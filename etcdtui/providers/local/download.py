@@ -12,9 +12,9 @@ import signal
 import sys
 import tarfile
 import tempfile
-import threading
 import time
 import urllib.request
+from concurrent import futures
 from pathlib import Path
 
 from etcdtui import paths
@@ -22,6 +22,7 @@ from etcdtui.errors import ProviderError
 from etcdtui.model.releases.versions import OLDEST_PATCHED, known_defect, parse_version
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.providers.local.binaries import find_etcd
+from etcdtui.tasks import Tasks
 
 RELEASE = "3.6.17"
 """The newest 3.6 release. When you change it, also update `SHA256` from the release's SHA256SUMS."""
@@ -50,14 +51,14 @@ class Download:
         """Expected size in bytes, or 0 if the server sent no Content-Length."""
         self.error = ""
         self._url = url
-        self._thread = threading.Thread(target=self._read, daemon=True)
-        self._thread.start()
+        self._tasks = Tasks("demo")
+        self._done = self._tasks.spawn("download", self._read)
 
     def _read(self) -> None:
         try:
             with urllib.request.urlopen(self._url, timeout=SILENCE_TIMEOUT) as answer:  # noqa: S310
                 self.size = int(answer.headers.get("Content-Length") or 0)
-                while part := answer.read(1 << 16):
+                while not self._tasks.closed.is_set() and (part := answer.read(1 << 16)):
                     self.data += part
                     if len(self.data) > MAX_ARCHIVE_BYTES:
                         raise ValueError("the archive is too large")
@@ -68,13 +69,14 @@ class Download:
         """Show the progress until the download finishes, and return the archive. Raises ProviderError."""
         began = moved = time.monotonic()
         seen = 0
-        while self._thread.is_alive():
-            self._thread.join(0.2)
+        while not self._done.done():
+            futures.wait([self._done], 0.2)
             now = time.monotonic()
             if len(self.data) > seen:
                 seen, moved = len(self.data), now
             _show_progress(seen, self.size)
             if now - moved > patience or now - began > limit:
+                self._tasks.close()
                 raise ProviderError("the server is too slow")
         if self.error:
             raise ProviderError(self.error)

@@ -13,13 +13,14 @@ from pathlib import Path
 
 import psutil
 
-from etcdtui.debug_log import suppress
+from etcdtui.debug_log import suppress, timed
 from etcdtui.errors import NodeError, ProviderError
 from etcdtui.model.cluster import Node, RunState
 from etcdtui.model.formats import require_known_format
 from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.model.text import sanitize
 from etcdtui.polling import attempts
+from etcdtui.providers.child_process import LOG
 from etcdtui.providers.local import logs, ports
 from etcdtui.providers.local.cluster_file import JsonFile, NodeSpec, locked, write_json
 
@@ -60,7 +61,7 @@ def spawn(argv: Sequence[str], log: Path, data_dir: Path) -> tuple[subprocess.Po
         for key, value in os.environ.items()
         if not key.startswith("ETCD_") or key == "ETCD_UNSUPPORTED_ARCH"
     }
-    with log.open("ab") as stream:
+    with timed(LOG, f"start of {argv[0]} for {log.stem}") as call, log.open("ab") as stream:
         child = subprocess.Popen(
             list(argv),
             stdin=subprocess.DEVNULL,
@@ -71,6 +72,7 @@ def spawn(argv: Sequence[str], log: Path, data_dir: Path) -> tuple[subprocess.Po
             close_fds=True,
             start_new_session=True,
         )
+        call.outcome = f"pid {child.pid}"
     # This cannot fail: a child that has exited stays a zombie until this module reaps it.
     process = psutil.Process(child.pid)
     created = process.create_time()

@@ -13,6 +13,7 @@ from etcdtui.debug_log import suppress
 from etcdtui.model.settings.arguments import of_argv
 from etcdtui.model.settings.effective import listen_addresses, resolve
 from etcdtui.model.settings.tls import FILE_KINDS
+from etcdtui.providers.child_process import run_program
 from etcdtui.providers.settings.node_config import (
     NodeConfig,
     TlsFile,
@@ -34,8 +35,7 @@ def read_config(argv: Sequence[str], cluster_file: Path, *, check_flags: bool) -
     if check_flags:
         with suppress(OSError, subprocess.TimeoutExpired):
             command = [argv[0], "--version", *argv[1:]]
-            result = subprocess.run(command, capture_output=True, check=False, timeout=FLAG_CHECK_TIMEOUT)
-            problems += flag_problems(result.stderr.decode(errors="replace"), where)
+            problems += flag_problems(run_program(command, FLAG_CHECK_TIMEOUT).stderr, where)
     files = {
         name: _read(cluster_file.parent / path, is_key=FILE_KINDS[name] == "key")
         for name, path in tls_paths(settings).items()

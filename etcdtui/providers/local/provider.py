@@ -7,18 +7,19 @@ import shlex
 import signal
 import subprocess
 from collections.abc import Callable, Iterator, Sequence
-from concurrent.futures import ThreadPoolExecutor
 from functools import partial
 from pathlib import Path
 
 from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, ProviderError, os_errors
 from etcdtui.etcd.api import EtcdWriter
+from etcdtui.etcd.sockets import IoTasks
 from etcdtui.model.cluster import ClusterState, Node
 from etcdtui.model.health import Finding
 from etcdtui.model.releases.versions import version_key
 from etcdtui.polling import wait_until
 from etcdtui.providers.base import Provider
+from etcdtui.providers.child_process import run_program
 from etcdtui.providers.endpoints import target
 from etcdtui.providers.inspection import NodeAccess
 from etcdtui.providers.local import logs
@@ -38,6 +39,7 @@ from etcdtui.providers.local.provisioning import LocalProvisioning
 from etcdtui.providers.local.reconfigure import LocalSettings
 from etcdtui.providers.parts.reading import Inspector, Observer
 from etcdtui.providers.settings.node_config import NodeConfig
+from etcdtui.tasks import Tasks
 
 STARTUP_FAILURE_WINDOW = 0.3
 """Seconds within which etcd usually exits if it cannot start, e.g. with a bad flag or damaged data."""
@@ -99,7 +101,7 @@ class LocalProvider(Provider, Observer):
             try_settings=settings.try_settings,
             inspect_data=data.inspect_data,
         )
-        self._closing = False
+        self._tasks = IoTasks(self.name)
 
     def place(self) -> str:
         """Identify the cluster by its random token."""
@@ -128,10 +130,10 @@ class LocalProvider(Provider, Observer):
     def node_access(self, node: str) -> NodeAccess:
         def run(argv: Sequence[str], timeout: float) -> str:
             try:
-                result = subprocess.run(argv, input=b"", capture_output=True, check=False, timeout=timeout)
+                result = run_program(argv, timeout, tasks=self._tasks, start_new_session=True)
             except subprocess.TimeoutExpired:
                 raise NodeError(f"{node}: its probes timed out") from None
-            return (result.stdout + result.stderr).decode(errors="replace")
+            return result.stdout + result.stderr
 
         pid = next((own.pid for own in self.nodes() if own.name == node), None)
         log = shlex.join(["tail", "-n", "100", str(self._cluster.nodes[node].log)])
@@ -188,8 +190,10 @@ class LocalProvider(Provider, Observer):
 
         # Start the nodes in another thread. In the main thread, a signal could raise an exception between
         # starting a process and recording its pid. Leaving the block waits for the thread.
-        with ThreadPoolExecutor(max_workers=1) as pool:
-            started = pool.submit(self._cluster.start, node, lambda: self._closing, note).result()
+        with Tasks(self.name) as tasks:
+            started = tasks.submit(
+                "start", partial(self._cluster.start, node, self._tasks.closed.is_set, note)
+            ).result()
         self.notes += tuple(map(str, started.lost_data))
         return started.errors | self._cluster.ended_early(started, settle)
 
@@ -212,7 +216,7 @@ class LocalProvider(Provider, Observer):
 
     def close(self, stop: bool = False) -> None:
         """Prevent further node starts and, if `stop` is set, shut down. Safe to call repeatedly."""
-        self._closing = True
+        self._tasks.close()
         if stop:
             self.shutdown()
 
@@ -227,7 +231,7 @@ class LocalProvider(Provider, Observer):
 
         Returns the stopped nodes. Raises ProviderError if a process is still running after SIGKILL.
         """
-        self._closing = True
+        self._tasks.close()
         with contextlib.ExitStack() as stack:
             # Taking the lock waits for a start in another thread, so that its process is stopped too. If the
             # directory is gone or stays locked, the processes are stopped anyway.

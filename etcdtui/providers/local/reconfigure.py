@@ -6,7 +6,6 @@ import contextlib
 import os
 import shutil
 import stat
-import subprocess
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from pathlib import Path
@@ -18,6 +17,7 @@ from etcdtui.errors import NodeError, os_errors
 from etcdtui.model.settings.arguments import changed_flags, of_argv, parse_flags
 from etcdtui.model.settings.effective import Launch
 from etcdtui.model.settings.setting import Changes, Setting
+from etcdtui.providers.child_process import run_program
 from etcdtui.providers.local.cluster import DIRECTORY_LOCK_TIMEOUT, LocalCluster
 from etcdtui.providers.local.cluster_file import CLUSTER_FILE, JsonFile, locked, write_json
 from etcdtui.providers.settings.node_files import MIN_FREE_BYTES, FileEdit, mode_of_new_file
@@ -133,10 +133,8 @@ class LocalSettings(LocalFiles):
             return ""
 
         def run(script: bytes) -> str:
-            result = subprocess.run(
-                ["/bin/sh", "-c", SHELL], input=script, cwd=self.directory, capture_output=True, check=False
-            )
-            return (result.stdout or result.stderr).decode(errors="replace")
+            result = run_program(["/bin/sh", "-c", SHELL], None, script, cwd=self.directory)
+            return result.stdout or result.stderr
 
         return run_trial(self._cluster.command(node)[0], launch, changes, run)
 

@@ -1,0 +1,54 @@
+"""Runs a program on this machine, and logs its name, duration and exit code."""
+
+from __future__ import annotations
+
+import os
+import signal
+import subprocess
+from collections.abc import Sequence
+from typing import TYPE_CHECKING, Any
+
+from etcdtui.debug_log import logger, timed
+from etcdtui.providers.script import Script
+
+if TYPE_CHECKING:
+    from etcdtui.etcd.sockets import IoTasks
+
+LOG = logger("local")
+
+
+def program_name(argv: Sequence[str]) -> str:
+    """Name a program and its script for the log. The other arguments can be secret."""
+    return " ".join((argv[0], *(word.name for word in argv if isinstance(word, Script))))
+
+
+def run_program(
+    argv: Sequence[str],
+    timeout: float | None,
+    stdin: bytes = b"",
+    tasks: IoTasks | None = None,
+    **options: Any,
+) -> subprocess.CompletedProcess[str]:
+    """Run a program and capture its output. Raises OSError or subprocess.TimeoutExpired.
+
+    Args:
+        tasks: closing them stops the program.
+        options: for `subprocess.Popen`. With ``start_new_session``, the program's children stop with it.
+    """
+
+    def stop(child: subprocess.Popen[bytes]) -> None:
+        if not options.get("start_new_session"):
+            child.kill()
+        elif child.poll() is None:
+            os.killpg(child.pid, signal.SIGTERM)
+
+    options = dict.fromkeys(("stdin", "stdout", "stderr"), subprocess.PIPE) | options
+    with timed(LOG, program_name(argv)) as call, subprocess.Popen(argv, **options) as child:
+        try:
+            if tasks is not None:
+                tasks.own(child, stop)
+            out, err = ((data or b"").decode(errors="replace") for data in child.communicate(stdin, timeout))
+        finally:
+            stop(child)
+        call.outcome = f"exit {child.returncode}"
+    return subprocess.CompletedProcess(argv, child.returncode, out, err)
