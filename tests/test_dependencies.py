@@ -28,7 +28,7 @@ PRIVATE_NAMES = {
         "_finalize_pubkey_algorithm _parse_service_accept _parse_userauth_failure "
         "_parse_userauth_info_request"
     ),
-    "urllib3.connection:HTTPConnection": "_new_conn",
+    "urllib3.connection:HTTPConnection": "_dns_host _new_conn",
     "urllib3.connectionpool:HTTPConnectionPool": "_new_conn",
     "kubernetes.client.rest:RESTClientObject": "pool_manager",
     "textual.app:App": "_close_messages_no_wait _driver _exception _exit _fatal_error _handle_exception",
@@ -47,6 +47,9 @@ def test_private_names_still_exist_upstream(path):
     upstream = resolve_name(path)
     initializers = [vars(base).get("__init__") for base in upstream.__mro__]
     assigned = "".join(inspect.getsource(init) for init in initializers if inspect.isfunction(init))
+    assigned += "".join(
+        inspect.getsource(p.fset) for p in vars(upstream).values() if isinstance(p, property) and p.fset
+    )
     missing = [
         name
         for name in PRIVATE_NAMES[path].split()

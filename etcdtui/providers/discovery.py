@@ -5,7 +5,6 @@ from __future__ import annotations
 import os
 import socket
 import tempfile
-import threading
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import closing
 from functools import partial
@@ -14,6 +13,7 @@ from pathlib import Path
 from etcdtui.config.profiles import EndpointsProfile, Profile
 from etcdtui.config.remote import KubeProfile, SshProfile, this_host_name
 from etcdtui.errors import ProviderError
+from etcdtui.etcd.sockets import IoTasks
 from etcdtui.model.text import plural, sanitize
 from etcdtui.providers.installed import has_etcd
 from etcdtui.providers.kube.connection.api import Api
@@ -45,19 +45,20 @@ def search(
     environ: Mapping[str, str] = os.environ,
     *,
     log_in: bool = False,
-) -> None:
-    """Search all locations in parallel, without blocking.
+) -> IoTasks:
+    """Search all locations in parallel, without blocking. Closing the result ends the search.
 
     Args:
         known: profiles whose clusters are skipped.
         on_result: called from other threads with each location's clusters and status line.
         log_in: whether to run the login plugins of all contexts. Each plugin may open a browser.
     """
-    known = tuple(known)
+    known, tasks = tuple(known), IoTasks("discovery")
 
     def search_one(place: Callable[[], Found]) -> None:
         profiles, text = place()
-        on_result([profile for profile in profiles if not _is_known(profile, known)], text)
+        if not tasks.closed.is_set():
+            on_result([profile for profile in profiles if not _is_known(profile, known)], text)
 
     names = contexts(environ)
     places: list[Callable[[], Found]] = []
@@ -67,14 +68,15 @@ def search(
         places.append(on_this_machine)
     for name, plugin in names.items():
         if log_in or not plugin:
-            places.append(partial(in_context, name, environ))
+            places.append(partial(in_context, name, environ, tasks))
         else:
             text = f"context {sanitize(name, 60)}: logs in with {sanitize(Path(plugin).name, 40)}"
             on_result((), f"{text}: use `etcdtui launch --all` to search it")
     for place in places:
-        threading.Thread(target=search_one, args=(place,), name="etcdtui-search", daemon=True).start()
+        tasks.spawn("search", partial(search_one, place))
     if not names:
         on_result((), "kubeconfig: no contexts")
+    return tasks
 
 
 def on_this_machine() -> Found:
@@ -87,12 +89,12 @@ def on_this_machine() -> Found:
     return (EndpointsProfile(name="localhost", endpoints=(address,)),), f"this machine: {address}"
 
 
-def in_context(context: str, environ: Mapping[str, str] = os.environ) -> Found:
+def in_context(context: str, environ: Mapping[str, str] = os.environ, tasks: IoTasks | None = None) -> Found:
     """Return the etcd clusters in a Kubernetes cluster, as far as permissions allow."""
     name = f"context {sanitize(context, 60)}"
     with tempfile.TemporaryDirectory(prefix="etcdtui-") as keys:
         try:
-            with closing(Api(open_access(context, keys=Path(keys), environ=environ))) as api:
+            with closing(Api(open_access(context, keys=Path(keys), environ=environ, tasks=tasks))) as api:
                 candidates = candidates_in_all_namespaces(api)
         except ProviderError as error:
             return (), f"{name}: {sanitize(error.message, 200)}"

@@ -6,10 +6,10 @@ import contextlib
 import math
 import re
 import shlex
-import threading
 import time
 from abc import abstractmethod
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from concurrent import futures
 from dataclasses import replace
 from functools import cached_property
 from itertools import islice
@@ -35,8 +35,7 @@ from etcdtui.providers.base import LoginPrompter, Provider
 from etcdtui.providers.endpoints import is_tls, target
 from etcdtui.providers.inspection import NodeAccess
 from etcdtui.providers.kube.connection import permissions
-from etcdtui.providers.kube.connection.api import Api, ApiError, ApiForbidden
-from etcdtui.providers.kube.connection.kubeconfig import open_access
+from etcdtui.providers.kube.connection.api import ApiError, ApiForbidden
 from etcdtui.providers.kube.connection.port_forward import PortForward, tunneled
 from etcdtui.providers.kube.connection.websocket import etcdctl_endpoint, execute
 from etcdtui.providers.kube.siblings import (
@@ -176,18 +175,11 @@ class KubePods(PodLogs, Provider):
         state = self.refresh()
         self._read_password()
         running = [name for name in state.node_names if name in state.pods]
-        threads = [
-            threading.Thread(target=self._forward_to(name).prepare, name=f"forward-{name}", daemon=True)
-            for name in running
-        ]
-        deadline = time.monotonic() + timeout
-        for thread in threads:
-            thread.start()
-        # Import gRPC while the threads connect, because the first poll needs it.
+        opening = [self.tasks.spawn("port-forward", self._forward_to(name).prepare) for name in running]
+        # Import gRPC while they connect, because the first poll needs it.
         import etcdtui.etcd.rpc  # noqa: F401
 
-        for thread in threads:
-            thread.join(max(0.0, deadline - time.monotonic()))
+        futures.wait(opening, timeout)
         self.offer_login()
         return f"{state.kind} {reader.namespace}/{state.sentence()}, context {reader.access.context}"
 
@@ -243,7 +235,7 @@ class KubePods(PodLogs, Provider):
             ):
                 self.events.report(Severity.WARNING, f"may not {lacking}")
 
-        threading.Thread(target=check, name="etcdtui-rights", daemon=True).start()
+        self.tasks.spawn("permissions", check)
         return self.connect()
 
     def _permissions_to_read(self) -> tuple[permissions.Permission, ...]:
@@ -262,12 +254,9 @@ class KubePods(PodLogs, Provider):
             pass
         else:
             return permissions.check_permissions(reader.api, reader.namespace, read_only, reading)
-        profile = self.profile
-        access = open_access(profile.context, profile.kubeconfig, keys=self._forwards.directory)
-        with contextlib.closing(Api(access)) as api:
-            return permissions.check_permissions(
-                api, profile.namespace or access.namespace or "default", read_only, reading
-            )
+        api = self.api()
+        namespace = self.profile.namespace or api.access.namespace or "default"
+        return permissions.check_permissions(api, namespace, read_only, reading)
 
     def _forward_to(self, pod: str, port: int = 0) -> PortForward:
         reader = self.reader()
@@ -490,10 +479,6 @@ class KubeProvider(KubePods):
         for sibling in self.siblings.found.values():
             sibling.discover(self._members)
         return (*nodes, *(node for sibling in self.siblings.found.values() for node in sibling.nodes()))
-
-    def close(self) -> None:
-        super().close()
-        self.siblings.close()
 
     def findings(self, state: ClusterState) -> tuple[Finding, ...]:
         """Return mismatches between replicas, pods, PVCs and members."""

@@ -114,18 +114,23 @@ class Siblings(Generic[OfSet]):
             return None
         if name == etcd.name or (namespace, name) in self._none:
             return None
-        with self._lock:
-            if (cached := self.found.get(name)) is not None:
-                return cached if cached.state().etcd.namespace == namespace else None
-            if namespace != etcd.namespace and not trusted:
-                return None
-            if not self._exists(namespace, name):
+        if name not in self.found and (namespace == etcd.namespace or trusted):
+            if self._exists(namespace, name):
+                self._add(name, self._make(namespace, name))
+            else:
                 self._none.add((namespace, name))
-                return None
-            sibling = self._make(namespace, name)
-            sibling.refresh()
-            self.found = {**self.found, name: sibling}
-            return sibling
+        sibling = self.found.get(name)
+        return sibling if sibling is not None and sibling.state().etcd.namespace == namespace else None
+
+    def _add(self, name: str, sibling: OfSet) -> None:
+        """Keep a provider unless it fails to connect or another thread was faster. Raises ProviderError."""
+        try:
+            self._provider.tasks.own(sibling, KubeProviderBase.close).refresh()
+            with self._lock:
+                self.found = {**self.found, name: self.found.get(name, sibling)}
+        finally:
+            if self.found.get(name) is not sibling:
+                sibling.close()
 
     def _exists(self, namespace: str, name: str) -> bool:
         """Return whether the StatefulSet exists and we are allowed to read it. Raises ProviderError."""
@@ -133,9 +138,7 @@ class Siblings(Generic[OfSet]):
         try:
             return self._provider.reader().api.find(path) is not None
         except ApiForbidden:
-            self.forbidden += (sanitize(f"may not get StatefulSet {namespace}/{name}"),)
+            text = sanitize(f"may not get StatefulSet {namespace}/{name}")
+            with self._lock:
+                self.forbidden = concat_unique((self.forbidden, (text,)))
             return False
-
-    def close(self) -> None:
-        for sibling in self.found.values():
-            sibling.close()

@@ -24,8 +24,7 @@ from etcdtui.providers.kube.bootstrap import preflight, steps
 from etcdtui.providers.kube.bootstrap.manifests import Manifests
 from etcdtui.providers.kube.bootstrap.steps import path_of
 from etcdtui.providers.kube.connection import permissions
-from etcdtui.providers.kube.connection.api import Api, Json
-from etcdtui.providers.kube.connection.kubeconfig import open_access
+from etcdtui.providers.kube.connection.api import Json
 from etcdtui.providers.kube.provider import CONNECT_TIMEOUT, KubeProvider
 from etcdtui.providers.kube.set_parts import SetParts
 from etcdtui.providers.kube.statefulset.observe.resources import MANAGER
@@ -73,7 +72,6 @@ class KubeBootstrapProvider(KubeProvider):
         assert profile.bootstrap is not None  # noqa: S101  # checked by the factory
         self.boot: KubeBootstrap = profile.bootstrap
         self._store = PkiStore(home / "pki" / self.name, self.name)
-        self._own: Api | None = None
         self.own = _ProfileParts(self, self.siblings)
         self.bootstrap = self
 
@@ -109,11 +107,6 @@ class KubeBootstrapProvider(KubeProvider):
             self.refresh()
         return super().dial(url)
 
-    def close(self) -> None:
-        super().close()
-        if self._own is not None:
-            self._own.close()
-
     def _client_tls(self) -> ClientTls | None:
         generated = self._store.client() if self.boot.tls is Tls.GENERATED else None
         return super()._client_tls() or generated
@@ -133,7 +126,7 @@ class KubeBootstrapProvider(KubeProvider):
     def check_permissions(self, read_only: bool) -> tuple[Finding, ...]:
         additional = permissions.for_bootstrap(secrets=self.boot.tls is Tls.GENERATED)
         findings = permissions.check_permissions(
-            self._api(), self._manifests().namespace, read_only, additional=additional
+            self.api(), self._manifests().namespace, read_only, additional=additional
         )
         return (
             (*findings, *self.own.data_dir.restore_findings())
@@ -174,8 +167,8 @@ class KubeBootstrapProvider(KubeProvider):
         return steps.bootstrap_steps(self._installation())
 
     def _installation(self) -> steps.Installation:
-        manifests = steps.with_running_image(self._api(), self._manifests())
-        return steps.Installation(self._api(), manifests, self._store, self.name)
+        manifests = steps.with_running_image(self.api(), self._manifests())
+        return steps.Installation(self.api(), manifests, self._store, self.name)
 
     def preflight(self) -> tuple[PreflightResult, ...]:
         """Check the namespace, StorageClass, Kubernetes nodes and leftover PVCs."""
@@ -183,7 +176,7 @@ class KubeBootstrapProvider(KubeProvider):
         if self._exists():
             text = f"StatefulSet {made.namespace}/{made.name} exists: only missing parts will be applied"
             return (PreflightResult("", advice=(text,)),)
-        return (preflight.preflight_cluster(self._api(), made),)
+        return (preflight.preflight_cluster(self.api(), made),)
 
     def wants_users(self) -> bool:
         return self.boot.auth
@@ -231,12 +224,12 @@ class KubeBootstrapProvider(KubeProvider):
         """
         config_map = made.config_map(bootstrapped=True)
         path, desired = path_of(config_map), config_map["data"]
-        existing = (self._api().find(path) or {}).get("data") or {}
+        existing = (self.api().find(path) or {}).get("data") or {}
         common = [key for key in desired if key in existing]
         edited = [key for key in common if _other_settings(existing[key]) != _other_settings(desired[key])]
         changed = {k: desired[k] for k in common if k not in edited and existing[k] != desired[k]}
         if changed:
-            self._api().patch(path, {"data": changed}, {"fieldManager": MANAGER})
+            self.api().patch(path, {"data": changed}, {"fieldManager": MANAGER})
             if self._reader is not None:
                 self._reader.invalidate()
         kept = f"; kept edited files: {', '.join(sorted(edited))}" if edited else ""
@@ -255,25 +248,12 @@ class KubeBootstrapProvider(KubeProvider):
 
     # -- the API server ---------------------------------------------------------------------------------
 
-    def _api(self) -> Api:
-        if self._reader is not None:
-            return self._reader.api
-        with self._lock:
-            if self._closed:
-                raise ProviderError(f"{self.name}: the provider is closed")
-            if self._own is None:
-                profile = self.profile
-                self._own = Api(
-                    open_access(profile.context, profile.kubeconfig, keys=self._forwards.directory)
-                )
-            return self._own
-
     def _offline_manifests(self) -> Manifests:
         """Return the manifests without calling the API server.
 
         The context's namespace may not be known yet.
         """
-        of_context = self._own.access.namespace if self._own is not None else ""
+        of_context = self._api.access.namespace if self._api is not None else ""
         return Manifests(
             self.boot, self.profile.statefulset, self.profile.namespace or of_context or "default"
         )
@@ -283,12 +263,12 @@ class KubeBootstrapProvider(KubeProvider):
 
         Raises ProviderError.
         """
-        namespace = self.profile.namespace or self._api().access.namespace or "default"
+        namespace = self.profile.namespace or self.api().access.namespace or "default"
         return Manifests(self.boot, self.profile.statefulset, namespace)
 
     def _find_set(self) -> Json | None:
         made = self._manifests()
-        return self._api().find(f"/apis/apps/v1/namespaces/{made.namespace}/statefulsets/{made.name}")
+        return self.api().find(f"/apis/apps/v1/namespaces/{made.namespace}/statefulsets/{made.name}")
 
 
 class _ProfileParts(SetParts):

@@ -11,6 +11,7 @@ from typing import Any
 
 from etcdtui.debug_log import suppress
 from etcdtui.errors import ProviderError
+from etcdtui.etcd.sockets import IoTasks
 from etcdtui.providers.kube.connection.login import Login
 from etcdtui.providers.timeouts import effective_timeout
 
@@ -27,8 +28,8 @@ class KubeContext:
     context: str
     namespace: str
     impersonation: tuple[tuple[str, str], ...]
-    log_in: Callable[[Login | None], Login] = field(repr=False)
-    """Obtains credentials. The argument is the login that the server rejected, if any."""
+    log_in: Callable[[IoTasks, Login | None], Login] = field(repr=False)
+    """Obtains credentials. The second argument is the login that the server rejected, if any."""
     private: bool
     """Whether credentials may be sent to the server."""
 
@@ -47,11 +48,13 @@ class Access:
 
     Args:
         read: rereads the kubeconfig when the credentials have expired or were rejected.
+        tasks: closing them ends all requests, streams and exec plugins.
 
     Raises ProviderError if the exec plugin fails.
     """
 
-    def __init__(self, opened: KubeContext, read: Callable[[], KubeContext]) -> None:
+    def __init__(self, opened: KubeContext, read: Callable[[], KubeContext], tasks: IoTasks) -> None:
+        self.tasks = tasks
         self.time_factor = 1.0
         self._read = read
         self._renewing = threading.Lock()
@@ -59,7 +62,7 @@ class Access:
         self._renewed_at = float("-inf")
         self._failure: ProviderError | None = None
         self._opened = opened
-        self._login = opened.log_in(None)
+        self._login = opened.log_in(self.tasks, None)
         self._shown = self._build_credentials()
 
     def timeout(self, usual: float) -> float:
@@ -121,7 +124,7 @@ class Access:
         with suppress(ProviderError):
             current = self._read()
             opened = current if current.configuration.host == self.configuration.host else opened
-        self._login, self._opened, self._failure = opened.log_in(refused), opened, None
+        self._login, self._opened, self._failure = opened.log_in(self.tasks, refused), opened, None
         self._shown = self._build_credentials()
 
     def _build_credentials(self) -> RequestCredentials:

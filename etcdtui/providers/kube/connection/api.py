@@ -8,26 +8,30 @@ from __future__ import annotations
 
 import contextlib
 import json
-import socket
 import ssl
 import threading
 import time
 from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import dataclass, field
+from functools import partial
 from typing import Any
 from urllib.parse import urlencode, urlsplit
 
-from etcdtui.debug_log import suppress
+from etcdtui.debug_log import timed
 from etcdtui.errors import OutcomeUnknown, ProviderError
+from etcdtui.etcd.sockets import shut_down
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import MAX_JSON_LENGTH, LineReader, read_json
 from etcdtui.providers.kube.connection.access import Access, RequestCredentials
 from etcdtui.providers.kube.connection.transport import (
     CONNECT_TIMEOUT,
+    LOG,
+    close_pools,
     connection_errors,
     connection_pools,
     reason_of,
 )
+from etcdtui.tasks import Tasks
 
 TIMEOUT = 5.0
 """Timeout for read requests, in seconds. `Access.timeout` can extend it."""
@@ -148,7 +152,8 @@ def with_retries(access: Access, send: Callable[[RequestCredentials], Any], *, i
             else:
                 retries += 1
                 left -= wait
-                time.sleep(wait)
+                if access.tasks.closed.wait(wait):
+                    raise
 
 
 def retry_after(status: int, header: str | None) -> float | None:
@@ -170,6 +175,7 @@ class Api:
         self._lock = threading.Lock()
         self._pools: tuple[Any, tuple[bytes, ...]] | None = None
         """The connection pools, and the certificates they were created with."""
+        access.tasks.own(self, Api.close)
 
     @property
     def where(self) -> str:
@@ -231,26 +237,27 @@ class Api:
             stop: returns True to close the stream. Polled from another thread, even while the stream is idle.
         """
         answer = self._send("GET", path, query, None, "", timeout)
-        reader, ended = LineReader(MAX_LINE), threading.Event()
+        reader, tasks = LineReader(MAX_LINE), Tasks("kube")
         if stop is not None:
-            threading.Thread(target=_close_when_stopped, args=(answer, stop, ended), daemon=True).start()
+            tasks.spawn("stream", partial(_close_when_stopped, answer, stop, tasks.closed))
         try:
-            for chunk in answer.stream(65536, decode_content=True):
-                yield from reader.feed(chunk)
+            with timed(LOG, f"{self._name} {'watch' if 'watch' in (query or {}) else 'stream'} {path}"):
+                for chunk in answer.stream(65536, decode_content=True):
+                    yield from reader.feed(chunk)
             if left := reader.rest():
                 yield left
         except connection_errors() as error:
             if stop is None or not stop():
                 raise ApiError(f"{self.where}: {reason_of(error)}") from None
         finally:
-            ended.set()
+            tasks.close()
             answer.close()
 
     def close(self) -> None:
         with self._lock:
             pools, self._pools = self._pools, None
         if pools is not None:
-            pools[0].clear()
+            close_pools(pools[0])
 
     # -- one request -----------------------------------------------------------------------
 
@@ -303,7 +310,7 @@ class Api:
             if self._pools is None or self._pools[1] != shown.files:
                 configuration = self.access.configuration
                 configuration.connection_pool_maxsize = 8
-                self._pools = (connection_pools(configuration), shown.files)
+                self._pools = (connection_pools(configuration, self.access.tasks), shown.files)
             return self._pools[0]
 
     def _send_once(
@@ -328,17 +335,19 @@ class Api:
         if body is not None:
             headers["Content-Type"] = kind or "application/json"
         try:
-            answer = self._connections(shown).request(
-                method,
-                url,
-                headers=headers,
-                body=json.dumps(body) if body is not None else None,
-                timeout=urllib3.Timeout(
-                    connect=min(self.access.timeout(CONNECT_TIMEOUT), timeout), read=timeout
-                ),
-                retries=False,
-                preload_content=False,
-            )
+            with timed(LOG, f"{self._name} {method} {path}") as call:
+                answer = self._connections(shown).request(
+                    method,
+                    url,
+                    headers=headers,
+                    body=json.dumps(body) if body is not None else None,
+                    timeout=urllib3.Timeout(
+                        connect=min(self.access.timeout(CONNECT_TIMEOUT), timeout), read=timeout
+                    ),
+                    retries=False,
+                    preload_content=False,
+                )
+                call.outcome = f"HTTP {answer.status}"
             if answer.status < 300:
                 return answer
             refused = answer.read(MAX_LINE)
@@ -378,10 +387,7 @@ def _close_when_stopped(answer: Any, stop: Callable[[], bool], ended: threading.
     """Shut down the socket of a streamed response when `stop()` returns True, to unblock the reader."""
     while not ended.wait(STOP_INTERVAL):
         if stop():
-            if (wire := getattr(answer.connection, "wire", None)) is not None:
-                with suppress(OSError):
-                    # SSLSocket.shutdown would remove state that the reading thread still uses.
-                    socket.socket.shutdown(wire, socket.SHUT_RDWR)
+            shut_down(getattr(answer.connection, "wire", None))
             return
 
 

@@ -16,7 +16,9 @@ from typing import IO, Any
 
 from etcdtui.errors import ProviderError
 from etcdtui.etcd.access import anonymous_file
+from etcdtui.etcd.sockets import IoTasks
 from etcdtui.model.text import sanitize
+from etcdtui.providers.child_process import run_program
 from etcdtui.providers.kube.connection.stanzas import Stanza, parse, plain, text_of
 
 TIMEOUT = 60.0
@@ -35,7 +37,7 @@ class Credential:
     """Expiry time as a Unix timestamp."""
 
 
-def run_plugin(user: Stanza, cluster: Stanza) -> Credential:
+def run_plugin(user: Stanza, cluster: Stanza, tasks: IoTasks) -> Credential:
     """Run a user's exec plugin non-interactively, because the console occupies the terminal.
 
     Args:
@@ -65,6 +67,7 @@ def run_plugin(user: Stanza, cluster: Stanza) -> Credential:
         result = _run(
             [command, *map(text_of, spec.items("args"))],
             {**os.environ, **plugin_env, "KUBERNETES_EXEC_INFO": json.dumps(info)},
+            tasks,
         )
     except OSError as error:
         hint = sanitize(" ".join(spec.text("installHint").split()), 300)
@@ -82,7 +85,7 @@ def run_plugin(user: Stanza, cluster: Stanza) -> Credential:
     return _credential(result.stdout, label)
 
 
-def _run(argv: list[str], env: dict[str, str]) -> subprocess.CompletedProcess[str]:
+def _run(argv: list[str], env: dict[str, str], tasks: IoTasks) -> subprocess.CompletedProcess[str]:
     """Run a plugin until it exits, and capture its output.
 
     The output goes to anonymous files instead of pipes. A child of the plugin, such as the browser that
@@ -90,15 +93,7 @@ def _run(argv: list[str], env: dict[str, str]) -> subprocess.CompletedProcess[st
     """
     with anonymous_file() as stdout, anonymous_file() as stderr:
         try:
-            code = subprocess.run(
-                argv,
-                stdin=subprocess.DEVNULL,
-                stdout=stdout,
-                stderr=stderr,
-                timeout=TIMEOUT,
-                check=False,
-                env=env,
-            ).returncode
+            code = run_program(argv, TIMEOUT, tasks=tasks, stdout=stdout, stderr=stderr, env=env).returncode
         except subprocess.TimeoutExpired:
             raise subprocess.TimeoutExpired(argv, TIMEOUT, stderr=_read_text(stderr)) from None
         return subprocess.CompletedProcess(argv, code, _read_text(stdout), _read_text(stderr))

@@ -11,6 +11,7 @@ from typing import Any
 from urllib.parse import quote, urlsplit
 
 from etcdtui.errors import ProviderError
+from etcdtui.etcd.sockets import IoTasks
 from etcdtui.model.text import sanitize
 from etcdtui.providers.kube.connection.access import Access, KubeContext
 from etcdtui.providers.kube.connection.login import ca_file, log_in
@@ -22,7 +23,12 @@ SERVICE_ACCOUNT = Path("/var/run/secrets/kubernetes.io/serviceaccount")
 
 
 def open_access(
-    context: str = "", kubeconfig: Path | None = None, *, keys: Path, environ: Mapping[str, str] = os.environ
+    context: str = "",
+    kubeconfig: Path | None = None,
+    *,
+    keys: Path,
+    environ: Mapping[str, str] = os.environ,
+    tasks: IoTasks | None = None,
 ) -> Access:
     """Read the kubeconfig. This may run an exec plugin, but does not contact the API server.
 
@@ -31,13 +37,14 @@ def open_access(
         kubeconfig: the file to read. If None, tries ``KUBECONFIG`` (a colon-separated list), then
             ``~/.kube/config``, then the service account of the pod that runs etcdtui.
         keys: directory with mode 0700, to which inline keys from the kubeconfig are written.
+        tasks: see `Access`.
 
     Raises ProviderError if a file, context, cluster or user is missing or invalid, or the plugin fails.
     """
-    files = _files(kubeconfig, environ)
+    files, tasks = _files(kubeconfig, environ), tasks or IoTasks("kube")
     stanzas = read_stanzas(files)
     if not stanzas.contexts and not context and kubeconfig is None and environ.get("KUBERNETES_SERVICE_HOST"):
-        return Access(_in_cluster(environ, keys), partial(_in_cluster, environ, keys))
+        return Access(_in_cluster(environ, keys), partial(_in_cluster, environ, keys), tasks)
     names = os.pathsep.join(map(str, files))
     if not any(file.exists() for file in files):
         raise ProviderError(f"no kubeconfig: {names}", "set KUBECONFIG, or kubeconfig in the profile")
@@ -51,7 +58,7 @@ def open_access(
         raise ProviderError(
             f"kubeconfig {names}: no context {sanitize(selected)!r}", f"available: {available}"
         )
-    return Access(_open(stanzas, selected, keys), lambda: _open(read_stanzas(files), selected, keys))
+    return Access(_open(stanzas, selected, keys), lambda: _open(read_stanzas(files), selected, keys), tasks)
 
 
 def namespace_of(context: str, kubeconfig: Path | None, environ: Mapping[str, str] = os.environ) -> str:
@@ -127,7 +134,7 @@ def _open(stanzas: Stanzas, name: str, keys: Path) -> KubeContext:
         context=name,
         namespace=context.text("namespace"),
         impersonation=_impersonation(user),
-        log_in=lambda refused: log_in(user, cluster, keys, refused),
+        log_in=partial(log_in, user, cluster, keys),
         private=_may_send_credentials(configuration.host),
     )
 

@@ -15,6 +15,7 @@ from functools import partial
 from pathlib import Path
 
 from etcdtui.errors import ProviderError, os_errors
+from etcdtui.etcd.sockets import IoTasks
 from etcdtui.paths import replace_file
 from etcdtui.providers.certs.client import ca_error, clean_pem, client_context
 from etcdtui.providers.kube.connection.exec_plugin import Credential, run_plugin
@@ -62,7 +63,7 @@ class _CredentialCache:
 _CREDENTIAL_CACHES: dict[str, _CredentialCache] = {}
 
 
-def log_in(user: Stanza, cluster: Stanza, keys: Path, refused: Login | None = None) -> Login:
+def log_in(user: Stanza, cluster: Stanza, keys: Path, tasks: IoTasks, refused: Login | None) -> Login:
     """Return the user's current credentials. This may run an exec plugin or contact an OIDC issuer.
 
     As in kubectl, a token takes precedence over a password, and a token, password or certificate takes
@@ -93,7 +94,7 @@ def log_in(user: Stanza, cluster: Stanza, keys: Path, refused: Login | None = No
         pair = f"{user.text('username')}:{user.text('password')}"
         return Login(f"Basic {base64.b64encode(pair.encode()).decode()}", cert_file, key_file)
     if user.table("exec") and not cert_file:
-        ask = partial(run_plugin, user, cluster)
+        ask = partial(run_plugin, user, cluster, tasks)
     elif user.table("auth-provider"):
         ask = partial(valid_token, user)
     else:

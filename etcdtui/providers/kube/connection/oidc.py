@@ -13,13 +13,14 @@ from urllib.error import HTTPError
 from urllib.parse import quote_plus, urlencode
 from urllib.request import HTTPRedirectHandler, HTTPSHandler, Request, build_opener
 
-from etcdtui.debug_log import suppress
+from etcdtui.debug_log import suppress, timed
 from etcdtui.errors import ProviderError
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import read_json
 from etcdtui.providers.certs.client import clean_pem, client_context
 from etcdtui.providers.kube.connection.exec_plugin import Credential
 from etcdtui.providers.kube.connection.stanzas import Stanza, read_content, text_of, write_content
+from etcdtui.providers.kube.connection.transport import LOG
 from etcdtui.user_files import read_user_file
 
 RENEWAL_WINDOW = 10.0
@@ -53,7 +54,8 @@ def valid_token(user: Stanza) -> Credential:
             f"{user}: the OIDC token has expired, and there is no refresh-token", "log in again"
         )
     try:
-        _renew(config, user)
+        with timed(LOG, "renewal of the OIDC token"):
+            _renew(config, user)
         _save(config, user)
     except (OSError, ValueError, http.client.HTTPException) as error:
         reason = sanitize(" ".join(str(getattr(error, "reason", error)).split()), 200) or type(error).__name__

@@ -6,7 +6,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 
 from etcdtui.errors import ProviderError
@@ -15,6 +14,7 @@ from etcdtui.model.findings.base import failed_check
 from etcdtui.model.health import Finding
 from etcdtui.model.text import sanitize
 from etcdtui.providers.kube.connection.api import ACCESS_REVIEWS, TIMEOUT, Api, ApiError
+from etcdtui.tasks import parallel
 
 PARALLEL = 6
 """Maximum number of concurrent access reviews."""
@@ -167,9 +167,10 @@ def _review(
     api: Api, permissions: Sequence[Permission], namespace: str, timeout: float = TIMEOUT
 ) -> dict[Permission, bool]:
     """Check the permissions in parallel and return whether each is granted. Raises ApiError."""
-    with ThreadPoolExecutor(max_workers=PARALLEL) as pool:
-        answers = pool.map(lambda permission: is_granted(api, permission, namespace, timeout), permissions)
-        return dict(zip(permissions, answers, strict=True))
+    answers = parallel(
+        "access review", lambda wanted: is_granted(api, wanted, namespace, timeout), permissions, PARALLEL
+    )
+    return dict(zip(permissions, answers, strict=True))
 
 
 def check_permissions(

@@ -12,10 +12,11 @@ import ssl
 import threading
 import time
 from collections.abc import Callable
+from functools import partial
 from pathlib import Path
 from typing import Any, cast
 
-from etcdtui.debug_log import suppress
+from etcdtui.debug_log import suppress, timed
 from etcdtui.errors import (
     AccessDenied,
     DeadlineExceeded,
@@ -25,9 +26,10 @@ from etcdtui.errors import (
     os_errors,
 )
 from etcdtui.etcd.api import READ_CALLS, VERBATIM_CHANGES, VERBATIM_READS, WRITE_CALLS, EtcdWriter
-from etcdtui.etcd.sockets import Listener, delete_directory, make_directory, new_path
+from etcdtui.etcd.sockets import Listener, delete_directory, make_directory, new_path, shut_down
 from etcdtui.model.text import sanitize
 from etcdtui.providers.kube.connection.access import Access
+from etcdtui.providers.kube.connection.transport import LOG
 from etcdtui.providers.kube.connection.websocket import open_websocket
 
 CHUNK = 64 * 1024
@@ -70,9 +72,9 @@ class PortForward:
             with self._lock:
                 unused, self._unused = self._unused, remote
             _close_websocket(unused)
-            timer = threading.Timer(PREPARED_CONNECTION_TTL, self._close_unused, (remote,))
-            timer.daemon = True
-            timer.start()
+            expire = partial(self._close_unused, remote)
+            if self._listener.tasks.schedule("unused", expire, PREPARED_CONNECTION_TTL).cancelled():
+                expire()
 
     def _close_unused(self, remote: Any) -> None:
         """Close a prepared connection if it is still unused."""
@@ -87,8 +89,7 @@ class PortForward:
         with self._lock:
             unused, self._unused = self._unused, None
             for connection in self._open:
-                with suppress(OSError):
-                    connection.shutdown(socket.SHUT_RDWR)
+                shut_down(connection)
         _close_websocket(unused)
 
     def close(self) -> None:
@@ -96,7 +97,7 @@ class PortForward:
         self.cut()
 
     def _serve(self, connection: socket.socket) -> None:
-        with connection:
+        with connection, timed(LOG, f"port-forward {self._path}:{self._port}") as call:
             with self._lock:
                 self._open.add(connection)
                 remote, self._unused = self._unused, None
@@ -111,6 +112,7 @@ class PortForward:
                 finally:
                     _close_websocket(remote)
             finally:
+                call.outcome = "route lost" if self.lost else "failed in the pod" if self.error else "closed"
                 with self._lock:
                     self._open.discard(connection)
 
@@ -237,7 +239,7 @@ class PortForwards:
                 path = f"/api/v1/namespaces/{namespace}/pods/{pod}"
                 address = new_path(self.directory)
                 with os_errors(ProviderError, address):
-                    forward = PortForward(access, path, port, address)
+                    forward = access.tasks.own(PortForward(access, path, port, address), PortForward.close)
                 self._by_pod_port[pod, port] = forward
             return forward
 
@@ -249,11 +251,7 @@ class PortForwards:
             forward.cut()
 
     def close(self) -> None:
-        """Close all port-forwards and delete their socket directory."""
-        with self._lock:
-            forwards = list(self._by_pod_port.values())
-        for forward in forwards:
-            forward.close()
+        """Delete the socket directory. The port-forwards close with the tasks of their `Access`."""
         delete_directory(self.directory)
 
 

@@ -5,52 +5,84 @@ from __future__ import annotations
 import re
 import socket
 import ssl
-import threading
+from contextlib import ExitStack
+from functools import partial
 from typing import Any
 from urllib.parse import urlsplit
 
-from etcdtui.debug_log import suppress
-from etcdtui.etcd.sockets import relay
+from etcdtui.debug_log import logger, suppress
+from etcdtui.etcd.sockets import IoTasks, relay
 from etcdtui.model.text import sanitize
 from etcdtui.providers.certs.client import client_context
+from etcdtui.providers.kube.connection.proxy import SOCKS
 
+LOG = logger("kube")
 CONNECT_TIMEOUT = 3.0
 """Timeout in seconds for establishing a connection."""
 
 
-def connection_pools(configuration: Any) -> Any:
-    """Return the library's pool manager, changed to create a new `client_context` per connection."""
+def connection_pools(configuration: Any, tasks: IoTasks) -> Any:
+    """Return the library's pool manager, changed to create a new `client_context` per connection.
+
+    Closing `tasks` shuts down every connection, also one that is being opened.
+    """
     from kubernetes.client.rest import RESTClientObject
 
     pools = RESTClientObject(configuration).pool_manager
     pools.pool_classes_by_scheme = {
-        scheme: _pool(usual, configuration) for scheme, usual in pools.pool_classes_by_scheme.items()
+        scheme: _pool(usual, configuration, tasks) for scheme, usual in pools.pool_classes_by_scheme.items()
     }
     return pools
 
 
-def _pool(usual: Any, configuration: Any) -> Any:
+def _pool(usual: Any, configuration: Any, tasks: IoTasks) -> Any:
     class Connection(usual.ConnectionCls):  # type: ignore[misc]
         def connect(self) -> None:
             self.ssl_context = client_context(configuration.ssl_ca_cert, verify=configuration.verify_ssl)
-            super().connect()
+            with ExitStack() as self.handshake:
+                super().connect()
             # Keep the socket: http.client drops its reference if the server closes the connection after the
             # response.
-            self.wire = self.sock
+            self.wire = tasks.own(self.sock)
 
         def _new_conn(self) -> socket.socket:
-            connected: socket.socket = super()._new_conn()
+            uses_socks = (configuration.proxy or "").startswith(SOCKS)
+            connected: socket.socket = super()._new_conn() if uses_socks else _open_socket(self, tasks)
+            # TLS detaches the socket, so only a duplicate can interrupt the handshake.
+            tasks.own(self.handshake.enter_context(connected.dup()))
             if configuration.proxy_ssl_context is None:
                 return connected
             name = urlsplit(configuration.proxy).hostname
-            return _bridge_tls(configuration.proxy_ssl_context.wrap_socket(connected, server_hostname=name))
+            return _bridge_tls(
+                configuration.proxy_ssl_context.wrap_socket(connected, server_hostname=name), tasks
+            )
 
     return type("Pool", (usual,), {"ConnectionCls": Connection})
 
 
-def connected_socket(configuration: Any, timeout: float) -> socket.socket:
+def _open_socket(connection: Any, tasks: IoTasks) -> socket.socket:
+    """Open the socket of a urllib3 connection, and raise the errors that urllib3 expects."""
+    from urllib3 import exceptions
+
+    try:
+        return tasks.connect((connection._dns_host.strip("[]"), connection.port), connection.timeout)
+    except socket.gaierror as error:
+        raise exceptions.NameResolutionError(connection.host, connection, error) from error
+    except TimeoutError as error:
+        raise exceptions.ConnectTimeoutError from error
+    except OSError as error:
+        raise exceptions.NewConnectionError(connection, str(error)) from error
+
+
+def close_pools(pools: Any) -> None:
+    """Close idle connections now, and busy ones after their response. `clear` only forgets them."""
+    for key in pools.pools.keys():  # noqa: SIM118  # the container is not iterable
+        pools.pools[key].close()
+
+
+def connected_socket(configuration: Any, tasks: IoTasks, timeout: float) -> socket.socket:
     """Return a socket connected to the API server, for a websocket. Raises one of `connection_errors`."""
-    pools = connection_pools(configuration)
+    pools = connection_pools(configuration, tasks)
     server = urlsplit(configuration.host)
     connection = pools.connection_from_url(configuration.host)._new_conn()
     connection.timeout = timeout
@@ -58,7 +90,11 @@ def connected_socket(configuration: Any, timeout: float) -> socket.socket:
         port = server.port or (443 if server.scheme == "https" else 80)
         host = server.hostname or ""
         connection.set_tunnel(f"[{host}]" if ":" in host else host, port, pools.proxy_headers)
-    connection.connect()
+    try:
+        connection.connect()
+    except BaseException:
+        connection.close()
+        raise
     sock: socket.socket = connection.sock
     sock.settimeout(timeout)
     with suppress(OSError):
@@ -69,13 +105,15 @@ def connected_socket(configuration: Any, timeout: float) -> socket.socket:
     return sock
 
 
-def _bridge_tls(proxy: ssl.SSLSocket) -> socket.socket:
+def _bridge_tls(proxy: ssl.SSLSocket, tasks: IoTasks) -> socket.socket:
     """Return a plain socket whose data is relayed through the TLS connection to the proxy.
 
     This is needed because Python cannot wrap a TLS socket in another TLS socket.
     """
     near, far = socket.socketpair()
-    threading.Thread(target=_copy, args=(far, proxy), name="etcdtui-proxy", daemon=True).start()
+    if tasks.spawn("proxy", partial(_copy, far, tasks.own(proxy))).cancelled():
+        far.close()
+        proxy.close()
     return near
 
 

@@ -10,16 +10,17 @@ from dataclasses import dataclass
 from typing import Any
 from urllib.parse import urlencode
 
-from etcdtui.debug_log import suppress
+from etcdtui.debug_log import suppress, timed
 from etcdtui.errors import AccessDenied, ExecTimedOut, NodeError, ProviderError, Refused
 from etcdtui.etcd.access import Target
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.etcdctl import CtlEndpoint, EtcdctlResult
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import read_json
+from etcdtui.providers.child_process import program_name
 from etcdtui.providers.kube.connection.access import Access, RequestCredentials
 from etcdtui.providers.kube.connection.api import ApiError, ApiUntrusted, retry_after, with_retries
-from etcdtui.providers.kube.connection.transport import connected_socket, connection_errors, reason_of
+from etcdtui.providers.kube.connection.transport import LOG, connected_socket, connection_errors, reason_of
 
 CONNECT_TIMEOUT = 5.0
 """Timeout in seconds for opening a websocket."""
@@ -35,18 +36,23 @@ def open_websocket(access: Access, path: str, query: Sequence[tuple[str, str]]) 
         AccessDenied: the request is forbidden.
         ProviderError: the API server rejects the request or is unreachable.
     """
-    target = f"{path}?{urlencode(query)}"
-    return with_retries(access, lambda shown: _open_once(access, shown, target), is_write=True)
+
+    def send(shown: RequestCredentials) -> Any:
+        # The query is not logged, because it contains the arguments of a command.
+        with timed(LOG, f"GET {path}") as call:
+            return _open_once(access, shown, f"{path}?{urlencode(query)}", call)
+
+    return with_retries(access, send, is_write=True)
 
 
-def _open_once(access: Access, shown: RequestCredentials, path: str) -> Any:
+def _open_once(access: Access, shown: RequestCredentials, path: str, call: timed) -> Any:
     import websocket
 
     host = str(access.configuration.host)
     server = f"API server {sanitize(host, 100)}"
     headers = [f"{name}: {value}" for name, value in shown.headers]
     try:
-        connected = connected_socket(access.configuration, access.timeout(CONNECT_TIMEOUT))
+        connected = connected_socket(access.configuration, access.tasks, access.timeout(CONNECT_TIMEOUT))
     except connection_errors() as error:
         untrusted = isinstance(error.args[0] if error.args else None, ssl.SSLCertVerificationError)
         raise (ApiUntrusted if untrusted else ApiError)(f"{server}: {reason_of(error)}") from None
@@ -63,6 +69,7 @@ def _open_once(access: Access, shown: RequestCredentials, path: str) -> Any:
             redirect_limit=0,
         )
     except websocket.WebSocketBadStatusException as error:
+        call.outcome = f"HTTP {error.status_code}"
         reason = _bad_status(error.status_code, error.resp_body, path)
         if error.status_code == 403:
             raise AccessDenied(reason) from None
@@ -72,6 +79,7 @@ def _open_once(access: Access, shown: RequestCredentials, path: str) -> Any:
     except (websocket.WebSocketException, OSError) as error:
         reason = sanitize(getattr(error, "strerror", None) or str(error), 200) or type(error).__name__
         raise ProviderError(f"{server}: {reason}") from None
+    call.outcome = "HTTP 101"
     remote.settimeout(None)
     return remote
 
@@ -166,9 +174,9 @@ def run_until(
     """
     query = [("container", container.name), ("stdin", "true"), ("stdout", "true"), ("tty", "true")]
     out, printed, label = bytearray(), False, f"{container.pod}: {command[0]}"
-    with _running(container, command, query) as remote:
+    with _running(container, command, query) as (remote, call):
         _send(remote, [stdin] if stdin else [], timeout)
-        for channel, data in _receive(remote, label, time.monotonic() + timeout, timeout):
+        for channel, data in _receive(remote, call, label, time.monotonic() + timeout, timeout):
             if channel != STDOUT:
                 continue
             out += data
@@ -180,12 +188,15 @@ def run_until(
 
 
 @contextlib.contextmanager
-def _running(container: Container, command: Sequence[str], query: Sequence[tuple[str, str]]) -> Iterator[Any]:
-    """Start a command and yield the websocket that carries its input and output."""
+def _running(
+    container: Container, command: Sequence[str], query: Sequence[tuple[str, str]]
+) -> Iterator[tuple[Any, timed]]:
+    """Start a command. Yield the websocket that carries its input and output, and its log entry."""
     path = f"/api/v1/namespaces/{container.namespace}/pods/{container.pod}/exec"
     remote = open_websocket(container.access, path, [*query, *(("command", word) for word in command)])
     try:
-        yield remote
+        with timed(LOG, f"exec in {container.namespace}/{container.pod}: {program_name(command)}") as call:
+            yield remote, call
     finally:
         remote.shutdown()
 
@@ -197,9 +208,9 @@ def chunks(
     query = [("container", container.name), ("stdout", "true"), ("stderr", "true")]
     query += [("stdin", "true")] if stdin else []
     deadline = time.monotonic() + timeout
-    with _running(container, command, query) as remote:
+    with _running(container, command, query) as (remote, call):
         _send(remote, stdin, timeout)
-        yield from _receive(remote, f"{container.pod}: {command[0]}", deadline, timeout)
+        yield from _receive(remote, call, f"{container.pod}: {command[0]}", deadline, timeout)
 
 
 def _send(remote: Any, stdin: Iterable[bytes], timeout: float) -> None:
@@ -212,7 +223,9 @@ def _send(remote: Any, stdin: Iterable[bytes], timeout: float) -> None:
             remote.send(bytes([STDIN]) + chunk, websocket.ABNF.OPCODE_BINARY)
 
 
-def _receive(remote: Any, label: str, deadline: float, timeout: float) -> Iterator[tuple[int, bytes]]:
+def _receive(
+    remote: Any, call: timed, label: str, deadline: float, timeout: float
+) -> Iterator[tuple[int, bytes]]:
     """Yield (channel, data) for each frame until the command exits."""
     import websocket
 
@@ -232,6 +245,9 @@ def _receive(remote: Any, label: str, deadline: float, timeout: float) -> Iterat
         if opcode in _DATA_OPCODES and data and data[0] in (STDOUT, STDERR, STATUS):
             yield data[0], data[1:]
             if data[0] == STATUS and data[1:]:
+                call.outcome = "no exit code"
+                with suppress(NodeError):
+                    call.outcome = f"exit {exit_code(data[1:], label)}"
                 return
     raise ExecTimedOut(f"{label}: timed out after {timeout:g} s")
 

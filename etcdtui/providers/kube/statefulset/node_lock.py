@@ -2,17 +2,18 @@
 
 from __future__ import annotations
 
-import threading
 import time
 import uuid
 from datetime import UTC, datetime
 from typing import Any
 
 from etcdtui.errors import NodesLocked, ProviderError
+from etcdtui.etcd.sockets import IoTasks
 from etcdtui.providers.base import boottime
 from etcdtui.providers.kube.connection.api import ApiError, Json, api_errors
 from etcdtui.providers.kube.statefulset.observe.state import timestamp_of
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
+from etcdtui.tasks import Tasks
 
 LEASE_DURATION = 15.0
 """The Lease expires after this many seconds without a renewal."""
@@ -50,7 +51,7 @@ class Lease:
                 raise _locked_error(lease)
             # 409 means that another console acquired it first.
             with api_errors(ignore=[409]):
-                return NodeLock(self, name, self.write(body, lease))
+                return NodeLock(self, name, self.write(body, lease), self._client.tasks)
 
     def write(self, wanted: Json, lease: Json | None) -> Json:
         """Create the Lease, or patch it if `lease` is given.
@@ -86,7 +87,7 @@ class Lease:
         old = renewed is None or time.time() - renewed > STALE_RENEWAL_AGE
         deadline = time.monotonic() + LEASE_DURATION * (3 / RENEWALS if old else 1)
         while time.monotonic() < deadline:
-            time.sleep(_POLL_INTERVAL)
+            self._client.tasks.closed.wait(_POLL_INTERVAL)
             now = self._read()
             if now is None or now["metadata"]["resourceVersion"] != lease["metadata"]["resourceVersion"]:
                 return now is not None and bool(now["spec"].get("holderIdentity"))
@@ -96,34 +97,32 @@ class Lease:
 class NodeLock:
     """A Lease that this console holds and renews in the background."""
 
-    def __init__(self, lease: Lease, name: str, written: Json) -> None:
+    def __init__(self, lease: Lease, name: str, written: Json, owner: IoTasks) -> None:
         self._lease, self._name, self._written = lease, name, written
         self._renewed = boottime()
-        self._ended = threading.Event()
-        self._keeper = threading.Thread(target=self._renew, name="etcdtui-lease", daemon=True)
-        self._keeper.start()
+        self._tasks = owner.own(Tasks("Lease"), Tasks.close)
+        self._tasks.spawn("renewal", self._renew)
 
     def lost(self) -> bool:
         """Return whether the Lease was taken by another console or may have expired."""
-        return self._ended.is_set() or boottime() - self._renewed > LEASE_DURATION
+        return self._tasks.closed.is_set() or boottime() - self._renewed > LEASE_DURATION
 
     def release(self) -> None:
         """Release the Lease. Raises ProviderError on failure, in which case the Lease expires normally."""
-        ours = not self._ended.is_set()
-        self._ended.set()
-        self._keeper.join()
+        ours = not self._tasks.closed.is_set()
+        self._tasks.close(None)
         if ours:
             self._lease.write({"spec": {"holderIdentity": ""}}, self._written)
 
     def _renew(self) -> None:
-        while not self._ended.wait(LEASE_DURATION / RENEWALS):
+        while not self._tasks.closed.wait(LEASE_DURATION / RENEWALS):
             sent = boottime()
             try:
                 self._written = self._lease.write({"spec": _renewal_spec(self._name)}, self._written)
                 self._renewed = sent
             except ProviderError as error:
                 if isinstance(error, ApiError) and error.status == 409:
-                    self._ended.set()
+                    self._tasks.close()
 
 
 def _renewal_spec(name: str) -> dict[str, Any]:

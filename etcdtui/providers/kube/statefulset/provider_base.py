@@ -13,10 +13,12 @@ from etcdtui.config.remote import KubeProfile
 from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, ProviderError
 from etcdtui.etcd.access import ClientTls, Credentials, Login
+from etcdtui.etcd.sockets import IoTasks
 from etcdtui.model.cluster import Node
 from etcdtui.polling import attempts
 from etcdtui.providers.base import LoggedIn
-from etcdtui.providers.kube.connection.api import MERGE_PATCH, STRATEGIC_PATCH, ApiRequest, api_errors
+from etcdtui.providers.kube.connection.api import MERGE_PATCH, STRATEGIC_PATCH, Api, ApiRequest, api_errors
+from etcdtui.providers.kube.connection.kubeconfig import open_access
 from etcdtui.providers.kube.connection.permissions import Permission, missing_permissions
 from etcdtui.providers.kube.connection.port_forward import PortForwards
 from etcdtui.providers.kube.connection.websocket import Container
@@ -66,14 +68,15 @@ class KubeProviderBase(LoggedIn):
         self._tls = tls
         self._login = Login(credentials)
         self._forwards = PortForwards()
-        self._lock = threading.Lock()
+        self.tasks = IoTasks(self.name)
+        self._connecting = threading.RLock()
+        """Held during the first login and the search for the StatefulSet, so that each runs only once."""
+        self._api: Api | None = None
         self._reader: StatefulSetReader | None = None
         self._ambiguous: AmbiguousTarget | None = None
         self._state: StatefulSetState | None = None
         self._api_error = ""
         self._granted: dict[Permission, float] = {}
-        self._probing = threading.Lock()
-        self._probed = float("-inf")
         self._nodes: tuple[Node, ...] = ()
         self._terminating: tuple[Node, ...] = ()
         """The `_nodes` that already show the deletion of their pod."""
@@ -88,31 +91,40 @@ class KubeProviderBase(LoggedIn):
         self._deleted_runs: dict[str, str] = {}
         """By pod name, the last run whose deletion the watch has reported."""
         self._callbacks: list[Callable[[], None]] = []
-        self._closed = False
         self.events = KubernetesEvents()
+
+    def api(self) -> Api:
+        """Return the client for the API server, logging in on first use. Raises ProviderError."""
+        with self._connecting:
+            return self._api or self._log_in_to_api()
+
+    def _log_in_to_api(self) -> Api:
+        self._check_open()
+        profile, keys = self.profile, self._forwards.directory
+        access = open_access(profile.context, profile.kubeconfig, keys=keys, tasks=self.tasks)
+        access.time_factor = max(1.0, (profile.timeout or 0) / profile.least_timeout)
+        self._api = Api(access)
+        return self._api
 
     def reader(self) -> StatefulSetReader:
         """Return the reader, connecting on first use. Raises ProviderError."""
-        with self._lock:
+        with self._connecting:
             self._check_open()
             if self._ambiguous is not None:
                 raise self._ambiguous
             if self._reader is None:
                 try:
+                    # Each attempt reads the kubeconfig, which the user may have corrected.
                     self._reader = self.reader_type(
-                        self.profile, self._forwards.directory, self._pod_changed, self.events.read
+                        self.profile, self._log_in_to_api(), self._pod_changed, self.events.read
                     )
                 except AmbiguousTarget as error:
                     self._ambiguous = error
                     raise
-                self._check_open()
             return self._reader
 
     def _check_open(self) -> None:
-        """Raise ProviderError after `close`, which misses a reader that is still being created."""
-        if self._closed:
-            if self._reader is not None:
-                self._reader.close()
+        if self.tasks.closed.is_set():
             raise ProviderError(f"{self.name}: the connection is closed")
 
     def refresh(self) -> StatefulSetState:
@@ -131,18 +143,14 @@ class KubeProviderBase(LoggedIn):
         Pods are only reachable through the API server, so this is called when a member does not respond or
         its connection breaks. Blocks for at most `API_PROBE_TIMEOUT` seconds.
         """
-        reader, called_at = self._reader, time.monotonic()
-        if reader is None:
+        if self._reader is None:
             return ""
-        with self._probing:
-            # Only a probe that started after this call shows that the server is up now.
-            if not self._api_error and self._probed < called_at:
-                self._probed = time.monotonic()
-                try:
-                    reader.api.get("/version", timeout=API_PROBE_TIMEOUT)
-                except ProviderError as error:
-                    self._api_error = error.message
-            return self._api_error
+        if not self._api_error:
+            try:
+                self._reader.api.get("/version", timeout=API_PROBE_TIMEOUT)
+            except ProviderError as error:
+                self._api_error = error.message
+        return self._api_error
 
     def require_permissions(self, *wanted: Permission) -> None:
         """Check in advance that the user has the permissions that a plan needs.
@@ -328,12 +336,9 @@ class KubeProviderBase(LoggedIn):
         return self.refresh()
 
     def close(self) -> None:
-        """Close all connections without waiting."""
-        self._closed = True
+        """End all requests, port-forwards and background work, without waiting."""
+        self.tasks.close()
         self._forwards.close()
-        reader = self._reader
-        if reader is not None:
-            reader.close()
 
     def mark_terminating(self, nodes: tuple[Node, ...]) -> tuple[Node, ...]:
         """Show the deletion of a pod while the StatefulSet and its related objects are still being read."""

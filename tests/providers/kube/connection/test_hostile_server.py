@@ -20,6 +20,7 @@ from etcdtui.providers.kube.connection.api import Api
 from etcdtui.providers.kube.connection.kubeconfig import open_access
 from etcdtui.providers.kube.connection.websocket import open_websocket
 from etcdtui.providers.kube.statefulset.observe.reader import PodWatch
+from etcdtui.tasks import Tasks
 from tests.support.https import serving
 from tests.support.pki import make_pki
 from tests.support.timeouts import scaled_timeout
@@ -187,9 +188,8 @@ class EndsAtOnce:
 @pytest.mark.parametrize("event", [b"", b'{"type": "ERROR", "object": {"code": 410}}'])
 def test_watch_that_closes_immediately_is_reopened_after_a_delay(event: bytes) -> None:
     api = EndsAtOnce(event)
-    watch = PodWatch(cast(Api, api), "/api/v1/pods", "app=etcd", lambda _name: None)
-    watch.start()
-    time.sleep(1.5)
-    watch.close()
+    with Tasks("") as tasks:
+        PodWatch(cast(Api, api), "/api/v1/pods", "app=etcd", lambda *_: None, tasks).start()
+        time.sleep(1.5)
     assert 1 <= api.watches <= 3
     assert api.lists <= api.watches + 1

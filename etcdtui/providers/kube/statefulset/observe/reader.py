@@ -6,7 +6,6 @@ import threading
 import time
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
-from pathlib import Path
 from typing import Any
 
 from etcdtui.config.remote import KubeProfile
@@ -19,7 +18,6 @@ from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown, split
 from etcdtui.model.untrusted import read_json
 from etcdtui.providers.kube.connection.api import Api, ApiError, ApiForbidden
-from etcdtui.providers.kube.connection.kubeconfig import open_access
 from etcdtui.providers.kube.statefulset.bitnami.scripts import Files
 from etcdtui.providers.kube.statefulset.observe.resources import matches, port_in
 from etcdtui.providers.kube.statefulset.observe.scaled_away import ScaledAway
@@ -29,6 +27,7 @@ from etcdtui.providers.kube.statefulset.ownership.owners import autoscaler_of
 from etcdtui.providers.kube.statefulset.selection import choose
 from etcdtui.providers.kube.statefulset.settings.secret_tls import tls_in_secret
 from etcdtui.providers.timeouts import effective_timeout
+from etcdtui.tasks import Tasks
 
 WATCH_TIMEOUT = 45
 """Seconds after which the server closes a watch. A new watch then continues from the same version."""
@@ -46,7 +45,10 @@ class PodWatch:
             may have changed.
     """
 
-    def __init__(self, api: Api, path: str, selector: str, changed: Callable[[str], None]) -> None:
+    def __init__(
+        self, api: Api, path: str, selector: str, changed: Callable[[str], None], tasks: Tasks
+    ) -> None:
+        self._tasks = tasks
         self._api = api
         self._path = path
         self._selector = selector
@@ -55,14 +57,9 @@ class PodWatch:
         self._pods: dict[str, dict[str, Any]] = {}
         self.live = False
         """Whether the watch is connected and the cache is current. Clear it to list the pods again."""
-        self._closed = threading.Event()
 
     def start(self) -> None:
-        threading.Thread(target=self._run, name="etcdtui-pods", daemon=True).start()
-
-    def close(self) -> None:
-        """Stop the watch without waiting."""
-        self._closed.set()
+        self._tasks.spawn("pod watch", self._run)
 
     def pods(self) -> dict[str, dict[str, Any]]:
         """Return the pods by name, listing them if the watch is not connected. Raises ProviderError."""
@@ -79,7 +76,7 @@ class PodWatch:
         return {pod["metadata"]["name"]: pod for pod in items}
 
     def _run(self) -> None:
-        while not self._closed.is_set():
+        while not self._tasks.closed.is_set():
             try:
                 pod_list = self._list()
                 with self._lock:
@@ -91,11 +88,11 @@ class PodWatch:
                 # After any failure, the cache may be outdated.
                 self.live = False
                 self._changed("")
-                self._closed.wait(WATCH_RETRY_INTERVAL)
+                self._tasks.closed.wait(WATCH_RETRY_INTERVAL)
 
     def _follow(self, version: str) -> None:
         """Watch until the server reports an error (an expired version, for example) or the cache is stale."""
-        while not self._closed.is_set() and self.live:
+        while not self._tasks.closed.is_set() and self.live:
             query: dict[str, str | int] = {
                 "watch": "true",
                 "labelSelector": self._selector,
@@ -107,13 +104,13 @@ class PodWatch:
             for line in self._api.lines(self._path, query, WATCH_TIMEOUT + 10.0):
                 event = read_json(line)
                 kind, pod = event["type"], event["object"]
-                if kind == "ERROR" or self._closed.is_set():
+                if kind == "ERROR" or self._tasks.closed.is_set():
                     version = ""
                     break
                 version = pod["metadata"]["resourceVersion"]
                 if kind != "BOOKMARK":
                     self._apply_event(kind, pod)
-            self._closed.wait(max(0.0, began + WATCH_RETRY_INTERVAL - time.monotonic()))
+            self._tasks.closed.wait(max(0.0, began + WATCH_RETRY_INTERVAL - time.monotonic()))
             if not version:
                 return
 
@@ -139,7 +136,6 @@ class StatefulSetReader:
     """Reads one StatefulSet and its related objects. Any call may block for several seconds.
 
     Args:
-        keys: a directory with mode 0700 for private keys that are embedded in the kubeconfig.
         changed: called in another thread with the name of a changed pod; see `PodWatch`.
         read: called in another thread after the StatefulSet was read; it may send its own requests.
 
@@ -149,16 +145,13 @@ class StatefulSetReader:
     def __init__(
         self,
         profile: KubeProfile,
-        keys: Path,
+        api: Api,
         changed: Callable[[str], None],
         read: Callable[[StatefulSetReader], None],
     ) -> None:
-        self.access = open_access(profile.context, profile.kubeconfig, keys=keys)
-        self.access.time_factor = max(1.0, (profile.timeout or 0) / profile.least_timeout)
-        self.api = Api(self.access)
+        self.api, self.access, self._tasks = api, api.access, api.access.tasks
         self._changed = changed
         self._on_read = read
-        self._closed = threading.Event()
         self._change = object()
         """A token that is replaced on every change. A state read under an older token is outdated."""
         self._reading = threading.Lock()
@@ -174,14 +167,14 @@ class StatefulSetReader:
         self.known_data_dir = ""
         """The data directory reported by the pods; see `EtcdSet`."""
         self.namespace, self.name = self._which(profile)
-        self._watch = PodWatch(self.api, f"{self.core}/pods", self._labels(), self._pod_changed)
+        self._watch = PodWatch(self.api, f"{self.core}/pods", self._labels(), self._pod_changed, self._tasks)
         self.tls: ClientTls | None = None
         self.lacking = ""
         """The error if reading the certificate's Secret is forbidden. The pods are still shown."""
         self._tls_secret = profile.tls_secret
         self.read_tls()
         self._watch.start()
-        threading.Thread(target=self._read_ahead, name="etcdtui-set", daemon=True).start()
+        self._tasks.spawn("read ahead", self._read_ahead)
 
     def read_tls(self) -> None:
         """Load the client certificate from its Secret, picking up renewals. Raises ProviderError."""
@@ -270,7 +263,7 @@ class StatefulSetReader:
 
     def _read_ahead(self) -> None:
         """Prefetch the state while `refresh` is in use, so that it does not wait for the API server."""
-        while not self._closed.wait(READ_INTERVAL / 2):
+        while not self._tasks.closed.wait(READ_INTERVAL / 2):
             if self._watch.live and time.monotonic() - self._refreshed_at < MAX_AGE:
                 # `refresh` reports errors.
                 with suppress(ProviderError, ValueError, KeyError, TypeError):
@@ -317,12 +310,6 @@ class StatefulSetReader:
     def invalidate(self) -> None:
         """Make the next `refresh` read everything again, including PVCs, budgets and files."""
         self._change = object()
-
-    def close(self) -> None:
-        """Close the connections without waiting."""
-        self._closed.set()
-        self._watch.close()
-        self.api.close()
 
     def _pod_changed(self, name: str) -> None:
         self.invalidate()

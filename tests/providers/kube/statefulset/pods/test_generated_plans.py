@@ -23,6 +23,7 @@ from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.registry import ACTIONS
 from etcdtui.providers.kube.connection.websocket import Container
 from etcdtui.providers.kube.provider import KubeProvider
+from etcdtui.providers.kube.statefulset import provider_base
 from etcdtui.providers.kube.statefulset.data import data_dir_search
 from etcdtui.providers.kube.statefulset.data.data_dir import DataDir
 from etcdtui.providers.kube.statefulset.observe import reader
@@ -103,9 +104,6 @@ class Objects:
         del path, query, timeout
         return []
 
-    def close(self) -> None:
-        """Do nothing: there is no connection."""
-
 
 def deletes(shape: Shape) -> bool:
     return shape.retention.get("whenScaled") == "Delete"
@@ -117,11 +115,15 @@ def offline(monkeypatch: pytest.MonkeyPatch) -> Iterator[Any]:
     opened = []
 
     def on(found: Objects) -> KubeProvider:
-        monkeypatch.setattr(reader, "Api", lambda access: found)
+        monkeypatch.setattr(provider_base, "Api", lambda access: setattr(found, "access", access) or found)
         opened.append(provider := KubeProvider(KubeProfile(name="test", namespace=SPACE, statefulset="etcd")))
         return provider
 
-    monkeypatch.setattr(reader, "open_access", lambda *_, **__: SimpleNamespace(namespace=SPACE, context="x"))
+    monkeypatch.setattr(
+        provider_base,
+        "open_access",
+        lambda *_, **given: SimpleNamespace(namespace=SPACE, context="x", **given),
+    )
 
     def inspected(data_dir: DataDir, node: str) -> StoredData:
         held = f"data-{node}" in data_dir._client.pvc_uids()
