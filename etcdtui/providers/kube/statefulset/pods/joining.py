@@ -191,7 +191,7 @@ def settled_container(data: Json) -> Json:
 
 
 class Joining:
-    """Changes the settings that all pods of a StatefulSet share."""
+    """Makes a new pod join by changing the settings that all pods of a StatefulSet share."""
 
     def __init__(self, client: KubeProviderBase) -> None:
         self._client = client
@@ -202,8 +202,7 @@ class Joining:
         Raises NotOffered if new pods cannot join or their URLs are unknown.
         """
         etcd, (data, files) = self._client.state().etcd, self._read()
-        if not bypasses_scripts(etcd):
-            change_settings(data, files, {STATE: "existing"})
+        self._changed_files(data, files)
         if not (url := peer_url_of(data, files, etcd)):
             raise NotOffered(
                 f"{etcd.name}: its settings do not name each member after its pod",
@@ -218,21 +217,26 @@ class Joining:
         if value_of(data, files, FORCE_NEW_CLUSTER).lower() in ("1", "t", "true"):
             text = f"{etcd.name}: {FORCE_NEW_CLUSTER} is set, so a restarted pod would form its own cluster"
             raise NotOffered(text, "remove that setting first")
-        if not bypasses_scripts(etcd) and change_settings(data, files, {STATE: "existing"}).files:
+        if self._changed_files(data, files):
             self._client.require_permissions(permissions.PATCH_FILES)
 
+    def _changed_files(self, data: Json, files: Files) -> Files:
+        """Return the files that a join changes. Raises NotOffered if the settings cannot be found."""
+        return change_settings(data, files, {STATE: "existing"}).files
+
     def prepare_summary(self) -> str:
-        if bypasses_scripts(self._client.state().etcd):
-            return f"make the new pod run etcd directly, with {STATE} existing, in {self._place()}"
         return f"set {CLUSTER} to the members and {STATE} to existing in {self._place()}"
 
     def _place(self) -> str:
         """Name the object that holds the join settings."""
-        etcd = self._client.state().etcd
         with suppress(ProviderError):
             # No file has this state, so the change names the ConfigMap even if it is up to date.
-            if not has_image_scripts(etcd) and (change := change_settings(*self._read(), {STATE: "-"})).files:
+            if (change := change_settings(*self._read(), {STATE: "-"})).files:
                 return change.sentence()
+        return self._template()
+
+    def _template(self) -> str:
+        etcd = self._client.state().etcd
         return f"the template of StatefulSet {etcd.namespace}/{etcd.name}, without a rollout"
 
     def prepare(self, node: NewNode, members: Mapping[str, str]) -> str:
@@ -241,10 +245,8 @@ class Joining:
         Args:
             members: comma-separated peer URLs by member name.
         """
+        del node
         data, files = self._read()
-        if bypasses_scripts(self._client.state().etcd):
-            command = join_command(container_of(data), node, initial_cluster_flag(members))
-            return self._apply(Change({"command": command}), "join the cluster")
         current_urls = {pair.partition("=")[2] for pair in value_of(data, files, CLUSTER).split(",")}
         member_urls = {url for urls in members.values() for url in urls.split(",")}
         # etcd compares only the URLs, so keep the current value if they match. This avoids a template change.
@@ -252,8 +254,6 @@ class Joining:
         return self._apply(change_settings(data, files, {**cluster, STATE: "existing"}), "join the cluster")
 
     def settle_summary(self) -> str:
-        if has_image_scripts(self._client.state().etcd):
-            return f"restore the original command and set {CLUSTER} to the current pods in {self._place()}"
         return f"set {STATE} to new in {self._place()}"
 
     def require_data(self) -> str:
@@ -261,13 +261,11 @@ class Joining:
 
         With initial-cluster-state ``new``, etcd refuses to start without data if its cluster already exists.
         """
-        if has_image_scripts(self._client.state().etcd):
-            return self._apply(Change(settled_container(self._read()[0])), "start with the image's scripts")
         return self._apply(change_settings(*self._read(), {STATE: "new"}), "start a new cluster")
 
     def settle(self) -> None:
         """Update the join settings after a pod was removed or failed to join. Raises NotOffered."""
-        if has_image_scripts(self._client.state().etcd) or value_of(*self._read(), STATE) == "existing":
+        if value_of(*self._read(), STATE) == "existing":
             self.require_data()
 
     def _apply(self, change: Change, purpose: str) -> str:
@@ -292,3 +290,38 @@ class Joining:
 
     def _path(self, config_map: str) -> str:
         return f"{self._client.reader().core}/configmaps/{config_map}"
+
+
+class BitnamiJoining(Joining):
+    """Makes a new pod join with `join_command`, and then hands it back to the image's scripts."""
+
+    def _changed_files(self, data: Json, files: Files) -> Files:
+        del data, files
+        return {}
+
+    def prepare_summary(self) -> str:
+        return f"make the new pod run etcd directly, with {STATE} existing, in {self._template()}"
+
+    def prepare(self, node: NewNode, members: Mapping[str, str]) -> str:
+        command = join_command(container_of(self._client.statefulset()), node, initial_cluster_flag(members))
+        return self._apply(Change({"command": command}), "join the cluster")
+
+    def settle_summary(self) -> str:
+        return f"restore the original command and set {CLUSTER} to the current pods in {self._template()}"
+
+    def require_data(self) -> str:
+        change = Change(settled_container(self._client.statefulset()))
+        return self._apply(change, "start with the image's scripts")
+
+    def settle(self) -> None:
+        self.require_data()
+
+
+def before_join(client: KubeProviderBase) -> Joining:
+    """Return the strategy that prepares a join."""
+    return (BitnamiJoining if bypasses_scripts(client.state().etcd) else Joining)(client)
+
+
+def after_join(client: KubeProviderBase) -> Joining:
+    """Return the strategy that cleans up. Scripts that cannot be bypassed need the list of pods too."""
+    return (BitnamiJoining if has_image_scripts(client.state().etcd) else Joining)(client)

@@ -28,7 +28,12 @@ from etcdtui.providers.kube.statefulset.observe.resources import POD, options
 from etcdtui.providers.kube.statefulset.observe.spec import EtcdSet, host_of
 from etcdtui.providers.kube.statefulset.observe.state import MEMBERS, StatefulSetState
 from etcdtui.providers.kube.statefulset.observe.volumes import stays_with_volume
-from etcdtui.providers.kube.statefulset.pods.joining import Joining, bypasses_scripts, has_image_scripts
+from etcdtui.providers.kube.statefulset.pods.joining import (
+    after_join,
+    before_join,
+    bypasses_scripts,
+    has_image_scripts,
+)
 from etcdtui.providers.kube.statefulset.pods.lifecycle import Lifecycle, require_creation, require_next
 from etcdtui.providers.kube.statefulset.provider_base import (
     OBJECT_POLL_INTERVAL,
@@ -51,7 +56,6 @@ class Scaling:
     def __init__(self, client: KubeProviderBase, lifecycle: Lifecycle) -> None:
         self._client = client
         self._lifecycle = lifecycle
-        self._joining = Joining(client)
 
     @on_all_sets(concat_unique)
     def removal_order(self) -> tuple[str, ...]:
@@ -67,7 +71,7 @@ class Scaling:
         require_creation(state)
         self._client.require_permissions(permissions.PATCH_SET, permissions.PATCH_FILES)
         if not state.etcd.own_file:
-            return self._joining.propose(_next_names(state.etcd, count))
+            return before_join(self._client).propose(_next_names(state.etcd, count))
         nodes = []
         for pod in _next_names(state.etcd, count):
             settings = load(self._file_of(state, pod, {}))
@@ -87,12 +91,12 @@ class Scaling:
             if etcd.own_file:
                 self.require_changeable()
             else:
-                self._joining.check_prepare()
+                before_join(self._client).check_prepare()
 
         if etcd.own_file:
             summary = f"write {_file_name(etcd, node.name)}, with the members and {_STATE} existing"
         else:
-            summary = self._joining.prepare_summary()
+            summary = before_join(self._client).prepare_summary()
         return Operation(summary, lambda: self._prepare(node, initial_cluster), check=check)
 
     def _prepare(self, node: NewNode, initial_cluster: Mapping[str, str]) -> str:
@@ -106,7 +110,7 @@ class Scaling:
                 f"kubectl -n {state.etcd.namespace} delete pvc {' '.join(left)}",
             )
         if not state.etcd.own_file:
-            return f"{node.name}: {self._joining.prepare(node, initial_cluster)}"
+            return f"{node.name}: {before_join(self._client).prepare(node, initial_cluster)}"
         key = state.etcd.config_file.format(pod=node.name)
         text = self._file_of(state, node.name, initial_cluster)
         if state.config.get(key) == text:
@@ -126,13 +130,13 @@ class Scaling:
         if etcd.own_file:
             summary = f"set {_CLUSTER} to {node} alone in {_file_name(etcd, node)}"
         else:
-            summary = self._joining.settle_summary()
+            summary = after_join(self._client).settle_summary()
         return Operation(summary, lambda: self._require_data(node))
 
     def _require_data(self, node: str) -> str:
         state = self._client.refresh_all()
         if not state.etcd.own_file:
-            return f"{node}: {self._joining.require_data()}"
+            return f"{node}: {after_join(self._client).require_data()}"
         key = state.etcd.config_file.format(pod=node)
         text = state.config.get(key, "")
         own = initial_cluster_flag({node: settings_of(text).get("initial-advertise-peer-urls", "")})
@@ -168,7 +172,7 @@ class Scaling:
             if settles:
                 # If the node never joined, the pod template still has the join settings. Reset them.
                 with suppress(NotOffered):
-                    self._joining.settle()
+                    after_join(self._client).settle()
             names = etcd.pvc_names(node) if isinstance(now.pvcs, Unknown) else now.existing_pvcs(node)
             pvcs = "" if etcd.deletes_pvcs else ", ".join(names)
             kept = f"; PVC {pvcs} is kept with the old member's data until the StatefulSet grows again"
@@ -178,7 +182,7 @@ class Scaling:
         if etcd.own_file:
             parts.append(f"{'delete' if removals else 'keep'} {_file_name(etcd, node)}")
         elif settles:
-            parts.append(self._joining.settle_summary())
+            parts.append(after_join(self._client).settle_summary())
         pvcs = ", ".join(etcd.pvc_names(node)) or "none"
         parts.append(f"PVCs {'deleted by Kubernetes' if etcd.deletes_pvcs else 'kept'}: {pvcs}")
         commands = lines_of(request, *deletions.values(), *removals)
