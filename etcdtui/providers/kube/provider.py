@@ -65,6 +65,8 @@ CONNECT_TIMEOUT = 5.0
 """Default timeout in seconds for opening the port-forwards to all pods."""
 LOG_RETRY_INTERVAL = 30.0
 """Seconds between attempts to read the log of a failed pod. An attempt can delay a poll."""
+EVENTS_DELAY = 1.0
+"""Seconds from a poll of the pods to a poll of their events, which a short command does not need."""
 _COLOR = re.compile(r"\x1b\[[\d;]*m")
 """Bitnami's scripts color their log lines."""
 
@@ -327,17 +329,16 @@ class KubePods(PodLogs, Provider):
 
         Raises ProviderError if the API server is unreachable or the StatefulSet no longer exists.
         """
-        before, state = self._state, self.refresh()
-        if state is before and self._nodes:
-            return self._nodes
+        state, reader = self.refresh(), self.reader()
         nodes = state.nodes(tls=self._uses_tls(), more=self.scaled_away())
         if any(node.name not in state.pods for node in nodes):
             # Kubernetes events may explain why the pods are missing.
-            self.events.read(self.reader())
-        self._nodes = tuple(self._with_reason(node, state) for node in nodes)
+            self.events.read(reader, state)
+        self.tasks.schedule("events", lambda: self.events.read(reader, self.state()), EVENTS_DELAY)
+        nodes = tuple(self._with_reason(node, state) for node in nodes)
         deleted = [name for name, pod in state.pods.items() if pod["metadata"].get("deletionTimestamp")]
-        self._terminating = tuple(node for node in self._nodes if node.name in deleted)
-        return self._nodes
+        self._terminating = tuple(node for node in nodes if node.name in deleted)
+        return nodes
 
     def _with_reason(self, node: Node, state: StatefulSetState) -> Node:
         """Add to the node's detail why its pod is missing, was restarted after a stop, or is failing."""

@@ -126,8 +126,7 @@ class StaticPodsReader(StatefulSetReader):
         """Read the current pods. Raises ProviderError."""
         return read_static(self.namespace, self.pods())
 
-    def _read(self, dirty: bool) -> StatefulSetState:
-        del dirty
+    def refresh(self) -> StatefulSetState:
         pods = self.pods()
         etcd = read_static(self.namespace, pods)
         return StaticPodsState(etcd, {name: pods[name] for name in etcd.names})

@@ -5,18 +5,14 @@ from __future__ import annotations
 import contextlib
 import json
 import threading
-import time
 from collections.abc import Callable, Iterator
 from pathlib import Path
 
 import pytest
 import yaml
 
-from etcdtui.errors import ProviderError
 from etcdtui.model.cluster import ClusterState, State
 from etcdtui.providers.kube.provider import KubeProvider
-from etcdtui.providers.kube.statefulset.observe.reader import READ_INTERVAL
-from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState
 from tests.labs.kube.support import (
     Console,
     as_somebody,
@@ -24,10 +20,12 @@ from tests.labs.kube.support import (
     documented_rules,
     provider_on,
     token_of,
+    where,
 )
 from tests.runtime.watch import settled
 from tests.support.gate import Gate, gated
 from tests.support.kube import Place, wait_until
+from tests.support.leaks import close_at_random_moments
 
 pytestmark = [pytest.mark.kube, pytest.mark.timeout(240)]
 
@@ -70,47 +68,23 @@ def test_unresponsive_api_server_does_not_mark_members_down(three: Place, tmp_pa
         console.until(well)
 
 
-def rests(provider: KubeProvider, before: StatefulSetState) -> bool:
-    """Return whether a newer state is cached: the watch is running and has reported no change since."""
-    provider.reader().refresh()
-    known = provider.reader()._cached_state(READ_INTERVAL)
-    return known is not None and known is not before
-
-
-def test_polls_use_the_cached_state_while_nothing_changes(three: Place, tmp_path: Path) -> None:
-    file = tmp_path / "kubeconfig"
+def test_stalled_watch_does_not_hide_a_change_of_a_pod(three: Place, tmp_path: Path) -> None:
+    file, changed = tmp_path / "kubeconfig", threading.Event()
     with gated(three.kube, file) as gate, provider_on(three, kubeconfig=file) as provider:
-        first = provider.nodes()
-        before = provider.state()
-        # A state this recent is served from the cache, so a newer one must come from the background refresh.
-        wait_until(lambda: rests(provider, before), "polling resumes automatically", 30, 0.2)
-        with gate.silent():
-            # A request to the API server would now block for seconds and then fail.
-            assert [node.name for node in provider.nodes()] == [node.name for node in first]
-            with pytest.raises(ProviderError, match="no answer in time"):
-                wait_until(lambda: not provider.nodes(), "the silence is told", 30, 0.2)
+        provider.on_change(changed.set)
+        three.run("annotate", "pod", "etcd-0", "seen=watched")
+        wait_until(changed.is_set, "the watch runs")
+        provider.nodes()
+        gate.forget()
+        # Only the watch keeps its dead connection.
+        provider.api().close()
+        three.run("annotate", "--overwrite", "pod", "etcd-0", "seen=listed")
+        provider.nodes()
+        assert provider.state().pods["etcd-0"]["metadata"]["annotations"]["seen"] == "listed"
 
 
-def test_refresh_waits_for_a_read_in_progress_in_another_thread(
-    three: Place, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    with provider_on(three) as provider:
-        reader = provider.reader()
-        reader.refresh()
-        read = reader._read
-
-        def slowly(changed: bool) -> StatefulSetState:
-            time.sleep(0.5)
-            return read(changed)
-
-        monkeypatch.setattr(reader, "_read", slowly)
-        three.run("patch", "configmap", "etcd-config", "-p", '{"data": {"note": "new"}}')
-        reader.invalidate()
-        other = threading.Thread(target=reader.refresh)
-        other.start()
-        wait_until(reader._reading.locked, "the other thread reads", 5, 0.01)
-        assert reader.refresh().config["note"] == "new"
-        other.join()
+def test_closed_sessions_leave_nothing_behind(three: Place) -> None:
+    close_at_random_moments(lambda: KubeProvider(where(three)))
 
 
 def test_unreachable_api_server_does_not_mark_members_down(three: Place, tmp_path: Path) -> None:

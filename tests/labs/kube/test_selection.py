@@ -15,12 +15,14 @@ from etcdtui.config.remote import KubeProfile
 from etcdtui.model.cluster import State
 from etcdtui.providers.discovery import in_context
 from etcdtui.providers.kube.statefulset.selection import SYSTEM
+from etcdtui.providers.kube.static_pods import StaticPods
 from etcdtui.runtime.fleet import Fleet
 from etcdtui.ui.input import CURSOR_QUERY_TIMEOUT
 from tests.cli.command import Cli
 from tests.labs.kube import settings
-from tests.labs.kube.support import as_printed, on_a_terminal, read_until
+from tests.labs.kube.support import as_printed, on_a_terminal, read_until, where
 from tests.support.kube import Kube, Place, image, wait_until
+from tests.support.leaks import close_at_random_moments
 from tests.support.pki import make_pki
 from tests.support.static_pod import as_kubeadm_names, start, static_etcd
 
@@ -100,6 +102,12 @@ def test_static_pods_support_status_and_maintenance_but_not_restart(
     assert adopted.returncode == 0 and "static_pods: true" in adopted.stdout, adopted.stderr
     (again,) = cli.json("status", "plane", "-o", "json", "--timeout", "10s")
     assert again["name"] == row["name"]
+
+
+@pytest.mark.long
+@pytest.mark.usefixtures("static_pod")
+def test_closed_sessions_on_static_pods_leave_nothing_behind(kube: Kube) -> None:
+    close_at_random_moments(lambda: StaticPods(where(Place(kube, SYSTEM), static_pods=True)))
 
 
 def test_console_prompts_for_a_cluster_and_opens_the_choice(place: Place, tmp_path: Path) -> None:

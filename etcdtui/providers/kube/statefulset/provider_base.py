@@ -10,7 +10,6 @@ from typing import Any
 from urllib.parse import urlsplit
 
 from etcdtui.config.remote import KubeProfile
-from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, ProviderError
 from etcdtui.etcd.access import ClientTls, Credentials, Login
 from etcdtui.etcd.sockets import IoTasks
@@ -76,10 +75,11 @@ class KubeProviderBase(LoggedIn):
         self._ambiguous: AmbiguousTarget | None = None
         self._state: StatefulSetState | None = None
         self._api_error = ""
+        self._observed_at = float("-inf")
+        self._lock = threading.Lock()
         self._granted: dict[Permission, float] = {}
-        self._nodes: tuple[Node, ...] = ()
         self._terminating: tuple[Node, ...] = ()
-        """The `_nodes` that already show the deletion of their pod."""
+        """The nodes that already show the deletion of their pod."""
         self._started: dict[str, float] = {}
         self.stopped: frozenset[str] = frozenset()
         """The pods that etcdtui stopped most recently."""
@@ -115,9 +115,7 @@ class KubeProviderBase(LoggedIn):
             if self._reader is None:
                 try:
                     # Each attempt reads the kubeconfig, which the user may have corrected.
-                    self._reader = self.reader_type(
-                        self.profile, self._log_in_to_api(), self._pod_changed, self.events.read
-                    )
+                    self._reader = self.reader_type(self.profile, self._log_in_to_api(), self._pod_changed)
                 except AmbiguousTarget as error:
                     self._ambiguous = error
                     raise
@@ -128,14 +126,23 @@ class KubeProviderBase(LoggedIn):
             raise ProviderError(f"{self.name}: the connection is closed")
 
     def refresh(self) -> StatefulSetState:
-        """Read the state again. Raises ProviderError."""
+        """Return a state whose StatefulSet and pods were read after this call. Raises ProviderError."""
+        started_at = time.monotonic()
         try:
-            self._state = state = self.reader().refresh()
+            state = self.reader().refresh()
         except ProviderError as error:
-            self._api_error = error.message
+            self._observe(started_at, None, error.message)
             raise
-        self._api_error = ""
+        self._observe(started_at, state, "")
         return state
+
+    def _observe(self, started_at: float, state: StatefulSetState | None, error: str) -> None:
+        """Store the result of a read, unless a read that started later has already succeeded."""
+        with self._lock:
+            if started_at >= self._observed_at:
+                self._api_error = error
+                if state is not None:
+                    self._observed_at, self._state = started_at, state
 
     def api_server_error(self) -> str:
         """Return the API server's error, or an empty string if it responds.
@@ -146,10 +153,12 @@ class KubeProviderBase(LoggedIn):
         if self._reader is None:
             return ""
         if not self._api_error:
+            started_at = time.monotonic()
             try:
                 self._reader.api.get("/version", timeout=API_PROBE_TIMEOUT)
             except ProviderError as error:
-                self._api_error = error.message
+                self._observe(started_at, None, error.message)
+                return error.message
         return self._api_error
 
     def require_permissions(self, *wanted: Permission) -> None:
@@ -349,17 +358,14 @@ class KubeProviderBase(LoggedIn):
             for node in nodes
         )
 
-    def _pod_changed(self, pod: str) -> None:
+    def _pod_changed(self, pod: str, pod_json: Json | None) -> None:
         """Close the port-forwards to a pod that was replaced or restarted, and run the callbacks."""
-        reader = self._reader
-        if reader is not None and pod:
-            with suppress(ProviderError):
-                pod_json = reader.pods().get(pod)
-                run = run_of(pod_json, self._state.etcd.container) if pod_json and self._state else ""
-                if pod_json and pod_json["metadata"].get("deletionTimestamp"):
-                    self._deleted_runs[pod] = run
-                if self._runs.get(pod, run) != run:
-                    self._forwards.cut(pod)
-                self._runs[pod] = run
+        if pod and self._state is not None:
+            run = run_of(pod_json, self._state.etcd.container) if pod_json else ""
+            if pod_json and pod_json["metadata"].get("deletionTimestamp"):
+                self._deleted_runs[pod] = run
+            if self._runs.get(pod, run) != run:
+                self._forwards.cut(pod)
+            self._runs[pod] = run
         for callback in tuple(self._callbacks):
             callback()

@@ -223,3 +223,33 @@ def test_read_only_session_inspects_data_without_creating_a_pod(poll, monkeypatc
     assert reading.inspector.needs_helper_pod and reading.inspector.inspect_data("etcd-2").empty
     with pytest.raises(NotOffered, match="helper pod"):
         reading.inspect_data("etcd-1")
+
+
+def test_idle_poll_reads_only_the_statefulset_and_its_pods(poll):
+    provider, _ = poll(cluster := Cluster())
+    cluster.paths.clear()
+    provider.nodes()
+    assert cluster.paths == {provider.reader().set_path, f"{CORE}/pods"}
+
+
+def test_changes_are_seen_without_an_event_of_the_watch(poll):
+    provider, _ = poll(cluster := Cluster())
+    del cluster.objects[f"{CORE}/pods/etcd-2"]
+    assert provider.nodes()[2].run_state.has_ended
+    del cluster.objects[f"{CORE}/persistentvolumeclaims/data-etcd-2"]
+    assert not provider.refresh().existing_pvcs("etcd-2")
+
+
+def test_slow_read_does_not_replace_a_later_one(poll, monkeypatch):
+    provider, _ = poll(cluster := Cluster())
+    reader, old = provider.reader(), provider.state()
+
+    def overtaken():
+        monkeypatch.delattr(reader, "refresh")
+        del cluster.objects[f"{CORE}/pods/etcd-2"]
+        provider.refresh()
+        return old
+
+    monkeypatch.setattr(reader, "refresh", overtaken)
+    provider.refresh()
+    assert "etcd-2" not in provider.state().pods

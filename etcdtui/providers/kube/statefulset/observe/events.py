@@ -8,6 +8,7 @@ import time
 from collections.abc import Iterator, Mapping
 from typing import Any
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import ProviderError
 from etcdtui.model.state.events import Event, Severity
 from etcdtui.model.text import sanitize
@@ -72,29 +73,27 @@ class KubernetesEvents:
             events, self._events = self._events, []
         return tuple(events)
 
-    def read(self, reader: StatefulSetReader) -> None:
+    def read(self, reader: StatefulSetReader, state: StatefulSetState) -> None:
         """Poll the events, unless a poll is in progress or the last one was too recent. Ignores errors."""
         if not self._reading.acquire(blocking=False):
             return
         try:
             if (began := time.monotonic()) >= self._next:
-                self._read(reader)
+                with suppress(ProviderError, ValueError, KeyError, TypeError):
+                    self._read(reader, state)
                 ended = time.monotonic()
                 self._next = ended + max(EVENT_INTERVAL, EVENT_PAUSE_FACTOR * (ended - began))
         finally:
             self._reading.release()
 
-    def _read(self, reader: StatefulSetReader) -> None:
-        try:
-            items = list(_list_events(reader.api, f"{reader.core}/events"))
-        except ProviderError:
-            return
-        events = [e for item in items if (e := self.take_in(item, reader)) is not None]
+    def _read(self, reader: StatefulSetReader, state: StatefulSetState) -> None:
+        items = list(_list_events(reader.api, f"{reader.core}/events"))
+        events = [e for item in items if (e := self.take_in(item, state)) is not None]
         events.sort(key=lambda e: e.wall_time)
         with self._lock:
             self._events += events[-MAX_EVENTS:]
 
-    def take_in(self, item: Mapping[str, Any], of: StatefulSetReader | StatefulSetState) -> Event | None:
+    def take_in(self, item: Mapping[str, Any], of: StatefulSetState) -> Event | None:
         """Convert a Kubernetes event. Returns None if it is a duplicate, unrelated or predates startup."""
         about = item.get("involvedObject") or {}
         subject = str(about.get("name", ""))

@@ -2,22 +2,21 @@
 
 from __future__ import annotations
 
-import threading
 import time
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
-from typing import Any
+from typing import Any, NamedTuple
 
 from etcdtui.config.remote import KubeProfile
-from etcdtui.debug_log import suppress
+from etcdtui.debug_log import log_error
 from etcdtui.errors import ProviderError
 from etcdtui.etcd.access import ClientTls
 from etcdtui.model.cluster import Member
 from etcdtui.model.settings.config_file import settings_of
 from etcdtui.model.text import sanitize
-from etcdtui.model.unknown import Unknown, split
+from etcdtui.model.unknown import Unknown, attempt, split
 from etcdtui.model.untrusted import read_json
-from etcdtui.providers.kube.connection.api import Api, ApiError, ApiForbidden
+from etcdtui.providers.kube.connection.api import Api, ApiError, ApiForbidden, Json
 from etcdtui.providers.kube.statefulset.bitnami.scripts import Files
 from etcdtui.providers.kube.statefulset.observe.resources import matches, port_in
 from etcdtui.providers.kube.statefulset.observe.scaled_away import ScaledAway
@@ -26,73 +25,51 @@ from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState
 from etcdtui.providers.kube.statefulset.ownership.owners import autoscaler_of
 from etcdtui.providers.kube.statefulset.selection import choose
 from etcdtui.providers.kube.statefulset.settings.secret_tls import tls_in_secret
-from etcdtui.providers.timeouts import effective_timeout
 from etcdtui.tasks import Tasks
 
 WATCH_TIMEOUT = 45
 """Seconds after which the server closes a watch. A new watch then continues from the same version."""
 WATCH_RETRY_INTERVAL = 1.0
 """Seconds to wait after an error, and the minimum time between starting two watches."""
+RELATED_INTERVAL = 10.0
+"""Seconds between reads of PVCs, budgets and ConfigMaps while the StatefulSet and its pods are unchanged."""
+
+PodChanged = Callable[[str, Json | None], None]
+"""Gets a pod's name and the pod, or None if it was deleted. The name is empty if any pod may have changed."""
 
 
 class PodWatch:
-    """Watches pods and caches their latest state.
+    """Reports changes of pods early. Nothing is read from it, because a watch can stall without an error.
 
     Args:
         path: API path of the pods, for example ``/api/v1/namespaces/x/pods``.
         selector: the label selector, for example ``app=etcd``.
-        changed: called in the watch thread with the name of a changed pod, or with an empty string if any pod
-            may have changed.
     """
 
-    def __init__(
-        self, api: Api, path: str, selector: str, changed: Callable[[str], None], tasks: Tasks
-    ) -> None:
-        self._tasks = tasks
+    def __init__(self, api: Api, path: str, selector: str, changed: PodChanged, tasks: Tasks) -> None:
         self._api = api
         self._path = path
         self._selector = selector
         self._changed = changed
-        self._lock = threading.Lock()
-        self._pods: dict[str, dict[str, Any]] = {}
-        self.live = False
-        """Whether the watch is connected and the cache is current. Clear it to list the pods again."""
+        self._tasks = tasks
 
     def start(self) -> None:
         self._tasks.spawn("pod watch", self._run)
 
-    def pods(self) -> dict[str, dict[str, Any]]:
-        """Return the pods by name, listing them if the watch is not connected. Raises ProviderError."""
-        if not self.live:
-            return self._by_name(self._list()["items"])
-        with self._lock:
-            return dict(self._pods)
-
-    def _list(self) -> dict[str, Any]:
-        return self._api.get(self._path, {"labelSelector": self._selector})
-
-    @staticmethod
-    def _by_name(items: list[dict[str, Any]]) -> dict[str, dict[str, Any]]:
-        return {pod["metadata"]["name"]: pod for pod in items}
-
     def _run(self) -> None:
         while not self._tasks.closed.is_set():
             try:
-                pod_list = self._list()
-                with self._lock:
-                    self._pods = self._by_name(pod_list["items"])
-                self.live = True
-                self._changed("")
+                pod_list = self._api.get(self._path, {"labelSelector": self._selector})
+                self._changed("", None)
                 self._follow(pod_list["metadata"]["resourceVersion"])
-            except (ProviderError, ValueError, KeyError, TypeError):
-                # After any failure, the cache may be outdated.
-                self.live = False
-                self._changed("")
+            except (ProviderError, ValueError, KeyError, TypeError) as error:
+                log_error("pod watch", error)
+                self._changed("", None)
                 self._tasks.closed.wait(WATCH_RETRY_INTERVAL)
 
     def _follow(self, version: str) -> None:
-        """Watch until the server reports an error (an expired version, for example) or the cache is stale."""
-        while not self._tasks.closed.is_set() and self.live:
+        """Watch until the server reports an error, such as an expired version."""
+        while not self._tasks.closed.is_set():
             query: dict[str, str | int] = {
                 "watch": "true",
                 "labelSelector": self._selector,
@@ -109,72 +86,45 @@ class PodWatch:
                     break
                 version = pod["metadata"]["resourceVersion"]
                 if kind != "BOOKMARK":
-                    self._apply_event(kind, pod)
+                    self._changed(pod["metadata"]["name"], None if kind == "DELETED" else pod)
             self._tasks.closed.wait(max(0.0, began + WATCH_RETRY_INTERVAL - time.monotonic()))
             if not version:
                 return
 
-    def _apply_event(self, kind: str, pod: dict[str, Any]) -> None:
-        name = pod["metadata"]["name"]
-        with self._lock:
-            if kind == "DELETED":
-                self._pods.pop(name, None)
-            else:
-                self._pods[name] = pod
-        self._changed(name)
 
+class _Related(NamedTuple):
+    """One read of the objects around a StatefulSet."""
 
-READ_INTERVAL = 2.0
-"""Seconds between polls of the StatefulSet while the watch reports no change."""
-MAX_AGE = 5.0
-"""Maximum age in seconds of a cached state that `refresh` returns."""
-EXTRA_INTERVAL = 10.0
-"""Seconds between polls of PVCs, PodDisruptionBudgets and ConfigMaps while no pod changes."""
+    started_at: float
+    basis: tuple[Json, Json]
+    """The StatefulSet and its pods at that time."""
+    state: StatefulSetState
+    """Has no pods, and all budgets of the namespace."""
+    scripts: Files
+    """The contents of the ConfigMaps with scripts that the pods run."""
 
 
 class StatefulSetReader:
     """Reads one StatefulSet and its related objects. Any call may block for several seconds.
 
-    Args:
-        changed: called in another thread with the name of a changed pod; see `PodWatch`.
-        read: called in another thread after the StatefulSet was read; it may send its own requests.
-
     Raises ProviderError if the server is unreachable or the profile does not match exactly one StatefulSet.
     """
 
-    def __init__(
-        self,
-        profile: KubeProfile,
-        api: Api,
-        changed: Callable[[str], None],
-        read: Callable[[StatefulSetReader], None],
-    ) -> None:
+    def __init__(self, profile: KubeProfile, api: Api, changed: PodChanged) -> None:
         self.api, self.access, self._tasks = api, api.access, api.access.tasks
-        self._changed = changed
-        self._on_read = read
-        self._change = object()
-        """A token that is replaced on every change. A state read under an older token is outdated."""
-        self._reading = threading.Lock()
-        self._last: tuple[float, object, StatefulSetState] | None = None
-        """The start time, change token and result of the last read."""
-        self._failed: tuple[float, ProviderError] | None = None
-        self._refreshed_at = float("-inf")
-        self._extra_at = float("-inf")
-        self._extra: StatefulSetState | None = None
-        self._scripts: Files | None = None
-        """The contents of the ConfigMaps with scripts that the pods run."""
+        self._related: _Related | None = None
+        self._invalidated_at = float("-inf")
         self.scaled_away = ScaledAway()
         self.known_data_dir = ""
         """The data directory reported by the pods; see `EtcdSet`."""
         self.namespace, self.name = self._which(profile)
-        self._watch = PodWatch(self.api, f"{self.core}/pods", self._labels(), self._pod_changed, self._tasks)
+        self._selector = self._labels()
         self.tls: ClientTls | None = None
         self.lacking = ""
         """The error if reading the certificate's Secret is forbidden. The pods are still shown."""
         self._tls_secret = profile.tls_secret
         self.read_tls()
-        self._watch.start()
-        self._tasks.spawn("read ahead", self._read_ahead)
+        PodWatch(api, f"{self.core}/pods", self._selector, changed, self._tasks).start()
 
     def read_tls(self) -> None:
         """Load the client certificate from its Secret, picking up renewals. Raises ProviderError."""
@@ -210,81 +160,33 @@ class StatefulSetReader:
 
     def read_set(self) -> EtcdSet:
         """Fetch the StatefulSet from the API server. Raises ProviderError."""
-        return self._with_scaled_away(self._fetch_set())
+        return self._parse(self._fetch_set(), self._related)
 
-    def _with_scaled_away(self, etcd: EtcdSet) -> EtcdSet:
-        if self._extra is None:
-            return etcd
-        return replace(etcd, scaled_away=self.scaled_away.find(replace(self._extra, etcd=etcd)))
+    def _parse(self, data: Json, related: _Related | None) -> EtcdSet:
+        if related is None:
+            return read_set(data)
+        etcd = read_set(data, related.scripts)
+        return replace(etcd, scaled_away=self.scaled_away.find(replace(related.state, etcd=etcd)))
 
-    def _fetch_set(self) -> EtcdSet:
+    def _fetch_set(self) -> Json:
         if (data := self.api.find(self.set_path)) is None:
             raise ProviderError(f"StatefulSet {self.namespace}/{self.name} no longer exists")
-        return read_set(data, self._scripts)
-
-    def owns(self, kind: str, name: str) -> bool:
-        """Return whether an object belongs to the StatefulSet; see `StatefulSetState.owns`."""
-        return self._last is not None and self._last[2].owns(kind, name)
+        return data
 
     def refresh(self) -> StatefulSetState:
-        """Read everything that the permissions allow, or return the cached state if nothing has changed.
+        """Read the StatefulSet and its pods, and the related objects if they are due.
 
         Raises ProviderError if the StatefulSet or its pods cannot be read.
         """
-        self._refreshed_at = time.monotonic()
-        return self._cached_state(MAX_AGE) or self._renew(MAX_AGE)
-
-    def _cached_state(self, limit: float) -> StatefulSetState | None:
-        """Return the cached state, or None if something changed or it is older than `limit` seconds."""
-        if self._last is None or not self._watch.live:
-            return None
-        read_at, change, state = self._last
-        return state if change is self._change and time.monotonic() - read_at < limit else None
-
-    def _renew(self, limit: float) -> StatefulSetState:
-        """Read the state, unless another thread has done so meanwhile. Raises ProviderError."""
-        called_at = time.monotonic()
-        with self._reading:
-            if (cached := self._cached_state(limit)) is not None:
-                return cached
-            if self._failed is not None and self._failed[0] >= called_at and effective_timeout(0) == 0:
-                # Another thread's read failed while this thread waited for the lock. Reuse its error, unless
-                # this thread is allowed a longer timeout.
-                raise self._failed[1]
-            # A change that arrives during this read triggers another read.
-            now, change = time.monotonic(), self._change
-            try:
-                state = self._read(self._last is not None and self._last[1] is not change)
-            except ProviderError as error:
-                self._failed = (time.monotonic(), error)
-                raise
-            self._last = (now, change, state)
-            return state
-
-    def _read_ahead(self) -> None:
-        """Prefetch the state while `refresh` is in use, so that it does not wait for the API server."""
-        while not self._tasks.closed.wait(READ_INTERVAL / 2):
-            if self._watch.live and time.monotonic() - self._refreshed_at < MAX_AGE:
-                # `refresh` reports errors.
-                with suppress(ProviderError, ValueError, KeyError, TypeError):
-                    self._renew(READ_INTERVAL)
-                    self._on_read(self)
-
-    def _read(self, changed: bool) -> StatefulSetState:
-        try:
-            etcd = self._fetch_set()
-            pods = {name: pod for name, pod in self._watch.pods().items() if etcd.owns(pod)}
-        except ProviderError:
-            self._watch.live = False
-            self.invalidate()
-            raise
-        now = time.monotonic()
-        if changed or self._extra is None or now - self._extra_at >= EXTRA_INTERVAL:
-            self._extra_at = now
-            self._extra = self._read_extra(etcd)
-            if etcd.script_maps:
-                etcd = self._fetch_set()
-        extra, etcd = self._extra, self._with_scaled_away(etcd)
+        if (listing := self._tasks.submit("pods", self.pods)).cancelled():
+            raise ProviderError(f"{self.api.where}: the connection is closed")
+        data, listed, related = self._fetch_set(), listing.result(), self._related
+        etcd = self._parse(data, related)
+        pods = {name: pod for name, pod in listed.items() if etcd.owns(pod)}
+        if related is None or related.basis != (data, pods) or self._is_outdated(related, etcd, pods):
+            self._related = related = self._read_related(etcd, (data, pods))
+            etcd = self._parse(data, related)
+        extra = related.state
         labels = [pod["metadata"].get("labels") or {} for pod in pods.values()] or [etcd.labels]
         budgets = extra.budgets and tuple(budget for budget in extra.budgets if _covers(budget, labels))
         ending = f"StatefulSet {sanitize(etcd.name)} is being deleted" if etcd.deleted else ""
@@ -292,31 +194,33 @@ class StatefulSetReader:
         etcd = replace(_with_config(etcd, extra.config), known_data_dir=data_dir)
         return replace(extra, etcd=etcd, pods=pods, budgets=budgets, ending=extra.ending or ending)
 
+    def _is_outdated(self, related: _Related, etcd: EtcdSet, pods: Json) -> bool:
+        if related.started_at <= max(self._invalidated_at, time.monotonic() - RELATED_INTERVAL):
+            return True
+        state = replace(related.state, etcd=etcd, pods=pods)
+        if not etcd.pvcs or isinstance(state.pvcs, Unknown) or (pods and pods.keys() >= {*state.node_names}):
+            return False
+        # Kubernetes protects a PVC from deletion only while a pod uses it.
+        return state.pvcs != attempt(lambda: _by_name(self.api.get(f"{self.core}/persistentvolumeclaims")))
+
     def use_members(self, members: Sequence[Member]) -> None:
         """Take the member list into account for `EtcdSet.scaled_away`."""
-        if members == self.scaled_away.members:
-            return
-        with self._reading:
-            self.scaled_away.members = members
-            if self._last is not None:
-                read_at, change, state = self._last
-                etcd = self._with_scaled_away(replace(state.etcd, scaled_away=()))
-                self._last = read_at, change, replace(state, etcd=etcd)
+        self.scaled_away.members = members
 
-    def pods(self) -> dict[str, dict[str, Any]]:
-        """Return the pods by name, from the watch's cache. Raises ProviderError."""
-        return self._watch.pods()
+    def pods(self) -> dict[str, Json]:
+        """Fetch the pods, by name. Raises ProviderError."""
+        listed = self.api.get(f"{self.core}/pods", {"labelSelector": self._selector})
+        if "items" not in listed:
+            raise ProviderError(f"{self.api.where}: did not return a list of pods")
+        return _by_name(listed)
 
     def invalidate(self) -> None:
         """Make the next `refresh` read everything again, including PVCs, budgets and files."""
-        self._change = object()
+        self._invalidated_at = time.monotonic()
 
-    def _pod_changed(self, name: str) -> None:
-        self.invalidate()
-        self._changed(name)
-
-    def _read_extra(self, etcd: EtcdSet) -> StatefulSetState:
-        """Read the related objects as permitted. The result has no pods, and all budgets of the namespace."""
+    def _read_related(self, etcd: EtcdSet, basis: tuple[Json, Json]) -> _Related:
+        """Read the related objects as permitted."""
+        started_at = time.monotonic()
         notes = ["may not get secrets"] if self.lacking else []
 
         def read(permission: str, path: str, *, is_optional: bool = False) -> Mapping[str, Any] | Unknown:
@@ -328,7 +232,7 @@ class StatefulSetReader:
                     return {}
                 if error.status != 403:
                     # Retry on the next poll.
-                    self._extra_at = float("-inf")
+                    self.invalidate()
                 reason = f"may not {permission}" if error.status == 403 else f"{permission}: {error.message}"
                 if not (is_optional and error.status == 403):
                     notes.append(reason)
@@ -336,21 +240,21 @@ class StatefulSetReader:
 
         pvcs = read("list persistentvolumeclaims", f"{self.core}/persistentvolumeclaims") if etcd.pvcs else {}
         if not isinstance(pvcs, Unknown):
-            pvcs = {pvc["metadata"]["name"]: pvc for pvc in pvcs.get("items") or ()}
+            pvcs = _by_name(pvcs)
         budgets = read("list poddisruptionbudgets", self.budgets_path)
         names = dict.fromkeys(filter(None, (etcd.config_map, *etcd.script_maps)))
         maps, unread = split(
             {name: read("get configmaps", f"{self.core}/configmaps/{name}") for name in names}
         )
         config_map = maps.get(etcd.config_map, {})
-        self._scripts = {name: maps.get(name, {}).get("data") or {} for name in etcd.script_maps}
+        scripts = {name: maps.get(name, {}).get("data") or {} for name in etcd.script_maps}
         path = f"/apis/autoscaling/v2/namespaces/{self.namespace}/horizontalpodautoscalers"
         scalers = read("list horizontalpodautoscalers", path, is_optional=True)
         namespace = read("get namespaces", self.core, is_optional=True)
         is_ending = not isinstance(namespace, Unknown) and "deletionTimestamp" in namespace.get(
             "metadata", {}
         )
-        return StatefulSetState(
+        state = StatefulSetState(
             etcd,
             {},
             pvcs,
@@ -362,6 +266,11 @@ class StatefulSetReader:
             bool(config_map.get("immutable")),
             next(iter(unread.values()), None),
         )
+        return _Related(started_at, basis, state, scripts)
+
+
+def _by_name(listed: Mapping[str, Any]) -> dict[str, Json]:
+    return {item["metadata"]["name"]: item for item in listed.get("items") or ()}
 
 
 def _covers(budget: Mapping[str, Any], labels: list[Mapping[str, str]]) -> bool:

@@ -139,7 +139,7 @@ def offline(monkeypatch: pytest.MonkeyPatch) -> Iterator[Any]:
     monkeypatch.setattr(trial_start, "run_until", no_pod)
     monkeypatch.setattr(DataDir, "inspect_data", inspected)
     monkeypatch.setattr(reader.PodWatch, "start", lambda _: None)
-    monkeypatch.setattr(reader.StatefulSetReader, "_read_ahead", lambda _: None)
+    monkeypatch.setattr("etcdtui.providers.kube.provider.EVENTS_DELAY", 3600)
     yield on
     for provider in opened:
         provider.close()
