@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import re
 import shutil
 import threading
 from collections.abc import Iterator
@@ -44,6 +45,28 @@ def locked(tmp_path_factory: pytest.TempPathFactory, version: str) -> Iterator[E
         started.etcdctl("user", "add", "plain:secret-of-plain", version=version)
         lock(started, version)
         yield started
+
+
+def test_log_has_methods_and_codes_but_no_password_key_or_value(locked, connect, caplog):
+    caplog.set_level("DEBUG", "etcdtui")
+    etcd = connect(locked.procs[0], user=ROOT)
+    etcd.put(b"secret-key", b"secret-value", 20)
+    next(iter(etcd.watch(b"secret-key", b"", 20)))
+    etcd.delete(b"secret-key", 20)
+    list(etcd.snapshot(20))
+    etcd.v2_values("/secret-directory", 20)
+    with pytest.raises(NotPermitted):
+        connect(locked.procs[0], user=PLAIN).get(b"secret-key", 20)
+    for line in (
+        "Put: .* OK",
+        "Snapshot: .* OK",
+        "Watch: .* closed",
+        "keys: .* HTTP 404",
+        "PERMISSION_DENIED",
+    ):
+        assert re.search(line, caplog.text)
+    assert "secret" not in caplog.text
+    assert Target("https://user:se/c@ret@host:1/path?secret", "").log_name == "host:1"
 
 
 def test_root_may_do_everything(locked: EtcdCluster, connect: Connect) -> None:

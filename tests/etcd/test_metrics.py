@@ -13,11 +13,13 @@ from http.client import HTTPException
 import pytest
 
 from etcdtui.errors import Refused
-from etcdtui.etcd.access import Target
+from etcdtui.etcd.access import ClientTls, Target
 from etcdtui.etcd.rpc import dial
 from etcdtui.etcd.rpc.metrics import MetricsConnection
 from etcdtui.etcd.sockets import IoTasks
 from etcdtui.model.monitoring import metrics
+from etcdtui.tasks import Tasks
+from tests.support.leaks import no_leaks
 from tests.support.timeouts import scaled_timeout
 
 
@@ -88,3 +90,15 @@ def test_bytes_of_another_protocol_are_not_shown(reply: bytes) -> None:
             except Refused as error:
                 text = str(error)
             assert text.isascii() and text.isprintable() and "\\x" not in text, text
+
+
+@pytest.mark.parametrize("tls", [None, ClientTls(verify=False)])
+def test_close_ends_a_request_to_a_frozen_member(tls):
+    with no_leaks(), socket.create_server(("127.0.0.1", 0)) as frozen:
+        address = f"127.0.0.1:{frozen.getsockname()[1]}"
+        etcd = dial(Target(address, address, tls))
+        reading = Tasks("").submit("metrics", lambda: etcd.metrics(600))
+        with frozen.accept()[0] as accepted:
+            assert accepted.recv(1)
+            etcd.close()
+            assert isinstance(reading.exception(scaled_timeout(3)), Refused)

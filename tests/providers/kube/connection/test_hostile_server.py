@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 import contextlib
+import re
+import socket
 import threading
 import time
 from collections.abc import Iterator
@@ -15,13 +17,17 @@ from typing import Any, cast
 import pytest
 import yaml
 
+from etcdtui.config.remote import KubeProfile
 from etcdtui.errors import ProviderError
+from etcdtui.polling import wait_until
 from etcdtui.providers.kube.connection.api import Api
 from etcdtui.providers.kube.connection.kubeconfig import open_access
-from etcdtui.providers.kube.connection.websocket import open_websocket
+from etcdtui.providers.kube.connection.websocket import Container, execute, open_websocket
+from etcdtui.providers.kube.provider import KubeProvider
 from etcdtui.providers.kube.statefulset.observe.reader import PodWatch
 from etcdtui.tasks import Tasks
 from tests.support.https import serving
+from tests.support.leaks import no_leaks
 from tests.support.pki import make_pki
 from tests.support.timeouts import scaled_timeout
 
@@ -193,3 +199,36 @@ def test_watch_that_closes_immediately_is_reopened_after_a_delay(event: bytes) -
         time.sleep(1.5)
     assert 1 <= api.watches <= 3
     assert api.lists <= api.watches + 1
+
+
+@pytest.mark.parametrize("hangs", ["plugin", "handshake", "response"])
+def test_close_ends_a_connection_attempt_that_hangs(tmp_path, hangs):
+    started = tmp_path / "started"
+    plugin = {"exec": {"command": "sh", "args": ["-c", f": >{started}; exec sleep 600"]}}
+    with no_leaks(), socket.create_server(("127.0.0.1", 0)) as silent, contextlib.ExitStack() as stack:
+        url = f"{'http' if hangs == 'response' else 'https'}://127.0.0.1:{silent.getsockname()[1]}"
+        file = Server(url, make_pki(tmp_path).ca).kubeconfig(
+            tmp_path / "config", plugin if hangs == "plugin" else {}
+        )
+        provider = KubeProvider(KubeProfile(name="test", kubeconfig=file, timeout=600))
+        connecting = Tasks("").submit("connect", provider.connect)
+        if hangs == "plugin":
+            assert wait_until(started.exists, scaled_timeout(20), 0.01)
+        else:
+            assert stack.enter_context(silent.accept()[0]).recv(1)
+        provider.close()
+        assert isinstance(connecting.exception(scaled_timeout(3)), ProviderError)
+
+
+def test_log_has_requests_but_no_credentials_or_arguments(tmp_path, caplog):
+    caplog.set_level("DEBUG", "etcdtui")
+    user = {"exec": {"command": "echo", "args": ['{"status": {"token": "planted"}}']}}
+    with server(tmp_path) as asked:
+        asked.good, asked.url = "Bearer planted", asked.url.replace("//", "//user:planted@")
+        access = open_access("", asked.kubeconfig(tmp_path / "config", user), keys=tmp_path)
+        Api(access).get("/version", {"query": "planted"})
+        with pytest.raises(ProviderError):
+            execute(Container(access, "x", "etcd-0", "etcd"), ["etcdctl", "put", "planted"], 5)
+    for line in ("echo: .* exit 0", "GET /version: .* HTTP 200", "pods/etcd-0/exec: .* HTTP 200"):
+        assert re.search(line, caplog.text)
+    assert "planted" not in caplog.text
