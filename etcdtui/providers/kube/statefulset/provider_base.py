@@ -119,6 +119,7 @@ class KubeProviderBase(LoggedIn):
                 except AmbiguousTarget as error:
                     self._ambiguous = error
                     raise
+                self._check_open()
             return self._reader
 
     def _check_open(self) -> None:

@@ -21,14 +21,16 @@ from etcdtui.providers.kube.connection.api import ApiError, ApiForbidden
 from etcdtui.providers.kube.statefulset.bitnami import image_scripts
 from etcdtui.providers.kube.statefulset.data.data_dir import DataDir
 from etcdtui.providers.kube.statefulset.data.helper_pod import HelperPods
+from etcdtui.providers.kube.statefulset.observe.reader import PodWatch
 from etcdtui.runtime.diagnosis.remedies import RemedyPlanner
 from etcdtui.runtime.session import Session
 from tests.model.build import up
 from tests.providers.kube.sets import Shape
 from tests.providers.kube.statefulset.pods.test_generated_plans import BY_ID, SPACE, Objects
 from tests.providers.kube.statefulset.pods.test_generated_plans import offline as offline
+from tests.support.leaks import no_leaks
 
-REAL_INSPECT = DataDir.inspect_data
+REAL_INSPECT, REAL_START = DataDir.inspect_data, PodWatch.start
 CORE = f"/api/v1/namespaces/{SPACE}"
 ERRORS = (ApiForbidden("forbidden", status=403), ApiError("unavailable", status=503), ApiError("timed out"))
 
@@ -253,3 +255,10 @@ def test_slow_read_does_not_replace_a_later_one(poll, monkeypatch):
     monkeypatch.setattr(reader, "refresh", overtaken)
     provider.refresh()
     assert "etcd-2" not in provider.state().pods
+
+
+def test_provider_that_is_closed_while_it_connects_stops_its_watches(offline, monkeypatch):
+    provider = offline(Cluster())
+    monkeypatch.setattr(PodWatch, "start", lambda watch: provider.close() or REAL_START(watch))
+    with no_leaks(), pytest.raises(EtcdtuiError, match="the connection is closed"):
+        provider.reader()

@@ -336,19 +336,3 @@ def test_single_pod_statefulset_rejoins_using_its_own_config_file(provider: Kube
     made = yaml.safe_load(provider.own.scaling._file_of(state, "etcd-0", members))
     assert made["initial-cluster"] == "etcd-0=http://etcd-0:2380,b-0=http://b-0:2380"
     assert (made["name"], made["initial-cluster-state"]) == ("etcd-0", "existing")
-
-
-def test_provider_that_is_closed_while_it_connects_stops_its_watches(provider: KubeProvider) -> None:
-    closed = []
-
-    class SlowReader:
-        def __init__(self, *_args: Any) -> None:
-            provider.close()
-
-        def close(self) -> None:
-            closed.append(self)
-
-    provider.reader_type = SlowReader
-    with pytest.raises(ProviderError, match="the connection is closed"):
-        provider.reader()
-    assert len(closed) == 1
