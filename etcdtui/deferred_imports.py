@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import sys
+import threading
 from collections.abc import Iterator
 from importlib import import_module
 from types import ModuleType
@@ -24,8 +25,12 @@ class _StandIn(ModuleType):
 
 @contextlib.contextmanager
 def deferred_imports(*names: str) -> Iterator[None]:
-    """Within the block, importing one of these modules does not run it yet."""
-    stand_ins = [_StandIn(name) for name in names]
+    """Within the block, importing one of these modules does not run it yet.
+
+    This has no effect in a background thread, because the main thread may be importing the same modules.
+    """
+    is_main = threading.current_thread() is threading.main_thread()
+    stand_ins = [_StandIn(name) for name in names if is_main]
     for stand_in in stand_ins:
         sys.modules.setdefault(stand_in.__name__, stand_in)
     try:

@@ -2,6 +2,9 @@
 
 import subprocess
 import sys
+from concurrent.futures import ThreadPoolExecutor
+
+from etcdtui.deferred_imports import deferred_imports
 
 
 def test_deferred_modules_are_loaded_on_first_use_only():
@@ -14,3 +17,13 @@ print(grpc.aio.insecure_channel.__module__, etcd3.locks.uuid.UUID(int=1).int, "g
 """
     done = subprocess.run([sys.executable, "-c", code], capture_output=True, text=True, check=True)
     assert done.stdout.splitlines() == ["[]", "grpc.aio._channel 1 True"]
+
+
+def test_background_thread_installs_no_stand_in() -> None:
+    def has_stand_in() -> bool:
+        with deferred_imports("never_imported"):
+            return "never_imported" in sys.modules
+
+    assert has_stand_in()
+    with ThreadPoolExecutor() as pool:
+        assert not pool.submit(has_stand_in).result()
