@@ -6,7 +6,6 @@ counts against the limit, and another thread is started.
 
 from __future__ import annotations
 
-import contextlib
 import heapq
 import itertools
 import threading
@@ -151,16 +150,6 @@ class SharedThreads:
 
 
 SHARED = SharedThreads()
-
-
-def use_single_malloc_arena() -> None:
-    """Make all threads share one malloc arena. By default glibc creates one per thread, mostly unused."""
-    import ctypes
-
-    arenas, mapped_from = (-8, 1), (-3, 64 << 10)
-    with contextlib.suppress(OSError, AttributeError):
-        for option in (arenas, mapped_from):
-            ctypes.CDLL(None).mallopt(*option)
 
 
 def spawn(work: Callable[[], object], name: str) -> threading.Thread:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import argparse
 import errno
-import gc
 import os
 import re
 import sys
@@ -148,8 +147,6 @@ def _report_exit(args: Sequence[str], code: int, text: str, steps: Sequence[str]
 
 
 def _run(argv: Sequence[str]) -> int:
-    # Startup creates no garbage. `etcdtui.cli.session` and the console re-enable the collector.
-    gc.disable()
     args = build_parser(argv[0]).parse_args(argv)
     Output.action = getattr(args, "action", args.command)
     module, name = COMMANDS.get(args.command, ACTING).split(":")

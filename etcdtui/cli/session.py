@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import argparse
 import contextlib
-import gc
 from collections.abc import Iterator
 from importlib import import_module
 
@@ -74,8 +73,6 @@ def running(
                 import_module(module)
         with suppress(*([ProviderError] if patient else [])):
             provider.observer.connect(session.state().scaled(CONNECT_TIMEOUT))
-        gc.freeze()
-        gc.enable()
         session.start()
         yield session
 

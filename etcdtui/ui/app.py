@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import gc
 import time
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import cache
@@ -18,7 +17,6 @@ from etcdtui.errors import UsageError
 from etcdtui.model.state.events import Event, Severity
 from etcdtui.model.text import plural, sanitize
 from etcdtui.runtime.session import Session
-from etcdtui.shared_threads import use_single_malloc_arena
 from etcdtui.suggestions import CONSOLE_WORDING
 from etcdtui.ui import themes
 from etcdtui.ui.app_actions import AppActions
@@ -187,13 +185,6 @@ class EtcdtuiApp(AppActions):
         self.call_after_refresh(self._begin)
 
     def _begin(self) -> None:
-        if not self.is_headless:
-            # This affects only threads that start later.
-            use_single_malloc_arena()
-
-        # This keeps about 4,000 allocations of garbage, but a collection would delay the first poll.
-        gc.freeze()
-        gc.enable()
         self._cleanups = [
             self.exit_on_signal(),
             report_crashes(lambda text: self.session.note(Severity.CRITICAL, text, "provider")),

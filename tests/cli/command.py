@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import contextlib
-import gc
 import io
 import json
 import os
@@ -102,7 +101,6 @@ class Cli:
         finally:
             if not signal.getitimer(signal.ITIMER_REAL)[0]:
                 signal.setitimer(signal.ITIMER_REAL, *timer)
-            gc.enable()
         return subprocess.CompletedProcess(args, code, out.getvalue(), err.getvalue())
 
     def rows(self) -> list[dict[str, Any]]:

@@ -21,13 +21,11 @@ from etcdtui.runtime.monitoring import alerts
 from etcdtui.runtime.monitoring.defrag_schedule import schedule_defrag
 from etcdtui.runtime.monitoring.history import History
 from etcdtui.runtime.session import Session
-from etcdtui.shared_threads import use_single_malloc_arena
 
 METRICS_INTERVAL = 5.0
 
 
 def record(args: argparse.Namespace) -> int:
-    use_single_malloc_arena()
     config, read_only = read_config(args), args.defrag_every is None
     if profiles := choose_several(args, config):
         stop = Stop()

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import argparse
 import contextlib
-import gc
 import io
 import os
 import sys
@@ -57,7 +56,6 @@ def _line(note: Note) -> str:
 
 def _write_snapshot(args: argparse.Namespace) -> int:
     """Salvage a directory on this machine. The exit code is 1 if the result may be incomplete."""
-    gc.enable()
     source, path = Path(args.node).expanduser(), Path(args.to).expanduser()
     wal_dir = Path(args.wal_dir).expanduser() if args.wal_dir else None
     if args.profile or args.save:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import argparse
 import contextlib
-import gc
 import os
 import time
 from collections.abc import Callable, Collection, Iterator
@@ -93,10 +92,8 @@ class Cluster:
     """The cluster selected by a command line. Its endpoints are tried in order until one responds."""
 
     def __init__(self, args: argparse.Namespace) -> None:
+        # Import in the main thread, and before a timeout starts.
         import_module("etcdtui.etcd.rpc.client")
-        # The imports are done. Later collections, such as the one at exit, need not visit their objects.
-        gc.freeze()
-        gc.enable()
         config = read_config(args)
         _select(args, config.default)
         self.profile: Profile = choose(args, config)

@@ -24,7 +24,6 @@ from etcdtui.ui.rendering import cluster as render
 from etcdtui.ui.rendering.columns import Slot, all_column_slots, fit
 from etcdtui.ui.rendering.headline import Headline, headline, tour
 from etcdtui.ui.rendering.spans import Line, Span, rule, width_of
-from etcdtui.ui.textual_patches.terminal import PartialCompositor
 from etcdtui.ui.widgets.filter import FilterField
 from etcdtui.ui.widgets.tables import Grid, Lines
 from etcdtui.ui.widgets.timeline import Timeline
@@ -63,7 +62,6 @@ class MainScreen(Screen[None]):
         demo: bool = False,
     ) -> None:
         super().__init__()
-        self._compositor = PartialCompositor()
         self.state = state
         self._arrived = time.monotonic()
         self._read_only = read_only

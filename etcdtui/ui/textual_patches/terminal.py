@@ -1,12 +1,8 @@
-"""Patches for Textual's driver and compositor.
+"""Patches for Textual's driver.
 
 Textual writes output in a thread fed by a short queue. After a hangup, a write error kills that thread, the
 queue fills up and the event loop blocks forever, even on SIGHUP. The loop also blocks while the terminal
 accepts no output, for example in a stopped tmux.
-
-Textual 8.2's `ChopsUpdate.render_segments` crops the changed part of a line only on the right. A changed cell
-at the end of a row therefore rewrites the whole row (540 bytes at 80 columns instead of 60). The patch
-depends on Textual's private compositor; `tests/ui/test_terminal_output.py` fails if that changes.
 """
 
 from __future__ import annotations
@@ -23,9 +19,6 @@ from queue import Empty
 from typing import IO, Any
 
 from rich.cells import cell_len
-from rich.console import Console
-from rich.control import Control
-from textual._compositor import ChopsUpdate, Compositor
 from textual.driver import Driver
 from textual.drivers import linux_driver
 from textual.drivers._writer_thread import WriterThread
@@ -319,28 +312,3 @@ class Terminal(LinuxDriver):
 def robust_driver(usual: type[Driver]) -> type[Driver]:
     """Return the driver to use instead of Textual's default."""
     return Terminal if usual is LinuxDriver else usual
-
-
-class PartialUpdate(ChopsUpdate):
-    """A screen update cropped on both sides."""
-
-    def render_segments(self, console: Console) -> str:
-        out: list[str] = []
-        for y, x1, x2 in self.spans:
-            for end, (x, strip) in zip(self.chop_ends[y], self.chops[y].items(), strict=False):
-                # Parts of the line that did not change are None.
-                if strip is None or x >= x2 or end <= x1:
-                    continue
-                start = max(x, x1)
-                out.append(Control.move_to(start, y).segment.text)
-                out.append(strip.crop(start - x, min(end, x2) - x).render(console))
-        return "".join(out)
-
-
-class PartialCompositor(Compositor):
-    def render_partial_update(self) -> ChopsUpdate | None:
-        """Return the changed parts of the screen; None if nothing changed."""
-        update = super().render_partial_update()
-        if update is None:
-            return None
-        return PartialUpdate(update.chops, update.spans, update.chop_ends)

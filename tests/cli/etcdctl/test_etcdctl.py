@@ -6,7 +6,6 @@ The output formats are those of etcdctl 3.6, regardless of the cluster's version
 from __future__ import annotations
 
 import contextlib
-import gc
 import io
 import json
 import os
@@ -71,7 +70,6 @@ class Both:
             contextlib.redirect_stderr(err),
         ):
             code = main(shlex.split(line))
-        gc.enable()
         out.seek(0)
         self.errors = err.getvalue()
         return out.buffer.read().decode(errors="surrogateescape"), code

@@ -52,7 +52,6 @@ def run(cluster, cli):
         with (
             environment(cli.environ()),
             patch.object(sys, "stdin", io.StringIO(stdin) if typed is None else Terminal(typed)),
-            patch("gc.disable"),
             contextlib.redirect_stdout(out),
             contextlib.redirect_stderr(err),
         ):
