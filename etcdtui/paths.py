@@ -12,7 +12,7 @@ from pathlib import Path
 from typing import IO
 from urllib.parse import quote
 
-from etcdtui.debug_log import suppress
+from etcdtui.debug_log import log_error, suppress
 
 _PACKAGE = Path(__file__).resolve().parent
 CHECKOUT = _PACKAGE.parent if (_PACKAGE.parent / "Makefile").is_file() else None
@@ -191,7 +191,8 @@ def save_crash(error: BaseException) -> str:
     """Save an internal error's traceback without local variables; return a message that names the file."""
     import traceback
 
-    summary = f"internal error: {type(error).__name__}"
+    log_error("internal error", error)
+    summary = f"internal error: {type(error).__name__} (--log-file FILE writes a log for a bug report)"
     file = state_dir() / f"crash-{time.strftime('%Y%m%d-%H%M%S')}-{os.getpid()}.log"
     try:
         file.parent.mkdir(parents=True, exist_ok=True, mode=0o700)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import argparse
+import contextlib
 import errno
 import os
 import re
@@ -12,12 +13,12 @@ from importlib import import_module
 from typing import Any
 
 from etcdtui import exit_codes
-from etcdtui.cli import command_signals
+from etcdtui.cli import command_signals, log_file
 from etcdtui.cli.etcdctl.lines import LINES, command_at
 from etcdtui.cli.output.printing import print_error
 from etcdtui.cli.output.results import OUTCOMES, Output, print_outcome, wants_json
 from etcdtui.cli.parsing.parser import build_parser
-from etcdtui.debug_log import suppress
+from etcdtui.debug_log import log_error, suppress
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.text import sanitize
 from etcdtui.paths import discard_unwritable, save_crash
@@ -76,7 +77,10 @@ def main(argv: Sequence[str] | None = None) -> int:
     _open_closed_streams()
     _clean_variables()
     try:
-        return _run_and_report(argv)
+        with contextlib.ExitStack() as log:
+            code = _run_and_report(argv, log)
+            log_file.LOG.debug("exit code %d", code)
+            return code
     finally:
         # The interpreter flushes both streams on exit, and changes the exit code to 120 if that fails.
         for stream in (sys.stdout, sys.stderr):
@@ -97,8 +101,9 @@ def _clean_variables() -> None:
             os.environ[name] = value.rstrip("\r")
 
 
-def _run_and_report(argv: Sequence[str] | None) -> int:
-    args = command_first(sys.argv[1:] if argv is None else argv)
+def _run_and_report(argv: Sequence[str] | None, log: contextlib.ExitStack) -> int:
+    words, log_path = log_file.split(sys.argv[1:] if argv is None else argv)
+    args = command_first(words)
     Output.printed, Output.action, Output.cluster, Output.as_etcdctl = False, args[0], None, False
     Invocation.program, Invocation.target = ("etcdtui",), ()
     try:
@@ -106,9 +111,14 @@ def _run_and_report(argv: Sequence[str] | None) -> int:
             # Print a question mark instead of crashing if the terminal cannot encode a character.
             if hasattr(stream, "reconfigure"):
                 stream.reconfigure(errors="replace")
-        code = _run(args)
+        parsed = build_parser(args[0]).parse_args(args)
+        # Parse first, so that `run --log-file plan.json` does not append to the plan.
+        if log_path is not None:
+            log.enter_context(log_file.writing(log_path, parsed.command))
+        code = _run(parsed)
         sys.stdout.flush()
     except EtcdtuiError as error:
+        log_error("the command stopped", error)
         return _report_exit(args, error.exit_code, str(error), error.steps)
     except command_signals.Stopped as stopped:
         return _report_exit(args, exit_codes.after_signal(stopped.number), str(stopped))
@@ -146,8 +156,7 @@ def _report_exit(args: Sequence[str], code: int, text: str, steps: Sequence[str]
     return code
 
 
-def _run(argv: Sequence[str]) -> int:
-    args = build_parser(argv[0]).parse_args(argv)
+def _run(args: argparse.Namespace) -> int:
     Output.action = getattr(args, "action", args.command)
     module, name = COMMANDS.get(args.command, ACTING).split(":")
     package = "etcdtui.cli" if "." in module else "etcdtui.cli.commands"

@@ -51,7 +51,8 @@ def test_internal_error_prints_one_line_and_writes_a_crash_report(cli: Cli) -> N
     )
     assert done.returncode == 70
     (file,) = (cli.root / "state").rglob("crash-*.log")
-    assert one_line(done) == f"internal error: ModuleNotFoundError; traceback: {file}"
+    hint = "--log-file FILE writes a log for a bug report"
+    assert one_line(done) == f"internal error: ModuleNotFoundError ({hint}); traceback: {file}"
     assert "→" in file.read_text(encoding="utf-8")
     assert file.stat().st_mode & 0o077 == 0
 

@@ -7,6 +7,7 @@ import re
 from collections.abc import Callable, Sequence
 from typing import Any, NoReturn
 
+from etcdtui.cli import log_file
 from etcdtui.cli.output.printing import print_error
 from etcdtui.cli.parsing.help import help_text, usage
 from etcdtui.config import profiles
@@ -29,6 +30,9 @@ class Parser(argparse.ArgumentParser):
         self, *, read: Callable[[Parser, Any], argparse.Namespace] | None = None, **kwargs: Any
     ) -> None:
         super().__init__(**{"allow_abbrev": False, **kwargs})
+        # Only for the help and the completion: `log_file.split` removes this flag before parsing.
+        text = f"append a debug log to this file (default: ${log_file.VARIABLE})"
+        self.add_argument(log_file.FLAG, metavar="FILE", default=argparse.SUPPRESS, help=text)
         self.read = read
         self.default_verb = ""
         """The subcommand to use if the first argument is none, as in ``settings prod``."""

@@ -1,0 +1,74 @@
+"""The flag `--log-file`, which every command accepts in any position before ``--``."""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import sys
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+
+import etcdtui
+from etcdtui import debug_log
+from etcdtui.errors import UsageError
+
+FLAG = "--log-file"
+VARIABLE = "ETCDTUI_LOG_FILE"
+LOG = debug_log.logger("cli")
+_LIBRARIES = ("textual", "grpcio", "protobuf", "paramiko", "cryptography", "kubernetes", "urllib3")
+
+
+def split(argv: Sequence[str]) -> tuple[list[str], str | None]:
+    """Return the other arguments and the log's path. The path is empty if the flag has no value."""
+    others, rest, path = [], list(argv), os.environ.get(VARIABLE) or None
+    while rest and rest[0] != "--":
+        word = rest.pop(0)
+        if word == FLAG:
+            path = rest.pop(0) if rest and not rest[0].startswith("-") else ""
+        elif word.startswith(f"{FLAG}="):
+            path = word.partition("=")[2]
+        else:
+            others.append(word)
+    return [*others, *rest], path
+
+
+@contextlib.contextmanager
+def writing(path: str, command: str) -> Iterator[None]:
+    """Write the log during the block. Raises UsageError."""
+    if not path:
+        raise UsageError(f"{FLAG} needs a file name", f"for example, {FLAG} etcdtui.log")
+    file = Path(os.path.expanduser(path))  # noqa: PTH111  # Path.expanduser raises for an unknown user
+    hint = f"choose another file with {FLAG} or {VARIABLE}"
+    try:
+        if _is_binary(file):
+            raise UsageError(f"cannot write the log to {path}: it is not a text file", hint)
+        handler = debug_log.start(file)
+    except OSError as error:
+        raise UsageError(f"cannot write the log to {path}: {error.strerror}", hint) from None
+    try:
+        LOG.debug("%s", ", ".join(_versions()))
+        # The arguments can have passwords and values.
+        LOG.debug("command: %s", command)
+        yield
+    finally:
+        debug_log.stop(handler)
+
+
+def _is_binary(file: Path) -> bool:
+    """Recognize a snapshot, as in `snapshot status --log-file backup.db`. Appending would damage it."""
+    if not file.is_file():
+        return False
+    with file.open("rb") as content:
+        return b"\0" in content.read(4096)
+
+
+def _versions() -> Iterator[str]:
+    from importlib import metadata
+
+    system = os.uname()
+    yield f"etcdtui {etcdtui.__version__}"
+    yield f"Python {sys.version.split()[0]}"
+    yield f"{system.sysname} {system.release} {system.machine}"
+    for name in _LIBRARIES:
+        with contextlib.suppress(metadata.PackageNotFoundError):
+            yield f"{name} {metadata.version(name)}"
