@@ -1,8 +1,10 @@
-"""Keeps the certificates and settings of an open cluster up to date, at a low cost."""
+"""Keeps the certificates and settings of an open cluster up to date, at a low cost.
+
+Every session creates a watcher, so the code that reads is imported only with the first read.
+"""
 
 from __future__ import annotations
 
-import hashlib
 import itertools
 import time
 from collections.abc import Callable
@@ -12,12 +14,12 @@ from typing import TYPE_CHECKING
 from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError, NotPermitted
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.observed.facts import ClusterFacts, Role
 from etcdtui.model.state.events import Severity
 from etcdtui.model.unknown import ABSENT
 from etcdtui.runtime.worker import Worker
 
 if TYPE_CHECKING:
+    from etcdtui.model.observed.facts import ClusterFacts
     from etcdtui.runtime.open_cluster import OpenCluster
 
 FIRST_READ_DELAY = 2.0
@@ -40,13 +42,20 @@ class FactsWatcher:
     def __init__(self, session: OpenCluster, publish: Callable[[ClusterFacts], None]) -> None:
         self._session, self._publish = session, publish
         self._provider, self._reader_of = session.provider, session.reader
-        self._facts = ClusterFacts(valid_since=time.time())
+        self._opened_at = time.time()
+        self._last: ClusterFacts | None = None
         self._worker = Worker(session.tasks, "facts", self._refresh, self._failed)
         self._state = session.state()
         self._credential_files = self._credential_stamp()
         self._read_state: object = None
         self._turns = itertools.count()
         self._read_at = self._checked_at = time.monotonic()
+
+    @property
+    def _facts(self) -> ClusterFacts:
+        from etcdtui.model.observed.facts import ClusterFacts
+
+        return self._last or ClusterFacts(valid_since=self._opened_at)
 
     def watch(self) -> None:
         self._read_at = time.monotonic() - MIN_READ_INTERVAL + FIRST_READ_DELAY
@@ -80,7 +89,7 @@ class FactsWatcher:
         valid_since = None if _has_invalid_certificate(facts, now) else self._facts.valid_since or now
         storage = {} if reading.cancelled() else reading.result()
         compacts = self._is_kubernetes(state)
-        self._facts = replace(facts, valid_since=valid_since, kubernetes_compacts=compacts, storage=storage)
+        self._last = replace(facts, valid_since=valid_since, kubernetes_compacts=compacts, storage=storage)
         self._publish(self._facts.condensed(now))
         return self._facts
 
@@ -100,6 +109,8 @@ class FactsWatcher:
 
     def _serves_another_certificate(self, state: ClusterState) -> bool:
         """Check one member, each in turn: a handshake costs about as much CPU as a poll of the cluster."""
+        import hashlib
+
         from etcdtui.providers.settings.facts import HANDSHAKE_TIMEOUT
 
         known = {
@@ -121,6 +132,8 @@ class FactsWatcher:
 
     def _reload_credentials(self, *, force: bool = False) -> None:
         """Reload our own certificates if they may have been renewed: open connections never do."""
+        from etcdtui.model.observed.facts import Role
+
         stamp, now = self._credential_stamp(), time.time()
         own = (fact for fact in self._facts.certificates if fact.role in (Role.CLIENT, Role.CLIENT_CA))
         is_outdated = stamp != self._credential_files or any(fact.problems_at(now) for fact in own)

@@ -17,7 +17,6 @@ from etcdtui.errors import DeadlineExceeded, NotYet, ProviderError
 from etcdtui.model.cluster import NODES_TIMEOUT, EndpointRow, Node, State
 from etcdtui.model.findings import findings
 from etcdtui.ops.engine.plan import Outcome
-from etcdtui.providers.base import Remote
 from etcdtui.providers.local.provider import LocalProvider
 from etcdtui.providers.ssh.provider import SshProvider
 from etcdtui.runtime.polling.pending import mark_pending
@@ -69,17 +68,11 @@ class Hindered(LocalProvider):
     def __init__(self, directory, hinder):
         super().__init__(directory)
         self.hinder = hinder
-        assert isinstance(self, Remote)
+        self.is_remote = True
 
     def dial(self, url):
         self.hinder(self.seeds().index(url))
         return super().dial(url)
-
-    def discover(self, members):
-        pass
-
-    use_timeout = on_change = discover
-    new_events, profile_keys = tuple, dict
 
 
 def failing(error, times=math.inf):

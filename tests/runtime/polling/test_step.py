@@ -117,7 +117,7 @@ class StampedMember(Member):
     read_at: float = field(default=0, compare=False)
 
 
-@pytest.mark.parametrize("seeds", [range(40), pytest.param(range(40, 500), marks=pytest.mark.long)])
+@pytest.mark.parametrize("seeds", [range(25), pytest.param(range(25, 500), marks=pytest.mark.long)])
 def test_no_answer_is_older_than_was_asked_for(seeds):
     facts = 0
     for seed in seeds:
@@ -179,8 +179,9 @@ def test_late_answer_of_a_dropped_endpoint_does_not_replace_a_newer_one(world):
     world.removed, world.down, world.delays = set(), {URLS[3]}, lambda _: [0.02]
     world.fresh(world.now)
     world.send(Configured({"paused": True}))
-    world.run(5)
-    assert world.view().find("n3").state is State.DOWN
+    while world.queue:
+        world.advance(world.now + 1)
+        assert world.view().find("n3").state is State.DOWN
 
 
 def test_source_that_hangs_becomes_unknown_and_is_not_read_twice(world):
