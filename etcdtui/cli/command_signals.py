@@ -8,11 +8,13 @@ import signal
 import sys
 import threading
 from collections.abc import Callable, Iterator
+from functools import partial
 from types import FrameType
 from typing import TYPE_CHECKING
 
 from etcdtui.cli.output.printing import can_redraw
 from etcdtui.debug_log import suppress
+from etcdtui.tasks import Tasks
 
 if TYPE_CHECKING:
     from etcdtui.ops.engine.cancelling import End
@@ -67,16 +69,19 @@ def handling(handler: Handler) -> Iterator[None]:
 @contextlib.contextmanager
 def stopping_at_once() -> Iterator[None]:
     """Raise Stopped from this context on a signal, whichever code the signal interrupts."""
-    before, retries = sys.unraisablehook, list[threading.Timer]()
+    before, thread, retries = sys.unraisablehook, threading.get_ident(), Tasks("")
+
+    def resend(number: int) -> None:
+        if not retries.closed.wait(_RETRY_DELAY):
+            signal.pthread_kill(thread, number)
 
     def retry(dropped: sys.UnraisableHookArgs) -> None:
         # Python prints and drops an exception in a finalizer, and every import runs one.
         if isinstance(dropped.exc_value, Stopped):
-            arguments = (threading.get_ident(), dropped.exc_value.number)
-            retries.append(threading.Timer(_RETRY_DELAY, signal.pthread_kill, arguments))
             # On a busy machine, the signal can arrive before this hook has returned.
             try:
-                retries[-1].start()
+                # Not `schedule`: the signal may have interrupted code that holds the pool's lock.
+                retries.spawn("signal", partial(resend, dropped.exc_value.number))
             except Stopped:
                 retry(dropped)
         else:
@@ -93,8 +98,7 @@ def stopping_at_once() -> Iterator[None]:
             raise
         finally:
             sys.unraisablehook = before
-            for timer in retries:
-                timer.cancel()
+            retries.close()
 
 
 @contextlib.contextmanager

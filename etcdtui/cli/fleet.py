@@ -9,6 +9,7 @@ import threading
 import time
 from collections import deque
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from contextlib import closing
 from dataclasses import dataclass, field, replace
 from importlib import import_module
 from queue import Empty, SimpleQueue
@@ -23,14 +24,14 @@ from etcdtui.cli.output.verdict import exit_code, problems
 from etcdtui.cli.session import GRPC_PACKAGE, running
 from etcdtui.cli.target import read_config, settings_for
 from etcdtui.config.profiles import Profile
-from etcdtui.debug_log import suppress
+from etcdtui.debug_log import log_error, suppress
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.text import plural, sanitize
 from etcdtui.model.views.fleet import COLUMNS, Condition, Summary, sheet, summarize
 from etcdtui.paths import save_crash
 from etcdtui.providers.factory import open_provider
 from etcdtui.runtime.session import Session
-from etcdtui.shared_threads import spawn
+from etcdtui.tasks import Tasks
 
 DEFAULT_PARALLELISM = 8
 """The number of clusters that a command processes at once, unless ``--parallel`` is given."""
@@ -145,6 +146,7 @@ def _replies(
             # The line of each cluster starts with its name already.
             return Reply(error.exit_code, str(error).removeprefix(f"{profile.name}: "))  # text of profiles
         except Exception as error:  # noqa: BLE001  # top of the thread
+            log_error(profile.name, error)
             return Reply(exit_codes.CRASHED, save_crash(error))
 
     waiting, done = deque(profiles), SimpleQueue[tuple[str, Reply] | int]()
@@ -153,12 +155,12 @@ def _replies(
         for profile in _drained(waiting):
             done.put((profile.name, run(profile)))
 
-    with command_signals.handling(_Signals(done).handle):
+    with command_signals.handling(_Signals(done).handle), closing(Tasks("")) as tasks:
         # Import before starting any thread, because a signal must not interrupt this import.
         with command_signals.deferred_signals():
             import_module(GRPC_PACKAGE)
         for _ in range(min(at_once, len(profiles))):
-            spawn(serve, "cluster")
+            tasks.spawn("cluster", serve)
         pending, code, reason, deadline = {profile.name for profile in profiles}, 0, "", math.inf
         while pending and (wait := deadline - time.monotonic()) > 0:
             try:

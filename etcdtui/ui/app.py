@@ -192,13 +192,19 @@ class EtcdtuiApp(AppActions):
         self._bind_actions()
         if self._prompter is not None:
             self._prompter.attach(self)
-        run(self, themes.available_themes, lambda loaded: self._offer_themes(*loaded), self._failed)
+        run(
+            self,
+            self.tasks,
+            themes.available_themes,
+            lambda loaded: self._offer_themes(*loaded),
+            self._failed,
+        )
         if self.from_list:
             self.action_clusters()
             return
         self._subscribe()
         if self._prepare is not None:
-            run(self, self._prepare, self._prepared, self._failed, "etcdtui-prepare")
+            run(self, self.session.tasks, self._prepare, self._prepared, self._failed, "prepare")
         elif self._first_action:
             self.action_perform(self._first_action)
 
@@ -213,7 +219,7 @@ class EtcdtuiApp(AppActions):
         self._early = session.events()
         self.main.timeline.add(self._early)
         self.main.show(session.state())
-        run(self, self._start_polling, lambda _: None, self._failed, "etcdtui-start")
+        run(self, session.tasks, self._start_polling, lambda _: None, self._failed, "start")
 
     def open_cluster(self, session: Session) -> None:
         """Switch to another cluster and close the cluster list."""
@@ -240,8 +246,6 @@ class EtcdtuiApp(AppActions):
         """Unsubscribe from the session and stop everything that the console started."""
         for cleanup in (*self._unsubscribe, *self._cleanups):
             cleanup()
-        if self.child is not None:
-            self.child.cancel()
         if self._prompter is not None:
             self._prompter.detach()
 
@@ -306,7 +310,7 @@ class EtcdtuiApp(AppActions):
                 if last is None:
                     self._offer_interrupted(plans)
 
-        run(self, session.interrupted, show, self._failed if last is None else lambda _: None)
+        run(self, session.tasks, session.interrupted, show, self._failed if last is None else lambda _: None)
 
     def _offer_interrupted(self, plans: Sequence[InterruptedPlan]) -> None:
         # Show only a notice. A panel that opened automatically would capture keys meant for something else.

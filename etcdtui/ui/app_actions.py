@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import asyncio
 import time
 from collections.abc import Callable, Sequence
 from functools import partial
@@ -12,6 +11,7 @@ from typing import TYPE_CHECKING, Any, ClassVar
 from textual.app import App
 from textual.events import Event as InputEvent
 from textual.events import Key
+from textual.worker import Worker
 
 from etcdtui.config.profiles import UiSettings
 from etcdtui.model.cluster import EndpointRow, RunState
@@ -29,7 +29,7 @@ from etcdtui.ui.screens.main import MainScreen
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.screens.quit import LeavePanel, keepers
 from etcdtui.ui.textual_patches.terminal import Terminal
-from etcdtui.ui.threads import post, run
+from etcdtui.ui.threads import load, post, run
 from etcdtui.ui.widgets.column_store import remember
 
 if TYPE_CHECKING:
@@ -67,7 +67,7 @@ class AppActions(Console):
     """The key bindings by action ID."""
     theme_names: list[str]
     settings: UiSettings
-    child: asyncio.Task[None] | None = None
+    child: Worker[None] | None = None
     """The task of the custom command that is running in the terminal, or ran last."""
 
     @property
@@ -235,15 +235,16 @@ class AppActions(Console):
             return self.session.diagnosis.run(lambda health: post(self, lambda: screen.show_endpoint(health)))
 
         def start() -> None:
-            run(self, check, screen.show_report, lambda e: screen.show_error(str(e)))
+            load(screen, self.session.tasks, check, screen.show_report, lambda e: screen.show_error(str(e)))
 
         def fix(finding: Finding | None) -> None:
             if finding is not None:
                 self.action_perform(finding.remedy, finding.row, finding.remedies)
 
         def compare() -> None:
-            run(
-                self,
+            load(
+                screen,
+                self.session.tasks,
                 self.session.diagnosis.compare_data,
                 screen.show_finding,
                 lambda e: screen.show_error(str(e)),
@@ -293,7 +294,9 @@ class AppActions(Console):
             from etcdtui.ui.screens.log import LogScreen
             from etcdtui.ui.widgets.logfeed import LogFeed
 
-            self.push_screen(LogScreen(row.node.name, LogFeed(source, row.node.name), row.key))
+            self.push_screen(
+                LogScreen(row.node.name, LogFeed(self.session.tasks, source, row.node.name), row.key)
+            )
 
     def action_help(self) -> None:
         own, read_only = self.settings.commands, self.session.read_only
@@ -442,7 +445,7 @@ class AppActions(Console):
         fleet.on_trouble = lambda summary: post(self, lambda: self._notify_trouble(summary))
 
         def opened(name: str) -> None:
-            run(self, lambda: fleet.open(name), show, lambda error: screen.failed(str(error)))
+            run(self, self.tasks, lambda: fleet.open(name), show, lambda error: screen.failed(str(error)))
 
         def show(session: Session) -> None:
             # Do nothing if the user has left the list in the meantime.
@@ -515,6 +518,7 @@ class AppActions(Console):
         self.main.choose(choice)
         run(
             self,
+            self.tasks,
             lambda: remember(choice, self.settings),
             lambda _: None,
             lambda e: self.say(str(e), "warning"),
@@ -524,7 +528,7 @@ class AppActions(Console):
         """Run one of the user's custom commands in the terminal."""
         from etcdtui.ui.custom_commands import start_own_command
 
-        if self.child is None or self.child.done():
+        if self.child is None or self.child.is_finished:
             self.child = start_own_command(self, self.settings.commands[number])
 
     def action_copy_value(self) -> None:

@@ -14,6 +14,8 @@ from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 from urllib.parse import urlsplit
 
+from textual.worker import Worker
+
 from etcdtui.config.profiles import OwnCommand
 from etcdtui.debug_log import suppress
 from etcdtui.errors import UsageError
@@ -83,8 +85,8 @@ def expand(command: OwnCommand, values: Mapping[str, str]) -> list[str]:
     return [re.sub(r"\{(\w+)\}", value, part) for part in command.run]
 
 
-def start_own_command(app: Console, command: OwnCommand) -> asyncio.Task[None] | None:
-    """Run a command for the selected row. Returns the task, or None if the command is refused."""
+def start_own_command(app: Console, command: OwnCommand) -> Worker[None] | None:
+    """Run a command for the selected row. Returns the worker, or None if the command is refused."""
     session = app.session
     if session.read_only and not command.read_only:
         app.say(f"{command.name} is not available in read-only mode", "warning")
@@ -102,8 +104,8 @@ def start_own_command(app: Console, command: OwnCommand) -> asyncio.Task[None] |
         _, status = await in_terminal(app, argv, wait=command.wait)
         session.note(Severity.OK, f"{command.name}: {status}", "provider")
 
-    # Use a task so that the event loop keeps running and a signal stops both the console and the command.
-    return asyncio.create_task(run())
+    # A worker keeps the event loop running, so that a signal stops both the console and the command.
+    return app.run_worker(run)
 
 
 async def in_terminal(app: App[Any], argv: list[str], *, wait: bool = False) -> tuple[int, str]:

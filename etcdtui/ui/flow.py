@@ -144,7 +144,7 @@ class ActionFlow:
 
             return call
 
-        run(self._app, work, unless_cancelled(done), unless_cancelled(failed), "etcdtui-prepare")
+        run(self._app, self._session.tasks, work, unless_cancelled(done), unless_cancelled(failed), "prepare")
 
     def _show_preparing(self) -> None:
         # The timer can fire while the console is closing.
@@ -209,7 +209,7 @@ class ActionFlow:
             self.busy = False
 
         def dismiss(plan: InterruptedPlan) -> None:
-            run(self._app, lambda: self._session.dismiss(plan), dismissed, self._refused)
+            run(self._app, self._session.tasks, lambda: self._session.dismiss(plan), dismissed, self._refused)
 
         def dismissed(_: None) -> None:
             self.busy, self._app.main.interrupted = False, ""
@@ -282,7 +282,7 @@ class ActionFlow:
         def failed(error: EtcdtuiError) -> None:
             self._finished(panel, Result(plan, Outcome.FAILED, str(error)))
 
-        run(self._app, work, lambda result: self._finished(panel, result), failed, "etcdtui-run")
+        run(self._app, self._session.tasks, work, lambda result: self._finished(panel, result), failed, "run")
 
     def _finished(self, panel: ProgressPanel, result: Result) -> None:
         from etcdtui.ui.rendering.result_lines import result_lines

@@ -71,7 +71,14 @@ class Past:
             state = history.moment(at)
             return None if state is None else (at, state, history.events(at))
 
-        run(self._app, read, self._show, lambda error: self._app.say(str(error), "error"), "etcdtui-past")
+        run(
+            self._app,
+            self._session.tasks,
+            read,
+            self._show,
+            lambda error: self._app.say(str(error), "error"),
+            "past",
+        )
 
     def _show(self, moment: _Moment | None) -> None:
         if self.over:

@@ -15,8 +15,10 @@ from textual.events import CursorPosition, Event, Key, MouseDown, MouseEvent, Mo
 from textual.filter import LineFilter
 from textual.message_pump import MessagePump
 from textual.widget import Widget
+from textual.worker import WorkerFailed
 
 from etcdtui.runtime.console_signals import on_request
+from etcdtui.tasks import Tasks
 from etcdtui.ui import themes
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.textual_patches.keyboard import ALT, Background
@@ -44,6 +46,8 @@ class InputApp(App[ReturnType]):
 
     def __init__(self) -> None:
         super().__init__()
+        self.tasks = Tasks("console")
+        """Work that belongs to no cluster."""
         self._inputs: deque[Event] = deque()
         self._handling = False
         self._pressed_at = float("-inf")
@@ -87,6 +91,9 @@ class InputApp(App[ReturnType]):
             self.register_theme(spec.to_textual())
             self.theme = spec.name
 
+    def on_unmount(self) -> None:
+        self.tasks.close()
+
     def on_from_thread(self, message: FromThread) -> None:
         # While the console exits, its screens are removed before its last messages are handled.
         if self.is_running:
@@ -105,6 +112,8 @@ class InputApp(App[ReturnType]):
 
     def _handle_exception(self, error: Exception) -> None:
         """Exit with the error. NoMatches is ignored during shutdown, when a new screen has no widgets."""
+        if isinstance(error, WorkerFailed) and isinstance(error.error, Exception):
+            error = error.error
         if not ((self._exit or not self.is_running) and isinstance(error, NoMatches)):
             super()._handle_exception(error)
 

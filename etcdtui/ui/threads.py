@@ -2,18 +2,23 @@
 
 from __future__ import annotations
 
-import contextvars
+import asyncio
 import threading
 from collections.abc import Callable
+from concurrent.futures import Future
+from functools import partial
 from typing import Any, TypeVar
 
 from textual.app import App
 from textual.message import Message
+from textual.screen import Screen
+from textual.worker import Worker
 
-from etcdtui.debug_log import suppress
+from etcdtui.debug_log import log_error, suppress
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.paths import save_crash
+from etcdtui.tasks import Tasks
 
 
 class StateReady(Message, bubble=False):
@@ -50,35 +55,66 @@ def post(app: App[Any], callback: Callable[[], object]) -> None:
         app.post_message(FromThread(callback))
 
 
-def run(
-    app: App[Any],
+def _start(
+    tasks: Tasks,
+    name: str,
     work: Callable[[], T],
     done: Callable[[T], object],
     failed: Callable[[EtcdtuiError], object],
-    name: str = "etcdtui-work",
-) -> threading.Thread:
-    """Run `work` in a daemon thread, then `done` or `failed` in the UI thread.
+) -> Future[Callable[[], object]]:
+    """Start a task whose result is the call of `done` or `failed`. It has a result even after a bug."""
 
-    Textual's thread workers are not used, because they share asyncio's executor and delay the exit. An
-    exception other than `EtcdtuiError` is a bug. Its traceback is saved and `failed` is still called, so that
-    the console never waits for a dead thread.
-    """
-
-    def target() -> None:
+    def outcome() -> Callable[[], object]:
         try:
-            result = work()
-        except EtcdtuiError as error:
-            caught = error
-            post(app, lambda: failed(caught))
-        except Exception as error:  # noqa: BLE001  # top of the thread; see the docstring
-            fault = EtcdtuiError(save_crash(error))
-            post(app, lambda: failed(fault))
-        else:
-            post(app, lambda: done(result))
+            return partial(done, work())
+        except Exception as error:  # noqa: BLE001  # passed to `failed`
+            log_error(name, error)
+            return partial(
+                failed, error if isinstance(error, EtcdtuiError) else EtcdtuiError(save_crash(error))
+            )
 
-    thread = threading.Thread(target=contextvars.copy_context().run, args=(target,), name=name, daemon=True)
-    thread.start()
-    return thread
+    task = tasks.submit(name, outcome)
+    if task.cancelled():
+        task = Future()
+        task.set_result(partial(failed, EtcdtuiError("the connection is closed", "open the cluster again")))
+    return task
+
+
+def run(
+    app: App[Any],
+    tasks: Tasks,
+    work: Callable[[], T],
+    done: Callable[[T], object],
+    failed: Callable[[EtcdtuiError], object],
+    name: str = "work",
+) -> None:
+    """Run `work` in a task, then `done` or `failed` in the UI thread, after all that the task has posted.
+
+    The result arrives whichever screens have closed. Use it for plans, and for results that need a cleanup.
+    """
+    _start(tasks, name, work, done, failed).add_done_callback(lambda task: post(app, task.result()))
+
+
+def load(
+    screen: Screen[Any],
+    tasks: Tasks,
+    work: Callable[[], T],
+    done: Callable[[T], object],
+    failed: Callable[[EtcdtuiError], object],
+    group: str = "",
+) -> None:
+    """Like `run`, but the result is dropped if the screen closes, or starts another load of this group.
+
+    The worker only awaits the task. Textual's thread workers would delay the exit while a read hangs.
+    """
+    task = _start(tasks, "work", work, done, failed)
+
+    async def deliver() -> None:
+        callback = await asyncio.wrap_future(task)
+        if screen.app.is_running:
+            callback()
+
+    _worker: Worker[None] = screen.run_worker(deliver, group=group, exclusive=bool(group))
 
 
 def report_crashes(note: Callable[[str], None]) -> Callable[[], None]:

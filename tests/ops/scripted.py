@@ -75,8 +75,22 @@ class Clock:
     def Event(self) -> Signal:  # named like threading.Event
         return Signal(self)
 
-    def Thread(self, target: Call, name: str, daemon: bool) -> Turns:
-        return Turns(self, target, name)
+
+class ClockTasks:
+    """Runs one task on the fake clock. It does not prove that the real `Tasks` ends its threads."""
+
+    def __init__(self, clock: Clock) -> None:
+        self._clock, self.closed, self._thread = clock, Signal(clock), None
+
+    def spawn(self, name: str, work: Call) -> Turns:
+        self._thread = Turns(self._clock, work, f"etcdtui-{name}")
+        self._thread.start()
+        return self._thread
+
+    def close(self, timeout: float) -> None:
+        self.closed.set()
+        if self._thread:
+            self._thread.join(timeout)
 
 
 class Signal(threading.Event):
@@ -410,6 +424,7 @@ def clock(monkeypatch: pytest.MonkeyPatch) -> Clock:
     for module in (runner, waiting, closing, plan_log, lock, membership):
         monkeypatch.setattr(module, "time", made)
         monkeypatch.setattr(module, "threading", made, raising=False)
+    monkeypatch.setattr(lock, "Tasks", lambda _owner: ClockTasks(made))
     monkeypatch.setattr(lock, "boottime", made.boottime)
     return made
 

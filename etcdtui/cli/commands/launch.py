@@ -9,6 +9,7 @@ import shlex
 import sys
 import termios
 from collections.abc import Callable, Sequence
+from concurrent.futures import wait
 from typing import TYPE_CHECKING
 
 from etcdtui import exit_codes
@@ -31,7 +32,6 @@ from etcdtui.model.text import plural
 from etcdtui.providers.factory import open_for_console, stop_local
 from etcdtui.runtime import console_signals, startup
 from etcdtui.runtime.session import Session
-from etcdtui.shared_threads import spawn
 from etcdtui.ui.prompter import ConsolePrompter
 
 if TYPE_CHECKING:
@@ -125,7 +125,7 @@ def _open(
         session = Session.of(cluster.provider, profile, settings)
         cleanup.close(session.close)
         # The logins then proceed while Textual is imported. A prompt waits until the console runs.
-        spawn(cluster.provider.observer.start_connecting, "connect").join(HEAD_START)
+        wait([session.tasks.spawn("connect", cluster.provider.observer.start_connecting)], HEAD_START)
         from etcdtui.ui.app import EtcdtuiApp, run_console
 
         session.target = shlex.join(_target(args, config, profile))

@@ -6,7 +6,6 @@ import argparse
 import sys
 import time
 from collections.abc import Callable, Iterator, Sequence
-from concurrent.futures import ThreadPoolExecutor
 from typing import Any
 
 import etcdtui
@@ -17,6 +16,7 @@ from etcdtui.cli.etcdctl.output import Texts, form_of, header, plain, show, writ
 from etcdtui.errors import EtcdError, EtcdtuiError, ProviderError
 from etcdtui.etcd.errors import is_permission_denied
 from etcdtui.model.text import si_bytes
+from etcdtui.tasks import parallel
 
 API = "3.6"
 """The etcd API version that this client implements."""
@@ -60,13 +60,12 @@ def _query_all(
             return error
 
     endpoints, responses, last = urls(cluster, args), [], ""
-    with ThreadPoolExecutor(max(1, len(endpoints))) as pool:
-        for url, answer in zip(endpoints, pool.map(ask, endpoints), strict=True):
-            if isinstance(answer, EtcdtuiError):
-                last = reason(answer)
-                print(f"Failed to get the {what} of endpoint {url} ({last})", file=sys.stderr)
-            else:
-                responses.append((url, answer))
+    for url, answer in zip(endpoints, parallel("endpoint", ask, endpoints), strict=True):
+        if isinstance(answer, EtcdtuiError):
+            last = reason(answer)
+            print(f"Failed to get the {what} of endpoint {url} ({last})", file=sys.stderr)
+        else:
+            responses.append((url, answer))
     return responses, last
 
 
@@ -146,10 +145,10 @@ def _hashkv(cluster: Cluster, args: argparse.Namespace) -> int:
 
 def _health(cluster: Cluster, args: argparse.Namespace) -> int:
     endpoints = urls(cluster, args)
-    with ThreadPoolExecutor(max(1, len(endpoints))) as pool:
-        checked = sorted(
-            pool.map(lambda url: (url, *_check(cluster, url)), endpoints), key=lambda result: result[1]
-        )
+    checked = sorted(
+        parallel("endpoint", lambda url: (url, *_check(cluster, url)), endpoints),
+        key=lambda result: result[1],
+    )
     results = [(url, go_duration_text(took), error) for url, took, error in checked]
     if form_of(args) == "simple":
         healthy = [(url, took) for url, took, error in results if not error]

@@ -10,6 +10,8 @@ import sys
 import threading
 import time
 from collections.abc import Iterator, Sequence
+from contextlib import closing
+from functools import partial
 from typing import Any
 
 from etcdtui.cli.etcdctl import keys
@@ -22,6 +24,7 @@ from etcdtui.cli.parsing.parser import build_parser
 from etcdtui.errors import Unreachable
 from etcdtui.etcd.api import Verbatim
 from etcdtui.etcd.values import prefix_end
+from etcdtui.tasks import Tasks
 
 _RECONNECT_DELAY = 0.5
 _TYPES = ("PUT", "DELETE")
@@ -70,7 +73,7 @@ def request(args: argparse.Namespace) -> tuple[dict[str, Any], Sequence[str]]:
 
 def _interactive(args: argparse.Namespace) -> int:
     """Start a watch for every line of standard input."""
-    with opened(args) as cluster:
+    with opened(args) as cluster, closing(Tasks("")) as tasks:
         for line in sys.stdin:
             words = words_of(line)
             if not words or words[0] != "watch":
@@ -84,7 +87,7 @@ def _interactive(args: argparse.Namespace) -> int:
             one = build_parser("watch").parse_args(words)
             fields, command = request(one)
             one.write_out, one.hex = args.write_out, args.hex
-            threading.Thread(target=_follow, args=(cluster, one, fields, command), daemon=True).start()
+            tasks.spawn("watch", partial(_follow, cluster, one, fields, command))
     raise LineError("error reading watch request line: EOF", INVALID_INPUT)
 
 

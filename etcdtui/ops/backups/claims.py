@@ -12,7 +12,6 @@ from __future__ import annotations
 import contextlib
 import json
 import secrets
-import threading
 import time
 from collections.abc import Iterator
 
@@ -22,6 +21,7 @@ from etcdtui.model.untrusted import read_json
 from etcdtui.ops.backups.snapshots import SnapshotError
 from etcdtui.ops.backups.storage import NotFound, Storage
 from etcdtui.ops.engine.records.store import Owner, current
+from etcdtui.tasks import Tasks
 
 HEARTBEAT_INTERVAL = 10.0
 _MISSED_HEARTBEATS = 4
@@ -57,20 +57,18 @@ class Claim:
         if not acquired:
             yield False
             return
-        stop = threading.Event()
+        tasks = Tasks("")
 
         def heartbeat() -> None:
-            while not stop.wait(self._interval):
+            while not tasks.closed.wait(self._interval):
                 with suppress(SnapshotError):
                     self._storage.replace(self.name, self._new_content())
 
-        thread = threading.Thread(target=heartbeat, name="etcdtui-claim", daemon=True)
-        thread.start()
         try:
+            tasks.spawn("claim", heartbeat)
             yield True
         finally:
-            stop.set()
-            thread.join(5)
+            tasks.close(5)
             with suppress(SnapshotError):
                 self._release()
 

@@ -27,7 +27,7 @@ from etcdtui.ops.backups.store import SnapshotStore
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.plan import Plan, Step, all_args
 from etcdtui.ops.engine.records.store import PlanStore
-from etcdtui.shared_threads import run_in_daemon
+from etcdtui.tasks import Tasks
 
 _locks: dict[Path, int] = {}
 """For each copy that this process uses, the locked descriptor of the cache directory."""
@@ -87,8 +87,8 @@ def readable(location: str, identity: Path | None = None) -> Iterator[Path]:
 
 def verified_keys(path: Path, prefix: bytes) -> SnapshotFile:
     """Open a snapshot to read a prefix, and meanwhile verify its checksum. Raises the EtcdtuiError family."""
-    verified = run_in_daemon("checksum", lambda: snapshots.check(path))
-    with contextlib.ExitStack() as stack:
+    with contextlib.closing(Tasks("")) as tasks, contextlib.ExitStack() as stack:
+        verified = tasks.submit("checksum", lambda: snapshots.check(path))
         keys = stack.enter_context(contextlib.closing(SnapshotFile(path, prefix)))
         verified.result()
         stack.pop_all()

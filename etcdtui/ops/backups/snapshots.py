@@ -19,7 +19,7 @@ import subprocess
 import tempfile
 import time
 from collections.abc import Callable, Iterable, Iterator
-from concurrent.futures import Future, ThreadPoolExecutor
+from concurrent.futures import Future
 from dataclasses import dataclass
 from pathlib import Path
 from typing import IO, Any
@@ -37,6 +37,7 @@ from etcdtui.model.unknown import Unknown
 from etcdtui.model.untrusted import read_json
 from etcdtui.ops.engine.records.audit import sync_directory
 from etcdtui.paths import find_binaries
+from etcdtui.tasks import Tasks
 
 TRAILER = hashlib.sha256().digest_size
 """Bytes of the checksum at the end of a snapshot."""
@@ -197,14 +198,17 @@ def atomic_writer(path: Path, expected: int) -> Iterator[Callable[[bytes], None]
         handle, name = tempfile.mkstemp(".part", _PARTIAL_PREFIX, path.parent)
         part = Path(name)
         try:
-            with os.fdopen(handle, "wb") as stream, ThreadPoolExecutor(1, "etcdtui-disk") as disk:
+            with os.fdopen(handle, "wb") as stream, Tasks("") as tasks:
                 # Some file systems have no locks.
                 with suppress(OSError):
                     fcntl.flock(stream, fcntl.LOCK_EX)
                 syncs: list[Future[None]] = []
-                yield _writer(
-                    stream, path, expected, lambda: syncs.append(disk.submit(os.fsync, stream.fileno()))
-                )
+
+                def start_sync() -> None:
+                    if not syncs or syncs[-1].done():
+                        syncs.append(tasks.submit("fsync", lambda: os.fsync(handle)))
+
+                yield _writer(stream, path, expected, start_sync)
                 stream.flush()
                 for sync in syncs:
                     # fsync reports a disk error only once, so check every call.

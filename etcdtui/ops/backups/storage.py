@@ -13,18 +13,19 @@ import re
 from collections.abc import Callable, Generator, Iterator
 from concurrent.futures import Future, wait
 from datetime import timedelta
+from functools import partial
 from importlib import import_module
 from pathlib import Path
 from typing import Any, NamedTuple, Protocol
 
-from etcdtui.debug_log import suppress
+from etcdtui.debug_log import logger, suppress, timed
 from etcdtui.errors import UsageError
 from etcdtui.model.text import sanitize
 from etcdtui.ops.backups import credentials, snapshots
 from etcdtui.ops.backups.address import Address, is_address, parse
 from etcdtui.ops.backups.snapshots import SnapshotError
 from etcdtui.paths import install_command
-from etcdtui.shared_threads import run_in_daemon
+from etcdtui.tasks import Tasks
 
 Write = Callable[[bytes], None]
 """Takes the next chunk of an object."""
@@ -136,6 +137,7 @@ class Directory:
 
 # -- a bucket ---------------------------------------------------------------------------------
 
+_LOG = logger("storage")
 _PART_BYTES = 8 << 20
 """Minimum size of an upload part. S3 accepts up to 10,000 parts."""
 _PARALLEL_PARTS = 3
@@ -206,6 +208,11 @@ class Bucket:
         except self._errors as error:
             raise self._translate(error, name) from None
 
+    def _request(self, verb: str, name: str, call: Callable[[], Any]) -> Any:
+        """Send a request from a task, so that Ctrl+C works while obstore waits for the network."""
+        with timed(_LOG, f"{verb} {self.address}{name}"), contextlib.closing(Tasks("")) as tasks:
+            return _wait_for(tasks.submit("storage", call))
+
     def _translate(self, error: BaseException, name: str) -> SnapshotError:
         subject, text = f"{self.address}{sanitize(name)}", _error_text(error)
         code = next(iter(re.findall(r"(?:<Code>|\(code: )(\w+)", text)), "")
@@ -226,20 +233,27 @@ class Bucket:
     def sizes(self) -> dict[str, int]:
         with self._storage_errors():
             try:
-                objects = _interruptible(self._obstore.list_with_delimiter, self._quick)["objects"]
+                listing = self._request("list", "", lambda: self._obstore.list_with_delimiter(self._quick))
+                objects = listing["objects"]
             except self._errors as error:
                 if not re.search(_INVALID_KEY, _error_text(error)):
                     raise
                 # obstore rejects a whole listing that has a key such as prod//x or prod/./x. These keys sort
                 # before "0", and our names start with a hex digit. Only a recursive listing takes an offset.
-                objects = _interruptible(lambda: self._obstore.list(self._quick, offset="0").collect())
+                objects = self._request(
+                    "list", "", lambda: self._obstore.list(self._quick, offset="0").collect()
+                )
         sizes = {entry["path"].removeprefix(self.address.folder): entry["size"] for entry in objects}
         return {name: size for name, size in sizes.items() if name and "/" not in name}
 
     def read(self, name: str, start: int, length: int) -> bytes:
         with self._storage_errors(name):
             try:
-                data = _interruptible(self._obstore.get_range, self._quick, name, start=start, length=length)
+                data = self._request(
+                    "get",
+                    name,
+                    lambda: self._obstore.get_range(self._quick, name, start=start, length=length),
+                )
             except self._errors as error:
                 # The answer for an empty object.
                 if re.search(r"<Code>InvalidRange<|status code: 416", _error_text(error)):
@@ -249,20 +263,21 @@ class Bucket:
 
     def blocks(self, name: str) -> Iterator[bytes]:
         with self._storage_errors(name):
-            size = _interruptible(self._obstore.head, self._quick, name)["size"]
+            size = self._request("head", name, lambda: self._obstore.head(self._quick, name))["size"]
             # One request per block, because a single request for everything would hit the timeout.
             for start in range(0, size, _PART_BYTES):
                 span = {"start": start, "length": min(_PART_BYTES, size - start)}
-                yield bytes(_interruptible(self._obstore.get_range, self._transfer, name, **span))
+                get = partial(self._obstore.get_range, self._transfer, name, **span)
+                yield bytes(self._request("get", name, get))
 
     def create(self, name: str, data: bytes) -> None:
         exists = (self._obstore.exceptions.AlreadyExistsError, self._obstore.exceptions.PreconditionError)
         with self._storage_errors(name), suppress(*exists):
-            _interruptible(self._obstore.put, self._quick, name, data, mode="create")
+            self._request("put", name, lambda: self._obstore.put(self._quick, name, data, mode="create"))
 
     def replace(self, name: str, data: bytes) -> None:
         with self._storage_errors(name):
-            _interruptible(self._put, name, data)
+            self._request("put", name, lambda: self._put(name, data))
 
     def _put(self, name: str, data: bytes | Generator[bytes], **options: Any) -> None:
         """Write an object. If the server does not support checksums, continue without them."""
@@ -281,8 +296,8 @@ class Bucket:
     @contextlib.contextmanager
     def upload(self, name: str, expected: int) -> Iterator[Write]:
         options = {"chunk_size": max(_PART_BYTES, expected // 5000), "max_concurrency": _PARALLEL_PARTS}
-        upload = _UploadThread(lambda blocks: self._put(name, blocks, use_multipart=True, **options))
-        with self._storage_errors(name):
+        with self._storage_errors(name), timed(_LOG, f"upload {self.address}{name}"):
+            upload = _UploadThread(lambda blocks: self._put(name, blocks, use_multipart=True, **options))
             try:
                 yield upload.write
                 upload.finish()
@@ -292,7 +307,7 @@ class Bucket:
 
     def delete(self, name: str) -> None:
         with self._storage_errors(name), suppress(FileNotFoundError):
-            _interruptible(self._obstore.delete, self._quick, name)
+            self._request("delete", name, lambda: self._obstore.delete(self._quick, name))
 
 
 def _error_text(error: BaseException) -> str:
@@ -341,24 +356,19 @@ def _wait_for(future: Future[Any]) -> Any:
     return future.result()
 
 
-def _interruptible(function: Callable[..., Any], *args: Any, **options: Any) -> Any:
-    """Call a function in a thread, so that Ctrl+C works while obstore waits for the network."""
-    return _wait_for(run_in_daemon("storage", lambda: function(*args, **options)))
-
-
 class _UploadThread:
     """Passes written chunks to a thread that uploads them, so that Ctrl+C works during an upload."""
 
     def __init__(self, send: Callable[[Generator[bytes]], None]) -> None:
         self._queue: queue.Queue[bytes | None] = queue.Queue(4)
         self._buffer = bytearray()
-        self._aborted = False
-        self._upload = run_in_daemon("upload", lambda: send(self._blocks()))
+        self._tasks = Tasks("")
+        self._upload = self._tasks.submit("upload", lambda: send(self._blocks()))
 
     def _blocks(self) -> Generator[bytes]:
         while (block := self._queue.get()) is not None:
             yield block
-        if self._aborted:
+        if self._tasks.closed.is_set():
             raise ValueError("aborted")
 
     def write(self, chunk: bytes) -> None:
@@ -370,7 +380,7 @@ class _UploadThread:
 
     def _enqueue(self, block: bytes | None) -> None:
         while not self._upload.done():
-            with suppress(queue.Full):
+            with contextlib.suppress(queue.Full):
                 self._queue.put(block, timeout=0.5)
                 return
         self._upload.result()
@@ -384,12 +394,12 @@ class _UploadThread:
 
     def abort(self) -> None:
         """Stop without creating the object, and wait briefly until the uploaded parts are deleted."""
-        self._aborted = True
+        self._tasks.close()
         while not self._upload.done():
             try:
                 self._queue.put_nowait(None)
                 break
             except queue.Full:
-                with suppress(queue.Empty):
+                with contextlib.suppress(queue.Empty):
                     self._queue.get_nowait()
         wait([self._upload], 5)

@@ -8,10 +8,10 @@ from __future__ import annotations
 
 import json
 from collections.abc import Callable, Iterable, Iterator
-from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import contextmanager, nullcontext
 from dataclasses import asdict, dataclass, field, replace
 from pathlib import Path
+from queue import SimpleQueue
 from typing import NamedTuple
 
 from etcdtui.etcd.storage.stream_hash import DatabaseHash
@@ -21,6 +21,7 @@ from etcdtui.ops.backups import encryption, snapshots
 from etcdtui.ops.backups.retention import expired
 from etcdtui.ops.backups.snapshots import Checksum, Origin, Saved, SnapshotError, SnapshotStatus
 from etcdtui.ops.backups.storage import AccessDenied, Directory, NotFound, Storage, Write, open_storage
+from etcdtui.tasks import Tasks, parallel
 
 _RECORD_SUFFIX = ".json"
 _SNAPSHOT_SUFFIXES = (".db", f".db{encryption.SUFFIX}")
@@ -46,16 +47,27 @@ def _blocks(chunks: Iterable[bytes], progress: Callable[[int], None]) -> Iterato
 @contextmanager
 def _in_background(consume: Write) -> Iterator[Write]:
     """Pass one block at a time to a thread. Its error is raised by the next call, or on exit."""
-    with ThreadPoolExecutor(1, "etcdtui-snapshot") as thread:
-        last: Future[object] = thread.submit(object)
+    blocks, is_ready = SimpleQueue[bytes | None](), SimpleQueue[bool]()
 
-        def submit(block: bytes) -> None:
-            nonlocal last
-            last.result()
-            last = thread.submit(consume, block)
+    def drain() -> None:
+        is_ready.put(True)
+        while (block := blocks.get()) is not None:
+            consume(block)
+            is_ready.put(True)
 
-        yield submit
-        last.result()
+    def submit(block: bytes) -> None:
+        if task.done() or not is_ready.get():
+            task.result()
+        blocks.put(block)
+
+    with Tasks("") as tasks:
+        try:
+            task = tasks.submit("snapshot", drain)
+            task.add_done_callback(lambda _: is_ready.put(False))
+            yield submit
+        finally:
+            blocks.put(None)
+    task.result()
 
 
 class Listing(NamedTuple):
@@ -111,8 +123,7 @@ class SnapshotStore:
                     raise
                 return None
 
-        with ThreadPoolExecutor(_PARALLEL_READS) as pool:
-            origins = list(pool.map(read, names))
+        origins = parallel("record", read, names, _PARALLEL_READS)
         records = {
             name: origin for name, origin in zip(names, origins, strict=True) if isinstance(origin, Origin)
         }

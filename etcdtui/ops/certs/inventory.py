@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import posixpath
 from collections.abc import Iterable
-from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 from pathlib import Path
@@ -30,6 +29,7 @@ from etcdtui.providers.certs.parse import Chain, describe, load, pem, public_key
 from etcdtui.providers.certs.validate import judge, kubernetes_facts
 from etcdtui.providers.settings.facts import read_tls
 from etcdtui.providers.settings.node_config import TlsFile
+from etcdtui.tasks import parallel
 from etcdtui.user_files import read_user_file
 
 HERE = ""
@@ -106,8 +106,9 @@ class Inventory:
         tls_layout = need(request.provider.inspector.tls_layout, request.provider, "change certificates")
         self._provider, self.rows = request.provider, member_rows(request)
         names = list(self.rows)
-        with ThreadPoolExecutor(len(names)) as pool:
-            self.layouts: dict[str, TlsLayout] = dict(zip(names, pool.map(tls_layout, names), strict=True))
+        self.layouts: dict[str, TlsLayout] = dict(
+            zip(names, parallel("certs", tls_layout, names), strict=True)
+        )
         self.files: dict[File, PublicFile] = {}
         self.leaves: dict[File, Leaf] = {}
         self.member_cas: dict[File, None] = {}

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import time
 from collections.abc import Iterator, Mapping
-from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 
 from etcdtui.errors import GuardRefused, UsageError
@@ -32,6 +31,7 @@ from etcdtui.providers.capabilities import control_planes
 from etcdtui.providers.certs.kubeadm import ETCD_CA, KUBELET, LEAVES, KubeadmFile, KubeadmPki
 from etcdtui.providers.certs.parse import describe, load, public_pem
 from etcdtui.suggestions import Command
+from etcdtui.tasks import parallel
 
 
 def plan_kubeadm_renewal(request: Request) -> Plan:
@@ -82,9 +82,8 @@ def _read_hosts(request: Request) -> tuple[dict[str, KubeadmPki], list[str]]:
     if not nodes:
         problem = f"{sanitize(state.name)}: no member's host is reachable"
         raise GuardRefused(problem, "find the cause", command=Command("diagnose"))
-    with ThreadPoolExecutor(len(nodes)) as pool:
-        read = pool.map(lambda node: control_planes(request.provider).kubeadm(node).read(), nodes)
-        pkis = {node: pki for node, pki in zip(nodes, read, strict=True) if pki and "apiserver" in pki.files}
+    read = parallel("certs", lambda node: control_planes(request.provider).kubeadm(node).read(), nodes)
+    pkis = {node: pki for node, pki in zip(nodes, read, strict=True) if pki and "apiserver" in pki.files}
     if not pkis:
         problem = f"{sanitize(request.state.name)}: no member's host has a kubeadm control plane"
         raise UsageError(problem, "renew only etcd's certificates", command=RENEW)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
-from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field, replace
 
 from cryptography import x509
@@ -29,6 +28,7 @@ from etcdtui.providers.certs.parse import describe, is_named, load, pem, trust_a
 from etcdtui.providers.certs.rules import permits
 from etcdtui.providers.settings.facts import tls_urls
 from etcdtui.suggestions import Command
+from etcdtui.tasks import parallel
 
 KUBESPRAY_CLIENTS = task(
     "if hosts without a member have ca.pem and node-*.pem, update them with kubespray's cluster.yml"
@@ -290,8 +290,7 @@ def verified_steps(
             return handshake(request.provider, port[1])
         return None
 
-    with ThreadPoolExecutor(8) as pool:
-        presented = dict(zip(ports, pool.map(probe, ports), strict=True))
+    presented = dict(zip(ports, parallel("handshake", probe, ports, 8), strict=True))
     timeout = MOUNT_WAIT if request.provider.orchestration is not None else HANDSHAKE_WAIT
     verified, warnings, later = [], [], []
     for change in changes:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import time
 from collections.abc import Iterable, Sequence
-from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field, replace
 from functools import reduce
 
@@ -27,6 +26,7 @@ from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import control_planes, need
 from etcdtui.providers.operation import Operation, joined
 from etcdtui.suggestions import Command
+from etcdtui.tasks import parallel
 
 CHECK_INTERVAL = 0.5
 IDLE_TIMEOUT = 180.0
@@ -115,8 +115,7 @@ def _reset(args: ResetDependents, context: Context) -> StepResult:
             todo = task(f"restart etcd's clients on {node}, which may have cached the old data: {error}")
             return StepResult(error.message, (warning(error.message), todo))
 
-    with ThreadPoolExecutor() as pool:
-        return reduce(StepResult.then, pool.map(reset, args.nodes), StepResult(""))
+    return reduce(StepResult.then, parallel("dependents", reset, args.nodes), StepResult(""))
 
 
 @dataclass

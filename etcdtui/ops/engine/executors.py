@@ -12,7 +12,7 @@ import threading
 import time
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from contextvars import ContextVar, copy_context
+from contextvars import ContextVar
 from functools import wraps
 from typing import Any, Protocol, TypeVar, overload
 
@@ -43,6 +43,7 @@ from etcdtui.providers.orchestrated import orchestrated
 from etcdtui.providers.parts.nodes import Lifecycle
 from etcdtui.providers.progress import LISTENER, Listener
 from etcdtui.providers.progress import report_progress as report_progress
+from etcdtui.tasks import on_timeout
 
 Scan = Callable[[bytes, bytes, int], Iterator[KeyValue]]
 
@@ -241,14 +242,8 @@ def _stop(args: StopNode, context: Context) -> StepResult:
 def stop(lifecycle: Lifecycle, node: str, timeout: float) -> StepResult:
     """Stop a node gracefully, and explain the delay if it is slow. Raises ProviderError."""
     reason = "etcd waits for clients with open watches, usually 7 s (28 s in OpenShift's build)"
-    report = (report_progress, f"stopping {sanitize(node)}: {reason}")
-    timer = threading.Timer(SLOW_STOP_THRESHOLD, copy_context().run, report)
-    timer.daemon = True
-    timer.start()
-    try:
+    with on_timeout(SLOW_STOP_THRESHOLD, lambda: report_progress(f"stopping {sanitize(node)}: {reason}")):
         return lifecycle.plan_stop(node, timeout).run()
-    finally:
-        timer.cancel()
 
 
 @executor(RestartNode)

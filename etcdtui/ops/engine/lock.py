@@ -8,14 +8,14 @@ from __future__ import annotations
 
 import contextlib
 import json
-import threading
 import time
 from collections.abc import Callable, Iterator
+from concurrent.futures import Future
 from dataclasses import dataclass
 from typing import TypeVar
 
 from etcdtui.config.profiles import ChangeLock
-from etcdtui.debug_log import suppress
+from etcdtui.debug_log import log_error, suppress
 from etcdtui.errors import (
     EtcdError,
     EtcdtuiError,
@@ -39,6 +39,7 @@ from etcdtui.ops.engine.records.audit import who
 from etcdtui.ops.engine.records.store import Owner
 from etcdtui.providers.base import Provider, boottime
 from etcdtui.providers.parts import nodes as parts
+from etcdtui.tasks import Tasks
 
 REQUEST_TIMEOUT = 1.5
 """Timeout in seconds for each lock request to etcd."""
@@ -349,8 +350,8 @@ class HeldLock:
         self._lease = 0
         self._renewed_at = 0.0
         self._asked = 0.0
-        self._ended = threading.Event()
-        self._renewal: threading.Thread | None = None
+        self._tasks = Tasks("plan")
+        self._renewal: Future[None] | None = None
 
     # -- called by the runner --------------------------------------------------------------
 
@@ -422,9 +423,7 @@ class HeldLock:
     def release(self) -> None:
         """Release the lock. If that fails, the lock expires with its lease."""
         self._nodes.release()
-        self._ended.set()
-        if self._renewal is not None:
-            self._renewal.join(_timeout(self._context) + 1)
+        self._tasks.close(_timeout(self._context) + 1)
         lease, self._lease = self._lease, 0
         if lease and not _unwritable(self._context.state()):
             self._revoke(lease)
@@ -489,8 +488,7 @@ class HeldLock:
 
     def _start_renewal(self) -> None:
         if self._renewal is None:
-            self._renewal = threading.Thread(target=self._renew, name="etcdtui-lock", daemon=True)
-            self._renewal.start()
+            self._renewal = self._tasks.spawn("lock", self._renew)
 
     def _keep_alive(self, lease: int) -> int:
         return ask(self._context, lambda api: api.lease_keep_alive(lease, _timeout(self._context)))
@@ -498,10 +496,11 @@ class HeldLock:
     def _renew(self) -> None:
         """Renew the lease until the plan finishes. Failures are retried; `check` detects a lost lock."""
         pause = self._lock.ttl / 3
-        while not self._ended.wait(pause):
+        while not self._tasks.closed.wait(pause):
             lease, sent, pause = self._lease, boottime(), self._lock.ttl / 3
             try:
                 if lease and self._keep_alive(lease) > 0:
                     self._renewed_at = sent
-            except EtcdtuiError:
+            except EtcdtuiError as error:
+                log_error("lock renewal", error)
                 pause = min(0.5, pause)

@@ -15,6 +15,7 @@ from enum import StrEnum
 from functools import partial
 
 from etcdtui.config.profiles import ChangeLock
+from etcdtui.debug_log import logger, timed
 from etcdtui.errors import (
     AuditError,
     EtcdError,
@@ -51,6 +52,7 @@ from etcdtui.ops.engine.executors import (
 )
 from etcdtui.ops.engine.lock import HeldLock, held
 from etcdtui.ops.engine.plan import (
+    AnyCheck,
     Outcome,
     Plan,
     Result,
@@ -68,6 +70,7 @@ from etcdtui.ops.engine.waiting import CHECK_INTERVAL, WaitEnd, wait_for
 from etcdtui.providers.operation import Operation, observed_by
 from etcdtui.providers.timeouts import extended_timeouts
 
+_LOG = logger("plans")
 _mutex = threading.Lock()
 _holders: dict[str, Plan] = {}
 
@@ -175,11 +178,13 @@ def run(
         if step.verb not in executors:
             return Result(plan, Outcome.REFUSED, f"this version of etcdtui has no step {step.verb!r}")
     try:
-        with one_plan_per_cluster(plan):
+        with timed(_LOG, f"{plan.id} {plan.action}") as logged, one_plan_per_cluster(plan):
             log = PlanLog(plan, context, store)
             stop = cancel or threading.Event()
             run = _Run(plan, context, log, override, progress, stop, executors, accept_data_loss, check_data)
-            return log.end(run.all(None if only_reads(plan.steps) else lock))
+            result = log.end(run.all(None if only_reads(plan.steps) else lock))
+            logged.outcome = result.outcome
+            return result
     except GuardRefused as error:
         return Result(plan, Outcome.REFUSED, str(error))
 
@@ -325,7 +330,8 @@ class _Run:
 
     def _step(self, step: Step) -> None:
         self._check_cancel(step)
-        self._guard(step)
+        with self._logged("guards"):
+            self._guard(step)
         self._check_cancel(step)
         before = self.state
         if self.closing_check is not None and not self.index:
@@ -343,7 +349,9 @@ class _Run:
         self._end_step(Outcome.DONE, text, before, [note for note in notes if note.kind is NoteKind.TASK])
         if self.closing_check is not None and self.index == len(self.plan.steps) - 1:
             state, report = self.state if step.verify else None, partial(self._report, StepPhase.VERIFY)
-            self.closing = self.closing_check.run(self.plan, state, report, self.cancel.is_set)
+            with self._logged("closing check") as logged:
+                self.closing = self.closing_check.run(self.plan, state, report, self.cancel.is_set)
+                logged.outcome = "failed" if self.closing.broken else "ok"
         self._report(StepPhase.DONE, text)
         self.results.append(result)
         self.reports.append(text)
@@ -407,7 +415,7 @@ class _Run:
         if split := stop_foreign_nodes(self.context.provider, self.plan, self.index, self.state):
             self._refuse(step, split, final=True)
         for check in guards.cluster_checks(self.plan, self.index):
-            verdict = guards.evaluate(check, self.state)
+            verdict = self._evaluate(check)
             if not verdict.ok and not self.index:
                 self.log.write(Phase.REFUSED, self.index, result=verdict.reason)
                 raise PlanStale(verdict.reason, "make a new plan")
@@ -426,7 +434,12 @@ class _Run:
             checks += guards.data_loss_checks(self.plan, self.state) if self.index else ()
         if not self.index:
             checks = (*guards.state_checks(self.plan, self.state), *checks)
-        return [v for c in checks if not (v := guards.evaluate(c, self.state)).ok]
+        return [verdict for check in checks if not (verdict := self._evaluate(check)).ok]
+
+    def _evaluate(self, check: AnyCheck) -> guards.Verdict:
+        verdict = guards.evaluate(check, self.state)
+        _LOG.debug("%s guard %s: %s", self.plan.id, verdict.check.name, "ok" if verdict.ok else "refused")
+        return verdict
 
     def _refuse_or_override(self, step: Step, refused: list[guards.Verdict]) -> None:
         """Stop the plan, unless the operator has overridden these guards or accepted the loss of data."""
@@ -461,6 +474,7 @@ class _Run:
         self._report(StepPhase.RUN, step.call, is_routine=True)
         try:
             with (
+                self._logged("run"),
                 extended_timeouts(),
                 cancellable_by(self.cancel),
                 reporting_to(partial(self._report, StepPhase.RUN), self._register),
@@ -522,13 +536,15 @@ class _Run:
                 raise _PlanStopped(Outcome.FAILED, f"{step.title}: {split}", final=True)
             return run_check(check, state)
 
-        end, result = wait_for(
-            evaluate,
-            step.verify_timeout,
-            lambda text: self._report(StepPhase.VERIFY, text),
-            lambda error: f"the cluster could not be read: {sanitize(str(error))}",
-            lambda: self.cancel.is_set() and can_end_wait(self.plan, self.index),
-        )
+        with self._logged(f"verify {check.name}") as logged:
+            end, result = wait_for(
+                evaluate,
+                step.verify_timeout,
+                lambda text: self._report(StepPhase.VERIFY, text),
+                lambda error: f"the cluster could not be read: {sanitize(str(error))}",
+                lambda: self.cancel.is_set() and can_end_wait(self.plan, self.index),
+            )
+            logged.outcome = end.name.lower()
         if end is WaitEnd.DONE:
             return f"{did}; {result.text}" if did else result.text
         if end is WaitEnd.CANCELLED:
@@ -555,6 +571,12 @@ class _Run:
             for row in state.rows
         )
         return replace(state, rows=rows)
+
+    def _logged(self, phase: str) -> timed:
+        """Log a phase of the current step. Titles, arguments and results can hold stored values."""
+        step = self.plan.steps[self.index]
+        node = f" on {step.node}" if step.node else ""
+        return timed(_LOG, f"{self.plan.id} step {self.index + 1} {step.verb}{node}, {phase}")
 
     def _state_of(self, step: Step) -> str:
         """Return a suffix for a failure message that gives the current state of the step's node."""

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import threading
 from bisect import bisect_right
 from collections.abc import Iterator
 from contextlib import closing
@@ -12,6 +11,7 @@ from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.errors import is_response_too_large
 from etcdtui.etcd.values import KeyValue, Lease, prefix_range
 from etcdtui.ops.engine.executors import CALL_TIMEOUT
+from etcdtui.tasks import on_timeout
 
 _MAX_PAGE_KEYS = 32
 """A page with this many values of etcd's default maximum size still fits into a response."""
@@ -60,18 +60,13 @@ def later_writes(api: EtcdReader, lease_id: int, after: int, until: int) -> dict
     Raises EtcdError if that history is compacted or cannot be read.
     """
     writes: dict[bytes, KeyValue] = {}
-    with closing(api.watch(*prefix_range(b""), CALL_TIMEOUT, revision=after + 1)) as watch:
-        timer = threading.Timer(HISTORY_TIMEOUT, watch.close)
-        timer.daemon = True
-        timer.start()
-        try:
-            for response in watch:
-                for _, kv, _ in response.events:
-                    if kv.lease == lease_id and kv.mod_revision <= until:
-                        writes[kv.key] = kv
-                # Every revision has an event, because all keys are watched.
-                if response.events and response.events[-1].key.mod_revision >= until and not response.more:
-                    return writes
-        finally:
-            timer.cancel()
+    watch = api.watch(*prefix_range(b""), CALL_TIMEOUT, revision=after + 1)
+    with closing(watch), on_timeout(HISTORY_TIMEOUT, watch.close):
+        for response in watch:
+            for _, kv, _ in response.events:
+                if kv.lease == lease_id and kv.mod_revision <= until:
+                    writes[kv.key] = kv
+            # Every revision has an event, because all keys are watched.
+            if response.events and response.events[-1].key.mod_revision >= until and not response.more:
+                return writes
     raise DeadlineExceeded(f"the history was not read within {HISTORY_TIMEOUT:g} s")

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import contextlib
-import threading
 import time
 from collections.abc import Mapping
 from dataclasses import dataclass, field
@@ -17,6 +16,7 @@ from etcdtui.model.notes import Note, effect, warning
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.engine.executors import CALL_TIMEOUT
 from etcdtui.ops.keys.deleted_keys import count_by_kind
+from etcdtui.tasks import on_timeout
 
 SCAN_TIMEOUT = 5.0
 """Seconds that a review spends on reading the history."""
@@ -95,11 +95,7 @@ def _scan(api: EtcdReader, first: int, revision: int, latest: int) -> DiscardedH
     deleted: set[bytes] = set()
     size = 0
     watch = api.watch(*prefix_range(b""), SCAN_TIMEOUT, revision=first + 1, previous=True)
-    timer = threading.Timer(SCAN_TIMEOUT, watch.close)
-    timer.daemon = True
-    with contextlib.closing(watch), contextlib.ExitStack() as stack:
-        timer.start()
-        stack.callback(timer.cancel)
+    with contextlib.closing(watch), on_timeout(SCAN_TIMEOUT, watch.close):
         for batch in watch:
             for event in batch.events:
                 key, is_discarded = event.key.key, event.key.mod_revision <= revision

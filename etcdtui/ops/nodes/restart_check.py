@@ -5,9 +5,9 @@ from __future__ import annotations
 import contextlib
 import re
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
-from concurrent.futures import ThreadPoolExecutor
 from contextvars import ContextVar
 from dataclasses import replace
+from functools import partial
 
 from etcdtui.errors import EtcdtuiError, GuardRefused, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow
@@ -21,6 +21,7 @@ from etcdtui.ops.arguments.rolling import RestartWithVersion
 from etcdtui.ops.engine.plan import Plan
 from etcdtui.providers.base import Provider
 from etcdtui.providers.settings.facts import read_facts
+from etcdtui.tasks import Tasks
 
 READ_TIMEOUT = 20.0
 MAX_REASONS = 3
@@ -108,8 +109,12 @@ def _ask_etcd(
     try_settings: Callable[[str, Changes], str], rows: Sequence[EndpointRow], changes: Changes
 ) -> tuple[dict[str, list[str]], list[Unchecked]]:
     """Run the trial starts in parallel. Return etcd's errors by member, and the trials that could not run."""
-    with ThreadPoolExecutor(thread_name_prefix="etcdtui-trial") as pool:
-        trials = {row.name: pool.submit(try_settings, row.node.name, changes) for row in rows if row.node}
+    with Tasks("") as tasks:
+        trials = {
+            row.name: tasks.submit("trial", partial(try_settings, row.node.name, changes))
+            for row in rows
+            if row.node
+        }
     rejections, untried = {}, []
     for name, trial in trials.items():
         try:

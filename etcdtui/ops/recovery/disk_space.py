@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from concurrent.futures import ThreadPoolExecutor
 
 from etcdtui.model.notes import Note, warning
 from etcdtui.model.state.space import WAL_SEGMENT_BYTES
@@ -14,6 +13,7 @@ from etcdtui.ops.engine.safety.disk_space import no_space_checks
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import data_of
 from etcdtui.providers.offline.data_dir import Disk
+from etcdtui.tasks import parallel
 
 _WAL_BYTES = 2 * WAL_SEGMENT_BYTES
 """Bytes that etcd allocates for its WAL when it starts."""
@@ -27,8 +27,7 @@ def missing_space(provider: Provider, nodes: Sequence[str], size: int) -> str | 
     def disks(node: str) -> tuple[Disk, ...] | Unknown:
         return attempt(lambda: data_of(provider).restore_disks(node))
 
-    with ThreadPoolExecutor(len(nodes)) as pool:
-        disks_by_node, unread = split(dict(zip(nodes, pool.map(disks, nodes), strict=True)))
+    disks_by_node, unread = split(dict(zip(nodes, parallel("disks", disks, nodes), strict=True)))
     needed: dict[str, int] = {}
     users: dict[str, list[str]] = {}
     disks_by_name: dict[str, Disk] = {}

@@ -6,7 +6,6 @@ Undoing discards the writes to the new cluster. Resuming discards later writes t
 from __future__ import annotations
 
 import contextlib
-import threading
 from collections.abc import Sequence
 from dataclasses import replace
 
@@ -37,6 +36,7 @@ from etcdtui.ops.engine.safety.data_checks import read_data
 from etcdtui.ops.recovery.steps import maybe_intact
 from etcdtui.providers.base import Provider
 from etcdtui.providers.offline.data_dir import StoredData
+from etcdtui.tasks import on_timeout
 
 _OWN_REVISIONS = 2
 """Revisions that the undo itself can cause: it takes the change lock, and an old lock may expire."""
@@ -116,20 +116,15 @@ def _count_client_changes(provider: Provider, url: str, begin: int, end: int, lo
 def _read_changes(api: EtcdReader, begin: int, end: int, lock: bytes) -> int:
     """Count the revisions in a range, excluding lease expiries and lock writes. Raises EtcdError."""
     watch, others, at = api.watch(*prefix_range(b""), _COUNT_TIMEOUT, revision=begin, previous=True), set(), 0
-    timeout = threading.Timer(_COUNT_TIMEOUT, watch.close)
-    timeout.start()
-    try:
-        with contextlib.closing(watch):
-            for report in watch:
-                for event in report.events:
-                    at = event.key.mod_revision
-                    expired = event.deleted and event.previous is not None and event.previous.lease
-                    if at <= end and (expired or event.key.key == lock):
-                        others.add(at)
-                if at >= end:
-                    break
-    finally:
-        timeout.cancel()
+    with contextlib.closing(watch), on_timeout(_COUNT_TIMEOUT, watch.close):
+        for report in watch:
+            for event in report.events:
+                at = event.key.mod_revision
+                expired = event.deleted and event.previous is not None and event.previous.lease
+                if at <= end and (expired or event.key.key == lock):
+                    others.add(at)
+            if at >= end:
+                break
     return end - begin + 1 - len(others)
 
 

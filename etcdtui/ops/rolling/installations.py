@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 from typing import NamedTuple
 
@@ -18,6 +17,7 @@ from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Plan, with_guard
 from etcdtui.ops.engine.records.audit import without_secrets
 from etcdtui.providers.capabilities import has_hosts, on_hosts
+from etcdtui.tasks import parallel
 
 MAX_COMMAND_LENGTH = 700
 """The review must show the whole command, even if quoting makes it five times as long."""
@@ -101,9 +101,8 @@ def with_installations(plan: Plan, request: Request, target: Version) -> Plan:
         return plan
     changing = sorted(step.node for step in plan.steps if step.is_a(SwitchVersion, RestartWithVersion))
     hosts = {name: provider.host_access.installation(name) for name in changing}
-    with ThreadPoolExecutor(thread_name_prefix="etcdtui-release") as pool:
-        users = list(pool.map(lambda host: host.other_users(), hosts.values()))
-        tasks = list(pool.map(lambda host: host.task_after_change(str(target)), hosts.values()))
+    users = parallel("installation", lambda host: host.other_users(), hosts.values())
+    tasks = parallel("installation", lambda host: host.task_after_change(str(target)), hosts.values())
     names_by_user: dict[tuple[str, Version | None], list[str]] = {}
     for name, versions in zip(hosts, users, strict=True):
         for service, version in versions.items():

@@ -2,8 +2,8 @@
 
 from __future__ import annotations
 
-from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
+from functools import partial
 
 from etcdtui.errors import AlreadyDone, GuardRefused, ProviderError, UsageError
 from etcdtui.model.cluster import ClusterState, Node
@@ -22,6 +22,7 @@ from etcdtui.ops.settings.reconfigure import NodeChange, change_steps
 from etcdtui.ops.settings.set_unset import diff_notes, read_settings
 from etcdtui.providers.capabilities import has_hosts, settings_of
 from etcdtui.providers.settings.node_files import FileEdit
+from etcdtui.tasks import Tasks
 
 _EFFECTS = {
     "harden": effect("a member that loses its data then exits, instead of voting or starting a new cluster"),
@@ -74,8 +75,8 @@ def plan_harden(request: Request) -> Plan:
     nodes = [row.node for row in state.rows if row.node and (row.member or not state.members_known)]
     if not nodes:
         raise UsageError(f"{sanitize(state.name)}: no nodes are known", sanitize(state.provider_error))
-    with ThreadPoolExecutor() as pool:
-        previews = [pool.submit(_preview, request, node) for node in nodes]
+    with Tasks("") as tasks:
+        previews = [tasks.submit("preview", partial(_preview, request, node)) for node in nodes]
     steps: list[Step] = []
     edits, restarted = {}, {}
     skipped = [

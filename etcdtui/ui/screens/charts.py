@@ -18,7 +18,7 @@ from etcdtui.runtime.session import Session
 from etcdtui.ui.console import AboutMember, Console
 from etcdtui.ui.rendering.spans import Line, Span, fitted, spread, width_of
 from etcdtui.ui.screens.panel import Panel
-from etcdtui.ui.threads import run
+from etcdtui.ui.threads import load, run
 
 if TYPE_CHECKING:
     from etcdtui.runtime.monitoring.history import History
@@ -214,7 +214,7 @@ class ChartStrip:
         self._read = (subject, now)
         until = at or time.time()
         read = partial(self._history.charts, row.key, until)
-        run(app, lambda: fit_to_data(read, min(PERIODS), _sparkline_width(width)),
+        run(app, app.session.tasks, lambda: fit_to_data(read, min(PERIODS), _sparkline_width(width)),
             lambda data: self._show(*data, row, subject),
             # The history reports its errors itself.
             lambda _: app.main.show_charts("", []))  # fmt: skip
@@ -360,5 +360,5 @@ class ChartsScreen(Panel[None], AboutMember):
             self.show(chart_lines(charts, width, height, until, covered, quota))
 
         count, read = 2 * max(1, width // 2 - 1), partial(self._session.charts, row, until)
-        run(self.app, lambda: fit_to_data(read, seconds, count), show,
-            lambda error: self.heading((Span(str(error), "bad"),)))  # fmt: skip
+        load(self, self._session.tasks, lambda: fit_to_data(read, seconds, count), show,
+             lambda error: self.heading((Span(str(error), "bad"),)))  # fmt: skip

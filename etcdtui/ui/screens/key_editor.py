@@ -2,13 +2,13 @@
 
 from __future__ import annotations
 
-import asyncio
 from collections.abc import Callable
 from typing import Literal
 
 from textual.app import ComposeResult
 from textual.binding import Binding
 from textual.widgets import Input
+from textual.worker import Worker
 
 from etcdtui.errors import EtcdtuiError, UsageError
 from etcdtui.etcd.values import KeyValue
@@ -28,7 +28,6 @@ from etcdtui.ui.rendering.value_diff import diff_lines
 from etcdtui.ui.screens.action import Form
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.screens.text import Sheet
-from etcdtui.ui.threads import run
 from etcdtui.ui.widgets.filter import FilterField
 from etcdtui.ui.widgets.listing import text_of
 from etcdtui.ui.widgets.value_area import ValueArea
@@ -144,7 +143,7 @@ class EditScreen(Sheet[bool]):
         """Describes the conflict that the operator has decided in favor of their own text."""
         self._outcome: Outcome | None = None
         """The outcome of the last plan, until its panel has closed."""
-        self._external: asyncio.Task[None] | None = None
+        self._external: Worker[None] | None = None
 
     def content(self) -> ComposeResult:
         self._finder.display = False
@@ -194,9 +193,9 @@ class EditScreen(Sheet[bool]):
         self._finder.display = False
 
     def action_external(self) -> None:
-        # A task keeps the event loop running, so that a signal stops both the console and the editor.
-        if not self._area.read_only and (self._external is None or self._external.done()):
-            self._external = asyncio.create_task(self._edit_externally())
+        # A worker keeps the event loop running, so that a signal stops both the console and the editor.
+        if not self._area.read_only and (self._external is None or self._external.is_finished):
+            self._external = self.run_worker(self._edit_externally)
 
     async def _edit_externally(self) -> None:
         area, before = self._area, self._value
@@ -308,7 +307,7 @@ class EditScreen(Sheet[bool]):
         def failed(error: EtcdtuiError) -> None:
             done(lambda: self._say(f"the key cannot be read: {error}"))
 
-        run(self.app, read, self.while_open(done), self.while_open(failed))
+        self.load(read, done, failed)
 
     def _already_written(self) -> None:
         self.console.say("The key already has this value")

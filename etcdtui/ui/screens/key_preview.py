@@ -72,7 +72,7 @@ class PreviewPane(Lines):
         def ended(error: EtcdtuiError | None) -> None:
             self._arrived([error] if error else [])
 
-        self._feed = Feed(self._sheet, read, self._arrived, ended, name="etcdtui-preview")
+        self._feed = Feed(self._sheet, read, self._arrived, ended, name="preview")
 
     def _arrived(self, results: list[Preview | EtcdtuiError]) -> None:
         for result in results:

@@ -24,7 +24,6 @@ from etcdtui.ui.rendering.spans import Line, Span, fitted, rule
 from etcdtui.ui.rendering.value_diff import MAX_LINES, diff_lines
 from etcdtui.ui.screens.lists.base import ListAction, ListColumn, ListScreen
 from etcdtui.ui.screens.panel import Panel
-from etcdtui.ui.threads import run
 from etcdtui.ui.widgets.feed import Feed
 from etcdtui.ui.widgets.tables import Grid, Lines
 
@@ -327,8 +326,8 @@ class WatchScreen(ReportList[Change]):
             self._compare()
 
         if change is not None and change is not self._compared[0] and not self._is_comparing:
-            self._is_comparing, show = True, self.while_open(done)
-            run(self.app, lambda: change_lines(change.event), show, lambda e: show([(Span(str(e), "bad"),)]))
+            self._is_comparing = True
+            self.load(lambda: change_lines(change.event), done, lambda e: done([(Span(str(e), "bad"),)]))
         compared, lines = self._compared
         if change is None or compared is None:
             self._pane.show(())
@@ -341,12 +340,7 @@ class WatchScreen(ReportList[Change]):
         def show(lines: list[Line]) -> None:
             self.app.push_screen(Panel[None](_title_of(change), "/: filter · Esc: close", lines))
 
-        run(
-            self.app,
-            lambda: change_lines(change.event),
-            self.while_open(show),
-            self.while_open(self.show_error),
-        )
+        self.load(lambda: change_lines(change.event), show, self.show_error)
 
 
 def _title_of(change: Change) -> str:

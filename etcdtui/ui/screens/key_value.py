@@ -117,7 +117,6 @@ class ValueScreen(Sheet[bool]):
         self._revealed = False
         self._changed = False
         self._stale_warning = ""
-        self._last_request = object()
         self._checked_revision = 0
         """The cluster's revision at which the key was last checked for changes."""
 
@@ -166,13 +165,7 @@ class ValueScreen(Sheet[bool]):
 
     def _request(self, work: Callable[[], T], done: Callable[[T], object]) -> None:
         """Read in the background. The result is dropped if another request has been made since."""
-        request = self._last_request = object()
-
-        def finish(result: T) -> None:
-            if request is self._last_request:
-                done(result)
-
-        run(self.app, work, self.while_open(finish), self.while_open(self._failed))
+        self.load(work, done, self._failed, "request")
 
     def _failed(self, error: EtcdtuiError) -> None:
         self._say("earlier revisions have been compacted" if was_compacted(error) else str(error))
@@ -232,7 +225,7 @@ class ValueScreen(Sheet[bool]):
                 self._shown = latest
                 self._draw(top=False)
 
-        run(self.app, work, self.while_open(done), lambda _: None)
+        self.load(work, done, lambda _: None)
 
     # -- revisions -------------------------------------------------------------------------
 
@@ -430,4 +423,10 @@ def _open_editor(
         if console.screen is origin:
             console.push_screen(EditScreen(session, key, *found, ttl), lambda saved: saved and ended(key))
 
-    run(console, read, edit, failed or (lambda error: console.say(str(error), "warning")))
+    run(
+        console,
+        console.session.tasks,
+        read,
+        edit,
+        failed or (lambda error: console.say(str(error), "warning")),
+    )

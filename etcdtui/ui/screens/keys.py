@@ -32,7 +32,6 @@ from etcdtui.ui.screens.lists.access import KeyAccessScreen
 from etcdtui.ui.screens.lists.leases import LeaseKeysScreen
 from etcdtui.ui.screens.lists.undelete import UndeleteScreen
 from etcdtui.ui.screens.text import ListSheet
-from etcdtui.ui.threads import run
 from etcdtui.ui.widgets.feed import Feed
 from etcdtui.ui.widgets.tables import Grid
 
@@ -133,7 +132,7 @@ class KeysScreen(ListSheet[None]):
         self._find_kubernetes()
 
     def _find_kubernetes(self) -> None:
-        run(self.app, self._reader.renew().has_kubernetes, self._set_kubernetes, lambda _: None)
+        self.load(self._reader.renew().has_kubernetes, self._set_kubernetes, lambda _: None)
 
     def _read_once_answered(self) -> None:
         """Retry the read as soon as a member responds, because the console may still be connecting."""

@@ -16,10 +16,12 @@ from textual.scroll_view import ScrollView
 from textual.strip import Strip
 from textual.widgets import Input, Static
 
+from etcdtui.errors import EtcdtuiError
 from etcdtui.model.text import has_words, sanitize, visible
 from etcdtui.ui.console import Console
 from etcdtui.ui.rendering.spans import Line, Span, prose, width_of
 from etcdtui.ui.screens.help import HelpScreen
+from etcdtui.ui.threads import load
 from etcdtui.ui.widgets.filter import FilterField
 from etcdtui.ui.widgets.tables import Grid, strip_of
 
@@ -205,6 +207,17 @@ class Sheet(ModalScreen[T]):
 
     def apply_filter(self, words: str) -> None:
         self.query_one(TextView).filter(words)
+
+    def load(
+        self,
+        work: Callable[[], V],
+        done: Callable[[V], object],
+        failed: Callable[[EtcdtuiError], object],
+        group: str = "",
+    ) -> None:
+        """Read in the background for this screen. Only the latest read of a group gets its result."""
+        # Textual removes the screen's widgets before it cancels the workers.
+        load(self, self.console.session.tasks, work, self.while_open(done), self.while_open(failed), group)
 
     def while_open(self, callback: Callable[[V], object]) -> Callable[[V], object]:
         """Wrap a callback so that it ignores results that arrive after the screen has closed."""

@@ -24,7 +24,7 @@ class Feed(Generic[T]):
         arrived: called in the UI thread with the items received since the last call.
         ended: called in the UI thread with the error that stopped the iterator, or None.
         interval: the minimum number of seconds between two calls of `arrived`.
-        name: the name of the thread.
+        name: the name of the task.
     """
 
     def __init__(
@@ -35,7 +35,7 @@ class Feed(Generic[T]):
         ended: Callable[[EtcdtuiError | None], object],
         *,
         interval: float = 0.1,
-        name: str = "etcdtui-feed",
+        name: str = "feed",
     ) -> None:
         self._app = screen.app
         self._interval = interval
@@ -48,7 +48,7 @@ class Feed(Generic[T]):
         self._items: list[T] = []
         self._delivered = 0.0
         self.running = True
-        run(self._app, self._work, lambda _: self._end(None), self._end, name)
+        run(self._app, screen.console.session.tasks, self._work, lambda _: self._end(None), self._end, name)
 
     def stop(self) -> None:
         """Stop reading. `arrived` and `ended` are no longer called."""

@@ -9,6 +9,7 @@ from typing import TYPE_CHECKING, Protocol, runtime_checkable
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.monitoring.log_line import stamp_of
 from etcdtui.providers.parts.reading import Logs
+from etcdtui.tasks import Tasks
 
 if TYPE_CHECKING:
     pass
@@ -31,14 +32,17 @@ class HasPrevious(Protocol):
 
 
 class LogFeed:
-    """Reads a node's log in a daemon thread until closed.
+    """Reads a node's log until the feed or its `Tasks` is closed.
 
     Args:
         moment: the log timestamp to start at, ``YYYY-MM-DD HH:MM:SS``; empty to start at the end.
         previous: whether to read the log of the previous run, if the source has it.
     """
 
-    def __init__(self, source: Logs, node: str, moment: str = "", *, previous: bool = False) -> None:
+    def __init__(
+        self, tasks: Tasks, source: Logs, node: str, moment: str = "", *, previous: bool = False
+    ) -> None:
+        self._tasks = tasks
         self._source = source
         self._node = node
         self.moment = moment
@@ -49,17 +53,17 @@ class LogFeed:
         self._closed = False
         self.error = ""
         """The reason why the feed stopped; empty while it is running."""
-        threading.Thread(target=self._read, name=f"etcdtui-log-{node}", daemon=True).start()
+        tasks.spawn("log", self._read)
 
     def restart(self, moment: str) -> LogFeed:
         """Close this feed and return a new feed of the same log that starts at the given time."""
         self.close()
-        return LogFeed(self._source, self._node, moment)
+        return LogFeed(self._tasks, self._source, self._node, moment)
 
     def other_run(self) -> LogFeed:
         """Close this feed and return a feed of the other run: previous or current."""
         self.close()
-        return LogFeed(self._source, self._node, previous=not self.previous)
+        return LogFeed(self._tasks, self._source, self._node, previous=not self.previous)
 
     def take(self) -> list[str]:
         """Return the lines received since the last call."""
@@ -70,6 +74,9 @@ class LogFeed:
     def close(self) -> None:
         """Stop reading; does not block."""
         self._closed = True
+
+    def _is_closed(self) -> bool:
+        return self._closed or self._tasks.closed.is_set()
 
     def _read(self) -> None:
         try:
@@ -101,7 +108,7 @@ class LogFeed:
     def _follow(self, before: list[str]) -> None:
         """Follow the log without repeating or losing lines."""
         shown, reached = Counter(before[-TAIL_LINES:]), not self.moment
-        stream = self._source.log_follow(self._node, lambda: self._closed, TAIL_LINES)
+        stream = self._source.log_follow(self._node, self._is_closed, TAIL_LINES)
         for number, line in enumerate(stream):
             reached = reached or number >= TAIL_LINES or stamp_of(line) >= self.moment
             skip = number < TAIL_LINES and (shown[line] > 0 or not reached)
@@ -111,5 +118,5 @@ class LogFeed:
                 continue
             with self._lock:
                 self._lines.extend([*gap, line])
-            if self._closed:
+            if self._is_closed():
                 return

@@ -316,10 +316,11 @@ class WizardApp(InputApp[Draft]):
         draft = Draft(dict(self.draft.values), [dict(row) for row in self.draft.rows])
         run(
             self,
+            self.tasks,
             lambda: self._backend.preflight(draft),
             self._on_preflight_done,
             self._on_preflight_error,
-            "etcdtui-checks",
+            "checks",
         )
         self._draw()
 
@@ -346,7 +347,9 @@ class WizardApp(InputApp[Draft]):
             self._show_review([(Span("Required before you can continue:", "strong"),), *errors])
             return
         draft = self.draft
-        run(self, lambda: self._backend.preview(draft), self._show_preview, self._on_preview_error)
+        run(
+            self, self.tasks, lambda: self._backend.preview(draft), self._show_preview, self._on_preview_error
+        )
 
     def _show_preview(self, parts: Sequence[tuple[str, str]]) -> None:
         self._previewed = True

@@ -17,6 +17,7 @@ from etcdtui.ops.engine.plan import Outcome
 from etcdtui.providers.capabilities import ManagesNodes
 from etcdtui.providers.ssh.connection.shell import Shell
 from etcdtui.providers.ssh.provider import SshProvider
+from etcdtui.tasks import Tasks
 from etcdtui.ui.widgets.logfeed import LogFeed
 from tests.labs.hosts.clusters import ASIDE, LOG_FILE, MANIFEST_FILE, MIXED, OLDER, LabCluster
 from tests.labs.hosts.lab import Lab
@@ -215,7 +216,7 @@ def test_logs_of_every_kind_are_read_and_followed(lab: Lab, mixed: LabCluster, t
 def test_following_a_fast_log_does_not_slow_down_polling(lab: Lab, mixed: LabCluster, tmp_path: Path) -> None:
     with opened(lab, tmp_path) as seen:
         seen.settled()
-        feed = LogFeed(seen.provider, "n3")
+        feed = LogFeed(Tasks("test"), seen.provider, "n3")
         deadline = time.monotonic() + scaled_timeout(20)
         followed = 0
         while followed < 2:

@@ -14,6 +14,7 @@ from textual.events import Key, MouseScrollDown, MouseScrollUp
 
 from etcdtui.errors import UsageError
 from etcdtui.model.monitoring.log_line import read_line, stamp_of
+from etcdtui.tasks import Tasks
 from etcdtui.ui.app import EtcdtuiApp
 from etcdtui.ui.screens import log
 from etcdtui.ui.screens.log import LogScreen, LogView, parse_time
@@ -210,7 +211,7 @@ def test_lines_written_between_tail_and_follow_appear_once_or_as_a_gap() -> None
     def fed(more: int) -> list[str]:
         source = Grown(tuple(old))
         source.come = tuple(f"line {n}" for n in range(TAIL_LINES, TAIL_LINES + more))
-        feed, got = LogFeed(source, "n1"), []
+        feed, got = LogFeed(Tasks("test"), source, "n1"), []
         last = f"line {TAIL_LINES + more - 1}"
         deadline = time.monotonic() + scaled_timeout(20)
         while last not in got:

@@ -6,7 +6,6 @@ Such a voter would vote for any candidate, even one that lacks writes the voter 
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, replace
 
 from msgspec import UNSET, UnsetType
@@ -28,6 +27,7 @@ from etcdtui.ops.engine.safety.last_seen import LastSeen, last_seen
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import data_of, has_hosts
 from etcdtui.providers.offline.data_dir import DataDamaged, StoredData, find_gap, newest, stored_cluster_id
+from etcdtui.tasks import parallel
 
 REPLACE = "replace it once the others have a quorum: it then joins as a new member and copies all data"
 UNDO = "if a restore or recovery was interrupted, resume or undo it on the machine that started it"
@@ -44,8 +44,7 @@ def stored_data(provider: Provider, node: str) -> StoredData | Unknown:
 
 def read_data(provider: Provider, names: Sequence[str]) -> dict[str, StoredData | Unknown]:
     """Inspect the data of several nodes in parallel."""
-    with ThreadPoolExecutor() as pool:
-        return dict(pool.map(lambda name: (name, stored_data(provider, name)), names))
+    return dict(parallel("data", lambda name: (name, stored_data(provider, name)), names))
 
 
 def unmounted(provider: Provider, names: Sequence[str]) -> dict[str, GuardRefused]:
@@ -57,8 +56,7 @@ def unmounted(provider: Provider, names: Sequence[str]) -> dict[str, GuardRefuse
         except (ProviderError, OutcomeUnknown) as error:
             return GuardRefused(f"the mounts of {sanitize(name)} are unknown: {error.message}", CHECK_DISK)
 
-    with ThreadPoolExecutor() as pool:
-        return {name: own for name, own in zip(names, pool.map(refusal, names), strict=True) if own}
+    return {name: own for name, own in zip(names, parallel("data", refusal, names), strict=True) if own}
 
 
 def _missing_mount(provider: Provider, name: str) -> GuardRefused | None:

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from concurrent.futures import ThreadPoolExecutor
 
 from etcdtui.errors import EtcdError, EtcdtuiError, NotPermitted, ProviderError
 from etcdtui.etcd.errors import blocking_alarm
@@ -18,6 +17,7 @@ from etcdtui.ops.engine.executors import Context
 from etcdtui.ops.engine.lock import candidates
 from etcdtui.providers.base import Provider
 from etcdtui.suggestions import Command, is_plain_word
+from etcdtui.tasks import parallel
 
 PROBE = "/etcdtui/probe"
 """The key of test writes."""
@@ -42,8 +42,7 @@ def read_dependents(provider: Provider, nodes: Iterable[str]) -> tuple[Dependent
         except ProviderError:
             return ()
 
-    with ThreadPoolExecutor() as pool:
-        return tuple(dependent for of_node in pool.map(read, nodes) for dependent in of_node)
+    return tuple(dependent for of_node in parallel("dependents", read, nodes) for dependent in of_node)
 
 
 def check_service(

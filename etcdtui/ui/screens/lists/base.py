@@ -20,7 +20,6 @@ from etcdtui.ui.rendering.columns import Slot, fit_all
 from etcdtui.ui.rendering.spans import Line, Span, fitted, rule
 from etcdtui.ui.screens.text import ListSheet
 from etcdtui.ui.screens.values import ValuesScreen
-from etcdtui.ui.threads import run
 from etcdtui.ui.widgets.tables import Grid, Lines
 
 T = TypeVar("T")
@@ -103,9 +102,6 @@ class ListScreen(ListSheet[R], Generic[T, R]):
         """Why the last read failed."""
         self._indexes: dict[str, int] = {}
         """The index in `shown`, by item key."""
-        self._latest = object()
-        """A token for the latest arrangement. The results of earlier ones are dropped."""
-        self._reading = object()
         self._on_answer: Callable[[str], object] = lambda _text: None
         self._grid, self._details = Grid("list"), Lines("list-details")
 
@@ -169,16 +165,14 @@ class ListScreen(ListSheet[R], Generic[T, R]):
 
     def action_reload(self) -> None:
         """Read the items in the background."""
-        token = self._reading = object()
 
         def done(items: Sequence[T]) -> None:
-            if token is self._reading:
-                self.status = ""
-                self.show_items(items)
+            self.status = ""
+            self.show_items(items)
 
         self.status = "reading"
         self.redraw()
-        run(self.app, self.read, self.while_open(done), self.while_open(self.show_error))
+        self.load(self.read, done, self.show_error, "read")
 
     def show_error(self, error: EtcdtuiError) -> None:
         """Show why the items could not be read. Those of an earlier read stay."""
@@ -206,7 +200,7 @@ class ListScreen(ListSheet[R], Generic[T, R]):
 
     def _arrange(self, *, to_top: bool = False) -> None:
         """Filter and sort the items, then draw them."""
-        token = self._latest = object()
+        self.workers.cancel_group(self, "arrange")
         items, words, descending = self.items, self.words, self.descending
         column = next((column for column in self.columns() if column.key == self.order), None)
 
@@ -219,15 +213,14 @@ class ListScreen(ListSheet[R], Generic[T, R]):
             return shown, {self.key_of(item): place for place, item in enumerate(shown)}
 
         def done(result: tuple[list[T], dict[str, int]]) -> None:
-            if token is self._latest:
-                self.shown, self._indexes = result
-                self._grid.show_rows(tuple(self._indexes), self._cells, to_top=to_top)
-                self.redraw()
+            self.shown, self._indexes = result
+            self._grid.show_rows(tuple(self._indexes), self._cells, to_top=to_top)
+            self.redraw()
 
         if len(items) <= MAX_ROWS_IN_UI_THREAD:
             done(arranged())
         else:
-            run(self.app, arranged, self.while_open(done), self.while_open(self.show_error))
+            self.load(arranged, done, self.show_error, "arrange")
 
     # -- drawing ---------------------------------------------------------------------------
 

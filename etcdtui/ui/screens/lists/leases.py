@@ -73,7 +73,7 @@ class _CountdownScreen(ListScreen[T, None]):
         def work() -> None:
             self.reader.run(self.session.changes.lock_key, lambda: post(app, lambda: refresh(None)))
 
-        run(app, work, lambda _: None, self.while_open(self.show_error), "etcdtui-leases")
+        run(app, self.session.tasks, work, lambda _: None, self.while_open(self.show_error), "leases")
         self.set_interval(1.0, self.update_leases)
 
     def on_unmount(self) -> None:

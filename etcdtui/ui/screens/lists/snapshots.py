@@ -222,8 +222,7 @@ class SnapshotsScreen(ListScreen[Backup, None]):
         if self._verified.get(backup.location, False) is not None:
             self._verified[backup.location] = None
             self.redraw()
-            verify, show = partial(backup.verify, self._identity_file()), self.while_open(ended)
-            run(self.app, verify, show, show)
+            self.load(partial(backup.verify, self._identity_file()), ended, ended)
 
     def _failed(self, error: EtcdtuiError) -> None:
         self._identity = ""
@@ -255,7 +254,7 @@ class SnapshotsScreen(ListScreen[Backup, None]):
 
         self.status = "opening; Esc cancels"
         self.redraw()
-        run(app, work, done, lambda error: self._failed(error) if is_wanted() else None)
+        run(app, self.session.tasks, work, done, lambda error: self._failed(error) if is_wanted() else None)
 
     def _stop_opening(self) -> None:
         self._opening, self.status = None, ""

@@ -36,7 +36,6 @@ from etcdtui.ui.rendering.value_diff import diff_lines
 from etcdtui.ui.screens.lists.base import ListAction, ListColumn, ListScreen
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.suggested import UndeleteOptions
-from etcdtui.ui.threads import run
 from etcdtui.ui.widgets.feed import Feed
 
 MAX_ROWS = 100_000
@@ -323,7 +322,7 @@ class UndeleteScreen(ListScreen[_Row, bool]):
                 title = f"{sanitize(to_text(row.key), 200)}: - before, + now"
                 self.app.push_screen(Panel(title, "/: filter · Esc: close", lines))
 
-        run(self.app, read, self.while_open(show), lambda error: self.console.say(str(error), "error"))
+        self.load(read, show, lambda error: self.console.say(str(error), "error"))
 
     def action_close(self) -> None:
         self.dismiss(self._has_restored)
