@@ -27,7 +27,7 @@ from etcdtui.ops.arguments.bootstrap import (
 from etcdtui.ops.arguments.cluster import ClusterHealthy
 from etcdtui.ops.arguments.nodes import NodesDown
 from etcdtui.ops.engine import executors
-from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
+from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, make_plan, option
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.guards import Answer, evaluate, guard
 from etcdtui.ops.engine.plan import Plan, Step
@@ -224,7 +224,7 @@ KEEP, DELETE = "keep", "delete"
 
 def plan_destroy(request: Request) -> Plan:
     """Plan the provider's teardown steps, which always require the cluster name."""
-    provider, data = bootstrappable(request.provider), str(request.options.get("data") or KEEP)
+    provider, data = bootstrappable(request.provider), DestroyOptions.of(request).data
     if data not in (KEEP, DELETE):
         raise UsageError(f"data: expected {KEEP} or {DELETE}, got {sanitize(data, 40)!r}")
     own = NoOtherCluster(provider.peer_urls(), provider.additional_peer_urls())
@@ -258,6 +258,16 @@ def _unknown_nodes(state: ClusterState) -> tuple[str, ...]:
     return (f"no member answers, and the state of {names} is unknown: other members there are not removed",)
 
 
+class DestroyOptions(Options):
+    data = option(
+        "Data",
+        Kind.CHOICE,
+        "keep: archive it, or keep the PVCs; delete: delete it",
+        default=KEEP,
+        choices=(KEEP, DELETE),
+    )
+
+
 DESTROY = Action(
     id="destroy",
     title="Tear down",
@@ -266,16 +276,7 @@ DESTROY = Action(
     scope=Scope.CLUSTER,
     offered=can_bootstrap,
     plan=plan_destroy,
-    fields=(
-        Field(
-            name="data",
-            label="Data",
-            kind=Kind.CHOICE,
-            help="keep: archive it, or keep the PVCs; delete: delete it",
-            default=KEEP,
-            choices=(KEEP, DELETE),
-        ),
-    ),
+    fields=DestroyOptions.fields,
     group="bootstrap",
     resumable=True,
 )

@@ -21,7 +21,7 @@ from etcdtui.ops.arguments.access import GrantRoot
 from etcdtui.ops.arguments.nodes import QuorumAfterLoss
 from etcdtui.ops.clients import dependents
 from etcdtui.ops.engine import executors
-from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
+from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, make_plan, option
 from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor
 from etcdtui.ops.engine.plan import Plan, Step, checks
 from etcdtui.ops.engine.safety.service import read_dependents
@@ -115,8 +115,8 @@ def grant_step(request: Request, clients: Sequence[ApiClient], notes: list[Note]
     notes.append(effect(f"clients with a certificate for {names} get full access, as without authentication"))
     args = GrantRoot(users)
     call = f"Auth.UserAdd(no password) and Auth.UserGrantRole(root) for {names}, unless they exist"
-    if password := request.options.get("password"):
-        args, call = GrantRoot(users, kept=executors.put_secret(str(password))), f"as root: {call}"
+    if password := AllowOptions.of(request).password:
+        args, call = GrantRoot(users, kept=executors.put_secret(password)), f"as root: {call}"
     elif not is_root:
         # Imported here, because cryptography loads slowly.
         from etcdtui.ops.certs.root_login import find_ca_key
@@ -164,6 +164,10 @@ def _grant(args: GrantRoot, context: Context) -> str:
     return f"{sanitize(', '.join(args.users))}: granted the role root"
 
 
+class AllowOptions(Options):
+    password = option("Root's password", Kind.SECRET, "only if no host has the key of etcd's CA")
+
+
 ALLOW_API_SERVERS = Action(
     id="allow-api-servers",
     title="Allow Kubernetes API servers",
@@ -172,7 +176,7 @@ ALLOW_API_SERVERS = Action(
     scope=Scope.CLUSTER,
     offered=lambda provider: provider.inspector.api_client is not None and has_hosts(provider),
     plan=plan_allow,
-    fields=(Field("password", "Root's password", Kind.SECRET, "only if no host has the key of etcd's CA"),),
+    fields=AllowOptions.fields,
     group="recovery",
     resumable=True,
 )

@@ -31,7 +31,7 @@ from etcdtui.ops.access.permissions import AccessChange, client_at_risk
 from etcdtui.ops.arguments.access import CanChangeUsers, CreateRoot, CreateUser, DisableAuth, EnableAuth
 from etcdtui.ops.arguments.cluster import ClusterHealthy
 from etcdtui.ops.engine import executors
-from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
+from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, make_plan, option
 from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Check, Plan, Step, checks
@@ -176,13 +176,13 @@ def has_users(provider: Provider) -> bool:
 
 def plan_auth_enable(request: Request) -> Plan:
     """Plan to create the root user and an optional additional user, then enable authentication."""
-    options = request.options
-    password = str(options["password"])
-    if password != str(options.get("again", "")):
+    options = AuthOptions.of(request)
+    password = options.password
+    if password != options.again:
         raise UsageError("Passwords do not match", "type the same password twice")
     secret_id = executors.put_secret(password)
     steps: list[Step] = [root_step(secret_id)]
-    if name := str(options.get("new_user") or ""):
+    if name := options.new_user:
         steps.append(_first_user(request, name))
     steps.append(enable_step(secret_id))
     plain = any(row.endpoint.startswith("http://") for row in request.state.rows)
@@ -209,8 +209,8 @@ def _guarded(request: Request, plan: Plan, new_user: str) -> Plan:
     if api.auth_is_on(CALL_TIMEOUT):
         # Only the new user's permission can affect clients, if a role of that name exists.
         if new_user:
-            access, prefix = (str(request.options.get(name) or "") for name in ("access", "prefix"))
-            permission = Permission(access or ACCESS[0], *prefix_range(prefix.encode()))
+            options = AuthOptions.of(request)
+            permission = Permission(options.access, *prefix_range(options.prefix.encode()))
             if client := client_at_risk(api, AccessChange("", new_user, permission), CALL_TIMEOUT):
                 reason = f"this may lock out {client}: it narrows the role {sanitize(new_user)}"
                 return lockout.with_override(plan, reason)
@@ -229,16 +229,16 @@ def _guarded(request: Request, plan: Plan, new_user: str) -> Plan:
 
 
 def _first_user(request: Request, name: str) -> Step:
-    options = request.options
+    options = AuthOptions.of(request)
     if name == ROOT:
         raise UsageError("Additional user: root is created anyway", "choose another name, or none")
-    if not options.get("new_password"):
+    if not options.new_password:
         raise UsageError(f"Password of {sanitize(name)} required")
-    access = str(options.get("access") or ACCESS[0])
+    access = options.access
     if access not in ACCESS:
         raise UsageError(f"Access: expected one of {', '.join(ACCESS)}, got {sanitize(access, 40)!r}")
-    secret_id = executors.put_secret(str(options["new_password"]))
-    prefix = str(options.get("prefix") or "")
+    secret_id = executors.put_secret(options.new_password)
+    prefix = options.prefix
     keys = f"keys with prefix {sanitize(prefix)!r}" if prefix else "all keys"
     return Step.of(
         CreateUser(name, secret_id, access, prefix),
@@ -249,6 +249,17 @@ def _first_user(request: Request, name: str) -> Step:
     )
 
 
+class AuthOptions(Options):
+    password = option("Root's password", Kind.SECRET, "root has all permissions", required=True)
+    again = option("Confirm password", Kind.SECRET, "type the password again", required=True)
+    new_user = option("Additional user", Kind.TEXT, "gets a role of the same name; empty: none")
+    new_password = option("Its password", Kind.SECRET, beside="new_user")
+    access = option(
+        "Access", Kind.CHOICE, "applies to the key prefix below", default=ACCESS[0], choices=ACCESS
+    )
+    prefix = option("Key prefix", Kind.TEXT, "such as /app/; empty for all keys")
+
+
 AUTH_ENABLE = Action(
     id="auth-enable",
     title="Enable authentication",
@@ -257,21 +268,7 @@ AUTH_ENABLE = Action(
     scope=Scope.CLUSTER,
     offered=has_users,
     plan=plan_auth_enable,
-    fields=(
-        Field("password", "Root's password", Kind.SECRET, "root has all permissions", required=True),
-        Field("again", "Confirm password", Kind.SECRET, "type the password again", required=True),
-        Field("new_user", "Additional user", Kind.TEXT, "gets a role of the same name; empty: none"),
-        Field("new_password", "Its password", Kind.SECRET, beside="new_user"),
-        Field(
-            "access",
-            "Access",
-            Kind.CHOICE,
-            "applies to the key prefix below",
-            default=ACCESS[0],
-            choices=ACCESS,
-        ),
-        Field("prefix", "Key prefix", Kind.TEXT, "such as /app/; empty for all keys"),
-    ),
+    fields=AuthOptions.fields,
     group="bootstrap",
     resumable=True,
 )

@@ -9,18 +9,18 @@ from etcdtui.ops.backups import executors, save_snapshot  # noqa: F401  # regist
 from etcdtui.ops.backups.address import is_address, parse
 from etcdtui.ops.backups.save_snapshot import describe_lag, revisions_behind, status_of
 from etcdtui.ops.backups.snapshots import directory_for
-from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
+from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, make_plan, option
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.shortcuts import shortcut
 
 
 def plan_save(request: Request) -> Plan:
     """Plan to save a snapshot, which changes nothing in the cluster. Raises UsageError."""
-    state, options, recipient = request.state, request.options, request.kept.recipient
-    location = str(options.get("directory") or directory_for(state.name))
+    state, options, recipient = request.state, SaveOptions.of(request), request.kept.recipient
+    location = str(options.directory or directory_for(state.name))
     location = str(parse(location)) if is_address(location) else location
     row = save_snapshot.source(state)
-    keep, days = int(options.get("keep") or 0), int(options.get("days") or 0)
+    keep, days = options.keep or 0, options.days or 0
     member = row.member_id or 0
     args: SaveSnapshot | SaveToStore
     if recipient or is_address(location):
@@ -60,32 +60,27 @@ def _describe_retention(location: str, keep: int, days: int) -> str:
     return f"deletes this cluster's snapshots in {location} beyond the last {max(keep, 1)}{age}"
 
 
+class SaveOptions(Options):
+    directory = option(
+        "Directory",
+        Kind.PATH,
+        "on this machine, or an address such as s3://bucket/prod/",
+        default=lambda request: request.kept.to or str(directory_for(request.state.name)),
+    )
+    keep = option(
+        "Snapshots to keep",
+        Kind.INT,
+        "older snapshots of this cluster in the directory are deleted; 0 keeps all",
+        default=lambda request: request.kept.keep or None,
+    )
+    days = option("Delete only if older than (days)", Kind.INT, "if empty, snapshots of any age are deleted")
+
+
 SNAPSHOT_SAVE = Action(
     **shortcut("snapshot-save"),
     help="Save the database of a healthy follower to a file on this machine, and verify it",
     scope=Scope.CLUSTER,
     plan=plan_save,
-    fields=(
-        Field(
-            name="directory",
-            label="Directory",
-            kind=Kind.PATH,
-            help="on this machine, or an address such as s3://bucket/prod/",
-            default=lambda request: request.kept.to or str(directory_for(request.state.name)),
-        ),
-        Field(
-            name="keep",
-            label="Snapshots to keep",
-            kind=Kind.INT,
-            help="older snapshots of this cluster in the directory are deleted; 0 keeps all",
-            default=lambda request: request.kept.keep or None,
-        ),
-        Field(
-            name="days",
-            label="Delete only if older than (days)",
-            kind=Kind.INT,
-            help="if empty, snapshots of any age are deleted",
-        ),
-    ),
+    fields=SaveOptions.fields,
     group="maintenance",
 )

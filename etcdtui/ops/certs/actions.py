@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 from etcdtui.ops.certs import checks, executors  # noqa: F401  # they register the steps
-from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope
+from etcdtui.ops.certs.options import RenewOptions, RotateOptions
+from etcdtui.ops.engine.action import Action, Request, Scope
 from etcdtui.ops.engine.plan import Plan
 from etcdtui.providers.base import Provider
 
@@ -30,9 +31,6 @@ def _is_offered(provider: Provider) -> bool:
     return provider.inspector.tls_layout is not None
 
 
-CA_KEY_FIELD = Field("ca_key", "CA key", Kind.PATH, "default: search next to the certificates")
-_DAYS_FIELD = Field("days", "Days of validity", Kind.INT, "default: as before, but at least 365")
-
 RENEW = Action(
     id="certs-renew",
     title="Renew certificates",
@@ -40,12 +38,7 @@ RENEW = Action(
     scope=Scope.CLUSTER,
     offered=_is_offered,
     plan=_plan_renewal,
-    fields=(
-        CA_KEY_FIELD,
-        Field("from", "Directory with new files", Kind.PATH, "install certificates from your own CA instead"),
-        _DAYS_FIELD,
-        Field("only", "Only this node", Kind.TEXT, "default: all"),
-    ),
+    fields=RenewOptions.fields,
     group="maintenance",
     resumable=True,
 )
@@ -68,11 +61,7 @@ ROTATE_CA = Action(
     scope=Scope.CLUSTER,
     offered=_is_offered,
     plan=_plan_rotation,
-    fields=(
-        Field("clients_have_bundle", "All clients trust the new CA", Kind.BOOL, "required for round 2"),
-        Field("clients_have_certs", "All clients have new certificates", Kind.BOOL, "required for round 3"),
-        _DAYS_FIELD,
-    ),
+    fields=RotateOptions.fields,
     group="maintenance",
     resumable=True,
 )

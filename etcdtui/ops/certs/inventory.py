@@ -19,6 +19,7 @@ from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.observed.facts import CertificateFact, Problem, Role
 from etcdtui.model.settings.tls import KEY_OF
 from etcdtui.model.text import sanitize
+from etcdtui.ops.certs.options import CaKeyOption
 from etcdtui.ops.engine.action import Request
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import need
@@ -177,7 +178,7 @@ class Inventory:
         for path in sorted(store_directory(request.provider).glob("ca*-key.pem")):
             with suppress(UsageError):
                 read(path)
-        self.given_key = read(Path(given)) if (given := request.options.get("ca_key")) else None
+        self.given_key = read(Path(given)) if (given := CaKeyOption.of(request).ca_key) else None
         if self.given_key and not self.files[self.given_key].public_key:
             raise UsageError(f"{self.given_key}: not a private key in PEM format, or encrypted")
 

@@ -19,6 +19,7 @@ from etcdtui.ops.arguments.cluster import HasQuorum
 from etcdtui.ops.arguments.settings import Restart
 from etcdtui.ops.certs.files import files_of, handshake
 from etcdtui.ops.certs.inventory import HERE, File, InputRefused, Inventory, Leaf
+from etcdtui.ops.certs.options import DaysOption, RenewOptions
 from etcdtui.ops.certs.supplied import supplied_files
 from etcdtui.ops.engine.action import Request, make_plan
 from etcdtui.ops.engine.plan import Check, Plan, Step, wait_step
@@ -50,12 +51,12 @@ class FileChange(NodeChange):
 
 def plan_renewal(request: Request) -> Plan:
     """Plan to reissue the certificates, or to install those that the operator supplies."""
-    options, guards = request.options, tuple[Check, ...]()
-    if options.get("from") and (options.get("ca_key") or "days" in options):
+    options, guards = RenewOptions.of(request), tuple[Check, ...]()
+    if options.from_ and (options.ca_key or options.days is not None):
         raise UsageError("--from installs finished certificates", "omit --ca-key and --days")
     inventory = read_inventory(request)
-    leaves = _selected(inventory, options.get("only", ""))
-    if options.get("from"):
+    leaves = _selected(inventory, options.only)
+    if options.from_:
         sources, guards, notes = supplied_files(request, inventory, leaves)
     else:
         sources = _issuers(inventory, leaves)
@@ -132,8 +133,8 @@ def _control_plane_notes(inventory: Inventory) -> Iterator[Note]:
 
 def read_inventory(request: Request) -> Inventory:
     """Return the inventory. Raises UsageError if the members have no certificate files."""
-    if not 1 <= request.options.get("days", 1) <= MAX_DAYS:
-        raise UsageError(f"--days {request.options['days']}: expected 1 to {MAX_DAYS}")
+    if (days := DaysOption.of(request).days) is not None and not 1 <= days <= MAX_DAYS:
+        raise UsageError(f"--days {days}: expected 1 to {MAX_DAYS}")
     inventory = Inventory(request)
     if all(leaf.is_client for leaf in inventory.leaves.values()):
         hint = "for --auto-tls, delete fixtures/ in the data directory and restart the member"
@@ -205,7 +206,7 @@ def add_repairs(request: Request, inventory: Inventory, sources: Sources) -> lis
                 notes.append(effect(f"repairs {file}, which {problem.text}"))
             else:
                 notes.append(warning(f"the current {file} {problem.text}; check it again afterwards"))
-        until = renewed_until(leaf.chain[0], request.options.get("days", 0)).timestamp()
+        until = renewed_until(leaf.chain[0], DaysOption.of(request).days or 0).timestamp()
         if text := describe(min(issuers, key=lambda link: link.not_valid_after_utc)).outlived_by(until):
             outliving.setdefault(text, []).append(file)
     for text, files in outliving.items():
@@ -229,7 +230,7 @@ def leaf_changes(request: Request, inventory: Inventory, sources: Sources) -> li
             f"replace the certificates of {sanitize(', '.join(dict.fromkeys(users)), 200) or 'this profile'}"
         )
         paths = tuple(dict.fromkeys(path for leaf in leaves for path in (leaf.cert, leaf.key) if path))
-        args = NewFiles(leaves=tuple(leaves), days=request.options.get("days", 0))
+        args = NewFiles(leaves=tuple(leaves), days=DaysOption.of(request).days or 0)
         changes.append(FileChange(node, title, paths, args=args))
     return changes
 

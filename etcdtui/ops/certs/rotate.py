@@ -19,6 +19,7 @@ from etcdtui.ops.arguments.settings import Reconfigure, Restart
 from etcdtui.ops.certs import neighbors
 from etcdtui.ops.certs.files import Rotation, bundle_file
 from etcdtui.ops.certs.inventory import HERE, File, InputRefused, Leaf, store_directory
+from etcdtui.ops.certs.options import RotateOptions
 from etcdtui.ops.certs.renew import (
     KUBESPRAY_CLIENTS,
     RECOVERY_WAIT,
@@ -116,7 +117,8 @@ class _Planner:
             renew = replace(RENEW, flags=("--from", "DIR"))
             raise GuardRefused(f"{damaged[0]} is damaged", "first replace it", command=renew)
         keys, notes = dict[str, list[tuple[str, str]]](), []
-        if not self.new and any(map(request.options.get, ("clients_have_bundle", "clients_have_certs"))):
+        options = RotateOptions.of(request)
+        if not self.new and (options.clients_have_bundle or options.clients_have_certs):
             hint = "to continue one, use the machine and the profile that ran its round 1"
             notes.append(warning(f"this starts a new rotation; {hint}"))
         new_keys = {old: key for old, new in self.new.items() if (key := inventory.key_of(new))}
@@ -189,7 +191,7 @@ class _Planner:
 
     def _replace_leaves(self) -> Plan:
         request, inventory = self.request, self.inventory
-        if not request.options.get("clients_have_bundle"):
+        if not RotateOptions.of(request).clients_have_bundle:
             raise InputRefused(
                 "round 2 of 3 gives the members certificates of the new CA, which clients must trust first",
                 f"give them {bundle_file(request.provider)}, restart clients that read it only at "
@@ -236,7 +238,7 @@ class _Planner:
         return self._plan("replace the certificates", "replaced the certificates", steps, notes, after)
 
     def _drop_old(self) -> Plan:
-        if not self.request.options.get("clients_have_certs"):
+        if not RotateOptions.of(self.request).clients_have_certs:
             raise InputRefused(
                 "round 3 of 3 locks out every client that still has a certificate of the old CA",
                 "give them certificates of the new CA, then add --clients-have-certs",

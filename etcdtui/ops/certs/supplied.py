@@ -16,6 +16,7 @@ from etcdtui.model.observed.facts import Role
 from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.certs import CertificateDiffers, NewLeaf
 from etcdtui.ops.certs.inventory import File, InputRefused, Inventory, Leaf, read_public
+from etcdtui.ops.certs.options import RenewOptions
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.plan import Check
 from etcdtui.providers.certs.parse import Chain, alternative_names, describe, is_named, load, public_pem
@@ -37,7 +38,7 @@ def supplied_files(
 
     Raises InputRefused if a member's certificate has no replacement, or if a replacement would not work.
     """
-    directory = Path(request.options["from"]).absolute()
+    directory = Path(RenewOptions.of(request).from_).absolute()
     if not directory.is_dir():
         raise UsageError(f"{sanitize(str(directory), 300)}: not a directory")
     paths = sorted(path for path in islice(directory.rglob("*"), MAX_FILES) if path.is_file())

@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from enum import StrEnum
 from pathlib import Path
-from typing import Any
+from typing import Any, ClassVar, Literal, Self, overload
 
 from etcdtui.config.profiles import Snapshots
 from etcdtui.errors import MembersUnknown, UsageError
@@ -42,6 +42,7 @@ class Request:
     row: EndpointRow | None = None
     """The target row of a `Scope.NODE` action."""
     options: Mapping[str, Any] = field(default_factory=dict)
+    """The given options by name. Read them with `Options.of`."""
     plan_id: str = ""
     kept: Snapshots = field(default_factory=Snapshots)
     reader: Callable[[str], EtcdReader] | None = None
@@ -98,6 +99,61 @@ class Field:
     """Returns whether the option applies to a provider. None means that it applies to all providers."""
 
 
+class Options:
+    """The typed options of an action. A subclass declares each of them with `option`."""
+
+    fields: ClassVar[tuple[Field, ...]] = ()
+    """In the order of the form: the class's own options, then the inherited ones."""
+    declared: ClassVar[dict[str, Field]]
+    """The fields by attribute. A trailing underscore, as in ``from_``, is not part of the field's name."""
+
+    def __init_subclass__(cls) -> None:
+        cls.declared = {}
+        for base in cls.__mro__:
+            for name, value in vars(base).items():
+                if isinstance(value, Field):
+                    cls.declared.setdefault(name, replace(value, name=name.removesuffix("_")))
+        cls.fields = tuple(cls.declared.values())
+
+    def __init__(self, given: Mapping[str, Any]) -> None:
+        for name, spec in self.declared.items():
+            value = given.get(spec.name)
+            setattr(self, name, _value_if_omitted(spec) if value is None else value)
+
+    @classmethod
+    def of(cls, request: Request) -> Self:
+        return cls(request.options)
+
+
+def _value_if_omitted(field: Field) -> Any:
+    if field.default is not None and not callable(field.default):
+        return field.default
+    if field.kind in (Kind.INT, Kind.DURATION):
+        return None
+    return False if field.kind is Kind.BOOL else ""
+
+
+_TextKind = Literal[Kind.TEXT, Kind.CHOICE, Kind.PATH, Kind.SECRET]
+
+
+@overload
+def option(label: str, kind: _TextKind, hint: str = "", **details: Any) -> str: ...
+@overload
+def option(label: str, kind: Literal[Kind.BOOL], hint: str = "", **details: Any) -> bool: ...
+@overload
+def option(label: str, kind: Literal[Kind.INT], hint: str = "", *, default: int) -> int: ...
+@overload
+def option(label: str, kind: Literal[Kind.INT], hint: str = "", **details: Any) -> int | None: ...
+@overload
+def option(label: str, kind: Literal[Kind.DURATION], hint: str = "", **details: Any) -> float | None: ...
+def option(label: str, kind: Kind, hint: str = "", **details: Any) -> Any:
+    """Declare a member of `Options`. Its kind gives its type, and `details` are attributes of `Field`.
+
+    An omitted option has its default, or is empty, False or None. A computed default only fills the form.
+    """
+    return Field("", label, kind, hint, **details)
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Action:
     """An operation that is available as a key in the console and as a command on the command line."""
@@ -114,7 +170,7 @@ class Action:
     plan: Callable[[Request], Plan]
     """Builds the plan without changing anything. Raises UsageError or GuardRefused if no plan is possible."""
     fields: tuple[Field, ...] = ()
-    """The form fields. Their values are passed in `Request.options`."""
+    """The `fields` of the action's `Options`."""
     group: str = "node"
     """The section of `etcdtui --help-all`: node, rolling, members, maintenance, recovery or bootstrap."""
     examples: tuple[str, ...] = ()

@@ -23,13 +23,23 @@ from etcdtui.model.text import duration, name_list, plural, sanitize, si_bytes
 from etcdtui.ops.arguments.maintenance import AlarmGone, CanDefragment
 from etcdtui.ops.backups.actions import plan_save
 from etcdtui.ops.backups.save_snapshot import status_of
-from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan, require_member_list
+from etcdtui.ops.engine.action import (
+    Action,
+    Kind,
+    Options,
+    Request,
+    Scope,
+    make_plan,
+    option,
+    require_member_list,
+)
 from etcdtui.ops.engine.executors import CALL_TIMEOUT
 from etcdtui.ops.engine.plan import Check, Plan, Step, wait_step, with_guard
 from etcdtui.ops.engine.safety.disk_space import copy_checks
 from etcdtui.ops.maintenance import steps as maintenance_steps
 from etcdtui.ops.maintenance.compare import compare_step
 from etcdtui.ops.maintenance.history import DiscardedHistory, measure
+from etcdtui.ops.rolling.options import pause_option
 from etcdtui.ops.shortcuts import shortcut
 from etcdtui.suggestions import Command
 
@@ -39,7 +49,7 @@ KEEP = 1000
 
 def plan_compact(request: Request) -> Plan:
     """Plan to compact to a revision, or to keep a time span or a number of revisions."""
-    state, options = request.state, request.options
+    state, options = request.state, CompactOptions.of(request)
     now = maintenance_steps.current_revision(state)
     revision, kept = _target(request, now)
     if revision < 1:
@@ -60,7 +70,7 @@ def plan_compact(request: Request) -> Plan:
         f"the database files do not shrink: defragment the members to reclaim the space{size}",
         suggestion("shrink the database files", Command("defrag")),
     )
-    compact = maintenance_steps.compact_step(request.state, revision, physical=bool(options.get("physical")))
+    compact = maintenance_steps.compact_step(request.state, revision, physical=options.physical)
     steps, what = _after_snapshot(request, compact), f"{sanitize(state.name)} to revision {revision}"
     return make_plan(
         request, COMPACT.id, f"compact {what}", steps, consequences, (), closing=f"Compacted {what}"
@@ -70,12 +80,24 @@ def plan_compact(request: Request) -> Plan:
 _COMPACTED_READS = (
     "reads and watches of older revisions will fail (mvcc: required revision has been compacted)"
 )
-_SNAPSHOT_FIELD = Field(
-    name="snapshot",
-    label="Save a snapshot first",
-    kind=Kind.BOOL,
-    help="it contains the history, so deleted keys stay restorable",
-)
+
+
+class PauseOption(Options):
+    pause = pause_option("for the whole cluster")
+
+
+class QuotaOption(Options):
+    quota = option(
+        "Quota in bytes",
+        Kind.INT,
+        "--quota-backend-bytes of the members, which etcd before 3.6 does not report",
+    )
+
+
+class SnapshotOption(Options):
+    snapshot = option(
+        "Save a snapshot first", Kind.BOOL, "it contains the history, so deleted keys stay restorable"
+    )
 
 
 def _discarded_history(request: Request, revision: int) -> DiscardedHistory:
@@ -89,11 +111,12 @@ def _discarded_history(request: Request, revision: int) -> DiscardedHistory:
 
 
 def _effect_on_undelete(request: Request, history: DiscardedHistory) -> tuple[Note | str, ...]:
-    if request.options.get("snapshot"):
+    if SnapshotOption.of(request).snapshot:
         undelete = Command("undelete", ("PREFIX",), ("--from", "FILE", "--at", "last"))
         advice = f"a snapshot is saved first; restore from it with {undelete}"
     elif history.may_lose_keys:
-        advice = f'to keep them restorable, add --snapshot (in the console: "{_SNAPSHOT_FIELD.label}")'
+        label = SnapshotOption.declared["snapshot"].label
+        advice = f'to keep them restorable, add --snapshot (in the console: "{label}")'
     else:
         return (history.describe_loss(),)
     return history.describe_loss(), advice
@@ -101,7 +124,7 @@ def _effect_on_undelete(request: Request, history: DiscardedHistory) -> tuple[No
 
 def _after_snapshot(request: Request, compact: Step) -> tuple[Step, ...]:
     """Return the compaction step, preceded by a snapshot step if the operator requested one."""
-    if not request.options.get("snapshot"):
+    if not SnapshotOption.of(request).snapshot:
         return (compact,)
     # Use the profile's snapshot location and encryption, but not its retention, so no old snapshot is
     # deleted.
@@ -111,14 +134,13 @@ def _after_snapshot(request: Request, compact: Step) -> tuple[Step, ...]:
 
 def _target(request: Request, now: int) -> tuple[int, str]:
     """Return the revision to compact to, and a description of the history that is kept."""
-    options = request.options
-    if (revision := options.get("revision")) is not None:
-        return int(revision), f"{now - int(revision)} later ones are kept"
-    if (span := options.get("last")) is not None:
+    options = CompactOptions.of(request)
+    if (revision := options.revision) is not None:
+        return revision, f"{now - revision} later ones are kept"
+    if (span := options.last) is not None:
         kept = f"writes of the last {duration(span)} are kept"
-        return _revision_before(request.state, float(span)), kept
-    keep = options.get("keep")
-    keep = KEEP if keep is None else int(keep)
+        return _revision_before(request.state, span), kept
+    keep = options.keep
     if keep < 0:
         raise UsageError(f"--keep {keep}: expected 0 or more")
     return now - keep, f"the last {keep} revisions are kept"
@@ -137,35 +159,33 @@ def _revision_before(state: ClusterState, span: float) -> int:
     return revision
 
 
+class CompactOptions(SnapshotOption):
+    keep = option(
+        "Keep the last revisions",
+        Kind.INT,
+        "number of revisions, unless one of the next two options is given",
+        default=KEEP,
+    )
+    last = option(
+        "Or keep writes of the last",
+        Kind.DURATION,
+        "such as 2h; limited to the time that this console has been running",
+    )
+    revision = option("Or compact to revision", Kind.INT)
+    physical = option(
+        "Wait for the physical compaction",
+        Kind.BOOL,
+        "so that defragmenting right afterwards reclaims all of the space",
+    )
+
+
 COMPACT = Action(
     **shortcut("compact"),
     help="Delete the history before a revision; keys keep their values",
     examples=("compact prod --keep 1000",),
     scope=Scope.CLUSTER,
     plan=plan_compact,
-    fields=(
-        Field(
-            name="keep",
-            label="Keep the last revisions",
-            kind=Kind.INT,
-            help="number of revisions, unless one of the next two options is given",
-            default=KEEP,
-        ),
-        Field(
-            name="last",
-            label="Or keep writes of the last",
-            kind=Kind.DURATION,
-            help="such as 2h; limited to the time that this console has been running",
-        ),
-        Field(name="revision", label="Or compact to revision", kind=Kind.INT),
-        Field(
-            name="physical",
-            label="Wait for the physical compaction",
-            kind=Kind.BOOL,
-            help="so that defragmenting right afterwards reclaims all of the space",
-        ),
-        _SNAPSHOT_FIELD,
-    ),
+    fields=CompactOptions.fields,
     group="maintenance",
 )
 
@@ -194,7 +214,7 @@ def _defrag_plan(
     request: Request, action: str, rows: list[EndpointRow], consequences: tuple[Note | str, ...]
 ) -> Plan:
     names, alone = name_list(row.name for row in rows), len(request.state.voters) == 1
-    steps = maintenance_steps.defrag_steps(request.state, rows, request.options.get("pause"))
+    steps = maintenance_steps.defrag_steps(request.state, rows, PauseOption.of(request).pause)
     # etcd writes the keys to a new file, and deletes the old file afterwards.
     in_use = ((row.node, space.in_use or 0) for row, space in spaces(request.state) if row in rows)
     for check in copy_checks(in_use):
@@ -206,13 +226,25 @@ def _defrag_plan(
 
 
 def _defrag_rule(request: Request) -> DefragRule:
-    share = int(request.options.get("min_free_percent", MIN_FREE_PERCENT))
+    share = DefragOptions.of(request).min_free_percent
     if not 0 <= share <= 100:
         raise UsageError(f"--min-free-percent {share}: expected 0 to 100")
-    free = int(request.options.get("min_free_bytes", MIN_FREE))
+    free = DefragOptions.of(request).min_free_bytes
     if free < 0:
         raise UsageError(f"--min-free-bytes {free}: expected 0 or more")
     return DefragRule(share, free)
+
+
+class DefragOptions(PauseOption):
+    min_free_percent = option(
+        "Minimum free space (%)",
+        Kind.INT,
+        "members with less free space are skipped",
+        default=MIN_FREE_PERCENT,
+    )
+    min_free_bytes = option(
+        "Minimum free space (bytes)", Kind.INT, "both conditions must be met", default=MIN_FREE
+    )
 
 
 DEFRAG = Action(
@@ -221,23 +253,7 @@ DEFRAG = Action(
     examples=("defrag prod",),
     scope=Scope.CLUSTER,
     plan=plan_defrag,
-    fields=(
-        Field(
-            name="min_free_percent",
-            label="Minimum free space (%)",
-            kind=Kind.INT,
-            help="members with less free space are skipped",
-            default=MIN_FREE_PERCENT,
-        ),
-        Field(
-            name="min_free_bytes",
-            label="Minimum free space (bytes)",
-            kind=Kind.INT,
-            help="both conditions must be met",
-            default=MIN_FREE,
-        ),
-        maintenance_steps.PAUSE_FIELD,
-    ),
+    fields=DefragOptions.fields,
     group="maintenance",
 )
 
@@ -261,7 +277,7 @@ DEFRAG_MEMBER = Action(
     examples=("defrag-member n2 prod",),
     scope=Scope.NODE,
     plan=plan_defrag_member,
-    fields=(maintenance_steps.PAUSE_FIELD,),
+    fields=PauseOption.fields,
     group="maintenance",
 )
 
@@ -277,7 +293,7 @@ def _raised(request: Request) -> tuple[str, ...]:
 def plan_disarm_alarm(request: Request) -> Plan:
     """Plan one step per alarm type. Before CORRUPT is disarmed, the members' data is compared."""
     state = request.state
-    requested = str(request.options.get("alarm") or ALL)
+    requested = DisarmOptions.of(request).alarm
     kinds = [kind for kind in _raised(request) if requested == ALL or kind == requested.upper()]
     if not kinds:
         name = sanitize(state.name)
@@ -286,7 +302,7 @@ def plan_disarm_alarm(request: Request) -> Plan:
         raise AlreadyDone(
             f"{name}: no alarm {'' if requested == ALL else f'{sanitize(requested)} '}is raised"
         )
-    quota = request.options.get("quota")
+    quota = DisarmOptions.of(request).quota
     steps: list[Step] = []
     consequences: list[str] = []
     for kind in kinds:
@@ -311,23 +327,24 @@ _NOSPACE = (
     "the action free-space compacts and defragments first",
 )
 
+
+class DisarmOptions(QuotaOption):
+    alarm = option(
+        "Alarm",
+        Kind.CHOICE,
+        "one kind, or all",
+        default=ALL,
+        choices=lambda request: (ALL, *_raised(request)),
+    )
+
+
 DISARM_ALARM = Action(
     **shortcut("disarm-alarm"),
     help="Disarm alarms whose cause is resolved",
     examples=("disarm-alarm prod",),
     scope=Scope.CLUSTER,
     plan=plan_disarm_alarm,
-    fields=(
-        Field(
-            name="alarm",
-            label="Alarm",
-            kind=Kind.CHOICE,
-            help="one kind, or all",
-            default=ALL,
-            choices=lambda request: (ALL, *_raised(request)),
-        ),
-        maintenance_steps.QUOTA_FIELD,
-    ),
+    fields=DisarmOptions.fields,
     group="maintenance",
 )
 
@@ -338,19 +355,19 @@ ALARM_WATCH_PERIOD = 1.0
 
 def plan_free_space(request: Request) -> Plan:
     """Plan to compact, defragment all members, disarm the alarm and verify writes."""
-    state, options = request.state, request.options
+    state, options = request.state, FreeSpaceOptions.of(request)
     name = sanitize(state.name)
     has_alarm = any(alarm.kind == "NOSPACE" for alarm in state.alarms or ())
-    if not has_alarm and not options.get("before_alarm"):
+    if not has_alarm and not options.before_alarm:
         hint = "use --before-alarm to compact and defragment anyway"
         if state.alarms is None:
             raise UsageError(f"{name}: the alarms are not known", hint)
         raise AlreadyDone(f"{name}: no NOSPACE alarm is raised", hint)
     rows = defrag_order(state)
-    now, keep = maintenance_steps.current_revision(state), int(options.get("keep") or 0)
+    now, keep = maintenance_steps.current_revision(state), options.keep
     if now - keep < 1 or not rows:
         raise UsageError(f"{name}: at revision {now} there is no history to delete before the last {keep}")
-    quota = options.get("quota")
+    quota = options.quota
     compact = maintenance_steps.compact_step(state, now - keep, physical=True)
     history = _discarded_history(request, now - keep)
     if len(state.voters) == 1:
@@ -364,7 +381,7 @@ def plan_free_space(request: Request) -> Plan:
     stays_off = AlarmGone("NOSPACE", ALARM_WATCH_PERIOD)
     steps = (
         *_after_snapshot(request, compact),
-        *maintenance_steps.defrag_steps(state, rows, options.get("pause")),
+        *maintenance_steps.defrag_steps(state, rows, options.pause),
         disarm,
         maintenance_steps.verify_writes_step(request.plan_id),
         wait_step("check that no member raises NOSPACE again", stays_off, CALL_TIMEOUT),
@@ -402,6 +419,16 @@ def _recurrence_warning(request: Request, row: EndpointRow) -> tuple[Note, ...]:
     return (task(f"the alarm will return {cause}", command),)
 
 
+class FreeSpaceOptions(PauseOption, QuotaOption, SnapshotOption):
+    keep = option("Keep the last revisions", Kind.INT, "0 frees most space", default=0)
+    before_alarm = option(
+        "Without an alarm",
+        Kind.BOOL,
+        "compact and defragment before the database reaches its quota",
+        in_form=False,
+    )
+
+
 FREE_SPACE = Action(
     **shortcut("free-space"),
     help="Resolve a NOSPACE alarm: compact, defragment all members, disarm the alarm, verify writes",
@@ -409,24 +436,6 @@ FREE_SPACE = Action(
     scope=Scope.CLUSTER,
     plan=plan_free_space,
     replanned=True,
-    fields=(
-        Field(
-            name="keep",
-            label="Keep the last revisions",
-            kind=Kind.INT,
-            help="0 frees most space",
-            default=0,
-        ),
-        Field(
-            name="before_alarm",
-            label="Without an alarm",
-            kind=Kind.BOOL,
-            help="compact and defragment before the database reaches its quota",
-            in_form=False,
-        ),
-        maintenance_steps.PAUSE_FIELD,
-        maintenance_steps.QUOTA_FIELD,
-        _SNAPSHOT_FIELD,
-    ),
+    fields=FreeSpaceOptions.fields,
     group="maintenance",
 )

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
 
 from etcdtui.errors import UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow
@@ -25,24 +24,16 @@ from etcdtui.ops.arguments.maintenance import (
     VerifyWrites,
 )
 from etcdtui.ops.arguments.rolling import OthersHealthy
-from etcdtui.ops.engine.action import Field, Kind
 from etcdtui.ops.engine.executors import CALL_TIMEOUT
 from etcdtui.ops.engine.plan import Step, wait_step
 from etcdtui.ops.engine.safety.service import PROBE
 from etcdtui.ops.maintenance.checks import about
 from etcdtui.ops.maintenance.executors import compact_timeout, defrag_timeout
 from etcdtui.ops.rolling import steps
+from etcdtui.ops.rolling.options import MIN_HEALTHY_PERIOD
 
 SETTLE_TIMEOUT = 60.0
 """Timeout in seconds for the cluster to become healthy after a member is defragmented."""
-
-PAUSE_FIELD = replace(steps.PAUSE_FIELD, help="for the whole cluster")
-QUOTA_FIELD = Field(
-    name="quota",
-    label="Quota in bytes",
-    kind=Kind.INT,
-    help="--quota-backend-bytes of the members, which etcd before 3.6 does not report",
-)
 
 
 def current_revision(state: ClusterState) -> int:
@@ -70,7 +61,7 @@ def defrag_steps(state: ClusterState, rows: Sequence[EndpointRow], pause: float 
         rows: rows of responding members.
         pause: seconds that the cluster must stay healthy between members, or None for the default.
     """
-    stable_for = steps.MIN_HEALTHY_PERIOD if pause is None else float(pause)
+    stable_for = MIN_HEALTHY_PERIOD if pause is None else float(pause)
     plan_steps: list[Step] = []
     defragmented: list[int] = []
     for row in rows:

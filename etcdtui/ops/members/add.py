@@ -9,12 +9,13 @@ from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import task
 from etcdtui.model.state.membership import joining_flags, member_by_urls, predict_add
 from etcdtui.model.text import sanitize
-from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
+from etcdtui.ops.certs.options import ca_key_option
+from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, make_plan, option
 from etcdtui.ops.engine.plan import Plan
 from etcdtui.ops.maintenance.compare import compare_step
 from etcdtui.ops.members import steps as members_steps
 from etcdtui.ops.members.checks import refusal
-from etcdtui.ops.members.host_setup import CA_KEY_FLAG, with_host_setup
+from etcdtui.ops.members.host_setup import with_host_setup
 from etcdtui.ops.shortcuts import shortcut
 from etcdtui.ops.statefulset.members import DisruptionBudget, require_reachable_peers
 from etcdtui.providers.capabilities import NewNode, has_hosts, is_managed, provisioning_of
@@ -24,11 +25,11 @@ def plan_add_member(request: Request) -> Plan:
     """Plan adding a member on a new node. If peer URLs are given, no node is prepared."""
     state = request.state
     members_steps.require_known_members(state)
-    learner = not request.options.get("voter")
+    learner = not AddOptions.of(request).voter
     if learner and (reason := members_steps.why_learners_unsupported(state)):
         raise UsageError(reason, "add a voter: --voter")
-    peer_urls = str(request.options.get("peer_urls") or "")
-    if peer_urls and request.options.get("node"):
+    peer_urls = AddOptions.of(request).peer_urls
+    if peer_urls and AddOptions.of(request).node:
         raise UsageError("--node cannot be used with --peer-urls", "leave one of them out")
     if peer_urls:
         return _add_without_node(request, members_steps.split_urls(peer_urls, "--peer-urls"), learner)
@@ -64,7 +65,8 @@ def plan_add_member(request: Request) -> Plan:
 
 def _new_node(request: Request) -> NewNode:
     """Return the requested node, or the next available node. Raises UsageError or ProviderError."""
-    node, name = (str(request.options.get(key) or "") for key in ("node", "name"))
+    options = AddOptions.of(request)
+    node, name = options.node, options.name
     if not node and not name:
         return provisioning_of(request.provider).propose_nodes(1)[0]
     provider = request.provider
@@ -110,7 +112,7 @@ def _add_without_node(request: Request, urls: tuple[str, ...], learner: bool) ->
         raise GuardRefused(refusal(predict_add(state, learner=learner, peer_urls=urls)))
     taken = {member.name for member in state.members}
     free_name = next(f"n{n}" for n in range(1, len(taken) + 2) if f"n{n}" not in taken)
-    name = str(request.options.get("name") or free_name)
+    name = AddOptions.of(request).name or free_name
     _check_name(state, name)
     flags = joining_flags(state.members, name, urls)
     instructions = (
@@ -138,43 +140,34 @@ def _undo_sentence(learner: bool) -> str:
     return "once added, the member must be started: undoing needs a quorum that includes it"
 
 
+class AddOptions(Options):
+    voter = option(
+        "Add as voter",
+        Kind.BOOL,
+        "skip the learner phase; needed for etcd 3.3 and 3.6.0 to 3.6.3",
+        default=lambda request: not members_steps.learners(request.state),
+    )
+    peer_urls = option("Peer URLs", Kind.TEXT, "only for an etcd that you start yourself")
+    node = option(
+        "Node",
+        Kind.CHOICE,
+        "a host without a member; empty: the next available one",
+        choices=_available_names,
+        offered=has_hosts,
+    )
+    name = option(
+        "Name", Kind.TEXT, "member name (--name); empty: derived from the existing members", offered=has_hosts
+    )
+    ca_key = ca_key_option(offered=has_hosts)
+
+
 ADD_MEMBER = Action(
     **shortcut("add-member"),
     help="Add a member on a new node as a learner and promote it once it is in sync",
     examples=("add-member prod", "add-member prod --node etcd-e --name m5"),
     scope=Scope.CLUSTER,
     plan=plan_add_member,
-    fields=(
-        Field(
-            name="voter",
-            label="Add as voter",
-            kind=Kind.BOOL,
-            help="skip the learner phase; needed for etcd 3.3 and 3.6.0 to 3.6.3",
-            default=lambda request: not members_steps.learners(request.state),
-        ),
-        Field(
-            name="peer_urls",
-            label="Peer URLs",
-            kind=Kind.TEXT,
-            help="only for an etcd that you start yourself",
-        ),
-        Field(
-            name="node",
-            label="Node",
-            kind=Kind.CHOICE,
-            help="a host without a member; empty: the next available one",
-            choices=_available_names,
-            offered=has_hosts,
-        ),
-        Field(
-            name="name",
-            label="Name",
-            kind=Kind.TEXT,
-            help="member name (--name); empty: derived from the existing members",
-            offered=has_hosts,
-        ),
-        replace(CA_KEY_FLAG, in_form=True),
-    ),
+    fields=AddOptions.fields,
     group="members",
 )
 

@@ -14,15 +14,13 @@ from etcdtui.model.state.space import largest_database
 from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.bootstrap import SetUpHost
 from etcdtui.ops.arguments.members import PrepareNode, RemoveMember
-from etcdtui.ops.certs.actions import CA_KEY_FIELD
+from etcdtui.ops.certs.options import CaKeyOption
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.plan import Plan, Step, all_args, with_guard
 from etcdtui.ops.engine.safety.disk_space import copy_checks
 from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import NewNode, has_hosts
-
-CA_KEY_FLAG = replace(CA_KEY_FIELD, offered=has_hosts, in_form=False)
+from etcdtui.providers.capabilities import NewNode
 
 
 def with_host_setup(request: Request, plan: Plan) -> Plan:
@@ -35,7 +33,7 @@ def with_host_setup(request: Request, plan: Plan) -> Plan:
         plan = replace(plan, steps=with_guard(plan.steps, check))
     if (provider := request.provider).host_access is None:
         return plan
-    ca_key = str(Path(given).expanduser().absolute()) if (given := request.options.get("ca_key")) else ""
+    ca_key = str(Path(given).expanduser().absolute()) if (given := CaKeyOption.of(request).ca_key) else ""
     names = {member.name for member in request.state.members}
     setups, steps, notes = [], [], list(plan.notes)
     for step in plan.steps:

@@ -8,7 +8,7 @@ from etcdtui.model.releases.upgrade import versions_of
 from etcdtui.model.releases.versions import promotes_by_update
 from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.members import EtcdAllows, HasPeerUrls, OfMember, QuorumIfCutOff, UpdatePeerUrls
-from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
+from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, make_plan, option
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.members import steps as members_steps
 from etcdtui.ops.shortcuts import shortcut
@@ -18,7 +18,7 @@ def plan_update_peer_urls(request: Request) -> Plan:
     """Plan changing the peer URLs and checking that the member stays healthy. Undo restores the old URLs."""
     members_steps.require_known_members(request.state)
     row, member = members_steps.member_row(request.row, "changing peer URLs")
-    urls = members_steps.split_urls(str(request.options.get("peer_urls") or ""), "--peer-urls")
+    urls = members_steps.split_urls(PeerUrlOptions.of(request).peer_urls, "--peer-urls")
     name = sanitize(row.name)
     if sorted(urls) == sorted(member.peer_urls):
         raise AlreadyDone(f"{name} already has {', '.join(urls)}")
@@ -66,23 +66,24 @@ def _consequences(row: EndpointRow, urls: tuple[str, ...]) -> tuple[str, ...]:
     return tuple(consequences)
 
 
+class PeerUrlOptions(Options):
+    peer_urls = option(
+        "Peer URLs",
+        Kind.TEXT,
+        "comma-separated, for example http://10.0.0.4:2380",
+        required=True,
+        default=lambda request: (
+            ",".join(request.row.member.peer_urls) if request.row and request.row.member else None
+        ),
+    )
+
+
 UPDATE_PEER_URLS = Action(
     **shortcut("update-peer-urls"),
     help="Change the URLs at which the other members reach a member",
     examples=("update-peer-urls n3 https://10.0.0.3:2380 prod",),
     scope=Scope.NODE,
     plan=plan_update_peer_urls,
-    fields=(
-        Field(
-            name="peer_urls",
-            label="Peer URLs",
-            kind=Kind.TEXT,
-            help="comma-separated, for example http://10.0.0.4:2380",
-            required=True,
-            default=lambda request: (
-                ",".join(request.row.member.peer_urls) if request.row and request.row.member else None
-            ),
-        ),
-    ),
+    fields=PeerUrlOptions.fields,
     group="members",
 )

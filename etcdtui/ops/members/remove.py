@@ -14,14 +14,15 @@ from etcdtui.model.text import plural, sanitize
 from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.ops.arguments.members import ArchiveOldData, HoldsNoVote, OfMember
 from etcdtui.ops.arguments.nodes import NodeRunState
-from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
+from etcdtui.ops.certs.options import ca_key_option
+from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, make_plan, option
 from etcdtui.ops.engine.guards import node_detail
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.safety.service import read_dependents
 from etcdtui.ops.maintenance.compare import compare_others_step, compare_step
 from etcdtui.ops.maintenance.steps import disarm_step
 from etcdtui.ops.members import steps as members_steps
-from etcdtui.ops.members.host_setup import CA_KEY_FLAG, with_host_setup
+from etcdtui.ops.members.host_setup import with_host_setup
 from etcdtui.ops.rolling.checks import is_healthy
 from etcdtui.ops.shortcuts import shortcut
 from etcdtui.ops.statefulset import members as pods
@@ -155,7 +156,7 @@ REMOVE_MEMBER = Action(
 def plan_replace_member(request: Request) -> Plan:
     """Plan removing the member, archiving its data and adding a new member on the same node."""
     plan, row = with_host_setup(request, _plan_replacement(request)), request.row
-    if row is None or row.member is None or not request.options.get("diverged"):
+    if row is None or row.member is None or not ReplaceOptions.of(request).diverged:
         return plan
     # The new member copies the leader's data, so the remaining members must agree with each other.
     first = replace(compare_others_step(row), guards=plan.steps[0].guards)
@@ -173,7 +174,7 @@ def _plan_replacement(request: Request) -> Plan:
     name = sanitize(row.name)
     node = row.node
     # Most pods cannot be stopped first, and a replacement is the only way to give one a new volume.
-    needed = request.options.get("diverged") or provider.orchestration is not None
+    needed = ReplaceOptions.of(request).diverged or provider.orchestration is not None
     if is_healthy(state, row) and not needed:
         raise GuardRefused(
             f"{name} is healthy and does not need to be replaced",
@@ -319,21 +320,22 @@ def _replace_with_volume(request: Request, row: EndpointRow, new_node: NewNode) 
     return _replacement_plan(request, row, replacement_steps(request, row, new_node, remaining), consequences)
 
 
+class ReplaceOptions(Options):
+    diverged = option(
+        "Its data has diverged",
+        Kind.BOOL,
+        "replace it although it responds, and disarm a CORRUPT alarm afterwards",
+        in_form=False,
+    )
+    ca_key = ca_key_option(offered=has_hosts, in_form=False)
+
+
 REPLACE_MEMBER = Action(
     **shortcut("replace-member"),
     help="Replace a failed member with a new one on the same node; the old data is archived",
     examples=("replace-member n3 prod",),
     scope=Scope.NODE,
     plan=plan_replace_member,
-    fields=(
-        Field(
-            name="diverged",
-            label="Its data has diverged",
-            kind=Kind.BOOL,
-            help="replace it although it responds, and disarm a CORRUPT alarm afterwards",
-            in_form=False,
-        ),
-        CA_KEY_FLAG,
-    ),
+    fields=ReplaceOptions.fields,
     group="members",
 )

@@ -17,13 +17,13 @@ from etcdtui.ops.arguments.members import (
     RemoveMember,
     VotersAsPlanned,
 )
-from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
+from etcdtui.ops.engine.action import Action, Request, Scope, make_plan
 from etcdtui.ops.engine.plan import Plan, Step, checks
 from etcdtui.ops.maintenance.compare import compare_step
 from etcdtui.ops.members import steps as members_steps
 from etcdtui.ops.members.checks import find
-from etcdtui.ops.members.host_setup import CA_KEY_FLAG, with_host_setup
-from etcdtui.ops.members.steps import Scaling, join_names
+from etcdtui.ops.members.host_setup import with_host_setup
+from etcdtui.ops.members.steps import ScaleOptions, Scaling, join_names
 from etcdtui.ops.rolling.checks import is_healthy
 from etcdtui.ops.shortcuts import shortcut
 from etcdtui.ops.statefulset import membership_plans
@@ -57,7 +57,7 @@ def plan_scale(request: Request) -> Plan:
     """Plan to add or remove voters one at a time, waiting for a healthy cluster before each change."""
     state = request.state
     members_steps.require_known_members(state)
-    if request.options.get("delete_data") and request.provider.orchestration is None:
+    if ScaleOptions.of(request).delete_data and request.provider.orchestration is None:
         raise UsageError("--delete-data: this provider archives the data of removed nodes", "omit the flag")
     wanted, now = _requested_voters(request), len(state.voters)
     if request.provider.orchestration is not None:
@@ -90,11 +90,8 @@ def _plan(request: Request, wanted: int, scaling: Scaling) -> Plan:
 
 
 def _requested_voters(request: Request) -> int:
-    try:
-        wanted = int(request.options.get("voters") or 0)
-    except (TypeError, ValueError):
-        wanted = 0
-    if not 1 <= wanted <= MAX_VOTERS:
+    wanted = ScaleOptions.of(request).voters or 0
+    if wanted not in range(1, MAX_VOTERS + 1):
         raise UsageError(f"--voters: expected a number from 1 to {MAX_VOTERS}", "1, 3, 5 or 7")
     return wanted
 
@@ -153,23 +150,6 @@ SCALE = Action(
     examples=("scale 5 prod",),
     scope=Scope.CLUSTER,
     plan=plan_scale,
-    fields=(
-        Field(
-            name="voters",
-            label="Voters",
-            kind=Kind.INT,
-            help="1, 3, 5 or 7; an even number does not tolerate more failures",
-            required=True,
-            default=lambda request: len(request.state.voters) + 2,
-        ),
-        Field(
-            name="delete_data",
-            label="Delete the PVCs of removed nodes",
-            kind=Kind.BOOL,
-            help="data left by a removed member prevents a new member from starting on the same volume",
-            offered=lambda provider: provider.orchestration is not None,
-        ),
-        CA_KEY_FLAG,
-    ),
+    fields=ScaleOptions.fields,
     group="members",
 )

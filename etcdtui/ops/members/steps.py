@@ -35,7 +35,8 @@ from etcdtui.ops.arguments.members import (
 )
 from etcdtui.ops.arguments.nodes import NodeRunState, StartNode, StopNode
 from etcdtui.ops.arguments.rolling import OthersHealthy
-from etcdtui.ops.engine.action import Request, require_member_list
+from etcdtui.ops.certs.options import ca_key_option
+from etcdtui.ops.engine.action import Kind, Options, Request, option, require_member_list
 from etcdtui.ops.engine.plan import Check, Step, checks, wait_step
 from etcdtui.ops.engine.safety.data_checks import check_removal
 from etcdtui.ops.members import executors  # noqa: F401 - registers the executors of these steps
@@ -47,6 +48,7 @@ from etcdtui.ops.statefulset.nodes import has_member_scripts
 from etcdtui.providers.base import STOP_TIMEOUT, Provider
 from etcdtui.providers.capabilities import (
     NewNode,
+    has_hosts,
     is_managed,
     lifecycle_of,
     provisioning_of,
@@ -143,6 +145,23 @@ def size_note(voters: int) -> Note:
     if voters % 2 == 0:
         return warning(f"{text}: {voters} voters tolerate no more failures than {voters - 1}")
     return effect(text)
+
+
+class ScaleOptions(Options):
+    voters = option(
+        "Voters",
+        Kind.INT,
+        "1, 3, 5 or 7; an even number does not tolerate more failures",
+        required=True,
+        default=lambda request: len(request.state.voters) + 2,
+    )
+    delete_data = option(
+        "Delete the PVCs of removed nodes",
+        Kind.BOOL,
+        "data left by a removed member prevents a new member from starting on the same volume",
+        offered=lambda provider: provider.orchestration is not None,
+    )
+    ca_key = ca_key_option(offered=has_hosts, in_form=False)
 
 
 class Scaling(NamedTuple):

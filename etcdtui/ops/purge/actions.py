@@ -10,41 +10,42 @@ from etcdtui.model.health import Remedy
 from etcdtui.model.state.space import defrag_order
 from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.keys import DeletePurged, PurgeIsSafe, SavePurged, WritesAccepted
-from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
+from etcdtui.ops.engine.action import Action, Request, Scope, make_plan
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.keys import deleted_keys
 from etcdtui.ops.purge.executors import BATCH_KEYS, count_keys, describe_risks
+from etcdtui.ops.purge.filters import PurgeOptions
 from etcdtui.ops.purge.review import review
 from etcdtui.ops.purge.selection import Selection
 
 
 def plan_purge(request: Request) -> Plan:
     """Return a plan that saves and deletes the selected keys. It stores the filters, not the keys."""
-    options, state = dict(request.options), request.state
+    options, stored, state = PurgeOptions.of(request), dict(request.options), request.state
     if request.reader is None or request.scan is None:
         raise UsageError("purge needs to read the keys")
     voters = defrag_order(state) or [row for row, _ in state.answering]
     if not voters:
         raise GuardRefused("no member answers")
-    if "older_than" in options:
-        options["created_before"] = time.time() - options.pop("older_than")
-    selection = Selection(request.reader(voters[-1].endpoint), request.scan, options)
+    if options.older_than is not None:
+        stored["created_before"] = time.time() - stored.pop("older_than")
+    selection = Selection(request.reader(voters[-1].endpoint), request.scan, stored)
     for _ in selection.read():
         pass
-    prefix, total = sanitize(options["prefix"], 200), selection.total
+    prefix, total = sanitize(options.prefix, 200), selection.total
     if not total.keys:
         hint = f"the filters rule out {count_keys(selection.kept)}" if selection.kept else ""
         raise AlreadyDone(f"nothing to purge below {prefix}", hint)
     risks = describe_risks(selection.risks)
-    if options["prefix"] == "/" and not any(selection.filters.has_excluded.values()):
+    if options.prefix == "/" and not any(selection.filters.has_excluded.values()):
         risks.append("this deletes every key below /")
     guards = (WritesAccepted(grows=False), PurgeIsSafe(tuple(risks)))
     file = str(deleted_keys.new_path(state.name))
     risky_keys = {name: tally.keys for name, tally in selection.risks.items()}
-    reviewed = (file, options, selection.revision, total.keys, risky_keys)
+    reviewed = (file, stored, selection.revision, total.keys, risky_keys)
     selected = count_keys(total.keys)
-    if "older_than" in request.options:
-        selected += f" older than {spell_duration(request.options['older_than'])}"
+    if options.older_than is not None:
+        selected += f" older than {spell_duration(options.older_than)}"
     save = Step.of(
         SavePurged(*reviewed),
         f"save {selected} for undelete",
@@ -70,10 +71,6 @@ def plan_purge(request: Request) -> Plan:
     )
 
 
-def _filter(name: str, label: str, text: str, kind: Kind = Kind.TEXT) -> Field:
-    return Field(name, label, kind, text, is_filter=True)
-
-
 PURGE = Action(
     id="purge",
     title="Purge keys",
@@ -85,16 +82,6 @@ PURGE = Action(
     scope=Scope.CLUSTER,
     plan=plan_purge,
     follow_up=lambda _plan: Remedy("free-space", options=(("before_alarm", "yes"),)),
-    fields=(
-        Field("prefix", "Prefix", Kind.TEXT, "such as /registry/events/", required=True, is_exact=True),
-        _filter("in_namespace", "Namespaces", "only objects in one of these"),
-        _filter("label", "Labels", "only objects with all of these, such as app=runner,tier!=db"),
-        _filter(
-            "older_than", "Older than", "only objects above this age, such as 1h30m or 1w", Kind.DURATION
-        ),
-        _filter("writer", "Writers", "only objects with one of these managers in managedFields"),
-        _filter("only", "Only", "keys that match one of these patterns, or have it between slashes"),
-        _filter("except", "Except", "keep keys that match one of these patterns"),
-    ),
+    fields=PurgeOptions.fields,
     group="maintenance",
 )

@@ -23,6 +23,7 @@ from etcdtui.ops.engine.executors import (
 )
 from etcdtui.ops.keys import deleted_keys
 from etcdtui.ops.maintenance.executors import voter
+from etcdtui.ops.purge.filters import PurgeOptions
 from etcdtui.ops.purge.selection import RISKS, Selection, Tally
 from etcdtui.suggestions import Command
 
@@ -79,7 +80,9 @@ def _save(args: SavePurged, context: Context) -> str:
             raise PlanStale("all keys were changed or deleted since the review", "stop their writer first")
 
     path, cluster_id = Path(args.file), f"{context.state().cluster_id or 0:x}"
-    origin = deleted_keys.Origin(cluster_id, args.revision, time.time(), f"purge {args.options['prefix']}")
+    origin = deleted_keys.Origin(
+        cluster_id, args.revision, time.time(), f"purge {PurgeOptions(args.options).prefix}"
+    )
     try:
         count = deleted_keys.save(path, origin, keys())
     except OSError as error:
@@ -118,7 +121,7 @@ def _delete(args: DeletePurged, context: Context) -> StepResult:
         task("shrink the database", Command("free-space", (), () if has_alarm else ("--before-alarm",))),
         task(
             "restore the keys",
-            Command("undelete", (args.options["prefix"],), ("--from", args.file)),
+            Command("undelete", (PurgeOptions(args.options).prefix,), ("--from", args.file)),
         ),
     )
     return StepResult(text, tasks, closing=text)

@@ -11,26 +11,50 @@ from etcdtui.etcd.values import KeyValue
 from etcdtui.model.kubernetes.keys import KubernetesKey
 from etcdtui.model.kubernetes.objects import Metadata, encryption
 from etcdtui.model.text import sanitize
+from etcdtui.ops.engine.action import Kind, Options, option
 from etcdtui.ops.engine.plan import Args
-from etcdtui.ops.keys.changes import to_text
+from etcdtui.ops.keys.changes import to_bytes, to_text
 from etcdtui.ops.undelete.scope import OWN_PREFIX, matches
 
 _LABEL = re.compile(r"(!?)([\w./-]+)|([\w./-]+)\s*(==?|!=)\s*([\w.-]*)", re.ASCII)
 _MAX_LABEL_NAMES = 1000
 
 
+class PurgeOptions(Options):
+    prefix = option("Prefix", Kind.TEXT, "such as /registry/events/", required=True, is_exact=True)
+    in_namespace = option("Namespaces", Kind.TEXT, "only objects in one of these", is_filter=True)
+    label = option(
+        "Labels", Kind.TEXT, "only objects with all of these, such as app=runner,tier!=db", is_filter=True
+    )
+    older_than = option(
+        "Older than", Kind.DURATION, "only objects above this age, such as 1h30m or 1w", is_filter=True
+    )
+    writer = option(
+        "Writers", Kind.TEXT, "only objects with one of these managers in managedFields", is_filter=True
+    )
+    only = option(
+        "Only", Kind.TEXT, "keys that match one of these patterns, or have it between slashes", is_filter=True
+    )
+    except_ = option("Except", Kind.TEXT, "keep keys that match one of these patterns", is_filter=True)
+
+
 class Filters:
     """Decides which keys below the prefix are selected.
 
     Args:
-        options: the action's fields, and ``created_before`` in Unix seconds instead of ``older_than``.
+        stored: the action's fields, and ``created_before`` in Unix seconds instead of ``older_than``.
     """
 
-    def __init__(self, options: Args) -> None:
-        self._only, self._except = _split(options, "only"), _split(options, "except")
-        self._namespaces, self._writers = _split(options, "in_namespace"), _split(options, "writer")
-        self._labels = {f"--label {text}": _parse_label(text) for text in _split(options, "label")}
-        self._created_before: float | None = options.get("created_before")
+    def __init__(self, stored: Args) -> None:
+        options = PurgeOptions(stored)
+        self.prefix = to_bytes(options.prefix)
+        if not self.prefix:
+            raise UsageError("Prefix required")
+        self._only, self._except = _split(options.only, "--only"), _split(options.except_, "--except")
+        self._namespaces = _split(options.in_namespace, "--in-namespace")
+        self._writers = _split(options.writer, "--writer")
+        self._labels = {f"--label {text}": _parse_label(text) for text in _split(options.label, "--label")}
+        self._created_before: float | None = stored.get("created_before")
         self._label_names = set[str]()
         self.has_excluded: dict[str, bool] = {}
         """For each filter, as on the command line: whether it has excluded a key."""
@@ -96,10 +120,10 @@ class Filters:
             yield "--older-than", metadata.created < self._created_before
 
 
-def _split(options: Args, name: str) -> tuple[str, ...]:
-    words = tuple(word.strip() for word in options[name].split(",")) if name in options else ()
+def _split(text: str, flag: str) -> tuple[str, ...]:
+    words = tuple(word.strip() for word in text.split(",")) if text else ()
     if not all(words):
-        raise UsageError(f"--{name.replace('_', '-')}: empty item in {sanitize(options[name], 80)!r}")
+        raise UsageError(f"{flag}: empty item in {sanitize(text, 80)!r}")
     return words
 
 

@@ -16,7 +16,7 @@ from etcdtui.model.kubernetes.keys import CLAIMS, DEFINITIONS, NAMESPACES, SERVI
 from etcdtui.model.kubernetes.objects import Metadata, encryption, is_binary_object, read_metadata
 from etcdtui.ops.engine.executors import CALL_TIMEOUT, Scan
 from etcdtui.ops.engine.plan import Args
-from etcdtui.ops.keys.changes import to_bytes, to_text
+from etcdtui.ops.keys.changes import to_text
 from etcdtui.ops.purge.filters import Filters
 from etcdtui.ops.purge.layout import Layout
 from etcdtui.ops.undelete.key_map import temporary_file_errors
@@ -62,8 +62,8 @@ class Selection:
 
     def __init__(self, api: EtcdReader, scan: Scan, options: Args, reviewed: int = 0) -> None:
         self._scan, self._layout = scan, Layout(api, scan)
-        self._prefix, self.filters = to_bytes(options["prefix"]), Filters(options)
-        self._read_at = api.read_range(self._prefix, b"", CALL_TIMEOUT, count_only=True).revision
+        self.filters = Filters(options)
+        self._read_at = api.read_range(self.filters.prefix, b"", CALL_TIMEOUT, count_only=True).revision
         self.revision = reviewed or self._read_at
         self.total, self.kept, self.leased = Tally(), 0, 0
         self.groups: dict[str, Tally] = {}
@@ -88,7 +88,7 @@ class Selection:
 
     def _select(self, database: sqlite3.Connection) -> Iterator[KeyValue]:
         owner_roots = set[bytes]()
-        for kv in self._scan(*prefix_range(self._prefix), self._read_at):
+        for kv in self._scan(*prefix_range(self.filters.prefix), self._read_at):
             parts, metadata = self._layout.parse(kv), read_metadata(kv.value)
             if kv.mod_revision > self.revision or not self.filters.selects(kv, parts, metadata):
                 self.kept += 1
@@ -97,7 +97,7 @@ class Selection:
             self._count(kv, parts, metadata)
             can_own = parts.resource != "events" if parts else metadata is not None and metadata.uid != ""
             if can_own:
-                owner_roots.add(parts.root if parts else self._prefix)
+                owner_roots.add(parts.root if parts else self.filters.prefix)
                 scope = _CLUSTER_SCOPE + (parts.namespace if parts else "")
                 uids = [scope, *([metadata.uid] if metadata else [])]
                 database.executemany("INSERT OR IGNORE INTO selected VALUES (?)", ((ascii(u),) for u in uids))
@@ -121,7 +121,7 @@ class Selection:
 
     def _read_other_keys(self, database: sqlite3.Connection, root: bytes) -> None:
         """Record the owners of the objects that are below a root, but not below the prefix."""
-        (root_start, root_end), (start, end) = prefix_range(root), prefix_range(self._prefix)
+        (root_start, root_end), (start, end) = prefix_range(root), prefix_range(self.filters.prefix)
         ranges = [(root_start, start)] if root_start < start else []
         if end != b"\0" and (root_end == b"\0" or end < root_end):
             ranges.append((end, root_end))
@@ -149,7 +149,7 @@ class Selection:
         if kv.key.startswith(BOOTSTRAP_PREFIX):
             self._add_risk("bootstrap", kv, parts)
         if parts is None:
-            group = to_text(kv.key[: kv.key.find(b"/", len(self._prefix)) + 1] or self._prefix)
+            group = to_text(kv.key[: kv.key.find(b"/", len(self.filters.prefix)) + 1] or self.filters.prefix)
         else:
             group = kind_of(parts) + (f" in {parts.namespace}" if parts.namespace else "")
             self._count_kind(kv, parts, metadata)

@@ -28,7 +28,7 @@ from etcdtui.ops.backups import save_snapshot, snapshots
 from etcdtui.ops.backups.address import is_address
 from etcdtui.ops.backups.files import forget_steps, local_file
 from etcdtui.ops.distributions import procedures
-from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
+from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, make_plan, option
 from etcdtui.ops.engine.plan import Plan, Step, wait_step, with_guard
 from etcdtui.ops.engine.safety.data_checks import quorum_to_elect, unmounted
 from etcdtui.ops.maintenance import steps as maintenance_steps
@@ -39,7 +39,7 @@ from etcdtui.ops.recovery import steps as recovery_steps
 from etcdtui.ops.recovery.alarms import CLEAR_ALARMS, alarm_notes
 from etcdtui.ops.recovery.restore_source import RestoreSource, restore_source
 from etcdtui.ops.recovery.steps import Pair
-from etcdtui.ops.recovery.v2_keys import V2Transfer, plan_transfer
+from etcdtui.ops.recovery.v2_keys import V2Transfer, directory_option, plan_transfer
 from etcdtui.ops.statefulset import recovery as statefulset
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import data_of, has_hosts, is_managed, offline_tools
@@ -108,27 +108,26 @@ def _leave_to_distribution(request: Request, snapshot: str = "") -> None:
         backup, survivor = procedures.Backup(snapshot, not is_here), pairs[0][1]
     else:
         held = recovery_steps.held_data(request.provider, pairs)
-        wanted = request.options.get("node") or _keeper(state, held) or _best(pairs, held) or ""
+        wanted = RecoverOptions.of(request).node or _keeper(state, held) or _best(pairs, held) or ""
         survivor = find_survivor(pairs, held, wanted)[1]
     raise procedures.refusal(state, server, survivor, backup)
 
 
 def plan_restore(request: Request) -> Plan:
     """Plan to replace the cluster with a new one restored from a snapshot. Reads the whole file."""
-    given = request.options.get("snapshot") or newest(request)
+    given = RestoreOptions.of(request).snapshot or newest(request)
     _leave_to_distribution(request, str(given or "SNAPSHOT"))
     if not given:
         raise UsageError("snapshot required", "specify the snapshot file")
     pairs = recovery_steps.pairs_of(request)
     require_all_managed(request)
-    identity = request.options.get("identity")
-    path = local_file(str(given), Path(str(identity)) if identity else None)
+    identity = RestoreOptions.of(request).identity
+    path = local_file(str(given), Path(identity) if identity else None)
     provider, names = request.provider, [node.name for _, node in pairs]
     held = recovery_steps.held_data(provider, pairs)
     source = restore_source(request, path, names, held)
 
-    bump = request.options.get("revision_bump")
-    bump = REVISION_BUMP if bump is None else int(bump)
+    bump = RestoreOptions.of(request).revision_bump
     dry_run, v2 = statefulset.dry_run_steps(provider), plan_transfer(request, names)
     token = f"restored-{request.plan_id}"
     rebuild = recovery_steps.rebuild(request, pairs, source.path, token, bump, v2, staged=has_hosts(provider))
@@ -214,6 +213,16 @@ _MAY_BUMP = effect(
 RESTART_WATCHERS = task("restart all clients with watches: revisions may repeat", topic=Topic.WATCHERS)
 
 
+class RestoreOptions(Options):
+    snapshot = option(
+        "Snapshot", Kind.PATH, "a local file, or a URL in object storage", required=True, default=newest
+    )
+    identity = option("Secret key", Kind.PATH, "file with the key of an encrypted snapshot")
+    revision_bump = option(
+        "Revision bump", Kind.INT, "where the restore tool supports it; 0: none", default=REVISION_BUMP
+    )
+
+
 RESTORE = Action(
     id="restore",
     title="Restore a snapshot",
@@ -222,29 +231,7 @@ RESTORE = Action(
     scope=Scope.CLUSTER,
     offered=is_managed,
     plan=plan_restore,
-    fields=(
-        Field(
-            name="snapshot",
-            label="Snapshot",
-            kind=Kind.PATH,
-            help="a local file, or a URL in object storage",
-            required=True,
-            default=newest,
-        ),
-        Field(
-            name="identity",
-            label="Secret key",
-            kind=Kind.PATH,
-            help="file with the key of an encrypted snapshot",
-        ),
-        Field(
-            name="revision_bump",
-            label="Revision bump",
-            kind=Kind.INT,
-            help="where the restore tool supports it; 0: none",
-            default=REVISION_BUMP,
-        ),
-    ),
+    fields=RestoreOptions.fields,
     group="recovery",
 )
 
@@ -329,7 +316,7 @@ def plan_recover_quorum(request: Request) -> Plan:
     _leave_to_distribution(request)
     provider, state, pairs = request.provider, request.state, recovery_steps.pairs_of(request)
     held = recovery_steps.held_data(provider, pairs)
-    wanted = request.options.get("node") or _keeper(state, held) or _best(pairs, held) or ""
+    wanted = RecoverOptions.of(request).node or _keeper(state, held) or _best(pairs, held) or ""
     disk_guards = mount_guards(provider, pairs, wanted)
     row, node = chosen = find_survivor(pairs, held, wanted)
     name, gone = sanitize(node.name), _quorum_lost_guard(request, held)
@@ -394,7 +381,7 @@ def _rebuild_from(
     request: Request, pairs: tuple[Pair, ...], node: str, held: Mapping[str, StoredData], v2: V2Transfer
 ) -> Recovery:
     """Plan to restore the data of one node on all nodes. Raises UsageError or ProviderError."""
-    known, directory = request.state.cluster_id, request.options.get("directory")
+    known, directory = request.state.cluster_id, RecoverOptions.of(request).directory
     path = save_snapshot.file_for(request.state, known, node, directory).absolute()
     save = statefulset.save_database_step(request, node, path)
     rebuild = recovery_steps.rebuild(request, pairs, path, f"recovered-{request.plan_id}", REVISION_BUMP, v2)
@@ -522,6 +509,14 @@ def scale_back_tasks(state: ClusterState) -> Iterator[Note]:
         yield task(f"scale back to {count} voters", Command("scale", (str(count),)), topic=Topic.SCALE_BACK)
 
 
+class RecoverOptions(Options):
+    node = option("Node", Kind.CHOICE, "the node with the newest data", default=best, choices=survivors)
+    directory = directory_option(
+        "where the database is saved; in Kubernetes only",
+        offered=lambda provider: provider.orchestration is not None,
+    )
+
+
 RECOVER_QUORUM = Action(
     id="recover-quorum",
     title="Recover from a lost quorum",
@@ -530,23 +525,6 @@ RECOVER_QUORUM = Action(
     scope=Scope.CLUSTER,
     offered=recovery_steps.can_force_new_cluster,
     plan=plan_recover_quorum,
-    fields=(
-        Field(
-            name="node",
-            label="Node",
-            kind=Kind.CHOICE,
-            help="the node with the newest data",
-            default=best,
-            choices=survivors,
-        ),
-        Field(
-            name="directory",
-            label="Snapshot directory",
-            kind=Kind.PATH,
-            help="where the database is saved; in Kubernetes only",
-            default=lambda request: str(snapshots.directory_for(request.state.name)),
-            offered=lambda provider: provider.orchestration is not None,
-        ),
-    ),
+    fields=RecoverOptions.fields,
     group="recovery",
 )

@@ -21,7 +21,7 @@ from etcdtui.model.state.quorum import is_healthy_voter
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.arguments.recovery import REVISION_BUMP, ConfirmSalvage, SalvageNeeded
 from etcdtui.ops.backups import snapshots
-from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan, target
+from etcdtui.ops.engine.action import Action, Kind, Request, Scope, make_plan, option, target
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Plan, Step, with_guard
@@ -36,7 +36,7 @@ from etcdtui.ops.recovery.member_files import work_directory
 from etcdtui.ops.recovery.restore_source import restore_source
 from etcdtui.ops.recovery.salvage_choice import NodeCopies
 from etcdtui.ops.recovery.steps import Pair
-from etcdtui.ops.recovery.v2_keys import plan_transfer
+from etcdtui.ops.recovery.v2_keys import DirectoryOption, plan_transfer
 from etcdtui.ops.statefulset import recovery as statefulset
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import is_managed, lifecycle_of
@@ -126,9 +126,9 @@ def plan_salvage(request: Request) -> Plan:
 
 def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan:
     provider, all_names = request.provider, [node.name for _, node in pairs]
-    names = [named] if request.options.get("only") else list(dict.fromkeys((named, *all_names)))
+    names = [named] if SalvageOptions.of(request).only else list(dict.fromkeys((named, *all_names)))
     default_directory = snapshots.directory_for(request.state.name)
-    directory = Path(request.options.get("directory") or default_directory).absolute()
+    directory = Path(SalvageOptions.of(request).directory or default_directory).absolute()
     # Lost writes had revisions that clients have seen, so the bump must not depend on the restore tool.
     tool_bump = REVISION_BUMP if _tools_can_bump(provider, all_names) else 0
     with work_directory(directory) as work:
@@ -208,6 +208,10 @@ def _second_plan(plan: Plan) -> Remedy | None:
     return Remedy(SALVAGE.id, plan.target, options) if plan.founds is None else None
 
 
+class SalvageOptions(DirectoryOption):
+    only = option("Only this node", Kind.BOOL, "use its data even if another node has better data")
+
+
 SALVAGE = Action(
     id="salvage",
     title="Salvage damaged data",
@@ -217,15 +221,6 @@ SALVAGE = Action(
     offered=is_managed,
     plan=plan_salvage,
     follow_up=_second_plan,
-    fields=(
-        Field("only", "Only this node", Kind.BOOL, "use its data even if another node has better data"),
-        Field(
-            name="directory",
-            label="Snapshot directory",
-            kind=Kind.PATH,
-            help="for the snapshot and temporary copies",
-            default=lambda request: str(snapshots.directory_for(request.state.name)),
-        ),
-    ),
+    fields=SalvageOptions.fields,
     group="recovery",
 )

@@ -29,7 +29,7 @@ from etcdtui.model.text import describe_v2_keys, sanitize
 from etcdtui.ops.arguments.nodes import NodeStopped
 from etcdtui.ops.arguments.recovery import SaveV2Keys
 from etcdtui.ops.backups import snapshots
-from etcdtui.ops.engine.action import Request
+from etcdtui.ops.engine.action import Kind, Options, Request, option
 from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor
 from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.recovery.member_files import copy_files, node_etcd, work_directory
@@ -72,6 +72,17 @@ class V2Transfer:
             yield effect(f"kept from the data directory, with current values: {describe_v2_keys(self.kept)}")
 
 
+def directory_option(hint: str, **details: object) -> str:
+    def proposal(request: Request) -> str:
+        return str(snapshots.directory_for(request.state.name))
+
+    return option("Snapshot directory", Kind.PATH, hint, default=proposal, **details)
+
+
+class DirectoryOption(Options):
+    directory = directory_option("for the snapshot and temporary copies")
+
+
 def plan_transfer(request: Request, nodes: Sequence[str], *, is_recovery: bool = False) -> V2Transfer:
     """Plan to keep the v2 keys of the node with the newest data.
 
@@ -87,7 +98,7 @@ def plan_transfer(request: Request, nodes: Sequence[str], *, is_recovery: bool =
         versions = versions or [lifecycle_of(provider).node_release(nodes[0])]
     if versions and not any(map(may_have_v2_api, versions)):
         return V2Transfer()
-    directory = Path(request.options.get("directory") or snapshots.directory_for(state.name)).absolute()
+    directory = Path(DirectoryOption.of(request).directory or snapshots.directory_for(state.name)).absolute()
     path = directory / f"{request.plan_id}.v2"
     save = SaveV2Keys(tuple(nodes), str(path), request.plan_id if is_recovery else "")
     if _has_pods(request):

@@ -35,25 +35,24 @@ from etcdtui.ops.arguments.rolling import (
     InstallVersion,
     SwitchVersion,
 )
-from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
+from etcdtui.ops.engine.action import Action, Field, Request, Scope, make_plan
 from etcdtui.ops.engine.plan import AnyCheck, Plan, Step, wait_step, with_guard
 from etcdtui.ops.nodes.restart_check import check_restart
 from etcdtui.ops.nodes.start_all import plan_start_all
 from etcdtui.ops.rolling import steps as rolling_steps
 from etcdtui.ops.rolling.checks import check_crls, check_settings
 from etcdtui.ops.rolling.installations import (
-    COMMAND_FIELDS,
     failure_notes,
     given_commands,
     with_installations,
 )
+from etcdtui.ops.rolling.options import MIN_HEALTHY_PERIOD, PauseOption, VersionOptions
 from etcdtui.ops.rolling.steps import cancel_notes, cancel_steps, enable_steps, stale_downgrade
 from etcdtui.ops.shortcuts import shortcut
 from etcdtui.ops.statefulset.nodes import owner_remarks
-from etcdtui.ops.statefulset.rolling import IMAGE_FIELD, can_fetch, given_image, pull_steps
+from etcdtui.ops.statefulset.rolling import can_fetch, given_image, pull_steps
 from etcdtui.providers.capabilities import (
     data_of,
-    has_hosts,
     lifecycle_of,
     offline_tools,
     on_hosts,
@@ -83,38 +82,16 @@ def _version_fields(
     Args:
         fallback: returns the version to propose if none is installed. Otherwise the last choice is proposed.
     """
-    return (
-        Field(
-            name="version",
-            label="Version",
-            kind=Kind.CHOICE,
-            help=hint,
-            required=True,
-            default=lambda request: (choices(request) or (fallback(request),))[-1],
-            choices=choices,
-        ),
-        Field(
-            name="release",
-            label="Release",
-            kind=Kind.TEXT,
-            help="path or URL of the tarball, for a version that is not installed on the hosts",
-            offered=has_hosts,
-        ),
-        Field(
-            name="sha256",
-            label="Checksum",
-            kind=Kind.TEXT,
-            help="SHA-256 of the tarball, from the release's SHA256SUMS; required for a URL",
-            offered=has_hosts,
-        ),
-        *COMMAND_FIELDS,
-        IMAGE_FIELD,
-        rolling_steps.PAUSE_FIELD,
-    )
+    version, *others = VersionOptions.fields
+
+    def proposal(request: Request) -> str | None:
+        return (choices(request) or (fallback(request),))[-1]
+
+    return replace(version, help=hint, default=proposal, choices=choices), *others
 
 
 def _pause(request: Request) -> float:
-    return float(request.options.get("pause") or rolling_steps.MIN_HEALTHY_PERIOD)
+    return PauseOption.of(request).pause or MIN_HEALTHY_PERIOD
 
 
 def _check_restart(
@@ -151,7 +128,7 @@ ROLLING_RESTART = Action(
     examples=("rolling-restart prod",),
     scope=Scope.CLUSTER,
     plan=plan_rolling_restart,
-    fields=(rolling_steps.PAUSE_FIELD,),
+    fields=PauseOption.fields,
     group="rolling",
 )
 
@@ -193,7 +170,7 @@ def _target_version(request: Request, choices: tuple[str, ...]) -> tuple[str, Ve
     provider = request.provider
     if _tarball(request):
         on_hosts(request.provider)
-    text = str(request.options.get("version") or (choices[-1] if choices else ""))
+    text = VersionOptions.of(request).version or (choices[-1] if choices else "")
     if provider.host_access is not None:
         text = text.removeprefix("v")
     installed = [release.version for release in lifecycle_of(provider).releases()]
@@ -225,7 +202,7 @@ def _require_switchable(request: Request, version: str) -> None:
 
 def _tarball(request: Request) -> str:
     """Return the absolute path or URL of the requested tarball, or an empty string."""
-    given = str(request.options.get("release") or "")
+    given = VersionOptions.of(request).release
     return str(Path(given).expanduser().absolute()) if given and "://" not in given else given
 
 
@@ -234,7 +211,7 @@ def _install_steps(request: Request, version: str) -> tuple[Step, ...]:
     provider = request.provider
     if provider.host_access is None or given_commands(request).install:
         return ()
-    source, digest = _tarball(request), str(request.options.get("sha256") or "").lower()
+    source, digest = _tarball(request), VersionOptions.of(request).sha256.lower()
     title = f"install etcd {version}" if source else f"check that etcd {version} is installed"
     call = provider.host_access.plan_install(version, source, digest)
     return (Step.of(InstallVersion(version, source, digest), title, call),)
@@ -386,7 +363,7 @@ def downgrade_choices(request: Request) -> tuple[str, ...]:
 def plan_downgrade(request: Request) -> Plan:
     """Plan to enable the downgrade if etcd requires it, then to switch one node at a time."""
     choices = downgrade_choices(request)
-    if not choices and not request.options.get("version"):
+    if not choices and not VersionOptions.of(request).version:
         _require_switchable(request, "")
         installs = request.provider.host_access is not None
         how = "name the version, and give its tarball as --release" if installs else "put one on PATH"

@@ -12,31 +12,16 @@ from etcdtui.model.notes import Note, effect, task, warning
 from etcdtui.model.releases.versions import Version, parse_version
 from etcdtui.model.text import name_list, sanitize
 from etcdtui.ops.arguments.rolling import RestartWithVersion, SharesBinary, SwitchVersion
-from etcdtui.ops.engine.action import Field, Kind, Request
+from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Plan, with_guard
 from etcdtui.ops.engine.records.audit import without_secrets
-from etcdtui.providers.capabilities import has_hosts, on_hosts
+from etcdtui.ops.rolling.options import VersionOptions
+from etcdtui.providers.capabilities import on_hosts
 from etcdtui.tasks import parallel
 
 MAX_COMMAND_LENGTH = 700
 """The review must show the whole command, even if quoting makes it five times as long."""
-COMMAND_FIELDS = (
-    Field(
-        name="install_command",
-        label="Install command",
-        kind=Kind.TEXT,
-        help="if a package owns etcd: the command that installs the version, run as root on each host",
-        offered=has_hosts,
-    ),
-    Field(
-        name="undo_command",
-        label="Undo command",
-        kind=Kind.TEXT,
-        help="the command that reinstalls the current version, run only if you undo the plan",
-        offered=has_hosts,
-    ),
-)
 
 
 class Commands(NamedTuple):
@@ -48,15 +33,17 @@ class Commands(NamedTuple):
 
 def given_commands(request: Request) -> Commands:
     """Return the validated commands. Raises UsageError or NotOffered."""
-    commands = Commands(*(str(request.options.get(field.name) or "") for field in COMMAND_FIELDS))
+    options = VersionOptions.of(request)
+    commands = Commands(options.install_command, options.undo_command)
     if not any(commands):
         return commands
     on_hosts(request.provider)
     if not commands.install:
         raise UsageError("--undo-command needs --install-command")
-    if request.options.get("release") or request.options.get("sha256"):
+    if options.release or options.sha256:
         raise UsageError("--install-command cannot be combined with --release or --sha256")
-    for field, command in zip(COMMAND_FIELDS, commands, strict=True):
+    fields = (VersionOptions.declared[name] for name in ("install_command", "undo_command"))
+    for field, command in zip(fields, commands, strict=True):
         hint = "put it into a script on the hosts, and give the script's path"
         if not command.isprintable() or len(command) > MAX_COMMAND_LENGTH:
             raise UsageError(

@@ -28,20 +28,19 @@ from etcdtui.ops.arguments.rolling import (
     ValidateDowngrade,
     VersionSwitched,
 )
-from etcdtui.ops.engine.action import Field, Kind, require_member_list
+from etcdtui.ops.engine.action import require_member_list
 from etcdtui.ops.engine.plan import Check, Step, checks
 from etcdtui.ops.nodes import start_stop as nodes
 from etcdtui.ops.rolling import executors  # noqa: F401  # registers the verbs of these steps
 from etcdtui.ops.rolling.checks import is_healthy
 from etcdtui.ops.rolling.installations import Commands
+from etcdtui.ops.rolling.options import MIN_HEALTHY_PERIOD
 from etcdtui.ops.statefulset import rolling as pods
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import lifecycle_of, on_hosts
 from etcdtui.providers.operation import joined
 from etcdtui.providers.parts.nodes import Lifecycle
 
-MIN_HEALTHY_PERIOD = 5.0
-"""Seconds that the cluster must stay healthy between nodes. etcd counts a member as connected after 5 s."""
 SETTLE_TIMEOUT = 120.0
 """Timeout in seconds for a started member and the whole cluster to become healthy."""
 
@@ -49,13 +48,6 @@ Pair = tuple[EndpointRow, Node]
 """A member and the node it runs on."""
 READY_TIMEOUT = 30.0
 """Timeout in seconds for all members to migrate their data to the older format. etcd checks every 4 s."""
-PAUSE_FIELD = Field(
-    name="pause",
-    label="Minimum healthy time between nodes",
-    kind=Kind.DURATION,
-    help="at least 5 s, after which etcd treats a member as connected",
-    default=MIN_HEALTHY_PERIOD,
-)
 
 
 @dataclass(frozen=True, slots=True)

@@ -18,8 +18,8 @@ from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import split
 from etcdtui.ops.arguments.cluster import ClusterHealthy, HasQuorum
 from etcdtui.ops.arguments.recovery import CheckNewestData, NoQuorum
-from etcdtui.ops.certs.actions import CA_KEY_FIELD
-from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
+from etcdtui.ops.certs.options import CaKeyOption
+from etcdtui.ops.engine.action import Action, Kind, Request, Scope, make_plan, option
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Plan, Step, checks, wait_step
@@ -80,7 +80,7 @@ def _hosts(urls: Sequence[str]) -> list[str]:
 def _requested(request: Request) -> dict[str, str]:
     """Return the new addresses by node. Raises UsageError."""
     state, addresses = request.state, dict[str, str]()
-    if not (words := request.options["addresses"].replace(",", " ").split()):
+    if not (words := AddressOptions.of(request).addresses.replace(",", " ").split()):
         raise UsageError("nothing to change was given")
     for word in words:
         name, _, address = word.partition("=")
@@ -392,6 +392,10 @@ def _check_newest(args: CheckNewestData, context: Context) -> str:
     return f"{args.node} has raft index {indexes[newest]}"
 
 
+class AddressOptions(CaKeyOption):
+    addresses = option("Addresses", Kind.TEXT, "NODE=ADDRESS, such as n2=10.0.1.12", required=True)
+
+
 CHANGE_ADDRESS = Action(
     id="change-address",
     title="Change addresses",
@@ -400,10 +404,7 @@ CHANGE_ADDRESS = Action(
     scope=Scope.CLUSTER,
     offered=has_hosts,
     plan=plan_change_address,
-    fields=(
-        Field("addresses", "Addresses", Kind.TEXT, "NODE=ADDRESS, such as n2=10.0.1.12", required=True),
-        CA_KEY_FIELD,
-    ),
+    fields=AddressOptions.fields,
     group="members",
     resumable=True,
 )

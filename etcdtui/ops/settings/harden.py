@@ -14,7 +14,16 @@ from etcdtui.model.text import name_list, sanitize
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.nodes import NodeStopped
 from etcdtui.ops.arguments.settings import Restart
-from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan, require_member_list
+from etcdtui.ops.engine.action import (
+    Action,
+    Kind,
+    Options,
+    Request,
+    Scope,
+    make_plan,
+    option,
+    require_member_list,
+)
 from etcdtui.ops.engine.plan import Plan, Step, checks
 from etcdtui.ops.engine.safety.data_checks import stored_data
 from etcdtui.ops.nodes.restart_check import check_restart
@@ -35,7 +44,7 @@ def _preview(request: Request, node: Node) -> tuple[Changes, tuple[FileEdit, ...
     provider, row = request.provider, request.state.row_of_node(node.name)
     settings = {name: setting.value for name, setting in read_settings(provider, node.name).values.items()}
     changes: Changes = hardening_changes(settings)
-    if request.options.get("undo"):
+    if HardenOptions.of(request).undo:
         changes = {} if changes else _bootstrap_settings(request.state)
     if not changes:
         return changes, ()
@@ -47,7 +56,7 @@ def _preview(request: Request, node: Node) -> tuple[Changes, tuple[FileEdit, ...
     has_run = row is not None and row.member is not None and row.member.client_urls
     if not has_run and (isinstance(data := stored_data(provider, node.name), Unknown) or data.empty):
         raise GuardRefused(f"{node.name} may still need its initial-cluster to join", "start it first")
-    if _needs_stop(edits) and not node.run_state.has_ended and not request.options.get("restart"):
+    if _needs_stop(edits) and not node.run_state.has_ended and not HardenOptions.of(request).restart:
         raise GuardRefused(f"{node.name}: a change of {edits[0].path} requires a restart", "use --restart")
     return changes, edits
 
@@ -71,7 +80,7 @@ def _while_stopped(step: Step) -> Step:
 def plan_harden(request: Request) -> Plan:
     """Plan to harden every member that allows it. The review names the others."""
     provider, state = request.provider, request.state
-    verb = "unharden" if request.options.get("undo") else "harden"
+    verb = "unharden" if HardenOptions.of(request).undo else "harden"
     nodes = [row.node for row in state.rows if row.node and (row.member or not state.members_known)]
     if not nodes:
         raise UsageError(f"{sanitize(state.name)}: no nodes are known", sanitize(state.provider_error))
@@ -116,8 +125,13 @@ def plan_harden(request: Request) -> Plan:
     )
     rows = tuple(row for row in state.rows if row.node and row.node.name in edits)
     names = name_list(edits)
-    closing = f"Unhardened {names}" if request.options.get("undo") else f"Hardened {names}"
+    closing = f"Unhardened {names}" if HardenOptions.of(request).undo else f"Hardened {names}"
     return make_plan(request, HARDEN.id, f"{verb} {names}", tuple(steps), notes, rows, closing=closing)
+
+
+class HardenOptions(Options):
+    restart = option("Allow restarts", Kind.BOOL, "restart static pods and manually started processes")
+    undo = option("Undo", Kind.BOOL, "list all members again, and set the initial state to new")
 
 
 HARDEN = Action(
@@ -128,9 +142,6 @@ HARDEN = Action(
     scope=Scope.CLUSTER,
     offered=has_hosts,
     plan=plan_harden,
-    fields=(
-        Field("restart", "Allow restarts", Kind.BOOL, "restart static pods and manually started processes"),
-        Field("undo", "Undo", Kind.BOOL, "list all members again, and set the initial state to new"),
-    ),
+    fields=HardenOptions.fields,
     group="maintenance",
 )

@@ -24,7 +24,7 @@ from etcdtui.model.settings.values import DEFAULT_QUOTA, MODE, QUOTA, RETENTION,
 from etcdtui.model.text import describe_v2_keys, name_list, sanitize, si_bytes
 from etcdtui.ops.access import lockout
 from etcdtui.ops.arguments.settings import ExpectedSettings, Restart, UpdateProfile
-from etcdtui.ops.engine.action import Action, Field, Kind, Request, Scope, make_plan
+from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, make_plan, option
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.plan import Args, Plan, Step
 from etcdtui.ops.engine.verifications import CheckResult
@@ -115,7 +115,7 @@ def _summary(changes: Changes) -> str:
 def plan_set(request: Request) -> Plan:
     """Plan to give settings new values on all members."""
     changes: dict[str, str | None] = {}
-    for name, text in split_assignments(request.options["settings"]):
+    for name, text in split_assignments(SetOptions.of(request).settings):
         values.check_name(name)
         if not text:
             raise UsageError(f"{name}: a value is missing", f"write {name}=VALUE, or use `settings unset`")
@@ -127,7 +127,7 @@ def plan_set(request: Request) -> Plan:
 def plan_unset(request: Request) -> Plan:
     """Plan to return settings to their defaults on all members."""
     # Without its dashes, a flag does not take the next name as its value.
-    names = [name for name, _ in split_assignments(re.sub(r"(?<!\S)-+", "", request.options["names"]))]
+    names = [name for name, _ in split_assignments(re.sub(r"(?<!\S)-+", "", UnsetOptions.of(request).names))]
     listed = sanitize(", ".join(names))
     return _plan(request, UNSET.id, f"unset {listed}", f"Unset {listed}", dict.fromkeys(names))
 
@@ -324,6 +324,10 @@ def _write_profile(args: UpdateProfile, context: Context) -> str:
     return f"updated profile {provider.bootstrap.profile.name} in {written.file}"
 
 
+class SetOptions(Options):
+    settings = option("Settings", Kind.TEXT, "NAME=VALUE, such as quota-backend-bytes=8GiB", required=True)
+
+
 SET = Action(
     id="settings-set",
     title="Change settings",
@@ -331,13 +335,15 @@ SET = Action(
     scope=Scope.CLUSTER,
     offered=is_managed,
     plan=plan_set,
-    fields=(
-        Field(
-            "settings", "Settings", Kind.TEXT, "NAME=VALUE, such as quota-backend-bytes=8GiB", required=True
-        ),
-    ),
+    fields=SetOptions.fields,
     group="rolling",
 )
+
+
+class UnsetOptions(Options):
+    names = option("Settings", Kind.TEXT, "names, such as snapshot-count", required=True)
+
+
 UNSET = Action(
     id="settings-unset",
     title="Unset settings",
@@ -345,6 +351,6 @@ UNSET = Action(
     scope=Scope.CLUSTER,
     offered=is_managed,
     plan=plan_unset,
-    fields=(Field("names", "Settings", Kind.TEXT, "names, such as snapshot-count", required=True),),
+    fields=UnsetOptions.fields,
     group="rolling",
 )

@@ -36,7 +36,7 @@ from etcdtui.ops.engine.executors import Context, Done, executor
 from etcdtui.ops.engine.plan import AnyCheck, Check, Step, checks, wait_step
 from etcdtui.ops.maintenance.compare import compare_step
 from etcdtui.ops.members import steps as members_steps
-from etcdtui.ops.members.steps import MEMBER_STABLE_PERIOD, Scaling, join_names, size_note
+from etcdtui.ops.members.steps import MEMBER_STABLE_PERIOD, ScaleOptions, Scaling, join_names, size_note
 from etcdtui.ops.nodes import start_stop as nodes
 from etcdtui.ops.rolling import steps as rolling_steps
 from etcdtui.ops.rolling.checks import is_healthy
@@ -131,14 +131,14 @@ def _shrink(
         else:
             removal = [members_steps.decommission_step(provider, name, OfMember(None, node.peer_urls, name))]
         steps += budget.around_removal(size + 1, removal)
-        if request.options.get("delete_data"):
+        if ScaleOptions.of(request).delete_data:
             steps.append(pods.discard_step(provider, name, node.peer_urls, sanitize(name)))
     steps += [*budget.sized_for(wanted), *(_resized_steps(provider, wanted) if going else ())]
     deleted = "the PVCs of removed nodes and their data will be deleted"
     notes: Notes = (
         size_note(wanted),
         "nodes are removed in reverse ordinal order, each after its member is gone from the member list",
-        *([effect(deleted)] if request.options.get("delete_data") else numbered.pods.removal_notes()),
+        *([effect(deleted)] if ScaleOptions.of(request).delete_data else numbered.pods.removal_notes()),
         *_size_remarks(budget, wanted),
     )
     return Scaling(steps, notes, removed=(*(row.name for row in without_node), *going), dangerous=True)

@@ -9,10 +9,11 @@ from etcdtui.errors import UsageError
 from etcdtui.model.cluster import Node, RunState
 from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.rolling import PullImage, RestartWithVersion, SwitchVersion
-from etcdtui.ops.engine.action import Field, Kind, Request
+from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.plan import AnyCheck, Step
 from etcdtui.ops.nodes import start_stop as nodes
+from etcdtui.ops.rolling.options import VersionOptions
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import lifecycle_of
 from etcdtui.providers.operation import Operation, joined
@@ -20,13 +21,6 @@ from etcdtui.providers.orchestrated import orchestrated
 
 PULL_TIMEOUT = 300.0
 """Timeout in seconds for a pod with a new image to become healthy. The image may have to be pulled first."""
-IMAGE_FIELD = Field(
-    name="image",
-    label="Image",
-    kind=Kind.TEXT,
-    help="REPOSITORY:TAG; by default the current image, with the version replaced in its tag",
-    offered=lambda provider: provider.orchestration is not None,
-)
 
 
 def can_fetch(provider: Provider, version: str) -> bool:
@@ -40,7 +34,7 @@ def can_fetch(provider: Provider, version: str) -> bool:
 
 def given_image(request: Request, version: str) -> str:
     """Return the validated option ``--image``, or an empty string. Raises UsageError."""
-    given = str(request.options.get("image") or "")
+    given = VersionOptions.of(request).image
     if given and request.provider.orchestration is None:
         raise UsageError("--image: this cluster does not run in a StatefulSet", "omit the flag")
     if given and not re.fullmatch(rf"[\w./:-]+:v?{re.escape(version)}(?!\d)[\w.-]*", given, re.ASCII):
