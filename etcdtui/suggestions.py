@@ -6,7 +6,7 @@ import re
 import shlex
 from collections.abc import Callable, Sequence
 from contextvars import ContextVar
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 
 
 class Invocation:
@@ -26,6 +26,26 @@ class Command:
     arguments: tuple[str, ...] = ()
     flags: tuple[str, ...] = ()
     """The words after the cluster's arguments."""
+    node: str = field(default="", compare=False)
+    """The target of an action on a node."""
+    options: tuple[tuple[str, str], ...] | None = field(default=None, compare=False)
+    """An action's options, with a pair for each word. None if there are only words, as in older plans."""
+
+    @classmethod
+    def action(cls, name: str, node: str = "", /, **required: str | int | tuple[str, ...]) -> Command:
+        """Return the command of an action, with its target and required options."""
+        options = tuple(
+            (option, str(word))
+            for option, value in required.items()
+            for word in (value if isinstance(value, tuple) else (value,))
+        )
+        return cls(name, (*([node] if node else ()), *(word for _, word in options)), (), node, options)
+
+    def with_option(self, name: str, value: str | None = None) -> Command:
+        """Add an option of an action. Without a value, it is a switch."""
+        flags = (f"--{name.replace('_', '-')}", *(() if value is None else (value,)))
+        option = (name, "yes" if value is None else value)
+        return replace(self, flags=(*self.flags, *flags), options=(*(self.options or ()), option))
 
     def line(self, target: Sequence[str] = ()) -> str:
         """Return the command line, quoted for a shell. It may have control characters."""

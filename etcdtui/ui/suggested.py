@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import shlex
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from typing import NamedTuple
 
 from etcdtui.model.cluster import ClusterState
@@ -75,7 +76,10 @@ class Offers(NamedTuple):
             return Offer(view, (view, *words)) if is_known else None
         name = command.name.replace(" ", "-")
         action = next((action for action in self.actions if name in (action.id, name_of(action))), None)
-        return None if action is None else self._action(action, words)
+        if action is None:
+            return None
+        parsed = _parse_words(action, command) if command.options is None else command
+        return None if parsed is None else self._action(action, parsed)
 
     def typed(self, text: str) -> Command | None:
         """Return the command for a palette input with arguments, such as ``scale 5``; None if it is none."""
@@ -86,35 +90,19 @@ class Offers(NamedTuple):
         command = Command(name, tuple(arguments))
         return command if arguments and self.of(command) else None
 
-    def _action(self, action: Action, words: Sequence[str]) -> Offer | None:
-        fields = {field.name: field for field in action.fields}
-        plain, flags, options = list[str](), list[str](), dict[str, str]()
-        remaining = iter(words)
-        for word in remaining:
-            flag, has_value, value = word.removeprefix("--").partition("=")
-            name = flag.replace("-", "_")
-            if not word.startswith("--"):
-                plain.append(word)
-            elif flag in _ASKED_IN_REVIEW:
-                continue
-            elif (field := fields.get(name.removesuffix("_file"))) and field.kind is Kind.SECRET:
-                # The form asks for the secret, so its file is not needed.
-                options[field.name], _ = "", has_value or next(remaining, "")
-            elif field := fields.get(name):
-                is_switch = field.kind is Kind.BOOL and not has_value
-                options[name] = "yes" if is_switch else value if has_value else next(remaining, "")
-                flags.append(word if is_switch else f"--{flag}={options[name]}")
-            else:
+    def _action(self, action: Action, command: Command) -> Offer | None:
+        fields, options = {field.name: field for field in action.fields}, dict[str, str]()
+        words = [name_of(action), *([command.node] if command.node else ())]
+        for name, value in command.options or ():
+            if (field := fields.get(name)) is None:
                 return None
-        typed = (name_of(action), *plain, *flags)
-        member = plain.pop(0) if plain and action.scope is Scope.NODE else ""
-        if plain:
-            field = next((f for f in action.fields if f.required and f.kind is not Kind.SECRET), None)
-            if field is None:
-                return None
-            options[field.name] = " ".join(plain)
+            separator = "," if field.is_filter else " " if field.required else ""
+            options[name] = options[name] + separator + value if separator and name in options else value
+            if field.kind is not Kind.SECRET:
+                flag, is_switch = f"--{name.replace('_', '-')}", field.kind is Kind.BOOL and value == "yes"
+                words.append(value if field.required else flag if is_switch else f"{flag}={value}")
         key = "" if options else format_key(self.bound.get(action.id, ""))
-        return Offer(action.id, typed, key, action, member, tuple(options.items()))
+        return Offer(action.id, tuple(words), key, action, command.node, tuple(options.items()))
 
     def in_palette(self, words: Sequence[str]) -> str:
         """Return what to type for a palette entry, such as ``:scale 5``. Empty if the palette has no key."""
@@ -138,6 +126,34 @@ class Offers(NamedTuple):
         for command in dict.fromkeys(commands):
             if (offer := self.of(command)) is not None and offer.remedy(state) is not None:
                 yield command
+
+
+def _parse_words(action: Action, command: Command) -> Command | None:
+    """Add the target and options to a command from the palette or an older plan. None if it is invalid."""
+    fields, node, options = {field.name: field for field in action.fields}, "", list[tuple[str, str]]()
+    required = next((f for f in action.fields if f.required and f.kind is not Kind.SECRET), None)
+    remaining = iter((*command.arguments, *command.flags))
+    for word in remaining:
+        flag, has_value, value = word.removeprefix("--").partition("=")
+        name = flag.replace("-", "_")
+        if not word.startswith("--"):
+            if action.scope is Scope.NODE and not node:
+                node = word
+            elif required:
+                options.append((required.name, word))
+            else:
+                return None
+        elif (field := fields.get(name.removesuffix("_file"))) and field.kind is Kind.SECRET:
+            # The form asks for the secret, so its file is not needed.
+            options.append((field.name, ""))
+            if not has_value:
+                next(remaining, "")
+        elif field := fields.get(name):
+            is_switch = field.kind is Kind.BOOL
+            options.append((name, value if has_value else "yes" if is_switch else next(remaining, "")))
+        elif flag not in _ASKED_IN_REVIEW:
+            return None
+    return replace(command, node=node, options=tuple(options))
 
 
 class UndeleteOptions(NamedTuple):

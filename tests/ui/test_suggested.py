@@ -57,6 +57,33 @@ def test_typing_a_suggestion_starts_the_same_action(command: Command, step: str,
         assert typed is not None and OFFERS.of(typed) == offer
 
 
+@pytest.mark.parametrize(
+    ("command", "line"),
+    [
+        (Command.action("start", "n2"), "start n2 demo"),
+        (Command.action("scale", voters=3), "scale 3 demo"),
+        (Command.action("settings set", settings=("a=1", "b=2")), "settings set a=1 b=2 demo"),
+        (Command.action("update-peer-urls", "n2", peer_urls="URL"), "update-peer-urls n2 URL demo"),
+        (Command("free-space").with_option("before_alarm"), "free-space demo --before-alarm"),
+        (Command("certs renew").with_option("from", "DIR"), "certs renew demo --from DIR"),
+    ],
+)
+def test_data_and_words_of_a_command_start_the_same_action(command: Command, line: str) -> None:
+    assert command.line(["demo"]) == f"etcdtui {line}"
+    from_data = OFFERS.of(replace(command, arguments=(), flags=()))
+    assert from_data and from_data == OFFERS.of(replace(command, node="", options=None))
+
+
+def test_member_name_is_not_taken_for_an_option() -> None:
+    offer = OFFERS.of(Command.action("replace-member", "--diverged"))
+    assert (offer.member, offer.options) == ("--diverged", ())
+
+
+def test_repeated_filter_in_the_palette_keeps_all_values() -> None:
+    offer = OFFERS.of(OFFERS.typed("purge /app/ --except a --except b"))
+    assert dict(offer.options) == {"prefix": "/app/", "except": "a,b"}
+
+
 def test_command_stays_a_command_line_if_the_console_cannot_do_it() -> None:
     for command in (Command("rights"), Command("compact", ("5",)), Command("scale", ("3", "--unknown"))):
         assert OFFERS.wording(command, True) == ""

@@ -73,7 +73,7 @@ def rejected_by_auth(row: str, client: ApiClient, obstacle: Obstacle, *, can_log
     message = f"authentication is enabled, and {verb} {client.label}: {obstacle.reason}"
     if can_log_in:
         remedy, text = _ALLOW, "with root's password in FILE, run"
-        command = Command("allow-api-servers", ("--password-file", "FILE"))
+        command = Command("allow-api-servers", ("--password-file", "FILE"), options=(("password", ""),))
     else:
         remedy, text = Remedy("auth-disable"), "log in as root with `user` in the profile, then run"
         command = Command("auth-disable")

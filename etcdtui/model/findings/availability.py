@@ -108,7 +108,9 @@ def _quorum_lost(state: ClusterState, message: str) -> Finding:
         "and start it once with --force-new-cluster"
     )
     if unseen:
-        manual = run(f"{start} run", Command("recover-quorum", flags=(f"--override={state.name}",)))
+        manual = run(
+            f"{start} run", Command("recover-quorum", flags=(f"--override={state.name}",), options=())
+        )
     return critical(Code.QUORUM_LOST, message, *quorum_remedies(state, {}), cause=cause, manual=manual)
 
 

@@ -83,7 +83,7 @@ def _steps(
 ) -> Iterator[Step]:
     # A running etcd would write some of its files to each disk.
     if running := [row for rows in groups.values() for row in rows if runs(row)]:
-        stop_all = run("run", Command("stop-all", (f"--override={state.name}",)))
+        stop_all = run("run", Command("stop-all", (f"--override={state.name}",), options=()))
         is_serving = quorum_status(state).has_quorum and state.data_loss is None
         yield f"stop etcd on {names(running)}" if is_serving else stop_all
     yield from (mount_step(names(rows), missing) for missing, rows in groups.items())

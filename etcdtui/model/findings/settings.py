@@ -107,7 +107,7 @@ def _addresses(state: ClusterState, facts: ClusterFacts) -> Iterator[Finding]:
         about=moves,
         terms=(address for move in moves.values() for address in move),
         cause="etcd still uses the old address, so its peers cannot reach it and it cannot restart.",
-        manual=run("restore the old address, or run", Command("change-address", addresses)),
+        manual=run("restore the old address, or run", Command.action("change-address", addresses=addresses)),
     )
 
 

@@ -96,7 +96,8 @@ def _scaled_down(workload: StatefulSet, state: ClusterState) -> Iterator[Finding
     voters = len(state.voters if state.members_known else state.nodes)
     if quorum_status(state).has_quorum:
         left = sum(workload.member_pods.get(row.member_id or 0) not in away for row in state.voters)
-        cause = f"Stopped members still count for the quorum. {Command('scale', (str(left),))} removes them."
+        shrink = Command.action("scale", voters=left)
+        cause = f"Stopped members still count for the quorum. {shrink} removes them."
         remedies = [_scale_to(left)] if lost else remedies
         yield warning(
             Code.MEMBER_WITHOUT_NODE, text, *remedies, about=away, cause=cause, manual=() if lost else manual
@@ -104,7 +105,7 @@ def _scaled_down(workload: StatefulSet, state: ClusterState) -> Iterator[Finding
         return
     if lost and voters - len(away) + len(startable) < quorum_of(voters):
         remedies = [Remedy("recover-quorum", override=True)] if voters - len(lost) < quorum_of(voters) else []
-        recover = Command("recover-quorum", flags=(f"--override={state.name}",))
+        recover = Command("recover-quorum", flags=(f"--override={state.name}",), options=())
         manual = run(
             f"do not scale up: {lost[0]} would vote without its data. Bring its volume back, or run", recover
         )
@@ -207,7 +208,7 @@ def _pvc_problems(workload: StatefulSet, state: ClusterState) -> Iterator[Findin
             text = f"PVC {pvc} holds the data of another cluster, which may have accepted writes"
             text += ": copy the data that you need, then run"
             if pod in (*workload.wanted, *workload.stopped):
-                command = Command("replace-member", (pod, "--accept-data-loss"))
+                command = Command("replace-member", (pod, "--accept-data-loss"), node=pod, options=())
                 yield _of_pod(Code.PVC_FOREIGN, pod, f"{text} {command}")
             else:
                 yield warning(Code.PVC_FOREIGN, f"{text} `kubectl -n {workload.namespace} delete pvc {pvc}`")

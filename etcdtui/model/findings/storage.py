@@ -74,7 +74,7 @@ def alarms(state: ClusterState) -> Iterator[Finding]:
                 manual=run(
                     "etcdctl compact with the current revision, etcdctl defrag on each member, then "
                     "etcdctl alarm disarm. If live keys fill the quota, delete some, or raise the quota with",
-                    Command("settings set", ("quota-backend-bytes=SIZE",)),
+                    Command.action("settings set", settings="quota-backend-bytes=SIZE"),
                 ),
             )
         elif kind == "CORRUPT":

@@ -23,7 +23,7 @@ from etcdtui.user_files import read_user_file
 
 
 def _needs_password(reason: str) -> InputRefused:
-    command = Command("allow-api-servers", flags=("--password-file", "FILE"))
+    command = Command("allow-api-servers", flags=("--password-file", "FILE"), options=(("password", ""),))
     return InputRefused(f"only root can create users, and {reason}", "give root's password", command=command)
 
 

@@ -56,8 +56,8 @@ def _unread(client: str, flag: str) -> Note:
     return warning(f"this may lock out {client}: its --etcd-{flag} cannot be read")
 
 
-def _next_round(condition: str, flag: str) -> Note:
-    return task(f"{condition}, then run the next round", replace(ROTATE_CA, flags=(flag,)))
+def _next_round(condition: str, option: str) -> Note:
+    return task(f"{condition}, then run the next round", ROTATE_CA.with_option(option))
 
 
 class _Planner:
@@ -114,7 +114,7 @@ class _Planner:
     def _trust_both(self) -> Plan:
         request, inventory = self.request, self.inventory
         if damaged := [leaf.file for leaf in inventory.leaves.values() if not leaf.chain]:
-            renew = replace(RENEW, flags=("--from", "DIR"))
+            renew = RENEW.with_option("from", "DIR")
             raise GuardRefused(f"{damaged[0]} is damaged", "first replace it", command=renew)
         keys, notes = dict[str, list[tuple[str, str]]](), []
         options = RotateOptions.of(request)
@@ -151,7 +151,7 @@ class _Planner:
             steps += self._restart_clients(notes, "before round 2, or they lose access to etcd")
         needs = "the new CA and a certificate from it" if self.is_expired else "both CAs"
         bundle = bundle_file(request.provider)
-        after = _next_round(f"give all clients {needs} ({bundle})", "--clients-have-bundle")
+        after = _next_round(f"give all clients {needs} ({bundle})", "clients_have_bundle")
         return self._plan(
             "trust the old and the new CA", "trusted the old and the new CA", steps, notes, after
         )
@@ -234,7 +234,7 @@ class _Planner:
             title = "replace the certificates and drop the expired CA"
             return self._plan(title, "replaced the certificates and dropped the expired CA", steps, notes)
         keys = ", ".join(str(inventory.key_of(ca)) for ca in self.new.values())
-        after = _next_round(f"give all clients certificates signed with {keys}", "--clients-have-certs")
+        after = _next_round(f"give all clients certificates signed with {keys}", "clients_have_certs")
         return self._plan("replace the certificates", "replaced the certificates", steps, notes, after)
 
     def _drop_old(self) -> Plan:

@@ -185,7 +185,7 @@ def _after_rebuild(
         archived = {archive.node for archive in all_args(plan.steps, ArchiveData)}
         if stopped := [dependent for dependent in dependents if dependent.node in archived - started]:
             text = f"{labels(stopped)} has no etcd member now; add the members again"
-            tasks.append(task(text, Command("scale", (str(len(archived)),))))
+            tasks.append(task(text, Command.action("scale", voters=len(archived))))
         lost = [
             sanitize(row.name) for row in state.rows if (row.node.unreachable if row.node else row.member)
         ]

@@ -415,7 +415,9 @@ def _recurrence_warning(request: Request, row: EndpointRow) -> tuple[Note, ...]:
                 return ()
             if broken := [node for node in nodes if flaws[node]]:
                 cause = f"because auto-compaction is off on {sanitize(', '.join(broken))}"
-    command = Command("settings set", ("auto-compaction-mode=periodic", "auto-compaction-retention=1h"))
+    command = Command.action(
+        "settings set", settings=("auto-compaction-mode=periodic", "auto-compaction-retention=1h")
+    )
     return (task(f"the alarm will return {cause}", command),)
 
 

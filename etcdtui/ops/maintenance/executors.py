@@ -216,7 +216,7 @@ def _verify_writes(args: VerifyWrites, context: Context) -> str:
             raise
         text = "writes are still refused: the keys and the remaining history fill the quota"
         hint = "run free-space, delete keys, or raise the quota"
-        command = Command("settings set", ("quota-backend-bytes=8GiB",))
+        command = Command.action("settings set", settings="quota-backend-bytes=8GiB")
         raise Refused(f"{text} (etcd: {error.message})", f"{hint}: {command}") from None
     stored = api.get(key, CALL_TIMEOUT)
     with suppress(EtcdError):

@@ -242,7 +242,8 @@ def _require_other_voter(state: ClusterState, row: EndpointRow | None) -> None:
         only = "voter" if state.members_known else "known member"
         raise GuardRefused(
             f"{sanitize(row.name)} is the only {only}, so a replacement has no member to copy the data from",
-            f"if its data is damaged, use {Command('salvage')}, or {Command('restore', ('SNAPSHOT',))}",
+            f"if its data is damaged, use {Command('salvage')}, "
+            f"or {Command.action('restore', snapshot='SNAPSHOT')}",
         )
 
 
@@ -288,7 +289,7 @@ def _replace_former_member(request: Request, row: EndpointRow, node: Node) -> Pl
         # This happens on a host that has just come back.
         raise UsageError(
             f"{name}: the URLs of its etcd are not known yet",
-            f"try again, or use {Command('scale', (str(len(state.voters) + 1),))}",
+            f"try again, or use {Command.action('scale', voters=len(state.voters) + 1)}",
         )
     if provider.orchestration is not None:
         # A pod whose settings do not show the scheme has a URL for each.

@@ -105,7 +105,7 @@ def _grow(request: Request, wanted: int, count: int) -> Scaling:
         former = join_names(r.node.name for r in state.rows if r.member is None and r.node is not None)
         if not former:
             raise
-        replace_node = Command("replace-member", ("NODE",))
+        replace_node = Command.action("replace-member", "NODE")
         hint = f"replace each with {replace_node}, which archives its data and adds it again"
         raise GuardRefused(f"{error.message}. Former members still have data: {former}", hint) from None
     learner, max_learners = members_steps.learners(state), members_steps.max_learners(request)

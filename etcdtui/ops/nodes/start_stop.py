@@ -244,7 +244,7 @@ def _start_again(state: ClusterState, stopping: Iterable[Node]) -> Note:
     """Suggest the command that starts these nodes and any other stopped nodes."""
     names = {*(node.name for node in stopping), *stopped_nodes(state)}
     is_one = len(names) == 1 and is_plain_word(min(names))
-    command = Command("start", tuple(names)) if is_one else Command("start-all")
+    command = Command.action("start", min(names)) if is_one else Command("start-all")
     return suggestion("start it again" if is_one else "start them again", command, topic=Topic.START_AGAIN)
 
 

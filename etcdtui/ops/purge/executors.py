@@ -117,8 +117,9 @@ def _delete(args: DeletePurged, context: Context) -> StepResult:
     has_alarm = any(alarm.kind == "NOSPACE" for alarm in context.state().alarms or ())
     changed = f", {deleter.changed:,} kept because they have changed" if deleter.changed else ""
     text = f"{count_keys(total - deleter.changed)} deleted{changed}"
+    shrink = Command("free-space")
     tasks = (
-        task("shrink the database", Command("free-space", (), () if has_alarm else ("--before-alarm",))),
+        task("shrink the database", shrink if has_alarm else shrink.with_option("before_alarm")),
         task(
             "restore the keys",
             Command("undelete", (PurgeOptions(args.options).prefix,), ("--from", args.file)),

@@ -506,7 +506,9 @@ def scale_back_tasks(state: ClusterState) -> Iterator[Note]:
         first = f"add {plural(missing, 'host')} or bring the lost ones back empty"
         yield task(f"before you scale back to {count} voters, {first}", topic=Topic.SCALE_BACK)
     elif count > 1:
-        yield task(f"scale back to {count} voters", Command("scale", (str(count),)), topic=Topic.SCALE_BACK)
+        yield task(
+            f"scale back to {count} voters", Command.action("scale", voters=count), topic=Topic.SCALE_BACK
+        )
 
 
 class RecoverOptions(Options):

@@ -45,7 +45,7 @@ from etcdtui.suggestions import Command
 
 @guard(SalvageNeeded)
 def _salvage_needed(args: SalvageNeeded, state: ClusterState) -> Answer:
-    quorum, command = quorum_to_elect(state), Command("replace-member", (sanitize(args.node),))
+    quorum, command = quorum_to_elect(state), Command.action("replace-member", sanitize(args.node))
     healthy = [row for row in state.voters if is_healthy_voter(state, row)]
     if sum(row.node is None or row.node.name != args.node for row in healthy) >= quorum:
         return Answer(False, f"the other members have quorum: {command} loses nothing")

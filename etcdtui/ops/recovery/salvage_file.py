@@ -33,7 +33,7 @@ def salvage_files(path: Path, output: Path, wal_dir: Path | None = None) -> Resc
     if not rescued.v2_keys:
         return rescued
     keys = describe_v2_keys(rescued.v2_keys)
-    command = Command("salvage", ("NODE",))
+    command = Command.action("salvage", "NODE")
     return rescued.with_loss(f"a snapshot cannot hold the {keys}: {command} on the cluster keeps them")
 
 

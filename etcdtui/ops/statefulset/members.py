@@ -56,7 +56,7 @@ def require_removable(provider: Provider, node: str) -> None:
         and node == provider.orchestration.replicas.removal_order()[0]
     )
     if not is_last and (reason := provider.orchestration.pods.stop_blocked_reason(node)):
-        hint, command = "give it a new member and volume", Command("replace-member", (sanitize(node),))
+        hint, command = "give it a new member and volume", Command.action("replace-member", sanitize(node))
         raise GuardRefused(f"its node must be removed too: {reason}", hint, command=command)
 
 
@@ -68,7 +68,7 @@ def require_reachable_peers(state: ClusterState) -> None:
             raise GuardRefused(
                 f"a new pod cannot reach {name} at its peer URL {sanitize(row.member.peer_urls[0])}",
                 "make it listen on the pod's address, then change its peer URL",
-                command=Command("update-peer-urls", (name, url)),
+                command=Command.action("update-peer-urls", name, peer_urls=url),
             )
 
 

@@ -70,7 +70,7 @@ def scale(request: Request, wanted: int) -> Scaling:
         )
     staying = order[-wanted:]
     if idle := [r.node.name for r in state.rows if r.node and r.node.name in staying and not r.member]:
-        hint = f"run {Command('replace-member', (sanitize(idle[0]),))} first"
+        hint = f"run {Command.action('replace-member', sanitize(idle[0]))} first"
         raise GuardRefused(f"no member of this cluster runs on {join_names(idle)}", hint)
     if wanted > len(order):
         if without_node:

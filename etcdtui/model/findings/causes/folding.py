@@ -202,7 +202,9 @@ def _restart(incident: Incident, rows: Sequence[EndpointRow]) -> list[Step]:
     nodes = [row.node for row in rows if row.node]
     if not nodes:
         return []
-    commands = [Command("start" if node.run_state.has_ended else "restart", (node.name,)) for node in nodes]
+    commands = [
+        Command.action("start" if node.run_state.has_ended else "restart", node.name) for node in nodes
+    ]
     are_names_safe = all(re.fullmatch(r"\w[\w.:@-]*", node.name, re.ASCII) for node in nodes)
     is_new_cluster = len(rows) > 1 and all(map(incident.started_empty, rows))
     quorum = quorum_status(incident.state)
@@ -215,10 +217,11 @@ def _restart(incident: Incident, rows: Sequence[EndpointRow]) -> list[Step]:
     if is_new_cluster or not quorum.has_quorum:
         # The cluster is out of service, so the guard of the quorum cannot pass.
         override = (f"--override={incident.state.name}",)
-        commands = [] if all(node.run_state.has_ended for node in nodes) else [Command("stop-all", override)]
+        stop_all = Command("stop-all", override, options=())
+        commands = [] if all(node.run_state.has_ended for node in nodes) else [stop_all]
         # The new cluster has the IDs of the old one, whose data may look older by now.
         is_replaced = is_new_cluster and len(rows) == len(incident.rows)
-        commands.append(Command("start-all", override if is_replaced else ()))
+        commands.append(Command("start-all", override if is_replaced else (), options=()))
     return [run("then run", *commands)]
 
 

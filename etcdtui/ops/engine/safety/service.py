@@ -132,5 +132,5 @@ def _has_member(node: Node, state: ClusterState) -> bool:
 
 def _start_fix(node: Node, state: ClusterState) -> Note:
     if _has_member(node, state) and is_plain_word(node.name):
-        return task("start its etcd", Command("start", (node.name,)))
+        return task("start its etcd", Command.action("start", node.name))
     return DIAGNOSE
