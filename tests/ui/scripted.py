@@ -37,6 +37,7 @@ from etcdtui.providers.parts.reading import Logs
 from etcdtui.runtime.fleet import NoCluster
 from etcdtui.runtime.monitoring.history import History
 from etcdtui.runtime.session import Session
+from etcdtui.tasks import Tasks
 from tests.support.timeouts import scaled_timeout
 
 CLUSTER = 0xCDF818194E3A8C32
@@ -243,6 +244,7 @@ class ScriptedSession(Session):
     provider: Any = field(default_factory=NoCluster)
 
     def __post_init__(self) -> None:
+        self.tasks = Tasks(self.profile)
         self._latest = self.first
         self._watchers: list[Callable[[ClusterState], None]] = []
         self._listeners: list[Callable[[Event], None]] = []

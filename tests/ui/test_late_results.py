@@ -219,3 +219,31 @@ async def test_result_that_arrives_while_the_console_closes_is_dropped() -> None
         post_result()
         await until(pilot, lambda: screens)
     assert len(screens) == 1
+
+
+async def test_load_ends_with_its_screen_or_its_successor_but_run_always_delivers() -> None:
+    session, gate, results = ScriptedSession(healthy()), threading.Event(), []
+
+    def slow(name: str) -> tuple[Any, ...]:
+        return session.tasks, lambda: gate.wait(scaled_timeout(60)) and name, results.append, results.append
+
+    async with console(session) as (app, pilot):
+        await app.push_screen(panel := Panel("title"))
+        threads.load(panel, *slow("closed"))
+        threads.load(app.main, *slow("replaced"), "group")
+        threads.load(app.main, *slow("latest"), "group")
+        threads.run(app, *slow("plan"))
+        panel.dismiss(None)
+        await until(pilot, partial(is_gone, panel))
+        gate.set()
+        await until(pilot, lambda: "plan" in results and not app.workers)
+    assert sorted(results) == ["latest", "plan"]
+
+
+async def test_action_on_a_closed_session_fails_instead_of_waiting() -> None:
+    session = ScriptedSession(healthy())
+    async with console(session) as (app, pilot):
+        session.tasks.close()
+        await pilot.press("x")
+        await shows(app, pilot, "the connection is closed")
+        await until(pilot, lambda: not app.busy)

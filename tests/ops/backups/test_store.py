@@ -18,7 +18,7 @@ from etcdtui.errors import EtcdError, UsageError
 from etcdtui.ops.backups.credentials import options
 from etcdtui.ops.backups.files import local_file, readable
 from etcdtui.ops.backups.snapshots import SnapshotError, origin_of, snapshot_status
-from etcdtui.ops.backups.store import SnapshotStore
+from etcdtui.ops.backups.store import SnapshotStore, _in_background
 from tests.cli.command import Cli
 from tests.cli.conftest import cli
 from tests.ops.backups.conftest import SavedMember, names, save
@@ -293,3 +293,25 @@ def test_google_and_azure_stores_accept_our_options(monkeypatch: pytest.MonkeyPa
     assert "credential_provider" in options("gs", {"GOOGLE_SKIP_SIGNATURE": "true"})
     for place in ("gs://bucket/prod/", "az://container/prod/"):
         assert str(SnapshotStore.at(place).storage) == place
+
+
+def test_debug_log_has_the_requests_but_no_secret(store: SnapshotStore, member: SavedMember, caplog) -> None:
+    with caplog.at_level("DEBUG", "etcdtui"):
+        name, _ = save(store, member)
+    assert store.is_local or f"upload {store.storage}{name}: started" in caplog.text
+    assert SECRET not in caplog.text
+
+
+@pytest.mark.parametrize("failing", [b"a", b"c"])
+def test_failed_background_write_is_raised(failing: bytes) -> None:
+    written = []
+
+    def consume(block: bytes) -> None:
+        written.append(block)
+        if block == failing:
+            raise SnapshotError("disk full")
+
+    with pytest.raises(SnapshotError), _in_background(consume) as write:
+        for block in (b"a", b"b", b"c"):
+            write(block)
+    assert written[-1] == failing

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable
 from dataclasses import replace
 from pathlib import Path
@@ -509,3 +510,20 @@ def test_full_disk_of_the_plan_store_is_reported_once(cluster, tmp_path, monkeyp
 
     cluster.on("node.stop", fill)
     assert run(planned(cluster), cluster, store=PlanStore(tmp_path / "plans")).message.count("disk full") == 1
+
+
+def test_debug_log_has_the_phases_of_a_plan_but_none_of_its_values(cluster: Cluster, caplog) -> None:
+    plan = planned(cluster)
+    steps = tuple(
+        replace(s, title="s3cret", call="s3cret", args={**s.args, "x": "s3cret"}) for s in plan.steps
+    )
+    with caplog.at_level("DEBUG", "etcdtui"):
+        run(replace(plan, title="s3cret", steps=steps, options={"x": "s3cret"}), cluster)
+    for line in (
+        "guard same-cluster: ok",
+        r"step 1 node.stop on n2, run: \S+ ms, ok",
+        r"step 2 node.start on n2, verify \S+ \S+ ms, done",
+        r"restart-node: \S+ ms, done",
+    ):
+        assert re.search(f"p1 {line}", caplog.text)
+    assert "s3cret" not in caplog.text

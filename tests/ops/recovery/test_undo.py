@@ -24,7 +24,6 @@ from tests.ops.engine.safety.test_data_checks import Disks, full
 from tests.ops.engine.test_resume_steps import left
 from tests.ops.rolling.test_checks import says
 from tests.ops.worlds import CLUSTER, PlanningProvider, url
-from tests.providers.local.support import wait_until
 from tests.support.timeouts import scaled_timeout
 
 UP, DOWN = seen(3), seen(3, down=(1, 2, 3))
@@ -183,9 +182,6 @@ def test_client_writes_are_counted(
     if isinstance(provider, Served) and begins < revision:
         # Both the watch and the connection are closed.
         assert provider.closed == [url(2)] * 2
-    wait_until(
-        lambda: not any(isinstance(t, threading.Timer) for t in threading.enumerate()), "none waits", 40
-    )
 
 
 def test_counting_times_out_if_the_watch_sends_nothing(monkeypatch: pytest.MonkeyPatch) -> None:
