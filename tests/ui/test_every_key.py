@@ -39,6 +39,7 @@ from etcdtui.ui.app import EtcdtuiApp
 from etcdtui.ui.screens.action import DismissPanel, InterruptedScreen, QuitPanel
 from etcdtui.ui.screens.key_editor import ConflictPanel
 from etcdtui.ui.screens.lists.base import ListScreen
+from etcdtui.ui.screens.lists.undelete import SecretDiff
 from etcdtui.ui.screens.prompts import ChoicePanel, HostKeyPanel, SecretPanel
 from etcdtui.ui.screens.quit import LeavePanel
 from tests.model.views.test_stored_values import POD
@@ -69,6 +70,7 @@ PANELS: list[Callable[[], Screen]] = [
     lambda: DismissPanel(PLAN),
     lambda: InterruptedScreen([PLAN]),
     lambda: LeavePanel([]),
+    lambda: SecretDiff("key", []),
     lambda: ConflictPanel(None, None, [], can_merge=True),
 ]
 """Panels that no key opens on a healthy local cluster."""

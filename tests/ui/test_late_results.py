@@ -30,6 +30,7 @@ from etcdtui.ui.screens import (
     reports,
 )
 from etcdtui.ui.screens.lists import audit
+from etcdtui.ui.screens.lists.undelete import SecretDiff
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.screens.values import ValuesScreen
 from etcdtui.ui.widgets.timeline import Timeline
@@ -92,6 +93,7 @@ LATE: dict[type[Panel[Any]], tuple[Callable[[], Panel[Any]], Late]] = {
         lambda _: None,
     ),
     key_editor.DiscardPanel: (key_editor.DiscardPanel, lambda _: None),
+    SecretDiff: (lambda: SecretDiff("key", []), lambda _: None),
     quit.LeavePanel: (lambda: quit.LeavePanel([]), lambda _: None),
 }
 """For each panel class: a factory, and a function that delivers a late result to the panel."""

@@ -260,6 +260,22 @@ async def test_keys_load_once_a_member_responds(
         session.close()
 
 
+async def test_undelete_hides_the_diff_of_a_secret(
+    cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
+) -> None:
+    api.compact(api.put(b"/registry/secrets/a/gone", b"hunter2", 20), 20)
+    api.delete(b"/registry/secrets/a/gone", 20)
+    async with browser(cluster, tmp_path) as (app, pilot):
+        await pilot.press("u")
+        await shows(app, pilot, "gone", "1 deleted")
+        await pilot.press("v")
+        assert "hunter2" not in await shows(app, pilot, "This Secret is hidden")
+        await pilot.press("x")
+        await shows(app, pilot, "- hunter2")
+        await pilot.press("x")
+        assert "hunter2" not in await shows(app, pilot, "This Secret is hidden")
+
+
 async def test_undelete_restores_only_the_marked_keys(
     cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
 ) -> None:

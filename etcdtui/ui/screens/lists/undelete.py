@@ -6,6 +6,7 @@ from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack, closing
 from dataclasses import replace
+from itertools import cycle
 from pathlib import Path
 from typing import NamedTuple
 
@@ -14,6 +15,7 @@ from textual.binding import Binding
 from etcdtui.errors import EtcdtuiError, UsageError
 from etcdtui.etcd.storage.snapshot_file import SnapshotFile
 from etcdtui.model.text import plural, sanitize, si_bytes
+from etcdtui.model.views.stored_values import is_secret
 from etcdtui.ops.engine.plan import Outcome, Plan, Result
 from etcdtui.ops.keys.changes import to_bytes, to_text
 from etcdtui.ops.keys.deleted_keys import DeletedKeysFile, is_deleted_keys_file
@@ -33,12 +35,28 @@ from etcdtui.runtime.keys.revisions import (
 from etcdtui.runtime.session import Session
 from etcdtui.ui.rendering.spans import Line, Span
 from etcdtui.ui.rendering.value_diff import diff_lines
+from etcdtui.ui.screens.key_value import HIDDEN
 from etcdtui.ui.screens.lists.base import ListAction, ListColumn, ListScreen
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.suggested import UndeleteOptions
 from etcdtui.ui.widgets.feed import Feed
 
 MAX_ROWS = 100_000
+_DIFF_KEYS = "/: filter · Esc: close"
+
+
+class SecretDiff(Panel[None]):
+    """The diff of a Kubernetes Secret, hidden until the operator asks for it."""
+
+    BINDINGS = [Binding("x", "reveal", "show or hide", show=False)]  # noqa: RUF012
+
+    def __init__(self, title: str, lines: list[Line]) -> None:
+        notice: list[Line] = [(Span(HIDDEN, "dim"),)]
+        super().__init__(title, f"x: show or hide · {_DIFF_KEYS}", notice)
+        self._texts = cycle((lines, notice))
+
+    def action_reveal(self) -> None:
+        self.show(next(self._texts))
 
 
 class _Opened(NamedTuple):
@@ -309,18 +327,20 @@ class UndeleteScreen(ListScreen[_Row, bool]):
         """Show how the value has changed."""
         session, opened = self.session, self._opened
 
-        def read() -> list[Line]:
+        def read() -> tuple[list[Line], bool]:
             versions = (
                 opened.source.then.get(row.key) if opened else None,
                 ClusterMoment(session).get(row.key),
             )
             old, new = (version.value if version else b"" for version in versions)
-            return diff_lines(old, new)
+            return diff_lines(old, new), is_secret(row.key, old) or is_secret(row.key, new)
 
-        def show(lines: list[Line]) -> None:
+        def show(diff: tuple[list[Line], bool]) -> None:
+            lines, is_hidden = diff
             if self.app.screen is self:
                 title = f"{sanitize(to_text(row.key), 200)}: - before, + now"
-                self.app.push_screen(Panel(title, "/: filter · Esc: close", lines))
+                panel = SecretDiff(title, lines) if is_hidden else Panel[None](title, _DIFF_KEYS, lines)
+                self.app.push_screen(panel)
 
         self.load(read, show, lambda error: self.console.say(str(error), "error"))
 
