@@ -2,26 +2,9 @@
 
 from __future__ import annotations
 
-from etcdtui.providers.script import Script
+from etcdtui.providers.script import Script, script_file
 
-EXISTS = Script(
-    r"""
-is_absent() {
-    unread=''
-    [ ! -e "$1" ] || return 1
-    unread=$(LC_ALL=C stat -L -- "$1" 2>&1 >/dev/null) || case $?:${unread##*: } in
-        '1:No such file'* | '1:Not a directory'*) unread=''; return 0;;
-        *) unread=${unread:-$1 cannot be read};;
-    esac
-    return 1
-}
-exists() {
-    ! is_absent "$1" || return 1
-    [ -z "$unread" ] || { printf '%s\n' "$unread" >&2; exit 1; }
-}
-""",
-    needs="stat",
-)
+EXISTS = Script(script_file(__name__, "exists.sh"), needs="stat")
 """Replaces ``test -e``, which is also false after an I/O error or without permission.
 
 ``exists PATH`` exits the script with the error if the answer is unknown. ``is_absent PATH`` is false then,

@@ -30,8 +30,8 @@ class Script(str):
 
 
 def script_file(module: str, name: str) -> Script:
-    """Read a part of a `Script` from a ``.sh`` file that lies next to a module."""
-    text = Script((pkgutil.get_data(module, name) or b"").decode())
+    """Read a part of a `Script` from a ``.sh`` file next to a module. It starts on a new line."""
+    text = Script("\n", (pkgutil.get_data(module, name) or b"").decode())
     text.name = name
     return text
 

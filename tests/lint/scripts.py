@@ -34,6 +34,7 @@ ACCEPTED = {
     "SC2329": "the same, in later versions of shellcheck",
     "SC2012": "BusyBox's find has no -printf, so ls lists the names that we know",
 }
+MAX_LITERAL_LINES = 9
 ROOT = Path(__file__).parents[2]
 OWN_COMMAND_LINES = {
     "etcdtui.providers.script",
@@ -84,13 +85,39 @@ def unchecked_scripts() -> Iterator[str]:
         module, source = ".".join(path.relative_to(ROOT).with_suffix("").parts), path.read_text()
         if re.search(r'"sh",\s+"-c"', source) and module not in OWN_COMMAND_LINES:
             yield f"{module}: starts sh without script()"
-        functions = ast.walk(ast.parse(source)) if "Script(" in source else ()
+        functions = ast.walk(ast.parse(source)) if "Script(" in source and module != Script.__module__ else ()
         for function in (node for node in functions if isinstance(node, ast.FunctionDef)):
             if (
                 re.search(r"\bScript\(", ast.unparse(function))
                 and f"{module}.{function.name}" not in GENERATED
             ):
                 yield f"{module}.{function.name}: needs an example in tests/lint/generated_scripts.py"
+
+
+def long_literals(source: str) -> Iterator[int]:
+    """Yield the line of each long string that is part of a script, directly or through a variable."""
+    nodes = list(ast.walk(ast.parse(source))) if "Script(" in source else []
+    scripts = [node for node in nodes if isinstance(node, ast.Call) and ast.unparse(node.func) == "Script"]
+    parts = [part for call in scripts for part in ast.walk(call)]
+    names = {part.id for part in parts if isinstance(part, ast.Name)}
+    for node in nodes:
+        if isinstance(node, ast.Assign) and ast.unparse(node.targets[0]) in names:
+            parts += ast.walk(node.value)
+    for part in dict.fromkeys(parts):
+        pieces = part.values if isinstance(part, ast.JoinedStr) else [part]
+        text = "".join(str(piece.value) if isinstance(piece, ast.Constant) else "x" for piece in pieces)
+        if len(text.strip().splitlines()) > MAX_LITERAL_LINES:
+            yield part.lineno
+
+
+def misplaced_scripts(scripts: Mapping[str, Script], folder: Path = ROOT / "etcdtui") -> Iterator[str]:
+    for path in sorted(folder.rglob("*.py")):
+        for line in sorted(set(long_literals(path.read_text()))):
+            yield f"{path.relative_to(folder)}:{line}: move this script to a .sh file, and use script_file()"
+    for path in sorted(folder.rglob("*.sh")):
+        text = path.read_text().strip()
+        if not any(text in whole for whole in scripts.values()):
+            yield f"{path.relative_to(folder)}: is not part of any script"
 
 
 def shellcheck(scripts: Mapping[str, Script]) -> Iterator[str]:
@@ -118,7 +145,7 @@ def shellcheck(scripts: Mapping[str, Script]) -> Iterator[str]:
 def main(parts: list[str]) -> int:
     scripts = {name: text for name, text in all_scripts().items() if any(p in name for p in parts or [""])}
     problems = [*wrong_tools(scripts), *unsafe_commands(scripts), *shellcheck(scripts)]
-    problems += [] if parts else unchecked_scripts()
+    problems += [] if parts else [*unchecked_scripts(), *misplaced_scripts(scripts)]
     print(*problems, f"{len(scripts)} scripts, {len(problems)} problems", sep="\n")
     return 1 if problems else 0
 

@@ -5,7 +5,7 @@ import shutil
 import pytest
 
 from etcdtui.providers.script import Script
-from tests.lint.scripts import shellcheck, unsafe_commands, wrong_tools
+from tests.lint.scripts import misplaced_scripts, shellcheck, unsafe_commands, wrong_tools
 from tests.lint.shell_words import programs
 
 
@@ -58,3 +58,13 @@ def test_only_ci_requires_shellcheck(monkeypatch, tmp_path, ci, problems):
     monkeypatch.setenv("PATH", str(tmp_path))
     monkeypatch.setenv("CI", ci)
     assert len(list(shellcheck({}))) == problems
+
+
+def test_long_literals_and_unused_files_are_rejected(tmp_path):
+    long, short = "echo {x}\n" * 10, "echo\n" * 9
+    lines = [f"A = Script(f{long!r})", f"B = {long!r}", f"C = Script(B, {short!r})", f"UNIT = {long!r}"]
+    (tmp_path / "a.py").write_text("\n".join(lines))
+    (tmp_path / "used.sh").write_text("cat\n")
+    (tmp_path / "unused.sh").write_text("tac\n")
+    problems = misplaced_scripts({"s": Script("set -e\ncat\n")}, tmp_path)
+    assert [problem.partition(": ")[0] for problem in problems] == ["a.py:1", "a.py:2", "unused.sh"]

@@ -15,46 +15,11 @@ from etcdtui.model.observed.evidence import Address, FileStatus, NodeEvidence
 from etcdtui.model.state.advertised import parse_ip
 from etcdtui.providers.inspection import TIMEOUT, NodeAccess
 from etcdtui.providers.inspection.surroundings import SURROUNDINGS, parse_surroundings
-from etcdtui.providers.script import Script, script
+from etcdtui.providers.script import Script, script, script_file
 
 _SCRIPT = Script(
     SURROUNDINGS,
-    r"""
-pid=$1 cwd=$2 place=$3 unit=$4; shift 4; PATH=$PATH:/sbin:/usr/sbin
-exec 2>/dev/null
-date '+clock %s %z'
-grep '^btime ' /proc/stat
-{ ip -o addr | awk '{ print $4 }' | grep . || hostname -I || hostname -i; } | sed 's/^/address /'
-cat "/proc/${pid:-self}/net/tcp" "/proc/${pid:-self}/net/tcp6" | awk '$4 == "0A" { print "socket", $2 }'
-if [ -n "$pid" ]; then
-    stat -c 'account %U %u' "/proc/$pid"; of_process "$pid"; of_use "$pid"
-    echo "ticks $(sed 's/.*) //' "/proc/$pid/stat" | awk '{ print $20 }')"
-fi
-# A command in a pod has the variables, the limits and the cgroup of its container.
-[ "$place" != pod ] || of_process $$
-of_host "$unit"
-[ -n "$pid" ] || [ "$place" = pod ] || of_listeners
-root='' mounts=/proc/self/mountinfo
-[ "$place" != container ] || root=/proc/$pid/root mounts=/proc/$pid/mountinfo
-[ -z "$cwd" ] || cd -- "$cwd" || cwd=''
-while [ $# != 0 ]; do
-    word=$1; shift
-    case $word in
-    directory=/*) (of_directory "$mounts" "$root" "${word#*=}");;
-    source=*) of_source "${word#*=}";;
-    --) break;;
-    esac
-done
-for file; do
-    case $file in /*) ;; *) [ -n "$cwd" ] || continue;; esac
-    case $file in */\*) set -- "${file%/*}"/*.wal;; *) set -- "$file";; esac
-    LC_ALL=C stat -L -c 'file %f %s %U %u %G %g %z %n' -- "$@" 2>&1 | while IFS= read -r line; do
-        case $line in 'file '*) ;; stat:*': No such file'*) line="missing $file";; esac
-        printf '%s\n' "$line"
-    done
-done
-stat -c finished /
-""",
+    script_file(__name__, "node.sh"),
     needs="awk cat date grep ls sed stat wc",
     optional="hostname ip",
 )

@@ -24,7 +24,7 @@ from etcdtui.providers.offline.archive import MOVE, PART, SHELF, Archive, NodeDa
 from etcdtui.providers.offline.data_dir import DataFiles, StoredData, inspect_survivor
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.preludes import BECOME, LIKE
-from etcdtui.providers.script import Script, script
+from etcdtui.providers.script import Script, script, script_file
 
 READY = "ready to serve client requests"
 """The message that etcd logs once it has applied its own first entry, and so all earlier entries."""
@@ -162,66 +162,8 @@ as_owner() {
 SCRIPT = Script(
     MOVE,
     AS_OWNER,
-    r"""
-set -e
-data=${1:?} archive=${2:?} copied=$3 applies=$4 etcd=$5 tool=$6 flags=$7; shift 7
-seconds=$1 wal=$2 offset=$3 record=$4; shift 4
-! exists "$data/member" || exit 0
-like=$archive/member # the account that etcd runs as
-as_owner "$like"
-if [ ! -d "$data" ]; then mkdir -m 700 -- "$data"; own_like "$like" "$data"; label_like "$like" "$data"; fi
-for left in "$data"/PART.*; do
-    kill -0 "${left##*.}" 2>/dev/null || rm -rf -- "$left"
-done
-work=$data/PART.$$ pid=''
-end() {
-    [ -n "$pid" ] || return 0
-    kill "$pid" 2>/dev/null || :
-    wait "$pid" 2>/dev/null || :
-    pid=''
-}
-trap 'end; rm -rf -- "$work"' EXIT
-trap 'exit 1' HUP INT TERM
-mkdir -m 700 -- "$work"
-own_like "$like" "$work"
-failed() { tail -n 40 -- "$work/log" >&2; exit 1; }
-alone() {
-    ln -sf -- "$etcd" "$work/alone"
-    ln -sfn -- "$1" "$work/data"
-    eval "set -- $flags"
-    (cd -- "$work" && exec $as env -i "PATH=$PATH" ./alone "$@" --force-new-cluster) >"$work/log" 2>&1 &
-    pid=$! n=0
-    until grep -q 'READY' "$work/log"; do
-        n=$((n + 1))
-        kill -0 "$pid" 2>/dev/null && [ $n -lt $((seconds * 10)) ] || failed
-        sleep 0.1
-    done
-    end
-}
-from=$archive
-chown -- "$owner:$group" "$archive"
-if [ "$applies" = 1 ]; then
-    if [ "$copied" = 1 ]; then
-        from=$work/copy
-        mkdir -m 700 -- "$from"
-        cp -a --reflink=auto -- "$archive/member" "$from/member"
-        chown -- "$owner:$group" "$from"
-    fi
-    $as sh -c 'COMMIT' sh "$from" "$wal" "$offset" "$record"
-    alone "$from"
-fi
-if [ -n "$tool" ]; then
-    $as env -i "PATH=$PATH" ETCDCTL_API=3 "$tool" snapshot restore "$from/member/snap/db" \
-        --skip-hash-check --data-dir "$work/new" "$@" >"$work/log" 2>&1 || failed
-    from=$work/new
-    alone "$from"
-fi
-label_like "$like" "$from/member"
-synced -f -- "$from"
-move "$from" "$data"
-""".replace("PART", PART)
-    .replace("READY", READY)
-    .replace("COMMIT", COMMIT.splitlines()[-1]),
+    f"part={PART} ready='{READY}' commit='{COMMIT.splitlines()[-1]}'",
+    script_file(__name__, "sole_member.sh"),
     needs="cp dd env grep ln sleep tail",
 )
 """Creates the data of a single-member cluster from archived data.

@@ -12,7 +12,7 @@ from etcdtui.etcd.errors import exit_reason
 from etcdtui.model.settings.effective import Launch
 from etcdtui.model.settings.setting import Changes
 from etcdtui.model.settings.trial import isolated
-from etcdtui.providers.script import Script
+from etcdtui.providers.script import Script, script_file
 
 TIMEOUT = 60.0
 SHELL = Script('env -i "PATH=$PATH" sh', needs="env")
@@ -22,27 +22,8 @@ LOW_MEMORY = "the container is too close to its memory limit for a second etcd"
 # The trial must not fill the member's disk or get its container killed; page cache can be reclaimed.
 # With another name, no console mistakes the process for a member.
 _SCRIPT = Script(
-    f"""
-: "${{work:?}}" "${{etcd:?}}" "${{config?}}"
-g=/sys/fs/cgroup
-limit=$(cat $g/memory.max $g/memory/memory.limit_in_bytes 2>/dev/null)
-used=$(cat $g/memory.stat $g/memory/memory.stat 2>/dev/null | sed -nE 's/^(anon|total_rss) //p')
-if [ "$limit" -lt $((used + 64000000)) ] 2>/dev/null; then echo '{LOW_MEMORY}'; exit; fi
-# shellcheck disable=SC2004 # dash evaluates no expression in a variable
-free=$(stat -f -c '%a * %S' /tmp) && [ $(($free)) -lt 200000000 ] && echo '/tmp is nearly full' && exit
-mkdir -m 700 "$work" || exit
-trap 'kill -9 $pid 2>/dev/null; wait; rm -rf "$work"' EXIT
-trap exit HUP INT TERM PIPE
-ln -s "$(command -v "$etcd")" "$work/trial" && printf %s "$config" >"$work/config" || exit
-"$work/trial" "$@" >"$work/out.log" 2>&1 </dev/null &
-pid=$! n=0
-while kill -0 $pid 2>/dev/null && [ $((n += 1)) -lt 300 ]; do
-    ! grep -sqE '{_SERVING}|request is too large' "$work"/*.log || n=300
-    sleep 0.1
-done
-if kill -0 $pid 2>/dev/null; then echo running; else wait $pid; echo "exit status $?"; pid=; fi
-for log in "$work"/*.log; do head -n 400 "$log"; done
-""",
+    f"low_memory='{LOW_MEMORY}' serving='{_SERVING}'",
+    script_file(__name__, "trial_start.sh"),
     needs="cat grep head ln mkdir rm sed sleep stat",
 )
 _LIMIT_OF_TRIAL = re.compile(

@@ -10,8 +10,8 @@ from collections.abc import Mapping
 
 import pytest
 
-from etcdtui.providers.ssh.host.detect.probe import PROBE, parse_probe, probe_arguments
-from etcdtui.providers.ssh.host.detect.survey import SURVEY
+from etcdtui.providers.ssh.host.detect.probe import parse_probe, probe_arguments
+from etcdtui.providers.ssh.host.detect.survey import FULL_PROBE
 from etcdtui.providers.ssh.host.detect.unit import Start, start_of
 from tests.labs.hosts.lab import Lab
 
@@ -156,7 +156,7 @@ def test_units_are_parsed_like_systemd(hosts: Lab) -> None:
         seen = ""
         for first in range(0, every, 4):
             numbers = " ".join(str(number) for number in range(first, min(first + 4, every)))
-            seen += machine.run("sh", "-c", _PROBE_ALL, "sh", numbers, FOLDER, PROBE + SURVEY, properties)
+            seen += machine.run("sh", "-c", _PROBE_ALL, "sh", numbers, FOLDER, FULL_PROBE, properties)
         for line in seen.splitlines():
             which, message, probed = line.split(" ")
             variables, *argv = b64decode(message).decode().split("\n")[:-1]

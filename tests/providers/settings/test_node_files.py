@@ -15,11 +15,9 @@ import pytest
 
 from etcdtui.errors import NodeError
 from etcdtui.providers.local.reconfigure import LocalFiles
-from etcdtui.providers.script import Script
 from etcdtui.providers.ssh.capabilities import SshSettings
-from etcdtui.providers.ssh.host.files import NOTE, UNDO_FILES, WRITE, Files, InstallRecord
+from etcdtui.providers.ssh.host.files import UNDO_FILES, WRITE, Files, InstallRecord
 from etcdtui.providers.ssh.host.service import static_pod
-from etcdtui.providers.ssh.host.writer import WRITER
 
 KEY = b"-----BEGIN PRIVATE KEY-----\n\x00\xff"
 
@@ -32,7 +30,7 @@ def run(argv, stdin=b"", cut=None, timeout=None):
 
 
 def write(record, path, backup=""):
-    return record.script(Script(NOTE, WRITER, WRITE), str(path), "3", "644", "", backup, stdin=b"new")
+    return record.script(WRITE, str(path), "3", "644", "", backup, stdin=b"new")
 
 
 def on_host(directory, cut=None):

@@ -25,7 +25,7 @@ from etcdtui.providers.certs.parse import describe, load, trust_anchor
 from etcdtui.providers.certs.store import PkiStore
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.preludes import EXISTS
-from etcdtui.providers.script import Script, script
+from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.setup import bootstrap
 from etcdtui.providers.ssh.connection.shell import HostCommand
 from etcdtui.providers.ssh.host.detect.detection import DetectedService, ServiceManager
@@ -175,27 +175,7 @@ rm -rf -- "$1" && echo "deleted $1"
 )
 # Removes only files that contain the "written by etcdtui" header.
 _REMOVE_FILES = Script(
-    r"""
-unit=$1 config=$2 tls=$3 record=$4 pid=$5
-for file in "$unit" "$config"; do
-    [ -n "$file" ] || continue
-    if grep -q 'ritten by etcdtui' "$file" 2>/dev/null; then
-        rm -f -- "$file" && echo "removed $file"
-        [ "$file" = "$config" ] && [ -d "$tls" ] && rm -rf -- "$tls" && echo "removed $tls"
-        rmdir -- "$(dirname "$tls")" 2>/dev/null
-    fi
-    # Also delete the backup copies that later changes made.
-    for was in "$file".before-*; do
-        grep -q 'ritten by etcdtui' "$was" 2>/dev/null && rm -f -- "$was" && echo "removed $was"
-    done
-done
-rm -f -- "$record"
-[ -z "$pid" ] || rm -f -- "$pid"
-[ -z "$unit" ] || systemctl daemon-reload
-:
-""",
-    needs="dirname grep rm rmdir",
-    optional="systemctl",
+    script_file(__name__, "remove_files.sh"), needs="dirname grep rm rmdir", optional="systemctl"
 )
 # systemd 219 (CentOS 7) does not support `disable --now`.
 _DISABLE = Script(

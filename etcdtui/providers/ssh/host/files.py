@@ -15,7 +15,7 @@ from etcdtui.model.state.space import time_for
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.providers.preludes import LIKE
 from etcdtui.providers.progress import report_progress
-from etcdtui.providers.script import Script, script
+from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.settings.node_files import MIN_FREE_BYTES, mode_of_new_file
 from etcdtui.providers.ssh.connection.result import CommandResult
 from etcdtui.providers.ssh.connection.shell import HostCommand, checked
@@ -83,7 +83,7 @@ class Files:
         """
         record, data = InstallRecord(self.host, "", self.run), text.encode()
         args = [path, str(len(data)), f"{mode:o}", owner, f"before-{stamp()}"]
-        record.script(_WRITE, *args, about=path, stdin=data, timeout=MOVE_TIMEOUT)
+        record.script(WRITE, *args, about=path, stdin=data, timeout=MOVE_TIMEOUT)
 
     def read(self, path: str) -> bytes | None:
         """Return the content of a file, or None if it does not exist."""
@@ -165,151 +165,22 @@ class Files:
 
 Run = Callable[..., CommandResult]
 
-NOTE = Script(
-    r"""
-record=$1; shift
-noted() { [ -n "$record" ] && grep -qxF -- "$*" "$record" 2>/dev/null; }
-note() {
-    [ -n "$record" ] || return 0
-    made=''; at=$(dirname "$record")
-    while [ ! -d "$at" ]; do made="dir $at
-$made"; at=$(dirname "$at"); done
-    mkdir -p "$(dirname "$record")"
-    [ -z "$made" ] || printf '%s' "$made" >> "$record"
-    noted "$*" && return 0
-    printf '%s\n' "$*" >> "$record"
-    sync "$record" 2>/dev/null || sync
-}
-folders() {
-    [ ! -d "$1" ] || return 0
-    folders "$(dirname "$1")"
-    note dir "$1"
-    mkdir -p "$1"
-}
-""",
-    needs="dirname grep mkdir sync",
-)
+NOTE = Script(script_file(__name__, "files_note.sh"), needs="dirname grep mkdir sync")
 """Shell prelude for scripts whose first argument is the install record's path (empty to record nothing).
 
 Paths must not contain spaces.
 """
 
 # The content is passed on stdin so that private keys never appear in a command line.
-WRITE = r"""
-set -e
-path=$1 size=$2 mode=$3 owner=$4 backup=$5
-file=$(real "$path"); part=$file.etcdtui-part
-# Another account could point its own symlink at any file, and so become the owner of that file.
-if [ -n "$owner" ] && [ -L "$path" ]; then
-    case $(stat -c %u -- "$path") in
-    0 | "$(id -u)" | "$(stat -c %u -- "$file" 2>/dev/null)") ;;
-    *) fail "it is another account's symlink to $file: remove it, or run chown -h root on it";;
-    esac
-fi
-folders "$(dirname "$path")"
-[ -e "$file" ] || note file "$path"
-trap 'rm -f -- "$part"' EXIT
-stage "$file" "$size" "$mode" "$owner"
-if [ -e "$file" ] && cmp -s "$file" "$part"; then echo same; exit 0; fi
-if [ -e "$file" ] && [ -n "$backup" ]; then
-    [ -e "$file.$backup" ] || back_up "$file" "$file.$backup"
-elif [ -n "$record" ] && [ -e "$file" ] && ! noted file "$path" && ! noted was "$path"; then
-    back_up "$file" "$file.before"
-    note was "$path"
-fi
-commit "$part" "$file"
-echo written
-"""
-_WRITE = Script(NOTE, WRITER, WRITE, optional="cmp")
+WRITE = Script(NOTE, WRITER, script_file(__name__, "files_write.sh"), optional="cmp")
 _HAS = Script(NOTE, '! noted "$1" || echo yes')
 _ADD = Script(NOTE, 'set -e; note "$1"')
-UNDO = Script(
-    r"""
-set -e
-record=$1; shift
-[ -e "$record" ] || { echo "no unfinished bootstrap is recorded"; exit 0; }
-noted() { grep -qxF -- "$*" "$record" 2>/dev/null; }
-drop() {
-    grep -vxF -- "$*" "$record" > "$record.part" || [ $? = 1 ]
-    mv -f "$record.part" "$record"
-}
-finish() {
-    ! grep -qv '^dir ' "$record" || return 0
-    made=$(sed -n 's/^dir //p' "$record" | tac)
-    rm -f -- "$record"
-    for folder in $made; do rmdir -- "$folder" 2>/dev/null || :; done
-}
-aside() {
-    to=${1:?}.undone.$(date -u +%Y%m%dT%H%M%SZ)
-    mv -T -- "$1" "$to"
-    echo "data moved to $to"
-}
-""",
-    needs="date grep mv rm rmdir sed tac",
-)
+UNDO = Script(script_file(__name__, "files_undo.sh"), needs="date grep mv rm rmdir sed tac")
 UNDO_FILES = Script(
-    UNDO,
-    WRITER,
-    r"""
-unit=$1; shift
-if [ -n "$unit" ] && noted "file $unit" && [ -e "$unit" ]; then
-    systemctl disable --quiet "$(basename "$unit")" || :
-    systemctl stop "$(basename "$unit")" || :
-fi
-for file in "$@"; do
-    target=$(real "$file")
-    if noted "file $file"; then
-        [ ! -e "$file" ] || { rm -f -- "$target"; echo "removed $file"; }
-        drop "file $file"
-    fi
-    if noted "was $file"; then
-        [ ! -e "$target.before" ] || { commit "$target.before" "$target"; echo "$file is as it was"; }
-        drop "was $file"
-    fi
-done
-[ -z "$unit" ] || systemctl daemon-reload
-finish
-""",
-    needs="basename",
-    optional="systemctl",
+    UNDO, WRITER, script_file(__name__, "undo_files.sh"), needs="basename", optional="systemctl"
 )
-UNDO_DATA = Script(
-    UNDO,
-    LIKE,
-    r"""
-data=${1:?}
-if noted "data $data"; then
-    if [ -d "$data" ]; then rmdir -- "$data" 2>/dev/null && echo "removed $data" || aside "$data"; fi
-    drop "data $data"
-    rm -f -- "$data.pid"
-elif noted "held $data"; then
-    if [ -d "$data" ] && [ -n "$(ls -A "$data" | head -n 1)" ]; then
-        aside "$data"
-        mkdir -m 700 -- "$data"; own_like "$to" "$data"; label_like "$to" "$data"
-    fi
-    drop "held $data"
-    rm -f -- "$data.pid"
-fi
-finish
-""",
-    needs="head ls mkdir",
-)
-UNDO_LINK = Script(
-    UNDO,
-    r"""
-link=$1 target=$2
-was=$(sed -n "s|^link $link ||p" "$record" | head -n 1)
-if [ -n "$was" ]; then
-    if [ "$(readlink "$link")" = "$target" ]; then
-        if [ "$was" = - ]; then rm -f -- "$link"; echo "removed $link"
-        else ln -sfn -- "$was" "$link.$$" && mv -T -- "$link.$$" "$link"; echo "$link points to $was"; fi
-    fi
-    drop "link $link $was"
-fi
-finish
-""",
-    needs="head ln readlink",
-)
+UNDO_DATA = Script(UNDO, LIKE, script_file(__name__, "files_undo_data.sh"), needs="head ls mkdir")
+UNDO_LINK = Script(UNDO, script_file(__name__, "files_undo_link.sh"), needs="head ln readlink")
 _DROP = Script(UNDO, 'drop "$1"; finish')
 
 

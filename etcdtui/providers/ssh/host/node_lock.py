@@ -9,7 +9,7 @@ from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from etcdtui.errors import NodeError, NodesLocked, ProviderError
-from etcdtui.providers.script import Script, script
+from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.ssh.host.detect.detection import ServiceManager
 
 if TYPE_CHECKING:
@@ -19,32 +19,7 @@ if TYPE_CHECKING:
 TIMEOUT = 8.0
 """Timeout in seconds for a host to report the state of its lock."""
 _SCRIPT = Script(
-    r"""
-if [ "$(id -u)" = 0 ]; then dir=/run/etcdtui; else dir=${HOME:?}/.local/state/etcdtui; fi
-lock=$dir/$3.lock
-[ "$1" != look ] || [ -e "$lock" ] || { echo free; exit; }
-command -v flock > /dev/null || { echo "there is no flock" >&2; exit 1; }
-umask 077
-mkdir -p "$dir" && exec 9>> "$lock" || exit 1
-# This plan may already hold the lock, if the profile lists the host under two names.
-for _ in 1 2 3 4 5; do
-    flock -n 9 && break
-    [ "$(sed -n 2p "$lock")" != "$2" ] || { echo ours; exit; }
-    sleep 0.1
-done
-if [ "$1" = force ] && ! flock -n 9; then
-    pid=$(sed -n 1p "$lock")
-    [ "$(readlink "/proc/$pid/fd/9")" != "$lock" ] || kill "$pid"
-    n=0; until flock -n 9 || [ $((n += 1)) -gt 50 ]; do sleep 0.1; done # BusyBox has no -w
-fi
-flock -n 9 || { echo taken; sed -n 2p "$lock"; exit; }
-[ "$1" != look ] || { echo free; exit; }
-printf '%s\n%s\n' "$$" "$2" > "$lock"
-echo held
-exec cat > /dev/null
-""",
-    needs="cat id mkdir readlink sed sleep",
-    optional="flock",
+    script_file(__name__, "node_lock.sh"), needs="cat id mkdir readlink sed sleep", optional="flock"
 )
 
 

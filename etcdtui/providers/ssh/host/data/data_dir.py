@@ -27,7 +27,7 @@ from etcdtui.providers.offline.data_dir import Disk, ShellFiles, StoredData, ins
 from etcdtui.providers.offline.sole_member import RecoverableData, RecoveryTools
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.preludes import EXISTS, LIKE
-from etcdtui.providers.script import Script, script
+from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.settings.node_config import settings_or_unknown
 from etcdtui.providers.ssh.connection.shell import checked
 from etcdtui.providers.ssh.host.detect.detection import ServiceManager
@@ -46,35 +46,7 @@ DEFAULT_TOKEN = "etcd-cluster"  # noqa: S105  # etcd's default --initial-cluster
 _LOCATION_TTL = 3.0
 """Seconds for which the location of the data is cached. A plan asks for it several times."""
 # Prints the real path, whether it is a mount point, and the archives that older versions put next to a link.
-_LOCATE = Script(
-    EXISTS,
-    r"""
-set -e; data=${1:?} rest='' links=0 mount=''
-# The end of the path may not exist, and BusyBox has no `readlink -m`.
-until [ -e "$data" ]; do
-    if [ -L "$data" ]; then
-        [ $((links += 1)) -le 40 ] || { echo "$1: too many levels of symlinks" >&2; exit 1; }
-        link=$(readlink -- "$data")
-        case $link in /*) data=$link;; *) data=${data%/*}/$link;; esac
-    elif ! exists "$data"; then
-        rest=/${data##*/}$rest data=${data%/*}
-        data=${data:-/}
-    fi
-done
-data=$(readlink -f -- "$data")
-data=${data%/}$rest
-if [ -d "$data" ]; then
-    own=$(stat -c %d -- "$data"); above=$(stat -c %d -- "${data%/*}/")
-    [ "$own" = "$above" ] || mount=1
-fi
-printf '%s\0' "$data" "$mount"
-for old in "$1".shelf-*; do
-    exists "$old/member" || continue
-    [ -z "$mount" ] && [ "$old" -ef "$data${old#"$1"}" ] || printf '%s\0' "$old"
-done
-""",
-    needs="readlink stat",
-)
+_LOCATE = Script(EXISTS, script_file(__name__, "data_dir_locate.sh"), needs="readlink stat")
 _ROOM = Script(
     EXISTS,
     """

@@ -13,7 +13,7 @@ from etcdtui.model.observed.mounts import MissingMount, NodeStorage, refuse_miss
 from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.model.unknown import PRESENT
 from etcdtui.providers.preludes import LISTABLE
-from etcdtui.providers.script import Script, script
+from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.ssh.connection.shell import checked
 from etcdtui.providers.ssh.host.detect.supervision import SUPERVISORS
 from etcdtui.providers.ssh.host.host import Host
@@ -21,52 +21,9 @@ from etcdtui.providers.ssh.host.host import Host
 FSTAB = "/etc/fstab"
 UNIT_DIRECTORIES = ("/etc/systemd/system", "/run/systemd/system", "/usr/local/lib/systemd/system")
 """Highest precedence first. The operating system's own units, such as tmp.mount, are no data disks."""
-_TABLES = Script(
-    LISTABLE,
-    r"""
-fstab=$1 service=$2 wal=$3 database=$4; shift 4
-cut -d ' ' -f 1,2,5 /proc/self/mountinfo | sed 's/^/mounted /'
-! exists "$fstab" || sed 's/^/fstab /' "$fstab" || exit; echo
-for folder; do
-    for file in "$folder"/*.mount; do
-        [ -e "$file" ] || continue
-        printf 'unit %s\n' "$file"; sed 's/^/setting /' "$file" || exit; echo
-    done
-    for link in "$folder"/*.wants/*.mount "$folder"/*.requires/*.mount; do
-        [ ! -L "$link" ] || printf 'enabled %s\n' "${link##*/}"
-    done
-done
-[ -z "$service" ] || systemctl show -p RequiresMountsFor -- "$service" | sed 's/^[^=]*=/needs /'
-set -- "$wal"/*.wal
-if state=$(exec 2>&1; listable "$wal"; exists "$1" && exists "$database" && echo present || echo absent)
-then printf 'data %s\n' "$state"
-else printf 'unread %s\n' "${state%%[[:cntrl:]]*}"; fi
-""",
-    needs="cut sed",
-    optional="systemctl",
-)
+_TABLES = Script(LISTABLE, script_file(__name__, "mounts_tables.sh"), needs="cut sed", optional="systemctl")
 # `readlink -f` fails if a link's target is on the missing disk, and BusyBox has no `readlink -m`.
-_RESOLVE = Script(
-    r"""
-for path; do
-    rest=$path real='' links=0
-    while [ -n "$rest" ]; do
-        part=${rest%%/*}
-        case $rest in */*) rest=${rest#*/};; *) rest='';; esac
-        case $part in '' | .) continue;; ..) real=${real%/*}; continue;; esac
-        if [ -L "$real/$part" ] && [ $((links += 1)) -le 40 ]; then
-            target=$(readlink "$real/$part") || exit
-            rest=$target/$rest
-            case $target in /*) real='';; esac
-        else
-            real=$real/$part
-        fi
-    done
-    printf '%s\0%s\0' "${real:-/}" "$(stat -L -c %d:%i "$path" 2>/dev/null)"
-done
-""",
-    needs="readlink stat",
-)
+_RESOLVE = Script(script_file(__name__, "mounts_resolve.sh"), needs="readlink stat")
 _ON_DEMAND = frozenset({"noauto", "x-systemd.automount"})
 _Run = Callable[[Sequence[str]], str]
 

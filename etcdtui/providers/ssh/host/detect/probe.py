@@ -10,7 +10,7 @@ from pathlib import PurePosixPath
 from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.model.settings.environment import parse_variables
 from etcdtui.providers.preludes import EXISTS
-from etcdtui.providers.script import Script
+from etcdtui.providers.script import Script, script_file
 from etcdtui.providers.ssh.host.detect.shell_command import SHELLS, may_start_etcd
 from etcdtui.providers.ssh.host.detect.unit import shown_commands
 
@@ -35,63 +35,7 @@ arguments() { # CMDLINE...: prints "FILE:ARGUMENT" lines
 )
 # This runs every second, so it starts a small, fixed number of processes and avoids the slow pgrep.
 PROBE = Script(
-    ARGUMENTS,
-    EXISTS,
-    r"""
-unit=$1 manifest=$2 pidfile=$3 deep=$4 data=$6 wal=$8 path=$9 known=${10}
-# Omit values with control characters, because a line break in a path could forge further output.
-line() { case $2 in *[[:cntrl:]]*) echo "$1";; *) printf '%s %s\n' "$1" "$2";; esac; }
-about='' commands='' processes='' shown=''
-[ -r /proc/1/comm ] || echo hidepid
-# grep also fails if a process exits, so only the match in its last input shows that it has worked.
-# shellcheck disable=SC2013
-for p in $(echo etcd | grep -lxE 'etcd|k3s-server' /proc/[0-9]*/comm - 2>/dev/null); do
-    case $p in /proc/*) ;; *) echo searched; break;; esac
-    p=${p#/proc/} p=${p%/comm}
-    [ -e "/proc/$p/cmdline" ] || continue
-    processes="$processes $p" commands="$commands /proc/$p/cmdline"
-    about="$about /proc/$p/status /proc/$p/cgroup"
-    printf 'proc %s\n' "$p"
-done
-# shellcheck disable=SC2086
-if [ -n "$about" ]; then
-    grep -aE '^(Name|State|Uid|PPid):|^[0-9]+:[[:print:]]*$' $about /proc/1/cgroup 2>/dev/null
-    arguments $commands
-fi
-if [ -n "$unit" ]; then
-    # shellcheck disable=SC2086
-    shown=$(systemctl show $5 -- "$unit" 2>/dev/null)
-    set -f; IFS='
-'
-    for property in $shown; do printf 'unit %s\n' "$property"; done
-    set +f; unset IFS
-fi
-if [ -n "$manifest" ]; then
-    if [ -e "$manifest" ]; then echo 'manifest present'
-    elif [ -e "$7" ]; then echo 'manifest aside'
-    elif is_absent "$manifest"; then echo 'manifest absent'
-    else echo 'manifest hidden'; fi
-fi
-if [ -r "$pidfile" ]; then read -r first < "$pidfile"; printf 'pidfile %s\n' "$first"
-elif [ -n "$pidfile" ] && ! is_absent "$pidfile"; then echo 'pidfile hidden'; fi
-if [ -n "$data" ]; then
-    if [ -d "$data" ]; then echo 'data present'
-        [ "$deep" = 0 ] || stat -c 'owner %u' -- "$data" 2>/dev/null
-    elif [ -x "$(dirname "$data")" ] && is_absent "$data/"; then echo 'data absent'
-    else echo 'data hidden'; fi
-    for place in "$data" "$wal"; do
-        [ -n "$place" ] || continue
-        # If the directory is not accessible, measure its parent instead, unless it is a mount point.
-        until stat -f -c 'space %a %b %S' -- "$place" 2>/dev/null; do
-            [ "$place" != / ] && ! grep -qF " $place " /proc/mounts || break
-            place=$(dirname "$place") || break
-        done
-    done
-fi
-:
-""",
-    needs="dirname stat",
-    optional="systemctl",
+    ARGUMENTS, EXISTS, script_file(__name__, "probe.sh"), needs="dirname stat", optional="systemctl"
 )
 
 

@@ -9,9 +9,10 @@ import base64
 import shlex
 from collections.abc import Collection, Iterable, Mapping
 
-from etcdtui.providers.script import Script, script
+from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.ssh.connection.shell import HostCommand, Shell
-from etcdtui.providers.ssh.host.files import NOTE, WRITE
+from etcdtui.providers.ssh.host import files
+from etcdtui.providers.ssh.host.files import NOTE
 from etcdtui.providers.ssh.host.writer import WRITER
 
 INSTALL_TIMEOUT = 180.0
@@ -20,25 +21,7 @@ Item = tuple[str, ...]
 """One line of the script. It can be repeated, and it prints a line if it changes something."""
 
 _FUNCTIONS = {
-    "account": r"""
-account() (
-    user=$1 group=$2 shell=$3 home=$4
-    PATH=$PATH:/usr/sbin:/sbin
-    add_group() {
-        if getent group "$1" >/dev/null; then :
-        elif command -v groupadd >/dev/null; then groupadd -r "$1"
-        else addgroup -S "$1"; fi
-    }
-    if ! id "$user" >/dev/null 2>&1; then
-        add_group "$user"
-        if command -v useradd >/dev/null; then
-            useradd -r -M -g "$user" -s "$shell" ${home:+-d "$home"} "$user"
-        else adduser -S -D -H -G "$user" -s "$shell" ${home:+-h "$home"} "$user"; fi
-        echo "made account $user"
-    fi
-    [ -z "$group" ] || add_group "$group"
-)
-""",
+    "account": script_file(__name__, "installer_account.sh"),
     "directory": r"""
 directory() {
     [ ! -d "$1" ] || return 0
@@ -47,21 +30,7 @@ directory() {
     echo "made $1"
 }
 """,
-    "data_directory": r"""
-data_directory() {
-    if [ ! -d "$1" ]; then
-        folders "$(dirname "$1")"
-        note data "$1"
-        mkdir -p "$1"
-        PATH=$PATH:/usr/sbin:/sbin restorecon -- "$1" 2>/dev/null || :
-        echo "made $1"
-    elif ! noted data "$1" && [ -z "$(ls -A "$1" | head -n 1)" ]; then
-        note held "$1"
-    fi
-    chmod 700 "$1"
-    [ -z "$2" ] || chown "$2:" "$1"
-}
-""",
+    "data_directory": script_file(__name__, "installer_data_directory.sh"),
     "binary": r"""
 binary() (
     upload=$1 part=${2:?}.part
@@ -74,7 +43,7 @@ binary() (
 """,
     # Standard input has a line "HOW BYTES BASE64 end" for each file. So no private key is in a command line,
     # and the command can be reviewed before the certificates are issued.
-    "put": f"{WRITER}write_file() ({WRITE})"
+    "put": f"{WRITER}write_file() ({script_file(files.__name__, 'files_write.sh')})"
     + r"""
 put() (
     path=$1

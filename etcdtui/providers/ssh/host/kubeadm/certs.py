@@ -12,7 +12,7 @@ from etcdtui.polling import attempts
 from etcdtui.providers.certs.kubeadm import KUBELET, KubeadmFile, KubeadmPki
 from etcdtui.providers.certs.parse import load
 from etcdtui.providers.operation import Operation
-from etcdtui.providers.script import Script, script
+from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.ssh.connection.shell import checked
 from etcdtui.providers.ssh.host.files import Files
 from etcdtui.providers.ssh.host.kubeadm.files import KUBEADM_FILES, KUBECONFIG_FIELD, parse_pki
@@ -27,23 +27,7 @@ _PRELUDE = Script(
     "set -e",
     WRITER,
     KUBECONFIG_FIELD,
-    r"""
-admin_kubectl() { kubectl --kubeconfig "$etc/admin.conf" --request-timeout=5s get --raw "$1"; }
-replace() { to=$(real "$1") || exit; stage "${to:?}" '' 600; commit "$to.etcdtui-part" "$to"; }
-swap() { # OLD NEW FILE: prints the kubeconfig FILE with the credentials of NEW instead of those of OLD
-    awk 'FNR == 1 { part++ }
-        $1 ~ /^client-(certificate|key)-data:$/ {
-            value = $2; gsub(/["\047\r]/, "", value)
-            if (part < 3) { if (!((part, $1) in seen)) seen[part, $1] = value }
-            else if (value == seen[1, $1]) sub(/:.*/, ": " seen[2, $1])
-        }
-        part == 3' "$@"
-}
-quietly() { # kubeadm's last line of an error only says how to get a stack trace
-    "$@" 2> "$work/errors" || fail "$(grep -v '^To see the stack trace' "$work/errors" | tail -n 1)"
-}
-work=$(mktemp -d "$etc/.etcdtui-XXXXXX") || exit; trap 'rm -rf -- "${work:?}"' EXIT
-""",
+    script_file(__name__, "certs_prelude.sh"),
     needs="grep mktemp rm tail",
     optional="kubectl",
 )

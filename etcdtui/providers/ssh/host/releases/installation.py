@@ -10,7 +10,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.polling import attempts
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.progress import report_progress
-from etcdtui.providers.script import Script, script
+from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.ssh.connection.shell import SAFELY, HostCommand, checked
 from etcdtui.providers.ssh.host.detect.detection import running_process
 from etcdtui.providers.ssh.host.detect.unit import environment_files
@@ -53,29 +53,7 @@ tail -c 2000 "$1/log" || :
     needs="cat grep tail",
 )
 # Arguments: the binary, its version, then units. Prints the pid, version and unit of each user of the binary.
-_USERS = Script(
-    SAFELY,
-    r"""
-program=$1 real=$(readlink -f -- "$1") current=$2; shift 2
-for process in $(grep -lsxF -e etcd -e "${program##*/}" /proc/[0-9]*/comm); do
-    process=${process%/comm} runs=$current
-    [ "$process/root" -ef / ] || continue
-    if [ ! "$process/exe" -ef "$real" ]; then
-        [ "$(readlink "$process/exe")" = "$real (deleted)" ] ||
-            [ "$(tr '\0' '\n' < "$process/cmdline" | head -n 1)" = "$program" ] || continue
-        # Any account may have started this file, so it is run as nobody.
-        runs=$(trusted() { false; }; version /proc/self/fd/9 9< "$process/exe")
-    fi
-    unit=$(sed -n 's|.*/\([^/]*\.service\)$|\1|p' "$process/cgroup" | head -n 1)
-    echo "${process#/proc/} $runs $unit"
-done
-for unit; do
-    case $(systemctl show -p ExecStart -- "$unit") in *"$program "*) echo "0  $unit";; esac
-done
-""",
-    needs="grep tr",
-    optional="systemctl",
-)
+_USERS = Script(SAFELY, script_file(__name__, "installation_users.sh"), needs="grep tr", optional="systemctl")
 
 
 class HostInstallation:

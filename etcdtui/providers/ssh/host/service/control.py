@@ -16,7 +16,7 @@ from etcdtui.model.cluster import RunState
 from etcdtui.polling import attempts
 from etcdtui.providers.base import STOP_TIMEOUT
 from etcdtui.providers.operation import Operation
-from etcdtui.providers.script import Script, script
+from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.ssh.connection.hop import Status
 from etcdtui.providers.ssh.connection.shell import HostCommand
 from etcdtui.providers.ssh.host.detect.detection import DetectedService, ServiceManager, is_configured
@@ -42,23 +42,7 @@ UNIT_START_TIMEOUT = 3600
 SUPERVISOR_TIMEOUT = 75.0
 """Timeout in seconds for commands of docker and other supervisors. A stop may take up to 60 seconds."""
 
-_SPAWN = Script(
-    """
-log=$1 pidfile=$2 folder=$3; shift 3
-umask 022 # sudo may have another one, with which the login account could not read the PID file
-[ -z "$folder" ] || cd -- "$folder" || exit 1
-while [ "$1" != -- ]; do export "${1?}"; shift; done; shift
-# Another console may have just started etcd. Do not overwrite its PID file.
-old=$( [ -n "$pidfile" ] && cat "$pidfile" 2>/dev/null )
-runs=$( [ -n "$old" ] && tr '\\0' '\\n' 2>/dev/null < "/proc/$old/cmdline" )
-if [ -n "$runs" ] && [ "$runs" = "$(printf '%s\\n' "$@")" ]; then echo "$old"; exit 0; fi
-nohup "$@" >> "${log:-/dev/null}" 2>&1 < /dev/null &
-pid=$!
-if [ -n "$pidfile" ]; then echo $pid > "$pidfile"; fi
-echo $pid
-""",
-    needs="cat nohup tr",
-)
+_SPAWN = Script(script_file(__name__, "control_spawn.sh"), needs="cat nohup tr")
 
 _STOP_UNIT_AND = Script('unit=$1; shift; systemctl stop --no-block "$unit" && "$@"', optional="systemctl")
 

@@ -21,7 +21,7 @@ from etcdtui.polling import attempts, wait_until
 from etcdtui.providers.certs.parse import load
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.progress import report_progress
-from etcdtui.providers.script import Script, script
+from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.ssh.connection.shell import HostCommand, checked
 from etcdtui.providers.ssh.host.detect.pod_name import POD_LOGS, PodName
 from etcdtui.providers.ssh.host.detect.probe import ARGUMENTS, Process, parse_probe
@@ -72,21 +72,7 @@ done
 )
 _KILL = Script('kill "$@"')
 _UNIT = Script(
-    r"""
-systemctl show -pLoadState -pActiveState -pSubState -pMainPID -pExecMainStartTimestampMonotonic kubelet
-read -r up _ < /proc/uptime; echo "Uptime=$up"; echo "Now=$(date +%s)"
-config=/var/lib/kubelet/config.yaml conf=/etc/kubernetes/kubelet.conf
-pid=$(systemctl show -pMainPID kubelet | cut -d= -f2)
-if [ -r $config ] && grep -q ^/ /proc/swaps && ! grep -q '^ *failSwapOn: *false' $config &&
-    ! grep -qa -e --fail-swap-on=false "/proc/$pid/cmdline"; then
-    echo Swap=on
-fi
-{ sed -n 's/^ *client-certificate-data: *//p' $conf | base64 -d
-  cat -- "$(sed -n 's/^ *client-certificate: *//p' $conf)"; } |
-    sed -n '/BEGIN CERTIFICATE/,/END CERTIFICATE/p'
-""",
-    needs="base64 cat cut date grep sed",
-    optional="systemctl",
+    script_file(__name__, "kubelet_unit.sh"), needs="base64 cat cut date grep sed", optional="systemctl"
 )
 _LAST_ERROR = Script(
     r"""

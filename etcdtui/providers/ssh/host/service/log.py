@@ -12,7 +12,7 @@ from etcdtui.etcd.log_formats import OTHER_COMPONENTS, container_lines, in_wrapp
 from etcdtui.model.distributions import Distribution
 from etcdtui.model.monitoring.log_line import stamp_of
 from etcdtui.model.text import sanitize
-from etcdtui.providers.script import Script, script
+from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.ssh.connection.shell import checked
 from etcdtui.providers.ssh.host.detect.detection import ServiceManager, member_process
 from etcdtui.providers.ssh.host.detect.pod_name import POD_LOGS
@@ -25,22 +25,7 @@ _SHARED_LOG_LINES = 20_000
 """The lines of other components that may follow etcd's last line, in the log of k3s or k0s."""
 _POD_FILES = Script('ls -td -- "$1/$2_$3"-*/"$4"/*.log 2>/dev/null', needs="ls")
 # Prints the lines from a timestamp on. A line without a timestamp belongs to the previous line.
-_FROM = Script(
-    r"""
-[ -r "$2" ] || { echo "$2 cannot be read" >&2; exit 1; }
-awk -v from="$1" '
-found { print; next }
-{
-    line = $0
-    if (match(line, /"ts\\?":\\?"[0-9]/)) line = substr(line, RSTART + RLENGTH - 1)
-    sub(/^[{]"log":"/, "", line)
-    line = substr(line, 1, 19)
-    sub(/T/, " ", line)
-    if (line ~ /^[0-9][0-9][0-9][0-9]-/ && line >= from) { found = 1; print }
-}' "$2" | head -n "$3"
-""",
-    needs="awk head",
-)
+_FROM = Script(script_file(__name__, "log_from.sh"), needs="awk head")
 _FIRST = Script('lines=$1; shift; "$@" | head -n "$lines"', needs="head")
 _MATCHING = Script(
     'pattern=$1 lines=$2; shift 2; "$@" | grep -aE -- "$pattern" | tail -n "$lines"', needs="grep tail"

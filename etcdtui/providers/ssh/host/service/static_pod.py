@@ -16,7 +16,7 @@ from etcdtui.model.state.advertised import parse_ip
 from etcdtui.model.text import sanitize
 from etcdtui.polling import wait_until
 from etcdtui.providers.operation import Operation
-from etcdtui.providers.script import Script, script
+from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.ssh.connection.shell import HostCommand
 from etcdtui.providers.ssh.host.detect.detection import member_process
 from etcdtui.providers.ssh.host.detect.probe import Process, stopped_manifest
@@ -34,22 +34,7 @@ TEARDOWN_TIMEOUT = 3.0
 RESCAN_TIMEOUT = 30.0
 """Like `TEARDOWN_TIMEOUT`, for a kubelet that cannot be restarted. It lists its manifests every 20 s."""
 
-_MOVE = Script(
-    """
-from=${1:?} to=${2:?}
-if [ -e "$from" ] && [ -e "$to" ]; then echo "both $from and $to exist: one of them must go" >&2; exit 1; fi
-if [ -e "$to" ]; then echo already; exit 0; fi
-if [ ! -e "$from" ]; then echo "neither $from nor $to exists" >&2; exit 1; fi
-# A relative symlink must lead to the same file from its new directory, which is one level up or down.
-if link=$(readlink -- "$from") && [ "$link" = "${link#/}" ]; then
-    here=${from%/*} there=${to%/*}
-    if [ "${here%/*}" = "$there" ]; then link=${here##*/}/$link
-    else case $link in "${there##*/}"/*) link=${link#*/};; *) link=../$link;; esac; fi
-    ln -s -- "$link" "$to" && rm -- "$from"
-else mv -n -- "$from" "$to"; fi && [ -e "$to" ] && [ ! -e "$from" ]
-""",
-    needs="ln mv readlink rm",
-)
+_MOVE = Script(script_file(__name__, "static_pod_move.sh"), needs="ln mv readlink rm")
 # After SIGTERM, etcd accepts no new requests, but waits 7 s for the API server's watches, which never finish.
 # So close the client connections once pending requests are answered. Not every kernel supports that.
 _TERMINATE = Script(

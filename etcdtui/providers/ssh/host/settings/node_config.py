@@ -17,7 +17,7 @@ from etcdtui.model.settings.setting import Setting
 from etcdtui.model.settings.tls import FILE_KINDS
 from etcdtui.model.text import sanitize
 from etcdtui.providers.preludes import EXISTS
-from etcdtui.providers.script import Script, script
+from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.settings.node_config import NodeConfig, flag_problems, missing_address, tls_paths
 from etcdtui.providers.ssh.connection.shell import SAFELY, checked
 from etcdtui.providers.ssh.host.detect import detection as detect
@@ -34,73 +34,7 @@ from etcdtui.providers.ssh.host.tls.content import tls_file
 # Arguments: etcd's pid (may be empty), its working directory, then pairs of a kind and a value. The output
 # has a section for each pair, which starts with the line "@ STATUS". etcd's flags come on standard input.
 _INSPECT = Script(
-    SAFELY,
-    KUBEADM_FILES,
-    EXISTS,
-    r"""
-pid=$1 cwd=$2; shift 2
-root=''; [ -z "$pid" ] || [ ! -d "/proc/$pid/root/." ] || root=/proc/$pid/root
-uid='' gid='' groups='' capabilities=''
-[ -z "$root" ] || while read -r name first second rest; do
-    case $name in
-    Uid:) uid=$second;;
-    Gid:) gid=$second;;
-    Groups:) for group in $first $second $rest; do groups=$groups,$group; done;;
-    CapEff:) capabilities=$first; break;;
-    esac
-done < "/proc/$pid/status"
-denied() { # whether the account of the running etcd fails `test $1 $2`
-    [ "$me" = 0 ] && [ -n "$root" ] && [ "$2" -ef "$root$2" ] && command -v setpriv >/dev/null || return 1
-    [ "$capabilities" = 0000000000000000 ] || return 1
-    as="setpriv --reuid=$uid --regid=$gid --groups=$gid$groups --"
-    ! $as test "$1" "$2" 2>/dev/null && $as true 2>/dev/null
-}
-absent() { if is_absent "$1"; then echo '@ missing'; else echo '@ hidden'; fi; }
-shared() { # prints the mode and the path if accounts other than root, the owner and etcd can write to it
-    # shellcheck disable=SC2046
-    set -- "$1" $(stat -c '%a %g %u' -- "$1")
-    if [ $((0$2 & 2)) = 0 ]; then
-        [ $((0$2 & 16)) != 0 ] && [ -n "$root" ] || return 0
-        case $3 in 0 | "$gid" | "$(id -g "$4" 2>/dev/null)") return 0;; esac
-    fi
-    printf '%s %s' "$2" "$1" | tr '\n' '?'; echo
-}
-while [ $# -gt 1 ]; do
-    kind=$1 value=$2; shift 2
-    case $kind in
-    address)
-        if grep -qs 1 /proc/sys/net/ipv[46]/ip_nonlocal_bind; then echo '@ ok'
-        elif ! own=$(PATH=$PATH:/sbin ip -o addr show to "$value" 2>/dev/null); then echo '@ hidden'
-        elif [ -n "$own" ]; then echo '@ ok'; else echo '@ missing'; fi
-        continue;;
-    kubeadm) echo '@ ok'; (kubeadm_files "$value") </dev/null; continue;;
-    binary)
-        if [ ! -e "$value" ]; then absent "$value"; continue; fi
-        echo '@ ok'
-        (set --; while IFS= read -r word; do set -- "$@" "$word"; done; safely "$value" --version "$@") 2>&1 |
-            head -n 3 | tr -d @
-        continue;;
-    esac
-    case $value in
-    /*) ;;
-    *) if [ -n "$cwd" ]; then value=$cwd/$value; else echo '@ hidden'; continue; fi;;
-    esac
-    if [ "$kind" = mode ]; then
-        echo '@ ok'
-        file=$(readlink -f -- "$value") && [ -f "$file" ] || continue
-        shared "$file"
-        [ -k "${file%/*}/" ] || shared "${file%/*}/"
-        continue
-    fi
-    file=$root$value
-    if [ ! -e "$file" ]; then absent "$file"
-    elif [ "$kind" = data ]; then if denied -w "$value"; then echo '@ denied'; else echo '@ ok'; fi
-    elif [ ! -f "$file" ] || [ ! -r "$file" ]; then echo '@ hidden'
-    elif denied -r "$value"; then echo '@ denied'
-    else tls_content "$kind" "$file"; fi
-done
-""",
-    optional="ip",
+    SAFELY, KUBEADM_FILES, EXISTS, script_file(__name__, "node_config_inspect.sh"), optional="ip"
 )
 
 

@@ -7,8 +7,8 @@ from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.model.settings.effective import Launch
 from etcdtui.model.settings.environment import parse_variables
 from etcdtui.model.settings.setting import Changes
-from etcdtui.providers.script import Script, script
-from etcdtui.providers.settings.trial_start import SHELL, TIMEOUT, run_trial
+from etcdtui.providers.script import Script, script, script_file
+from etcdtui.providers.settings.trial_start import TIMEOUT, run_trial
 from etcdtui.providers.ssh.host.detect.detection import ServiceManager, running_process
 from etcdtui.providers.ssh.host.detect.probe import Process
 from etcdtui.providers.ssh.host.detect.tools import PROGRAM_FROM_IMAGE
@@ -18,26 +18,7 @@ from etcdtui.providers.ssh.host.settings.node_config import read_launch
 
 # Root runs the trial as `nobody`, who has no access to the member's data and keys. That account gets the
 # binary as an open file, because it cannot reach into a container.
-_SCRIPT = Script(
-    PROGRAM_FROM_IMAGE,
-    f"""
-program=$1 why=''
-case $1 in /proc/*) [ -e "$1" ] || from_image "$3";; *) from_image "$3";; esac
-set -- "$program" "$2"
-is_etcd "$1" || {{ echo "${{why:-its etcd binary is not accessible}}"; exit; }}
-exec 9<"$1"
-cd -- "$2" 2>/dev/null || :
-if [ "$me" = 0 ]; then
-    become 65534 65534 || exit
-    ! setpriv --no-new-privs true 2>/dev/null || as="$as setpriv --no-new-privs"
-    exec $as {SHELL}
-fi
-trusted "$1" && exec {SHELL}
-echo "other accounts can replace $1"
-""",
-    needs="env",
-    optional="setpriv",
-)
+_SCRIPT = Script(PROGRAM_FROM_IMAGE, script_file(__name__, "trial_start.sh"), needs="env", optional="setpriv")
 _IS_OLDER = Script(
     """
 started=$(($(awk '$1 == "btime" { print $2 }' /proc/stat) + $(cut -d ' ' -f 22 "/proc/$1/stat") / 100))

@@ -5,30 +5,11 @@ from __future__ import annotations
 import base64
 
 from etcdtui.model.observed.facts import Defect
-from etcdtui.providers.script import Script
+from etcdtui.providers.script import Script, script_file
 from etcdtui.providers.settings.node_config import TlsFile
 
 TLS_CONTENT = Script(
-    r"""
-certificates() { # a certificate file may contain the private key too
-    head -c 1000000 -- "$1" | tr -d '@%' | awk '
-        /-----BEGIN/ { on = /BEGIN CERTIFICATE-----/ && !/KEY-----/ }
-        on
-        /-----END/ && !/BEGIN/ { on = 0 }'
-}
-public_key() { openssl pkey -pubout -passin pass: -in "$1" 2>/dev/null </dev/null; }
-tls_content() { # KIND FILE: prints "@ STATUS" and the content
-    if [ "$1" = certificate ]; then echo '@ ok'; certificates "$2"
-    elif [ "$1" = crl ]; then echo '@ base64'; grep -q 'PRIVATE KEY' "$2" || base64 < "$2"
-    elif ! command -v openssl >/dev/null; then echo '@ no-openssl'
-    elif public=$(public_key "$2"); then printf '@ ok\n%s\n' "$public"
-    elif openssl pkey -noout -passin pass: -in "$2" 2>&1 </dev/null |
-        grep -qiE 'unsupported (private key )?algorithm|unknown group|for fips'; then echo '@ old-openssl'
-    else echo '@ invalid'; fi
-}
-""",
-    needs="awk base64 grep head tr",
-    optional="openssl",
+    script_file(__name__, "tls_content.sh"), needs="awk base64 grep head tr", optional="openssl"
 )
 
 

@@ -13,7 +13,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.providers.certs.layout import PublicFile, TlsLayout, own_paths
 from etcdtui.providers.certs.neighbors import Neighbor
 from etcdtui.providers.certs.parse import load
-from etcdtui.providers.script import Script, script
+from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.ssh.connection.shell import checked
 from etcdtui.providers.ssh.host.detect.probe import ProbeResult
 from etcdtui.providers.ssh.host.detect.supervision import KOPS_ROLL
@@ -36,22 +36,7 @@ _KUBEADM_NAMES = {
     "/etc/kubernetes/pki/apiserver-etcd-client.crt": "apiserver-etcd-client",
 }
 # Arguments: files and directories. Prints "@ PATH" for each file, its certificates, "%" and its public key.
-_SURVEY = Script(
-    TLS_CONTENT,
-    r"""
-command -v kubeadm >/dev/null && echo kubeadm
-for given; do for file in "$given" "$given"/*; do
-    case $file in *.before-* | *.undone-* | *[!\ -~]*) continue;; esac
-    [ -f "$file" ] && [ -r "$file" ] && [ "$(wc -c < "$file")" -lt 1000000 ] || continue
-    printf '\n@ %s\n' "$file"
-    certificates "$file"
-    printf %%
-    ! grep -q 'PRIVATE KEY' "$file" || public_key "$file"
-done; done
-exit 0
-""",
-    needs="wc",
-)
+_SURVEY = Script(TLS_CONTENT, script_file(__name__, "files_survey.sh"), needs="wc")
 
 
 def read_layout(

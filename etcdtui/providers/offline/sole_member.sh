@@ -1,0 +1,56 @@
+set -e
+data=${1:?} archive=${2:?} copied=$3 applies=$4 etcd=$5 tool=$6 flags=$7; shift 7
+seconds=$1 wal=$2 offset=$3 record=$4; shift 4
+! exists "$data/member" || exit 0
+like=$archive/member # the account that etcd runs as
+as_owner "$like"
+if [ ! -d "$data" ]; then mkdir -m 700 -- "$data"; own_like "$like" "$data"; label_like "$like" "$data"; fi
+for left in "$data/$part".*; do
+    kill -0 "${left##*.}" 2>/dev/null || rm -rf -- "$left"
+done
+work=$data/$part.$$ pid=''
+end() {
+    [ -n "$pid" ] || return 0
+    kill "$pid" 2>/dev/null || :
+    wait "$pid" 2>/dev/null || :
+    pid=''
+}
+trap 'end; rm -rf -- "$work"' EXIT
+trap 'exit 1' HUP INT TERM
+mkdir -m 700 -- "$work"
+own_like "$like" "$work"
+failed() { tail -n 40 -- "$work/log" >&2; exit 1; }
+alone() {
+    ln -sf -- "$etcd" "$work/alone"
+    ln -sfn -- "$1" "$work/data"
+    eval "set -- $flags"
+    (cd -- "$work" && exec $as env -i "PATH=$PATH" ./alone "$@" --force-new-cluster) >"$work/log" 2>&1 &
+    pid=$! n=0
+    until grep -q "$ready" "$work/log"; do
+        n=$((n + 1))
+        kill -0 "$pid" 2>/dev/null && [ $n -lt $((seconds * 10)) ] || failed
+        sleep 0.1
+    done
+    end
+}
+from=$archive
+chown -- "$owner:$group" "$archive"
+if [ "$applies" = 1 ]; then
+    if [ "$copied" = 1 ]; then
+        from=$work/copy
+        mkdir -m 700 -- "$from"
+        cp -a --reflink=auto -- "$archive/member" "$from/member"
+        chown -- "$owner:$group" "$from"
+    fi
+    $as sh -c "$commit" sh "$from" "$wal" "$offset" "$record"
+    alone "$from"
+fi
+if [ -n "$tool" ]; then
+    $as env -i "PATH=$PATH" ETCDCTL_API=3 "$tool" snapshot restore "$from/member/snap/db" \
+        --skip-hash-check --data-dir "$work/new" "$@" >"$work/log" 2>&1 || failed
+    from=$work/new
+    alone "$from"
+fi
+label_like "$like" "$from/member"
+synced -f -- "$from"
+move "$from" "$data"

@@ -1,0 +1,11 @@
+data=$3 started=$4
+# etcd runs as the owner of the data. If that is root, refuse a binary that others can replace, unless systemd
+# starts it anyway. For a static pod, the same path on the host is not the binary in the container.
+if [ "$started" = 1 ] || [ "$(stat -c %u -- "$data/member")" != 0 ] || trusted "$program"; then
+    echo "etcd $program"
+fi
+echo "version $(version "$program")"
+[ -z "$tool" ] || echo "tool $tool"
+[ -z "$why" ] || echo "why $why"
+need=$(du -sk -- "$data/member" | cut -f1) free=$(df -Pk -- "$data" | awk 'NR == 2 { print $4 }')
+echo "copies $(((free - 10240) / (need + need / 10 + 1)))"

@@ -1,0 +1,10 @@
+link=$1 target=$2
+was=$(sed -n "s|^link $link ||p" "$record" | head -n 1)
+if [ -n "$was" ]; then
+    if [ "$(readlink "$link")" = "$target" ]; then
+        if [ "$was" = - ]; then rm -f -- "$link"; echo "removed $link"
+        else ln -sfn -- "$was" "$link.$$" && mv -T -- "$link.$$" "$link"; echo "$link points to $was"; fi
+    fi
+    drop "link $link $was"
+fi
+finish

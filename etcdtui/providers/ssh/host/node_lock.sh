@@ -1,0 +1,22 @@
+if [ "$(id -u)" = 0 ]; then dir=/run/etcdtui; else dir=${HOME:?}/.local/state/etcdtui; fi
+lock=$dir/$3.lock
+[ "$1" != look ] || [ -e "$lock" ] || { echo free; exit; }
+command -v flock > /dev/null || { echo "there is no flock" >&2; exit 1; }
+umask 077
+mkdir -p "$dir" && exec 9>> "$lock" || exit 1
+# This plan may already hold the lock, if the profile lists the host under two names.
+for _ in 1 2 3 4 5; do
+    flock -n 9 && break
+    [ "$(sed -n 2p "$lock")" != "$2" ] || { echo ours; exit; }
+    sleep 0.1
+done
+if [ "$1" = force ] && ! flock -n 9; then
+    pid=$(sed -n 1p "$lock")
+    [ "$(readlink "/proc/$pid/fd/9")" != "$lock" ] || kill "$pid"
+    n=0; until flock -n 9 || [ $((n += 1)) -gt 50 ]; do sleep 0.1; done # BusyBox has no -w
+fi
+flock -n 9 || { echo taken; sed -n 2p "$lock"; exit; }
+[ "$1" != look ] || { echo free; exit; }
+printf '%s\n%s\n' "$$" "$2" > "$lock"
+echo held
+exec cat > /dev/null

@@ -1,0 +1,12 @@
+set -e
+backup=before-$1 undone=undone-$1; shift
+for path; do
+    file=$(real "$path")
+    exists "$file.$backup" || exists "$file.$backup.absent" || continue
+    if [ -e "$file.$backup" ]; then commit "$file.$backup" "$file" "$file.$undone"
+    else
+        [ ! -e "$file" ] || mv -fT -- "$file" "$file.$undone"
+        rm -f -- "$file.$backup.absent"
+    fi
+    echo "$path"
+done
