@@ -291,7 +291,7 @@ class SshHostAccess(_Part):
         return self._configurable_host(node).data_dir.locate().plan_stage_restore(restore)
 
     def node_addresses(self, node: str) -> tuple[str, ...]:
-        from etcdtui.providers.ssh.host.settings.sources import host_addresses
+        from etcdtui.providers.ssh.host.settings.addresses import host_addresses
 
         return host_addresses(self._host(node))
 

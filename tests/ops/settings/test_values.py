@@ -13,7 +13,7 @@ from etcdtui.model.settings.arguments import of_argv
 from etcdtui.model.settings.effective import resolve
 from etcdtui.model.settings.values import TYPES, change_problems, check_name, file_values, parse_value
 from etcdtui.providers.kube.statefulset.settings.reconfigure import _change
-from etcdtui.providers.ssh.host.settings.sources import changed_manifest
+from etcdtui.providers.ssh.host.settings.file_edits import changed_manifest
 from tests.support.tools import etcd, release
 
 SAMPLES = {

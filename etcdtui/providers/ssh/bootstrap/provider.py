@@ -57,7 +57,7 @@ from etcdtui.providers.ssh.host.join.provisioning import is_remembered
 from etcdtui.providers.ssh.host.join.requirements import port_faults
 from etcdtui.providers.ssh.host.releases import versions as releases
 from etcdtui.providers.ssh.host.required_tools import missing_tools
-from etcdtui.providers.ssh.host.settings.sources import member_name
+from etcdtui.providers.ssh.host.settings.addresses import member_name
 from etcdtui.providers.ssh.provider import SshProvider
 from etcdtui.providers.tools import Work
 from etcdtui.suggestions import Command

@@ -36,8 +36,9 @@ from etcdtui.providers.ssh.host.detect.probe import ProbeResult
 from etcdtui.providers.ssh.host.detect.tools import FIND_TOOL, find_tools, tool_arguments
 from etcdtui.providers.ssh.host.files import Files, sha256
 from etcdtui.providers.ssh.host.host import RECORDS
+from etcdtui.providers.ssh.host.settings.changes import change_settings
 from etcdtui.providers.ssh.host.settings.node_config import read_config
-from etcdtui.providers.ssh.host.settings.sources import Source, change_settings, owner, read
+from etcdtui.providers.ssh.host.settings.sources import Source, owner, read
 from etcdtui.providers.ssh.host.writer import WRITER
 from etcdtui.suggestions import Command
 

@@ -20,14 +20,9 @@ from etcdtui.providers.ssh.host.detect.detection import ServiceManager
 from etcdtui.providers.ssh.host.detect.manifest import etcd_container
 from etcdtui.providers.ssh.host.detect.probe import stopped_manifest
 from etcdtui.providers.ssh.host.detect.unit import environment_files, start_of
-from etcdtui.providers.ssh.host.settings.sources import (
-    ADMIN_UNIT_DIR,
-    ADVERTISED,
-    Source,
-    adapt_to_host,
-    assignment,
-    exec_start,
-)
+from etcdtui.providers.ssh.host.settings.addresses import adapt_to_host
+from etcdtui.providers.ssh.host.settings.file_edits import ADVERTISED, assignment, exec_start
+from etcdtui.providers.ssh.host.settings.sources import ADMIN_UNIT_DIR, Source
 
 _FILE = re.compile(r"/etc/(default|sysconfig|conf\.d|etcd[\w.-]*)(/[\w-][\w.-]*)*")
 _SYSTEM_DIR = re.compile(

@@ -37,18 +37,15 @@ from etcdtui.providers.ssh.host.join.new_host_files import (
 )
 from etcdtui.providers.ssh.host.join.new_host_install import PACKAGE_HINT, exists, permissions_like
 from etcdtui.providers.ssh.host.join.requirements import check_host
-from etcdtui.providers.ssh.host.settings.sources import (
-    ADMIN_UNIT_DIR,
-    Source,
+from etcdtui.providers.ssh.host.settings.addresses import (
     adapt_to_host,
-    change_settings,
     hostname,
     matching_address,
     member_name,
-    owner,
-    read,
     with_host,
 )
+from etcdtui.providers.ssh.host.settings.changes import change_settings
+from etcdtui.providers.ssh.host.settings.sources import ADMIN_UNIT_DIR, Source, owner, read
 
 
 class Provisioning:

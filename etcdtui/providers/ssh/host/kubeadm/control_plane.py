@@ -32,7 +32,7 @@ from etcdtui.providers.ssh.host.detect.probe import Process, parse_probe
 from etcdtui.providers.ssh.host.host import FULL_PROBE_TIMEOUT, Host
 from etcdtui.providers.ssh.host.kubeadm import readyz
 from etcdtui.providers.ssh.host.service import kubelet
-from etcdtui.providers.ssh.host.settings.sources import host_addresses
+from etcdtui.providers.ssh.host.settings.addresses import host_addresses
 from etcdtui.suggestions import Command
 
 API_SERVER = "kube-apiserver"

@@ -28,7 +28,7 @@ from etcdtui.providers.ssh.host.detect.shell_command import is_server, unwrap_co
 from etcdtui.providers.ssh.host.detect.unit import environment_files, start_of, working_directory
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.kubeadm.files import KUBEADM_FILES, parse_pki
-from etcdtui.providers.ssh.host.settings.sources import closest_address, host_addresses
+from etcdtui.providers.ssh.host.settings.addresses import closest_address, host_addresses
 from etcdtui.providers.ssh.host.tls.content import tls_file
 
 # Arguments: etcd's pid (may be empty), its working directory, then pairs of a kind and a value. The output

@@ -23,6 +23,7 @@ from etcdtui.providers.ssh.host.detect.supervision import Action
 from etcdtui.providers.ssh.host.files import Files
 from etcdtui.providers.ssh.host.host import KUBESPRAY_ENVIRONMENT, Host
 from etcdtui.providers.ssh.host.settings import sources as settings
+from etcdtui.providers.ssh.host.settings.changes import change_settings, changed, command_of
 from etcdtui.providers.ssh.host.settings.pod_probes import describe_moved_probes, with_moved_probes
 
 COMMAND_LINE = "command line"
@@ -52,7 +53,7 @@ class Reconfiguration:
             if not self._host.kept(f"before-{backup_id}"):
                 self._host.record()
                 self._host.keep(f"before-{backup_id}", self._host.kept())
-            settings.change_settings(self._files, source, changes)
+            change_settings(self._files, source, changes)
             return "saved the new command line"
         result = self._files.replace(
             {_real_path(self._host, edit.path): edit.after.encode() for edit in edits}, backup_id
@@ -106,7 +107,7 @@ def _edits(host: Host, source: settings.Source, changes: Changes) -> tuple[FileE
             edits.append(_manifest_edit(host, source, source.manifest_text, changes))
     elif source.manager is ServiceManager.STATIC_POD:
         _require_plain_flags(host, source, changes)
-        (after,) = settings.changed(source, changes).values()
+        (after,) = changed(source, changes).values()
         edits = [_manifest_edit(host, source, after, changes)]
     elif source.manager is ServiceManager.SYSTEMD:
         # A drop-in cannot remove a variable of the unit, but etcd ignores an empty one.
@@ -115,7 +116,7 @@ def _edits(host: Host, source: settings.Source, changes: Changes) -> tuple[FileE
             name: "" if value is None and name in in_unit else value for name, value in changes.items()
         }
         try:
-            texts = settings.changed(source, changes)
+            texts = changed(source, changes)
         except NodeError as error:
             raise NodeError(f"{host.name}: {error.message}", error.hint) from None
         edits = [FileEdit(path, host.text(path), text) for path, text in texts.items()]
@@ -123,7 +124,7 @@ def _edits(host: Host, source: settings.Source, changes: Changes) -> tuple[FileE
         where = "the profile" if host.configured.command else "its supervisor"
         raise NodeError(f"{host.name}: its command line is set in {where}", "change it there")
     else:
-        before, argv = settings.command_of(source, {}), settings.command_of(source, changes)
+        before, argv = command_of(source, {}), command_of(source, changes)
         edits = [FileEdit(COMMAND_LINE, "\n".join(before), "\n".join(argv), needs_stop=True)]
     return tuple(edit for edit in edits if edit.before != edit.after)
 

@@ -12,7 +12,7 @@ import pytest
 
 from etcdtui.model.settings.config_file import changed_file, regenerate_config, settings_of
 from etcdtui.model.settings.environment import read_environment_file
-from etcdtui.providers.ssh.host.settings.sources import changed_environment
+from etcdtui.providers.ssh.host.settings.file_edits import changed_environment
 from tests.support.etcd import free_ports
 from tests.support.timeouts import scaled_timeout
 from tests.support.tools import etcd

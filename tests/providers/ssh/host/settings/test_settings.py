@@ -17,19 +17,15 @@ from etcdtui.providers.ssh.host.detect.detection import ServiceManager
 from etcdtui.providers.ssh.host.detect.probe import ProbeResult
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.join.new_host_files import files_like
-from etcdtui.providers.ssh.host.settings.sources import (
-    Source,
-    _of_unit,
+from etcdtui.providers.ssh.host.settings.addresses import (
     adapt_to_host,
-    changed,
-    changed_environment,
-    changed_flags,
-    changed_manifest,
     closest_address,
-    exec_start,
     member_name,
     with_host,
 )
+from etcdtui.providers.ssh.host.settings.changes import changed
+from etcdtui.providers.ssh.host.settings.file_edits import changed_environment, changed_manifest, exec_start
+from etcdtui.providers.ssh.host.settings.sources import Source, _of_unit, changed_flags
 
 JOIN = {"initial-cluster": "a=http://10.0.0.1:2380", "initial-cluster-state": "existing"}
 ENV = '# ours\nETCD_NAME="a"\nETCD_INITIAL_CLUSTER="x=y"\nOTHER=1\n'
