@@ -16,7 +16,7 @@ from functools import partial
 from pathlib import Path
 from typing import Any
 
-from etcdtui.debug_log import suppress
+from etcdtui.debug_log import logger, suppress
 from etcdtui.deferred_imports import deferred_imports
 
 # paramiko needs invoke only for its own ssh_config parser.
@@ -228,7 +228,8 @@ class Connection:
     def _open_channel(self, host: str, port: int, timeout: float) -> paramiko.Channel:
         transport = self.transport(timeout)
         try:
-            return transport.open_channel("direct-tcpip", (host, port), ("127.0.0.1", 0), timeout=timeout)
+            with self.hop.logged(f"tunnel to {host}:{port}"):
+                return transport.open_channel("direct-tcpip", (host, port), ("127.0.0.1", 0), timeout=timeout)
         except ChannelException:
             raise
         except (SSHException, EOFError, OSError) as error:
@@ -298,12 +299,15 @@ class Connection:
     # -- the connection's thread ---------------------------------------------------------------
 
     def _run(self) -> None:
-        attempt = 0
+        attempt, way = 0, "with a ProxyCommand" if self.hop.proxy_command else "directly"
+        if self.via is not None:
+            way = f"through {self.via.hop.label}"
         while self.status is not Status.CLOSED:
             self._hurry = False
             pause = RECONNECT_BACKOFF[min(attempt, len(RECONNECT_BACKOFF) - 1)]
             try:
-                transport = self._connect()
+                with self.hop.logged(f"connect {way}"):
+                    transport = self._connect()
             except (LoginFailed, LoginUnknown) as error:
                 pause, status = math.inf, Status.REFUSED if isinstance(error, LoginFailed) else Status.LOST
                 self._set(status, f"{error}; {RETRY_HINT}", needs_operator=True)
@@ -343,6 +347,7 @@ class Connection:
             self._times_up += status is Status.UP
             self._cv.notify_all()
         if old is not status or needs_operator:
+            logger("ssh").debug("%s: %s, was %s", self.hop.label, status, old)
             self._changed(self, old, status)
 
     def _monitor(self, transport: Transport) -> None:
@@ -391,7 +396,7 @@ class Connection:
         # Include the host name in the temporary name, because several hosts may share the directory.
         name, part = self.hop.name, f"{path}.{self.hop.name}"
         try:
-            with self.transport(10.0).open_sftp_client() as sftp:
+            with self.hop.logged(f"upload {path}"), self.transport(10.0).open_sftp_client() as sftp:
                 sftp.get_channel().settimeout(60.0)
                 sftp.open(part, "w").close()
                 sftp.chmod(part, 0o600)

@@ -1,4 +1,4 @@
-"""The login settings for one SSH server on the route to a host. Plain values, no I/O."""
+"""The login settings for one SSH server on the route to a host."""
 
 from __future__ import annotations
 
@@ -7,9 +7,11 @@ import re
 from dataclasses import dataclass
 from enum import StrEnum
 
+from etcdtui.debug_log import logger, timed
 from etcdtui.errors import UsageError
 from etcdtui.model.text import sanitize
 
+_LOG = logger("ssh")
 CONNECT_TIMEOUT = 10.0
 """Default timeout in seconds for each phase: TCP connect, key exchange and authentication."""
 ALIVE_INTERVAL = 3.0
@@ -100,6 +102,10 @@ class Hop:
         """``user@name``, with the port if it is not 22; sanitized."""
         port = "" if self.port == 22 else f":{self.port}"
         return sanitize(f"{self.user}@{self.name}{port}")
+
+    def logged(self, what: str) -> timed:
+        """Log a request to this server. `what` must hold no argument, input or output of a command."""
+        return timed(_LOG, f"{self.label} {what}")
 
     def missing(self, *purposes: str) -> str:
         """Return an error message suffix that names the unsupported ssh options that might have helped."""

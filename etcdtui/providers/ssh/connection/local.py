@@ -205,6 +205,7 @@ class LocalConnection(Connection):
     def upload(self, local: Path, path: str, progress: Callable[[int, int], None]) -> None:
         size, destination = local.stat().st_size, Path(path)
         with (
+            self.hop.logged(f"upload {path}"),
             os_errors(NodeError, f"{self.hop.name}: {path} cannot be written ({size} bytes are needed)"),
             tempfile.TemporaryDirectory(dir=destination.parent) as folder,
         ):

@@ -97,7 +97,8 @@ def _password(
             raise SSHException("the server timed out waiting for the answer")
         tried.append("password")
         try:
-            return list(transport.auth_password(hop.account, answer, fallback=False) or [])
+            with hop.logged("login with password"):
+                return list(transport.auth_password(hop.account, answer, fallback=False) or [])
         except AuthenticationException:
             if not transport.is_active():
                 secrets.refused(purpose, answer)
@@ -142,7 +143,8 @@ class _Conversation:
         self.asked, self._first = False, True
         usual, self._transport.auth_timeout = self._transport.auth_timeout, INTERACTIVE_LOGIN_TIMEOUT
         try:
-            return list(self._transport.auth_interactive(self._hop.account, self._answer) or [])
+            with self._hop.logged("login with keyboard-interactive"):
+                return list(self._transport.auth_interactive(self._hop.account, self._answer) or [])
         except (SSHException, EOFError, OSError) as error:
             # A prompt stays open after a timeout. Wait for it, or the next attempt would open a second one.
             with self._busy:

@@ -102,7 +102,8 @@ def _try_key(
             return None
         key.public_blob = PublicBlob(offer.kind, offer.public) if "-cert-" in offer.kind else None
         tried.append(offer.name)
-        return list(transport.auth_publickey(hop.account, key) or [])
+        with hop.logged(f"login with publickey {offer.name}"):
+            return list(transport.auth_publickey(hop.account, key) or [])
     except SSHException as error:
         # The server refused the key or does not support its algorithm.
         _require_connected(transport, hop, tried, error)

@@ -12,6 +12,7 @@ from dataclasses import dataclass
 from functools import partial
 from typing import TYPE_CHECKING
 
+from etcdtui.debug_log import timed
 from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError
 from etcdtui.model.notes import StepResult
 from etcdtui.model.text import sanitize
@@ -22,7 +23,7 @@ from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.ssh.connection.launcher import Output, launch
 from etcdtui.providers.ssh.connection.result import CommandResult, last_line
 from etcdtui.providers.ssh.connection.secrets import Secrets
-from etcdtui.providers.ssh.connection.sudo import Root, Sudo, without_wrapper
+from etcdtui.providers.ssh.connection.sudo import Root, Sudo, logged_name, without_wrapper
 from etcdtui.shared_threads import run_in_daemon
 from etcdtui.tasks import close_when_done
 
@@ -212,6 +213,15 @@ class Shell:
             ProviderError: the host is unreachable.
             OutcomeUnknown: the command was sent, but no exit status was received.
         """
+        with self._logged("run", argv) as entry:
+            result = self._run(argv, stdin, timeout, secret)
+            entry.outcome = f"exit {result.code}"
+        return result
+
+    def _logged(self, verb: str, argv: Sequence[str]) -> timed:
+        return self.connection.hop.logged(f"{verb} {logged_name(argv)}")
+
+    def _run(self, argv: Sequence[str], stdin: bytes, timeout: float, secret: bytes) -> CommandResult:
         from paramiko.ssh_exception import SSHException
 
         timeout *= self.connection.time_factor
@@ -252,28 +262,31 @@ class Shell:
         Raises ProviderError if the connection is lost.
         """
         argv, secret = self._sudo.command(argv, ask=False) if root else (argv, b"")
-        channel = self.connection.session(TIMEOUT)
-        try:
-            stdout, _ = self._sudo.launch(channel, argv, secret)
-            channel.settimeout(0.3)
-            channel.shutdown_write()
-            reader = LineReader()
-            while not stop():
-                try:
-                    data = stdout(262144)
-                except TimeoutError:
-                    continue
-                if not data:
-                    break
-                yield from (line.decode("utf-8", "replace") for line in reader.feed(data))
-            # A command that exits sends its exit status soon after EOF. No status means a lost connection.
-            lost = not stop() and channel.status_event.wait(TIMEOUT) and channel.recv_exit_status() < 0
-        except OSError:
-            lost = not stop()
-        finally:
-            channel.close()
-        if lost:
-            raise ProviderError(f"{self.name}: the connection was lost")
+        with self._logged("follow", argv) as entry:
+            channel = self.connection.session(TIMEOUT)
+            try:
+                stdout, _ = self._sudo.launch(channel, argv, secret)
+                channel.settimeout(0.3)
+                channel.shutdown_write()
+                reader = LineReader()
+                while not stop():
+                    try:
+                        data = stdout(262144)
+                    except TimeoutError:
+                        continue
+                    if not data:
+                        break
+                    yield from (line.decode("utf-8", "replace") for line in reader.feed(data))
+                # The exit status follows soon after EOF. No status means a lost connection.
+                has_exited = not stop() and channel.status_event.wait(TIMEOUT)
+                entry.outcome = f"exit {channel.recv_exit_status()}" if has_exited else "stopped"
+                lost = has_exited and channel.recv_exit_status() < 0
+            except OSError:
+                lost = not stop()
+            finally:
+                channel.close()
+            if lost:
+                raise ProviderError(f"{self.name}: the connection was lost")
 
     def stream(
         self, argv: Sequence[str], *, root: bool, stdin: bytes = b"", timeout: float
@@ -284,24 +297,27 @@ class Shell:
         """
         argv, secret = self._sudo.command(argv, ask=False) if root else (argv, b"")
         deadline = time.monotonic() + timeout
-        channel = self.connection.session(timeout)
-        try:
-            stdout, stderr = self._sudo.launch(channel, argv, secret)
-            channel.settimeout(max(0.1, timeout))
-            channel.sendall(stdin)
-            channel.shutdown_write()
-            while data := stdout(262144):
-                yield data
-                channel.settimeout(max(0.05, deadline - time.monotonic()))
-            err = _read_all(stderr, channel, deadline, f"{self.name}: `{shown(argv)}`")
-            return CommandResult(channel.recv_exit_status(), b"", err.decode("utf-8", "replace"))
-        except (TimeoutError, EOFError, OSError) as error:
-            raise ProviderError(
-                f"{self.name}: `{shown(argv)}` was interrupted: "
-                f"{sanitize(str(error), 80) or 'no answer in time'}"
-            ) from None
-        finally:
-            channel.close()
+        with self._logged("stream", argv) as entry:
+            channel = self.connection.session(timeout)
+            try:
+                stdout, stderr = self._sudo.launch(channel, argv, secret)
+                channel.settimeout(max(0.1, timeout))
+                channel.sendall(stdin)
+                channel.shutdown_write()
+                while data := stdout(262144):
+                    yield data
+                    channel.settimeout(max(0.05, deadline - time.monotonic()))
+                err = _read_all(stderr, channel, deadline, f"{self.name}: `{shown(argv)}`")
+                code = channel.recv_exit_status()
+                entry.outcome = f"exit {code}"
+                return CommandResult(code, b"", err.decode("utf-8", "replace"))
+            except (TimeoutError, EOFError, OSError) as error:
+                raise ProviderError(
+                    f"{self.name}: `{shown(argv)}` was interrupted: "
+                    f"{sanitize(str(error), 80) or 'no answer in time'}"
+                ) from None
+            finally:
+                channel.close()
 
     def start(self, argv: Sequence[str], *, timeout: float = TIMEOUT) -> Background:
         """Start a command in the background, as root if that is possible without a prompt.
@@ -312,7 +328,8 @@ class Shell:
         argv, secret = self._sudo.command(argv, ask=False) if root else (argv, b"")
         channel = self.connection.session(timeout)
         try:
-            stdout, stderr = self._sudo.launch(channel, argv, secret)
+            with self._logged("start", argv):
+                stdout, stderr = self._sudo.launch(channel, argv, secret)
         except NodeError:
             channel.close()
             raise
@@ -433,6 +450,7 @@ class Watch:
         self.args = tuple(args)
         self._name = name
         self._connection = connection
+        self._logged_name = logged_name(["sh", text])
         self._argv = script(repeated(text), *args)
         self._channel: paramiko.Channel | None = None
 
@@ -445,7 +463,8 @@ class Watch:
 
         deadline = time.monotonic() + timeout
         try:
-            return self._ask(deadline)
+            with self._connection.hop.logged(f"repeat {self._logged_name}"):
+                return self._ask(deadline)
         except TimeoutError:
             self.close()
             raise ProviderError(f"{self._name}: no answer within {timeout:g} s") from None

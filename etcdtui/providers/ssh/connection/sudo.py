@@ -265,6 +265,16 @@ def without_wrapper(argv: Sequence[str]) -> Sequence[str]:
     return argv if at is None else ["sudo", *argv[at + 2 :]]
 
 
+def logged_name(argv: Sequence[str]) -> str:
+    """Return the name of a command's script or program, without the arguments, which may be secret."""
+    if _FIRST in argv:
+        _, *inner = without_wrapper(argv)
+        return "sudo detection" + (f", then as root if possible: {logged_name(inner)}" if inner else "")
+    if argv[0] == "sudo" and (inner := list(without_wrapper(argv))) != list(argv):
+        return f"sudo {logged_name(inner[1:])}"
+    return next((word.name for word in reversed(argv) if isinstance(word, Script)), argv[0])
+
+
 def without_prompts(err: str) -> str:
     """Remove sudo's prompts from stderr."""
     return _PROMPT_PATTERN.sub("", err)

@@ -10,6 +10,7 @@ from paramiko.common import MSG_CHANNEL_CLOSE, MSG_CHANNEL_EOF, MSG_SERVICE_ACCE
 from paramiko.message import Message
 from paramiko.transport import ChannelMap
 
+from etcdtui.debug_log import log_error
 from etcdtui.model.text import sanitize
 from etcdtui.providers.ssh.connection.host_keys import CERTIFICATE
 from etcdtui.shared_threads import spawn
@@ -114,6 +115,7 @@ class Transport(paramiko.Transport):  # type: ignore[misc]  # paramiko has no ty
             try:
                 handler._parse_service_accept(Message(service_request.asbytes()[1:]))
             except Exception as error:  # noqa: BLE001  # raised in the thread that waits for the attempt
+                log_error("login attempt", error)
                 self.saved_exception = error
                 handler.abort()
 
