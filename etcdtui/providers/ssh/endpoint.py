@@ -26,6 +26,7 @@ from etcdtui.errors import (
     Refused,
     TlsFailed,
     Unreachable,
+    os_errors,
 )
 from etcdtui.etcd.access import ClientTls, Login, Target
 from etcdtui.etcd.api import READ_CALLS, VERBATIM_CHANGES, VERBATIM_READS, WRITE_CALLS, EtcdWriter
@@ -157,8 +158,6 @@ class TunneledEndpoint:
         self._key_pair = key_pair
         self.target = Target(url, url.split("://")[-1])
         self._provider = provider
-        self._making = threading.Lock()
-        """Serializes connection setup, which can be slow because it reads files on the host."""
         self._lock = threading.Lock()
         self._host: EtcdHost
         """The host of the last request. It is cached because a lookup may outlast a request's timeout."""
@@ -273,30 +272,29 @@ class TunneledEndpoint:
         host.connection.wait(CONNECT_WAIT)
         if self._dialed_before_probe and host.probed:
             self._reconnect()
-        with self._making:
-            if self._inner is None and not self._closed:
-                self._keep(*self._make(host))
-            with self._lock:
-                inner = self._inner
-        if self._closed:
-            # `close` may have run while we were connecting, and missed the new connection.
-            self._reconnect()
-        elif inner is not None:
+        if not self._closed and (inner := self._inner or self._dial(host)):
             return inner
         raise Unreachable(f"the connection to {self.target.url} was closed by etcdtui")
 
-    def _keep(self, inner: EtcdWriter, tunnel: Tunnel | None) -> None:
-        """Switch to a new connection and register the disconnect callbacks on it."""
+    def _dial(self, host: EtcdHost) -> EtcdWriter | None:
+        """Return a new connection, or the one of a thread that was faster. None if closed meanwhile."""
+        is_before_probe = is_tls(self.target.url) and not host.probed
+        inner, tunnel = self._make(host)
         with self._lock:
-            self._inner, self._tunnel = inner, tunnel
-            self.target = replace(self.target, tls=inner.target.tls)
-            callbacks = tuple(self._callbacks)
-        for callback in callbacks:
-            inner.on_disconnect(callback)
+            if self._inner is None and not self._closed:
+                self._inner, self._tunnel = inner, tunnel
+                self._dialed_host, self._dialed_before_probe = host, is_before_probe
+                self.target = replace(self.target, tls=inner.target.tls)
+            current, callbacks = self._inner, tuple(self._callbacks)
+        if current is inner:
+            for callback in callbacks:
+                inner.on_disconnect(callback)
+        else:
+            _close(tunnel, inner)
+        return current
 
     def _make(self, host: EtcdHost) -> tuple[EtcdWriter, Tunnel | None]:
-        url, self._dialed_host = self.target.url, host
-        self._dialed_before_probe = is_tls(url) and not host.probed
+        url = self.target.url
         if self._provider.uses_etcdctl(host):
             if self._key_pair:
                 raise NodeError(
@@ -315,8 +313,16 @@ class TunneledEndpoint:
         endpoint = replace(endpoint, find_metrics=partial(self._metrics_target, host, endpoint))
         if host.connection.is_local:
             return dial(replace(endpoint, url=url)), None
-        tunnel = Tunnel(self._provider.socket_path(), self._connect)
-        return dial(replace(endpoint, url=url, address=address_of(tunnel.path))), tunnel
+        tunnel = self._listen(self._connect)
+        try:
+            return dial(replace(endpoint, url=url, address=address_of(tunnel.path))), tunnel
+        except BaseException:
+            tunnel.close()
+            raise
+
+    def _listen(self, connect: Callable[[], Any]) -> Tunnel:
+        with os_errors(ProviderError, "cannot create a socket for the tunnel"):
+            return Tunnel(self._provider.socket_path(), connect)
 
     def _metrics_target(self, host: EtcdHost, client: Target) -> Target | None:
         """Return the listener with the metrics, if the client port has none."""
@@ -328,11 +334,12 @@ class TunneledEndpoint:
         direct = target(url, tls)
         if host.connection.is_local:
             return direct
-        path = self._provider.socket_path()
-        with self._lock:
-            if self._metrics_tunnel is None and not self._closed:
-                self._metrics_tunnel = Tunnel(path, self._connect_metrics)
-            tunnel = self._metrics_tunnel
+        if (tunnel := self._metrics_tunnel) is None:
+            new = self._listen(self._connect_metrics)
+            with self._lock:
+                tunnel = self._metrics_tunnel = None if self._closed else self._metrics_tunnel or new
+            if tunnel is not new:
+                new.close()
         return replace(direct, address=address_of(tunnel.path)) if tunnel else None
 
     def _connect_metrics(self) -> Any:
@@ -358,10 +365,8 @@ class TunneledEndpoint:
         with self._lock:
             inner, tunnels = self._inner, (self._tunnel, self._metrics_tunnel)
             self._inner = self._tunnel = self._metrics_tunnel = None
-        for tunnel in filter(None, tunnels):
-            tunnel.close()
-        if inner is not None:
-            inner.close()
+            self._dialed_before_probe = False
+        _close(*tunnels, inner)
 
     def _connect(self) -> Any:
         host = self._host
@@ -386,8 +391,13 @@ class TunneledEndpoint:
             raise Unreachable(f"{label} cannot connect to {name}:{port}: no route or no answer") from None
         self._refusal = None
         if self.target.url in host.own_urls():
-            host.hints.host, host.hints.port = name, port
+            host.connection.expect_tunnel(name, port)
         return channel
+
+
+def _close(*parts: Tunnel | EtcdWriter | None) -> None:
+    for part in filter(None, parts):
+        part.close()
 
 
 # -- etcdctl -----------------------------------------------------------------------------------

@@ -3,14 +3,12 @@
 from __future__ import annotations
 
 import contextlib
-import re
-import sys
 import threading
 import time
 import weakref
-from collections.abc import Callable, Container, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from functools import cached_property, partial
+from functools import cached_property
 from importlib import import_module
 from pathlib import Path
 from typing import TYPE_CHECKING, cast
@@ -31,10 +29,9 @@ from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.parts.reading import Inspector
 from etcdtui.providers.ssh import capabilities as parts
 from etcdtui.providers.ssh.connection.hints import HintFile
-from etcdtui.providers.ssh.connection.hop import CONNECT_TIMEOUT, Hop, Status, parse_host
+from etcdtui.providers.ssh.connection.hop import CONNECT_TIMEOUT, NODE_NAME, Hop, HostId, Status, parse_host
 from etcdtui.providers.ssh.connection.secrets import Secrets
-from etcdtui.providers.ssh.connection.tcp import dial
-from etcdtui.shared_threads import run_in_daemon
+from etcdtui.tasks import Tasks
 
 if TYPE_CHECKING:
     from etcdtui.model.health import Finding
@@ -47,10 +44,8 @@ if TYPE_CHECKING:
     from etcdtui.providers.ssh.host.join.provisioning import Provisioning
 
 CLIENT_PORT = 2379
-_CONNECTION_MODULE = "etcdtui.providers.ssh.connection.connection"
-_NODE_NAME = re.compile(r"[A-Za-z0-9][\w.-]{0,252}", re.ASCII)
-LOGIN_SWITCH_INTERVAL, USUAL_SWITCH_INTERVAL = 0.0005, sys.getswitchinterval()
-"""Seconds for which a busy thread can keep the others waiting, during the first logins and afterwards."""
+CLOSE_TIMEOUT = 0.5
+"""Maximum seconds that `close` waits for ``ssh -G`` to be killed."""
 PROBE_WAIT = 1.3
 """Maximum seconds that `nodes` waits for the slowest host's probe."""
 
@@ -84,7 +79,8 @@ class SshProvider(Provider, LoggedIn):
         self._tls = tls
         self._secrets = Secrets(prompter or NoPrompter(), profile.name)
         self._login = Login(credentials)
-        self._hosts: dict[str, EtcdHost] = {}
+        self._hosts: Mapping[HostId, EtcdHost] = {}
+        """Replaced whole, so that it can be read without the lock."""
         self._local: EtcdHost | None = None
         """With `this_host`, the host that is reached without SSH."""
         self._is_local_denied = False
@@ -93,7 +89,7 @@ class SshProvider(Provider, LoggedIn):
         self._connections: dict[tuple[Hop, ...], Connection] = {}
         self._hints = HintFile(profile.name)
         self._lock = threading.RLock()
-        self._closed = False
+        self._tasks = Tasks(profile.name)
         # The caller of `dial` closes its endpoint. `close` closes any that remain.
         self._endpoints: weakref.WeakSet[TunneledEndpoint] = weakref.WeakSet()
         self._member_list: Sequence[Member] = ()
@@ -101,17 +97,16 @@ class SshProvider(Provider, LoggedIn):
         self._time_factor = 1.0
         self._discovered_hosts: dict[str, SshHost] = {}
         """The settings of hosts from the member list, by ``[user@]name[:port]``."""
-        self._member_urls: dict[str, tuple[str, ...]] = {}
-        """The client URLs of discovered hosts according to the member list, by name."""
-        self._discovered_at: dict[str, str] = {}
-        """The addresses of discovered hosts according to the member list, by name."""
-        self._host_tls: dict[str, HostTls] = {}
-        """The `host_tls` of hosts that have their own, by name."""
+        self._member_urls: dict[HostId, tuple[str, ...]] = {}
+        """The client URLs of discovered hosts according to the member list."""
+        self._discovered_at: dict[HostId, str] = {}
+        """The addresses of discovered hosts according to the member list."""
+        self._host_tls: dict[HostId, HostTls] = {}
+        """The `host_tls` of hosts that have their own."""
         self._events: list[Event] = []
         self._on_change: Callable[[], None] = lambda: None
         self._directory: Path | None = None
-        self._keeps_name: set[EtcdHost] = set()
-        self._forbidden: set[str] = set()
+        self._forbidden: set[HostId] = set()
         self.notes: tuple[str, ...] = ()
 
         self.observer = self
@@ -138,24 +133,25 @@ class SshProvider(Provider, LoggedIn):
 
         Raises ProviderError if the profile or ssh_config is invalid, or if the provider is closed.
         """
-        with self._lock:
-            if self._closed:
-                raise ProviderError(f"{self.name}: closed")
-            if not self._hosts:
-                try:
-                    self._open(self.profile.hosts)
-                except ProviderError:
-                    raise
-                except EtcdtuiError as error:
-                    raise ProviderError(error.message, error.hint) from None
-            return dict(self._hosts)
+        self._require_open()
+        if not self._hosts:
+            try:
+                self._open({text: self._settings(text) for text in self.profile.hosts})
+            except ProviderError:
+                raise
+            except EtcdtuiError as error:
+                raise ProviderError(error.message, error.hint) from None
+        return {host.name: host for host in self._hosts.values()}
+
+    def _require_open(self) -> None:
+        if self._tasks.closed.is_set():
+            raise ProviderError(f"{self.name}: closed")
 
     def host(self, node: str) -> EtcdHost:
         hosts = self.hosts()
-        node = next((host.name for host in hosts.values() if host.given_name == node), node)
-        if node not in hosts:
+        if (host := self._hosts.get(HostId(node)) or hosts.get(node)) is None:
             raise NodeError(f"{node}: unknown host", f"known hosts: {', '.join(hosts)}")
-        return hosts[node]
+        return host
 
     @property
     def local_host(self) -> EtcdHost | None:
@@ -169,45 +165,48 @@ class SshProvider(Provider, LoggedIn):
         inherited = {text: {"address": s.address, "like": s.like} for text, s in discovered.items() if s.like}
         return keys | ({"host_settings": inherited} if inherited else {})
 
-    def _open(self, texts: Sequence[str]) -> None:
+    def _open(self, settings: Mapping[str, SshHost], *, is_discovered: bool = False) -> None:
+        """Add hosts, by ``[user@]name[:port]``, and start connecting. Threads may do so at the same time."""
         route = self._route
-        # `ssh -G` and the TCP handshakes run while paramiko is being imported.
-        importing = run_in_daemon("import", partial(import_module, _CONNECTION_MODULE))
-        try:
-            routes = {text: route.hops(text, self._settings(text)) for text in texts}
-            if self.profile.this_host:
-                routes = self._with_this_host(routes)
-            firsts = {hops[0] for hops in routes.values() if hops and hops[:1] not in self._connections}
-            dialed = {
-                hop: run_in_daemon("dial", partial(dial, hop)) for hop in firsts if not hop.proxy_command
-            }
-        finally:
-            importing.result()
-        if (note := route.config.note) and note not in self.notes:
-            self.notes += (note,)
-            self.add_event(Severity.WARNING, note)
-        for hop, sock in dialed.items():
-            self._connection((hop,)).dialed = sock
-        for hops in routes.values():
-            self._connection(hops).open()
-        # These imports run during the handshakes.
+        # `ssh -G` runs while paramiko is being imported.
+        import_module("etcdtui.providers.ssh.connection.local")
+        routes = {text: route.hops(text, own) for text, own in settings.items()}
+        if self.profile.this_host:
+            routes = self._with_this_host(routes)
+        with self._lock:
+            self._require_open()
+            connections = {text: self._connection(hops) for text, hops in routes.items()}
+            if (note := route.config.note) and note not in self.notes:
+                self.notes += (note,)
+                self.add_event(Severity.WARNING, note)
+            if is_discovered:
+                self._discovered_hosts |= settings
+        for connection in connections.values():
+            connection.open()
+        added = [self._new_host(text, connection) for text, connection in connections.items()]
+        with self._lock:
+            if is_discovered or not self._hosts:
+                hosts = dict(self._hosts)
+                for host in added:
+                    hosts.setdefault(host.id, host)
+                self._local = next((host for host in hosts.values() if host.connection.is_local), None)
+                self._hosts = hosts
+
+    def _new_host(self, text: str, connection: Connection) -> EtcdHost:
         from etcdtui.providers.ssh.connection.shell import Shell
         from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 
-        for text, hops in routes.items():
-            name = parse_host(text).host
-            connection = self._connection(hops)
-            configured = self._service_settings(name, settings := self._settings(text))
-            shell = Shell(name, connection, self._secrets, may_sudo=self.profile.sudo)
-            host = self._hosts.setdefault(name, EtcdHost(name, connection, shell, configured))
-            host.hints = connection.hints
-            if connection.is_local:
-                self._local = host
-            host.address = settings.address if settings.like or text in self._discovered_hosts else ""
-            if own_tls := settings.host_tls:
-                shared = self.profile.host_tls or HostTls()
-                server_name = own_tls.server_name or shared.server_name
-                self._host_tls[name] = replace(own_tls, ca=own_tls.ca or shared.ca, server_name=server_name)
+        name, settings = parse_host(text).host, self._settings(text)
+        shell = Shell(name, connection, self._secrets, may_sudo=self.profile.sudo)
+        address = settings.address if settings.like or text in self._discovered_hosts else ""
+        host = EtcdHost(
+            name, connection, shell, self._service_settings(name, settings), address, connection.hints
+        )
+        if own_tls := settings.host_tls:
+            shared = self.profile.host_tls or HostTls()
+            server_name = own_tls.server_name or shared.server_name
+            self._host_tls[host.id] = replace(own_tls, ca=own_tls.ca or shared.ca, server_name=server_name)
+        return host
 
     def _with_this_host(self, routes: Mapping[str, tuple[Hop, ...]]) -> dict[str, tuple[Hop, ...]]:
         """Put this host first, with an empty route, and drop the routes that lead to it over SSH."""
@@ -231,7 +230,7 @@ class SshProvider(Provider, LoggedIn):
     def _route(self) -> Route:
         from etcdtui.providers.ssh.connection.route import Route
 
-        return Route(self.profile)
+        return Route(self.profile, self._tasks)
 
     def _connection(self, hops: tuple[Hop, ...]) -> Connection:
         from etcdtui.providers.ssh.connection.connection import Connection
@@ -240,13 +239,11 @@ class SshProvider(Provider, LoggedIn):
         if hops not in self._connections:
             via = self._connection(hops[:-1]) if len(hops) > 1 else None
             self._connections[hops] = (
-                Connection(hops[-1], via, self._secrets, self._connection_changed)
+                Connection(hops[-1], via, self._secrets, self._connection_changed, self._hints.of(hops[-1]))
                 if hops
                 else LocalConnection(this_host_name(), self._secrets)
             )
             self._connections[hops].time_factor = self._time_factor
-            if hops:
-                self._connections[hops].hints = self._hints.of(hops[-1])
         return self._connections[hops]
 
     def use_timeout(self, seconds: float) -> None:
@@ -256,11 +253,8 @@ class SshProvider(Provider, LoggedIn):
                 connection.time_factor = self._time_factor
 
     def start_connecting(self) -> None:
-        # Each packet of a login passes through several threads, while another thread imports modules.
-        sys.setswitchinterval(LOGIN_SWITCH_INTERVAL)
         with suppress(ProviderError):
             self.hosts()
-        import_module("etcdtui.providers.ssh.endpoint")
 
     def connect(self, timeout: float) -> str:
         """Connect to all hosts, probe each one, and return a one-line summary.
@@ -270,8 +264,6 @@ class SshProvider(Provider, LoggedIn):
         Raises ProviderError, with the first host's error, if no host is reachable.
         """
         hosts = self.hosts()
-        # This import runs during the logins and the first probes.
-        importing = run_in_daemon("import", partial(import_module, "etcdtui.etcd.rpc"))
         deadline = time.monotonic() + timeout
         for host in hosts.values():
             while host.connection.status is Status.CONNECTING and time.monotonic() < deadline:
@@ -279,25 +271,23 @@ class SshProvider(Provider, LoggedIn):
                     host.connection.wait(0.1)
                 if self._secrets.open:
                     deadline = time.monotonic() + timeout
-        sys.setswitchinterval(USUAL_SWITCH_INTERVAL)
         up = [host for host in hosts.values() if host.connection.status is Status.UP]
         if not up:
             first = next(iter(hosts.values()))
             raise ProviderError(f"{self.name}: no host can be reached: {first.connection.why()}")
-        self._probe()
-        importing.result()
+        self._probe(began := time.monotonic())
         if self._local is not None:
-            self._connect_locally(self._local, timeout)
+            self._local.wait(timeout, began)
+            self._connect_locally(self._local)
         down = [f"{h.name}: {h.connection.why()}" for h in hosts.values() if h not in up]
         jumps = dict.fromkeys(jump.hop.label for host in up for jump in host.connection.chain()[:-1])
         through = f" through {', '.join(jumps)}" if jumps else ""
         return "; ".join([f"{plural(len(up), 'host')} connected{through}", *down, *self.notes])
 
-    def _connect_locally(self, host: EtcdHost, timeout: float) -> None:
+    def _connect_locally(self, host: EtcdHost) -> None:
         """Check the access to this host's etcd. If it does not respond, look for the other members."""
         from etcdtui.providers.ssh import peers, this_host
 
-        host.wait(timeout)
         try:
             this_host.require_etcd(host, self.client_tls, may_be_free=len(self._hosts) > 1)
         except ProviderError:
@@ -320,7 +310,7 @@ class SshProvider(Provider, LoggedIn):
 
     def connect_now(self) -> None:
         with self._lock:
-            hosts, connections = list(self._hosts.values()), list(self._connections.values())
+            hosts, connections = self._hosts.values(), list(self._connections.values())
         if hosts:
             self._secrets.ask_again()
         for host in hosts:
@@ -330,7 +320,7 @@ class SshProvider(Provider, LoggedIn):
         if self._is_local_denied:
             # In the list of clusters, the sudo password is asked for only once the cluster is opened.
             self._is_local_denied = False
-            threading.Thread(target=self._retry_locally, daemon=True).start()
+            self._tasks.spawn("connect", self._retry_locally)
 
     def _retry_locally(self) -> None:
         try:
@@ -340,7 +330,7 @@ class SshProvider(Provider, LoggedIn):
 
     def seeds(self) -> tuple[str, ...]:
         """Return the client URLs that etcd advertises on each host, or the host's default URL."""
-        urls = [url for host in list(self._hosts.values()) if not host.available for url in self._urls(host)]
+        urls = [url for host in self._hosts.values() if not host.available for url in self._urls(host)]
         return tuple(dict.fromkeys([*urls, *self._peer_seeds]))
 
     def dial(self, url: str) -> EtcdWriter:
@@ -356,9 +346,9 @@ class SshProvider(Provider, LoggedIn):
         return cast(EtcdWriter, endpoint)
 
     def close(self) -> None:
-        """Close all tunnels and connections without waiting."""
+        """Close all tunnels and connections. The tasks that use them then end."""
+        self._tasks.close()
         with self._lock:
-            self._closed = True
             endpoints, connections = list(self._endpoints), list(self._connections.values())
         for endpoint in endpoints:
             endpoint.close()
@@ -369,6 +359,7 @@ class SshProvider(Provider, LoggedIn):
             from etcdtui.etcd.sockets import delete_directory
 
             delete_directory(self._directory)
+        self._tasks.close(CLOSE_TIMEOUT)
 
     def new_events(self) -> tuple[Event, ...]:
         """Return events for connections that were lost, re-established or refused since the last call."""
@@ -402,60 +393,44 @@ class SshProvider(Provider, LoggedIn):
             self._member_list = members
 
     def nodes(self) -> tuple[Node, ...]:
-        """Probe the hosts and return their nodes. A host that has not responded yet is pending."""
-        return self.nodes_reusing(())
-
-    def nodes_reusing(self, names: Container[str]) -> tuple[Node, ...]:
+        """Return the nodes from probes that begin after this call. The state of a late host is unknown."""
+        not_before = time.monotonic()
         self._discover()
-        nodes = self._probe(names)
-        return self._probe(names) if self._discover() else nodes
+        nodes = self._probe(not_before)
+        return self._probe(not_before) if self._discover() else nodes
 
-    def _probe(self, reused: Container[str] = ()) -> tuple[Node, ...]:
+    def _probe(self, not_before: float) -> tuple[Node, ...]:
         hosts = self.hosts().values()
         deadline = time.monotonic() + PROBE_WAIT * self._time_factor
         for host in hosts:
-            if host.name not in reused:
-                host.start_probe()
-        seen = [(host, host.wait(deadline - time.monotonic())) for host in hosts]
+            host.start_probe(not_before)
+        for host in hosts:
+            host.wait(deadline - time.monotonic(), not_before)
         if self._local is not None:
             from etcdtui.providers.ssh.this_host import runs_same_etcd
 
             with self._lock:
-                self._hosts = {n: h for n, h in self._hosts.items() if not runs_same_etcd(self._local, h)}
-            seen = [(host, in_time) for host, in_time in seen if host.name in self._hosts]
+                self._hosts = {h.id: h for h in self._hosts.values() if not runs_same_etcd(self._local, h)}
         self._name_after_members()
-        return tuple(self._node(host, late=not in_time) for host, in_time in seen if not host.available)
+        return tuple(self._node(h, not_before) for h in hosts if h.id in self._hosts and not h.available)
 
     def _name_after_members(self) -> None:
         """If discovered hosts are named after their members, name the profile's own hosts likewise."""
-        with self._lock:
-            hosts = list(self._hosts.values())
-            # A host that gets its member now keeps its name, because a running plan uses it.
-            self._keeps_name |= {host for host in hosts if host.available}
-            if self.profile.bootstrap or not any(self._is_named_after_member(host) for host in hosts):
-                return
+        hosts = self._hosts.values()
+        if not self.profile.bootstrap and any(self._is_named_after_member(host) for host in hosts):
             for host in hosts:
-                name = host.etcd.member_name
-                taken = {
-                    word
-                    for h in hosts
-                    if h is not host
-                    for word in (h.name, h.given_name, h.etcd.member_name)
-                }
-                if host.address or host in self._keeps_name or not host.etcd.peer_urls:
-                    continue
-                if _NODE_NAME.fullmatch(name) and name not in taken:
-                    host.name = host.shell.name = name
-                    self._keeps_name.add(host)
-            self._hosts = {host.name: host for host in hosts}
+                others = (other for other in hosts if other is not host)
+                host.take_member_name(
+                    {word for h in others for word in (h.name, h.given_name, h.etcd.member_name)}
+                )
 
     def _is_named_after_member(self, host: EtcdHost) -> bool:
-        is_discovered = host.name in self._member_urls or host.name == host.etcd.member_name
+        is_discovered = host.id in self._member_urls or host.name == host.etcd.member_name
         return is_discovered and host.address not in ("", host.name)
 
     def note(self) -> str:
         """Return a note that lists the hosts that are free for a new member."""
-        free = [host.name for host in list(self._hosts.values()) if host.available]
+        free = [host.name for host in self._hosts.values() if host.available]
         return f"free: {sanitize(', '.join(free))}" if free else ""
 
     def findings(self, state: ClusterState) -> tuple[Finding, ...]:
@@ -468,23 +443,24 @@ class SshProvider(Provider, LoggedIn):
             drift([host_facts(host, is_suspect=lacks_host) for host in self.hosts().values()], state)
         )
 
-    def _node(self, host: EtcdHost, *, late: bool) -> Node:
+    def _node(self, host: EtcdHost, not_before: float) -> Node:
         # A recovery leaves out unreachable hosts. A jump host's refusal says nothing about the host.
         is_barred = any(hop.status is Status.REFUSED for hop in host.connection.chain())
-        node = replace(host.latest, unreachable=host.connection.status is Status.LOST and not is_barred)
+        report = host.report
+        node = replace(report.node, unreachable=host.connection.status is Status.LOST and not is_barred)
         address = (("address", host.address),) if host.address else ()
         node = replace(node, name=host.name, alias=host.given_name if host.given_name != host.name else "")
-        discovered_at = self._discovered_at.get(host.name, "")
+        discovered_at = self._discovered_at.get(host.id, "")
         node = replace(node, discovered_at=discovered_at, other_names=self._other_names(host))
         node = replace(node, client_urls=self._urls(host), details=(*address, *node.details))
-        if not late:
+        if report.started_at >= not_before:
             return node
         why = host.connection.why() or f"no answer from {host.connection.hop.label} yet"
-        return replace(node, run_state=RunState.UNKNOWN, detail=why, pid=None, pending=not host.probe_failed)
+        return replace(node, run_state=RunState.UNKNOWN, detail=why, pid=None, pending=not report.has_failed)
 
     def _other_names(self, host: EtcdHost) -> tuple[str, ...]:
         """Return `Node.other_names`. Free hosts count too, because a plan may name them."""
-        others = (other for other in list(self._hosts.values()) if other is not host)
+        others = (other for other in self._hosts.values() if other is not host)
         taken = {word for other in others for word in (other.name, other.given_name, *_possible_names(other))}
         return tuple(sorted(_possible_names(host) - taken - {""}))
 
@@ -501,7 +477,7 @@ class SshProvider(Provider, LoggedIn):
             if not address or is_loopback(f"//{address}") or self._has_host(member, address):
                 continue
             try:
-                name = self._node_name(member, members) or address
+                name = HostId(self._node_name(member, members) or address)
                 self._member_urls[name] = tuple(url for url in member.client_urls if not is_loopback(url))
                 self._discovered_at[name] = address
                 self._add_discovered(name, address)
@@ -515,17 +491,17 @@ class SshProvider(Provider, LoggedIn):
         return any(
             address in (host.given_name, host.address, host.connection.hop.host)
             or set(member.peer_urls) & set(host.etcd.peer_urls)
-            for host in list(self._hosts.values())
+            for host in self._hosts.values()
         )
 
     def _node_name(self, member: Member, members: Sequence[Member]) -> str:
         """Return the member's name, or an empty string if it could be mistaken for another host."""
-        taken = {link.hop.name for host in list(self._hosts.values()) for link in host.connection.chain()}
-        taken |= self._hosts.keys()
+        taken = {link.hop.name for host in self._hosts.values() for link in host.connection.chain()}
+        taken |= {host.name for host in self._hosts.values()}
         taken |= {
             word for other in members if other is not member for word in (other.name, *_addresses(other))
         }
-        is_usable = _NODE_NAME.fullmatch(member.name) and member.name.lower() not in map(str.lower, taken)
+        is_usable = NODE_NAME.fullmatch(member.name) and member.name.lower() not in map(str.lower, taken)
         return member.name if is_usable else ""
 
     def _add_discovered(self, name: str, address: str) -> None:
@@ -538,12 +514,7 @@ class SshProvider(Provider, LoggedIn):
         else:
             settings = replace(settings, like=settings.like or self.profile.hosts[0])
         settings = replace(settings, address=settings.address or address)
-        # Resolved before the lock is taken, because `ssh -G` may be slow. Its answers are cached.
-        self._route.hops(text, settings)
-        with self._lock:
-            if not self._closed:
-                self._discovered_hosts[text] = settings
-                self._open((text,))
+        self._open({text: settings}, is_discovered=True)
 
     # -- endpoints -----------------------------------------------------------------------------------
 
@@ -556,7 +527,7 @@ class SshProvider(Provider, LoggedIn):
 
     def _urls(self, host: EtcdHost) -> tuple[str, ...]:
         """Return the client URLs of a host's etcd; see `EtcdHost.own_urls`."""
-        return tuple(host.own_urls()) or self._member_urls.get(host.name) or (self._default_url(host),)
+        return tuple(host.own_urls()) or self._member_urls.get(host.id) or (self._default_url(host),)
 
     def host_for(self, url: str) -> EtcdHost:
         """Return the host for a URL: the host named in it, else a host that advertises it, else any host."""
@@ -568,7 +539,7 @@ class SshProvider(Provider, LoggedIn):
             if self._local not in (None, host) and (host.probe_failed or url in self._peer_seeds):
                 # etcd may still serve on a host whose sshd is down.
                 break
-            if not host.probed and url in self._member_urls.get(host.name, ()):
+            if not host.probed and url in self._member_urls.get(host.id, ()):
                 # The login to a discovered host may never succeed. Until it does, the seed is the way in.
                 return next(iter(hosts.values()))
             if host not in serving and not host.probed and url == self._default_url(host) and not self._tls:
@@ -583,8 +554,7 @@ class SshProvider(Provider, LoggedIn):
         Raises NotYet if the probe has not finished or the guess was wrong, and ProviderError if it failed.
         """
         host.connection.wait(1.0)
-        host.start_probe()
-        host.wait(1.0)
+        host.wait(1.0, time.monotonic())
         if why := host.unprobed():
             raise why
         if self._default_url(host) not in self._urls(host):
@@ -601,7 +571,7 @@ class SshProvider(Provider, LoggedIn):
         return host.client_tls(files)
 
     def host_tls(self, host: EtcdHost) -> HostTls | None:
-        return self._host_tls.get(host.given_name, self.profile.host_tls)
+        return self._host_tls.get(host.id, self.profile.host_tls)
 
     def local_tls(self) -> TlsPaths | None:
         return self.profile.tls
@@ -628,7 +598,7 @@ class SshProvider(Provider, LoggedIn):
         view = neighbor_host(host, service)
         profile = replace(self.profile, host_tls=self.host_tls(host), etcdctl=self.uses_etcdctl(host))
         other = SshProvider(profile, self._tls, self._login.credentials)
-        other._hosts[node] = view
+        other._hosts = {view.id: view}
         try:
             yield other
         finally:
@@ -638,7 +608,7 @@ class SshProvider(Provider, LoggedIn):
     def renew_credentials(self) -> None:
         """TLS files on the hosts are reread on next use."""
         super().renew_credentials()
-        for host in list(self._hosts.values()):
+        for host in self._hosts.values():
             host.forget_client_tls()
 
     def login(self) -> Login:
@@ -651,13 +621,14 @@ class SshProvider(Provider, LoggedIn):
         from etcdtui.etcd.sockets import make_directory, new_path
 
         with self._lock:
+            self._require_open()
             if self._directory is None:
                 self._directory = make_directory()
             return new_path(self._directory)
 
     def uses_etcdctl(self, host: EtcdHost) -> bool:
         """Return whether the profile selects the host's etcdctl, or sshd forbids forwarding."""
-        return self.profile.etcdctl or host.given_name in self._forbidden
+        return self.profile.etcdctl or host.id in self._forbidden
 
     def lacks_host_tls(self, host: EtcdHost) -> bool:
         here = self._tls is not None and bool(self._tls.cert)
@@ -674,8 +645,8 @@ class SshProvider(Provider, LoggedIn):
 
     def forbidden(self, host: EtcdHost, why: str) -> None:
         with self._lock:
-            if host.given_name not in self._forbidden:
-                self._forbidden.add(host.given_name)
+            if host.id not in self._forbidden:
+                self._forbidden.add(host.id)
                 self.notes += (f"{why}: its etcdctl is used instead",)
                 self.add_event(Severity.WARNING, self.notes[-1])
 

@@ -154,7 +154,7 @@ def test_truncated_upload_does_not_replace_the_file(
     with provider(server, tmp_path, pid_file=str(tmp_path / "pid")) as ssh:
         (host,) = ssh.hosts().values()
         # Files of a process that etcdtui started need no root access.
-        host.etcd = DetectedService(manager=ServiceManager.PROCESS)
+        host.forget(DetectedService(manager=ServiceManager.PROCESS))
         whole = host.shell.run
 
         def run(argv: Sequence[str], *, stdin: bytes = b"", timeout: float = WAIT) -> CommandResult:

@@ -6,6 +6,7 @@ import contextlib
 import json
 import os
 import shutil
+import time
 from contextlib import closing
 from dataclasses import replace
 from types import SimpleNamespace
@@ -138,7 +139,7 @@ def test_same_host_over_ssh_shares_the_lock_and_is_listed_once(tmp_path, monkeyp
             closing(SshProvider(replace(profile, this_host=True))) as local,
         ):
             for host in (*remote.hosts().values(), *local.hosts().values()):
-                host.latest = host.node()
+                assert host.wait(30, time.monotonic())
             assert [node.name for node in local.nodes()] == [this_host_name()]
             local.lock_nodes("on the node")
             with pytest.raises(NodesLocked):

@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 import time
 from collections.abc import Iterator, Mapping, Sequence
-from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field, replace
 from typing import Any
 
@@ -29,6 +28,7 @@ from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.releases import versions as releases
 from etcdtui.providers.ssh.host.settings.sources import ADMIN_UNIT_DIR
 from etcdtui.suggestions import Command
+from etcdtui.tasks import parallel
 
 MAX_CLOCK_SKEW = 1.0
 """Maximum allowed clock difference between hosts, in seconds."""
@@ -337,8 +337,8 @@ def preflight_hosts(
         except EtcdtuiError as error:
             return error
 
-    with ThreadPoolExecutor(MAX_PARALLEL_HOSTS, thread_name_prefix="etcdtui-preflight") as pool:
-        reports = dict(zip([host.name for host, _ in pairs], pool.map(one, pairs), strict=True))
+    answers = parallel("preflight", one, pairs, MAX_PARALLEL_HOSTS)
+    reports = dict(zip([host.name for host, _ in pairs], answers, strict=True))
     tarball = releases.tarball_name(boot.release) if boot.release.source is not Source.INSTALLED else ""
     reachable = {host: report for host, report in reports.items() if isinstance(report, HostReport)}
     token = etcd_config.token_of(boot, cluster)

@@ -193,7 +193,8 @@ class SshBootstrapProvider(SshProvider):
         return tuple(host.name for host in self._additional_hosts())
 
     def _additional_hosts(self) -> tuple[EtcdHost, ...]:
-        hosts, own = self._hosts, {url.rstrip("/") for url in self.peer_urls()}
+        hosts = {host.name: host for host in self._hosts.values()}
+        own = {url.rstrip("/") for url in self.peer_urls()}
         tokens = {files.token_in(hosts[name].etcd.settings) for name in self._members if name in hosts} - {""}
         others = [host for name, host in hosts.items() if name not in self._members and not host.available]
         return tuple(

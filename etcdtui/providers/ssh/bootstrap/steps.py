@@ -2,9 +2,7 @@
 
 from __future__ import annotations
 
-import contextvars
 from collections.abc import Callable, Iterable, Sequence
-from concurrent.futures import ThreadPoolExecutor
 from functools import reduce
 from typing import TypeVar
 
@@ -18,6 +16,7 @@ from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.files import stamp
 from etcdtui.providers.ssh.host.join import provisioning
 from etcdtui.providers.ssh.host.settings.sources import read
+from etcdtui.tasks import parallel
 
 T = TypeVar("T")
 
@@ -95,14 +94,19 @@ def run_on_all(jobs: Iterable[Callable[[], T]]) -> list[T]:
 
     If jobs fail, waits for the others and raises one error that combines all messages.
     """
-    with ThreadPoolExecutor(MAX_PARALLEL_HOSTS, thread_name_prefix="etcdtui-found") as pool:
-        # A thread does not inherit the progress listener.
-        futures = [pool.submit(contextvars.copy_context().run, job) for job in jobs]
-    if failed := [error for future in futures if isinstance(error := future.exception(), EtcdtuiError)]:
+
+    def run(job: Callable[[], T]) -> T | EtcdtuiError:
+        try:
+            return job()
+        except EtcdtuiError as error:
+            return error
+
+    results = parallel("bootstrap", run, jobs, MAX_PARALLEL_HOSTS)
+    if failed := [result for result in results if isinstance(result, EtcdtuiError)]:
         # Keep the first error, so that OutcomeUnknown is not reported as a plain failure.
         failed[0].message = "; ".join(dict.fromkeys(error.message for error in failed))
         raise failed[0]
-    return [future.result() for future in futures]
+    return [result for result in results if not isinstance(result, EtcdtuiError)]
 
 
 def together(

@@ -13,6 +13,7 @@ import time
 from collections.abc import Hashable, Iterator
 
 from etcdtui.errors import ProviderError
+from etcdtui.providers.ssh.connection.hop import CLOSE_CHECK_INTERVAL
 from etcdtui.providers.ssh.connection.secrets import Secrets
 
 RETRY_HINT = "not retried automatically: press Ctrl+R in the console, or run the command again"
@@ -40,11 +41,17 @@ class SharedLogin:
         self._failure = None
 
     @contextlib.contextmanager
-    def attempt(self, secrets: Secrets, timeout: float) -> Iterator[None]:
+    def attempt(self, secrets: Secrets, timeout: float, closed: threading.Event) -> Iterator[None]:
         """Wait up to `timeout` seconds for a running attempt. Raises LoginFailed if the last one failed."""
         with contextlib.ExitStack() as turn:
-            while not (has_turn := self._trying.acquire(timeout=timeout)) and secrets.open:
-                pass  # Time at a prompt does not count.
+            deadline = time.monotonic() + timeout
+            while not (has_turn := self._trying.acquire(timeout=CLOSE_CHECK_INTERVAL)):
+                if closed.is_set():
+                    raise ProviderError("closed")
+                if secrets.open:
+                    deadline = time.monotonic() + timeout  # Time at a prompt does not count.
+                elif time.monotonic() > deadline:
+                    break
             if has_turn:
                 turn.callback(self._trying.release)
             if failure := self._failure:
@@ -57,7 +64,9 @@ class SharedLogin:
             try:
                 yield
             except LoginFailed as error:
-                self._failure, self._succeeded_at = (secrets, error.message, error.hint), -math.inf
+                # Closing a connection also fails its login, which says nothing about other profiles.
+                if not closed.is_set():
+                    self._failure, self._succeeded_at = (secrets, error.message, error.hint), -math.inf
                 raise
             self._succeeded_at = time.monotonic()
 

@@ -11,13 +11,14 @@ import socket
 import threading
 import time
 from collections.abc import Callable
-from concurrent.futures import Future
+from concurrent.futures import CancelledError, Future
 from functools import partial
 from pathlib import Path
 from typing import Any
 
 from etcdtui.debug_log import logger, suppress
 from etcdtui.deferred_imports import deferred_imports
+from etcdtui.tasks import Tasks
 
 # paramiko needs invoke only for its own ssh_config parser.
 with deferred_imports("invoke"):
@@ -37,7 +38,6 @@ from etcdtui.providers.ssh.connection.secrets import Secrets
 from etcdtui.providers.ssh.connection.tcp import dial, is_loopback
 from etcdtui.providers.ssh.connection.transport import Transport, no_algorithm
 from etcdtui.providers.ssh.connection.tunnel import ProxyCommandSocket
-from etcdtui.shared_threads import SHARED, run_in_daemon
 from etcdtui.tasks import close_when_done
 
 NO_BANNER_MESSAGE = "connected, but no SSH greeting: not an SSH server, or overloaded"
@@ -112,6 +112,7 @@ class Connection:
         via: Connection | None,
         secrets: Secrets,
         changed: Callable[[Connection, Status, Status], None] = lambda _connection, _old, _new: None,
+        hints: Hints | None = None,
     ) -> None:
         self.hop = hop
         self.via = via
@@ -121,9 +122,9 @@ class Connection:
         """Whether a login has failed, so that only `hurry` starts another attempt."""
         self.time_factor = 1.0
         """Extends the timeouts of commands and tunnels on a slow host."""
-        self.hints = Hints()
-        self.dialed: Future[socket.socket] | None = None
-        """The TCP connection for the first attempt, if the caller has already started it."""
+        self.hints = hints or Hints()
+        self.tasks = Tasks(hop.label)
+        """The work that uses this connection, and fails as soon as it is closed."""
         self._early_tunnel: dict[tuple[str, int], Future[paramiko.Channel]] = {}
         """The channel to etcd's last known address, which is opened while the host is being probed."""
         self._times_up = 0
@@ -134,7 +135,8 @@ class Connection:
         self._hurry = False
         self._login = shared_login(tuple(link.hop for link in self.chain()))
         self._proxy_login = shared_login(proxy_login.without_target(hop.proxy_command))
-        self._proxy: ProxyCommandSocket | None = None
+        self._abort: Callable[[], None] = lambda: None
+        """Closes the ProxyCommand or the transport of the latest attempt."""
         self._was_login_interrupted = False
         self._pinging = threading.Lock()
         self._last_received = 0.0
@@ -149,7 +151,7 @@ class Connection:
             self.status = Status.CONNECTING
         if self.via is not None:
             self.via.open()
-        threading.Thread(target=self._run, name=f"etcdtui-ssh-{self.hop.name}", daemon=True).start()
+        self.tasks.spawn("connection", self._run)
 
     def hurry(self) -> None:
         """Skip the backoff and retry now, even a failed login. Call this only at the operator's request."""
@@ -208,22 +210,26 @@ class Connection:
             ChannelException: if the server refuses. Code 1 means forbidden, code 2 that the connect failed.
         """
         if early := self._early_tunnel.pop((host, port), None):
-            with suppress(TimeoutError, ProviderError, ChannelException):
+            with suppress(TimeoutError, CancelledError, ProviderError, ChannelException):
                 if not ((channel := early.result(timeout)).closed or channel.eof_received):
                     return channel
             close_when_done(early)
         return self._open_channel(host, port, timeout)
 
+    def expect_tunnel(self, host: str, port: int) -> None:
+        """Hint that the next connection to this server will need a channel to an address."""
+        self.hints.host, self.hints.port = host, port
+
     def _open_early_tunnel(self) -> None:
         address = self.hints.host, self.hints.port
-        early = run_in_daemon("tunnel", partial(self._open_channel, *address, CHANNEL_TIMEOUT))
+        early = self.tasks.submit("tunnel", partial(self._open_channel, *address, CHANNEL_TIMEOUT))
         self._early_tunnel[address] = early
 
         def expire() -> None:
             if self._early_tunnel.pop(address, None):
                 close_when_done(early)
 
-        SHARED.run_at(time.monotonic() + EARLY_TUNNEL_LIFETIME, expire)
+        self.tasks.schedule("unused tunnel", expire, EARLY_TUNNEL_LIFETIME)
 
     def _open_channel(self, host: str, port: int, timeout: float) -> paramiko.Channel:
         transport = self.transport(timeout)
@@ -249,7 +255,7 @@ class Connection:
             for pause in SESSION_BACKOFF:
                 with suppress(ChannelException):
                     return transport.open_session(timeout=timeout)
-                time.sleep(pause)
+                self.tasks.closed.wait(pause)
             return transport.open_session(timeout=timeout)
         except (SSHException, EOFError, OSError) as error:
             raise ProviderError(f"{self.hop.label}: no session: {describe_error(error)}") from None
@@ -260,14 +266,14 @@ class Connection:
         transport = self._transport
         if transport is None or not transport.is_active():
             return False
-        threading.Thread(target=self._ping, args=(transport, called_at), daemon=True).start()
+        self.tasks.spawn("keepalive", partial(self._ping, transport, called_at))
         with self._cv:
-            while self._last_received < called_at and transport.is_active():
+            while self._last_received < called_at and self._transport is transport and transport.is_active():
                 left = called_at + timeout - time.monotonic()
                 if left <= 0:
                     return False
                 self._cv.wait(left)
-        return bool(transport.is_active())
+        return self._transport is transport and bool(transport.is_active())
 
     def chain(self) -> tuple[Connection, ...]:
         """Return the connections to all hops, from the first jump host to this connection."""
@@ -281,20 +287,21 @@ class Connection:
         return self.reason
 
     def close(self) -> None:
-        """Close the connection without waiting."""
+        """Close the connection, also during a login, without waiting."""
+        self.tasks.close()
         with self._cv:
-            self.status, transport = Status.CLOSED, self._transport
+            self.status = Status.CLOSED
             self.reason = f"{self.hop.label}: closed"
             self._transport = None
             self._cv.notify_all()
-        if transport is not None:
-            # Avoid transport.close(): it waits for a thread that may be blocked on the network.
-            transport.active = False
-            transport.packetizer.close()
-            transport.sock.close()
-        if self._proxy is not None:
-            # It may be waiting at a prompt.
-            self._proxy.close()
+        self._abort()
+
+    def _abort_on_close(self, abort: Callable[[], None]) -> None:
+        """Let `close` end the current attempt. Raises ProviderError if it has been called already."""
+        self._abort = abort
+        if self.status is Status.CLOSED:
+            abort()
+            raise ProviderError(self.reason)
 
     # -- the connection's thread ---------------------------------------------------------------
 
@@ -331,7 +338,7 @@ class Connection:
             if broken and self.via is not None and self.via.status is Status.UP:
                 return
             with self._cv:
-                if self._cv.wait_for(lambda: self._hurry, min(left, 0.2)):
+                if self._cv.wait_for(lambda: self._hurry or self.status is Status.CLOSED, min(left, 0.2)):
                     return
 
     def _set(
@@ -339,8 +346,6 @@ class Connection:
     ) -> None:
         with self._cv:
             if self.status is Status.CLOSED:
-                if transport is not None:
-                    transport.close()
                 return
             old, self.needs_operator = self.status, needs_operator
             self.status, self.reason, self._transport = status, reason, transport
@@ -413,12 +418,14 @@ class Connection:
     # -- connecting ----------------------------------------------------------------------------
 
     def _connect(self) -> Transport:
-        hop, shared = self.hop, self._proxy_login.attempt(self._secrets, SHARED_PROXY_TIMEOUT)
+        hop, closed = self.hop, self.tasks.closed
+        shared = self._proxy_login.attempt(self._secrets, SHARED_PROXY_TIMEOUT, closed)
         sock = transport = None
         try:
             with shared if hop.proxy_command else contextlib.nullcontext():
                 sock = self._socket()
-                transport = Transport(sock)
+                transport = Transport(sock, self.tasks)
+                self._abort_on_close(transport.abort)
                 self._exchange_keys(transport, sock)
             try:
                 require_unrevoked(hop, key := transport.get_remote_server_key())
@@ -426,7 +433,7 @@ class Connection:
                     verify(hop, key, self._secrets)
             except ProviderError as error:
                 raise _Refused(error.message, self._hint(error)) from None
-            with self._login.attempt(self._secrets, hop.connect_timeout):
+            with self._login.attempt(self._secrets, hop.connect_timeout, closed):
                 self._log_in(transport)
         except ProviderError:
             _close_quietly(transport, sock)
@@ -488,16 +495,17 @@ class Connection:
                 ) from None
         if hop.proxy_command:
             try:
-                command = proxy_login.with_errors(hop.proxy_command)
-                self._proxy = ProxyCommandSocket(command, hop.connect_timeout if hop.passes_socket else 0)
-                return self._proxy
+                proxy = ProxyCommandSocket(proxy_login.with_errors(hop.proxy_command))
+                self._abort_on_close(proxy.close)
+                if hop.passes_socket:
+                    proxy.take_over(hop.connect_timeout)
+                return proxy
             except OSError as error:
                 raise ProviderError(
                     f"{hop.label}: its ProxyCommand cannot be run: {describe_error(error)}"
                 ) from None
         try:
-            dialed, self.dialed = self.dialed, None
-            return dialed.result() if dialed else dial(hop)
+            return dial(hop, self.tasks.closed)
         except OSError as error:
             raise ProviderError(f"{hop.label}: {hop.host}:{hop.port}: {describe_error(error)}") from None
 

@@ -6,6 +6,7 @@ import os
 import re
 from dataclasses import dataclass
 from enum import StrEnum
+from typing import NewType
 
 from etcdtui.debug_log import logger, timed
 from etcdtui.errors import UsageError
@@ -14,6 +15,8 @@ from etcdtui.model.text import sanitize
 _LOG = logger("ssh")
 CONNECT_TIMEOUT = 10.0
 """Default timeout in seconds for each phase: TCP connect, key exchange and authentication."""
+CLOSE_CHECK_INTERVAL = 0.1
+"""Seconds after which a wait that no other thread can interrupt checks whether its owner is closed."""
 ALIVE_INTERVAL = 3.0
 """Seconds between keepalive requests (ssh's ServerAliveInterval)."""
 ALIVE_COUNT = 3
@@ -32,6 +35,10 @@ UNSUPPORTED = {
 }
 """The ssh options that etcdtui does not support, by authentication method or ``host key``."""
 
+HostId = NewType("HostId", str)
+"""Identifies a host within its provider: the name with which it was added, even after it is renamed."""
+NODE_NAME = re.compile(r"[A-Za-z0-9][\w.-]{0,252}", re.ASCII)
+"""The member names that can also name a host."""
 _HOST = re.compile(r"(?:(?P<user>\S+)@)?(?P<host>\[[^\]\s]+\]|[^:@\s\[\]]+|[0-9a-fA-F:]*::[0-9a-fA-F:]*)"
                    r"(?::(?P<port>\d{1,5}))?")  # fmt: skip
 

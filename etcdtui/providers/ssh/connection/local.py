@@ -11,16 +11,18 @@ import tempfile
 import threading
 import time
 from collections.abc import Callable
+from functools import partial
 from pathlib import Path
 from typing import IO
 
 from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, ProviderError, os_errors
 from etcdtui.providers.ssh.connection.connection import CHANNEL_TIMEOUT, ChannelException, Connection
-from etcdtui.providers.ssh.connection.hop import Hop, Status
+from etcdtui.providers.ssh.connection.hop import CLOSE_CHECK_INTERVAL, Hop, Status
 from etcdtui.providers.ssh.connection.secrets import Secrets
 from etcdtui.providers.ssh.connection.shell import MAX_OUTPUT
 from etcdtui.providers.ssh.connection.ssh_config import account
+from etcdtui.tasks import Tasks
 
 SYSTEM_PATH = ("/usr/local/sbin", "/usr/local/bin", "/usr/sbin", "/usr/bin", "/sbin", "/bin")
 _CONNECT_FAILED = 2
@@ -86,14 +88,20 @@ class LocalChannel:
         """Start a shell command. Raises ProviderError."""
         with os_errors(ProviderError, "cannot start a command on this host"):
             process = _spawn(command, subprocess.PIPE, subprocess.PIPE)
-            self._pipes = [_pipe(stream) for stream in (process.stdin, process.stdout, process.stderr)]
-        os.set_blocking(self._pipes[0].fileno(), False)
+        pipes = [_pipe(stream) for stream in (process.stdin, process.stdout, process.stderr)]
+        os.set_blocking(pipes[0].fileno(), False)
         relays = []
-        for number in self._received if self._must_finish else ():
-            with self._pipes[number] as direct:
-                relays.append(_spawn(_RELAY, direct, subprocess.DEVNULL))
-            self._pipes[number] = _pipe(relays[-1].stdout)
-        threading.Thread(target=self._reap, args=(process, *relays), daemon=True).start()
+        try:
+            for number in self._received if self._must_finish else ():
+                with pipes[number] as direct:
+                    relays.append(_spawn(_RELAY, direct, subprocess.DEVNULL))
+                pipes[number] = _pipe(relays[-1].stdout)
+        finally:
+            self._pipes = pipes
+            # This task ends with the command, which must be reaped even if the connection is closed by now.
+            Tasks("local command").spawn("reap", partial(self._reap, process, *relays))
+        if self.closed:
+            self.close()
 
     def _reap(self, process: subprocess.Popen[bytes], *relays: subprocess.Popen[bytes]) -> None:
         # paramiko reports -1 for a command that a signal has killed.
@@ -153,8 +161,11 @@ class LocalChannel:
             numbers = {self._pipes[number].fileno(): number for number in wanted}
             for descriptor, number in numbers.items():
                 poll.register(descriptor, select.POLLIN if number else select.POLLOUT)
-            if not (ready := poll.poll(max(0.0, deadline - time.monotonic()) * 1000)):
-                raise TimeoutError
+            while not (ready := poll.poll(CLOSE_CHECK_INTERVAL * 1000)):
+                if self.closed:
+                    raise ConnectionAbortedError("closed")
+                if time.monotonic() > deadline:
+                    raise TimeoutError
             for number in (numbers[descriptor] for descriptor, _ in ready):
                 pipe = self._pipes[number]
                 if not number:

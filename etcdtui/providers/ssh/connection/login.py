@@ -131,7 +131,8 @@ class _Conversation:
         self._password: str | None = None
         """The password that was sent last."""
         self._first = self._declined = self._late = False
-        self._busy = threading.Lock()
+        self._answered = threading.Event()
+        self._answered.set()
 
     def hold(self) -> list[str] | None:
         """Log in. Return the methods still required, or None if the answers were refused.
@@ -147,8 +148,7 @@ class _Conversation:
                 return list(self._transport.auth_interactive(self._hop.account, self._answer) or [])
         except (SSHException, EOFError, OSError) as error:
             # A prompt stays open after a timeout. Wait for it, or the next attempt would open a second one.
-            with self._busy:
-                pass
+            self._answered.wait()
             if self._declined:
                 raise ProviderError(f"{self._hop.label}: login refused: no password was given") from None
             if self._password is not None and not self._late:
@@ -163,13 +163,16 @@ class _Conversation:
 
     def _answer(self, title: str, text: str, questions: list[tuple[str, bool]]) -> list[str]:
         del title, text
-        with self._busy:
+        self._answered.clear()
+        try:
             answers = [
                 self._answer_prompt(sanitize(question, 80).strip(), echo=echo) for question, echo in questions
             ]
             self._late = not self._transport.is_active()
-        given = [answer for answer in answers if answer is not None]
-        self._declined = len(given) < len(answers)
+            given = [answer for answer in answers if answer is not None]
+            self._declined = len(given) < len(answers)
+        finally:
+            self._answered.set()
         if self._declined:
             # Send nothing: an empty answer would count as a wrong password.
             raise SSHException("declined")

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import base64
 import binascii
+import contextlib
 import hashlib
 import os
 import socket
@@ -67,9 +68,10 @@ def log_in(
         ProviderError: if the server closes the connection after too many keys.
         SSHException: if the connection breaks.
     """
-    for offer, digest in _with_digests(offers(hop)):
-        if digest != skip and (remaining := _try_key(transport, hop, secrets, tried, offer)) is not None:
-            return remaining, digest
+    with _agent_keys(hop) as keys:
+        for offer, digest in _with_digests(offers(hop, keys)):
+            if digest != skip and (remaining := _try_key(transport, hop, secrets, tried, offer)) is not None:
+                return remaining, digest
     return None, ""
 
 
@@ -80,9 +82,10 @@ def log_in_as_before(
 
     Sends nothing if that key or one before it has changed. Raises like `log_in`.
     """
-    for offer, digest in _with_digests(offers(hop)):
-        if digest == hint:
-            return _try_key(transport, hop, secrets, tried, offer)
+    with _agent_keys(hop) as keys:
+        for offer, digest in _with_digests(offers(hop, keys)):
+            if digest == hint:
+                return _try_key(transport, hop, secrets, tried, offer)
     return None
 
 
@@ -120,7 +123,7 @@ def _require_connected(transport: paramiko.Transport, hop: Hop, tried: list[str]
     raise SSHException("connection lost during login") from error
 
 
-def offers(hop: Hop) -> list[Offer]:
+def offers(hop: Hop, agent_keys: list[AgentKey]) -> list[Offer]:
     """Return the keys and certificates to offer to a server.
 
     The order matters, because a server disconnects after a few wrong keys (MaxAuthTries): configured
@@ -128,7 +131,7 @@ def offers(hop: Hop) -> list[Offer]:
     agent.
     """
     named = [(file, public) for file in hop.identity_files for public in _identities(file, hop)]
-    agent = {key.blob: key for key in _agent_keys(hop)} if hop.agent.lower() != "none" else {}
+    agent = {key.blob: key for key in agent_keys}
     signers: dict[bytes, AgentKey | Path] = {public: Path(file) for file, public in reversed(named) if public}
     signers |= agent
     candidates = [
@@ -287,30 +290,23 @@ def _unlock(file: Path, hop: Hop, secrets: Secrets) -> Any:
 # -- agents -------------------------------------------------------------------------------------
 
 
-def _agent_keys(hop: Hop) -> list[AgentKey]:
-    try:
-        if hop.agent and hop.agent != os.environ.get("SSH_AUTH_SOCK", ""):
-            return list(_AgentAt(hop.agent).get_keys())
-        return list(paramiko.Agent().get_keys())
-    except (SSHException, OSError):
-        return []
-
-
-class _AgentAt(AgentSSH):  # type: ignore[misc]  # paramiko has no types
-    """An agent at a given socket (ssh's IdentityAgent). paramiko only supports SSH_AUTH_SOCK.
-
-    Raises OSError or SSHException if no agent responds there.
-    """
-
-    def __init__(self, socket_path: str) -> None:
-        super().__init__()
-        conn = socket.socket(socket.AF_UNIX)
-        try:
-            conn.settimeout(AGENT_TIMEOUT)
-            conn.connect(socket_path)
-            self._connect(conn)
-        except BaseException:
-            conn.close()
-            raise
+@contextlib.contextmanager
+def _agent_keys(hop: Hop) -> Iterator[list[AgentKey]]:
+    """Yield the keys of the agent, if one responds. They can sign until the block ends."""
+    path, agent = hop.agent or os.environ.get("SSH_AUTH_SOCK", "none"), AgentSSH()
+    with socket.socket(socket.AF_UNIX) as sock:
+        if path.lower() != "none":
+            with suppress(SSHException, OSError):
+                # The default agent may first ask the user to unlock it.
+                sock.settimeout(None if path == os.environ.get("SSH_AUTH_SOCK") else AGENT_TIMEOUT)
+                sock.connect(path)
+                # paramiko's own client only supports SSH_AUTH_SOCK.
+                agent._connect(sock)
         # No timeout: signing may wait for the user to touch a security key.
-        conn.settimeout(None)
+        sock.settimeout(None)
+        try:
+            yield list(agent.get_keys())
+        finally:
+            with contextlib.suppress(OSError):
+                # Wake the task that still waits for a signature.
+                sock.shutdown(socket.SHUT_RDWR)

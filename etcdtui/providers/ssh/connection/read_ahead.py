@@ -6,8 +6,12 @@ import os
 from collections.abc import Sequence
 from dataclasses import replace
 
+from etcdtui.errors import NodeError
+from etcdtui.model.text import sanitize
 from etcdtui.providers.script import Script, script
+from etcdtui.providers.ssh.connection.hints import Hints
 from etcdtui.providers.ssh.connection.result import CommandResult
+from etcdtui.providers.ssh.connection.shell import Shell
 
 _MAX_SIZE = 256 * 1024
 _WITH_FILES = Script(
@@ -47,3 +51,36 @@ class ReadAhead:
             if status == b"missing" or (status == b"whole" and len(content) < _MAX_SIZE):
                 files[path] = content if status == b"whole" else None
         return files, replace(result, out=out)
+
+
+class UsualFiles:
+    """Reads the files that every connection to a host needs. The hinted ones come with the first command."""
+
+    def __init__(self, shell: Shell, hints: Hints) -> None:
+        self._shell, self._hints = shell, hints
+        self._hinted = tuple(hints.files)
+        self._contents: dict[str, bytes | None] = {}
+
+    def run_both(
+        self, own: Sequence[str], privileged: Sequence[str], timeout: float
+    ) -> tuple[str, CommandResult]:
+        """Like `Shell.run_both`. The first call also reads the hinted files."""
+        command, contents = ReadAhead(self._hinted, privileged), self._contents
+        output, result = self._shell.run_both(own, command.argv, timeout)
+        files, result = command.split(result)
+        contents |= files
+        if self._hinted:
+            # The files that are still needed are added again.
+            self._hinted, self._hints.files = (), []
+        return output, result
+
+    def read(self, path: str) -> bytes:
+        """Like `Shell.read`. Raises NodeError."""
+        self._hints.add_file(path)
+        if (content := self._contents.get(path, False)) is None:
+            raise NodeError(f"{self._shell.name}: {sanitize(path)}: no such file")
+        return content if isinstance(content, bytes) else self._shell.read(path)
+
+    def forget(self) -> None:
+        """Drop the files that were read ahead, including those that are on their way."""
+        self._contents = {}

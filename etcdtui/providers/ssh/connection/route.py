@@ -32,6 +32,7 @@ from etcdtui.providers.ssh.connection.ssh_config import (
     sudo_caller,
     tokens_for,
 )
+from etcdtui.tasks import Tasks
 
 DEFAULT_KEYS = ("id_rsa", "id_ecdsa", "id_ecdsa_sk", "id_ed25519", "id_ed25519_sk")
 _KNOWN = ("~/.ssh/known_hosts", "~/.ssh/known_hosts2")
@@ -59,7 +60,7 @@ class Route:
         UsageError: a hostname is not safe to pass to ssh.
     """
 
-    def __init__(self, profile: SshProfile) -> None:
+    def __init__(self, profile: SshProfile, tasks: Tasks | None = None) -> None:
         self._profile = profile
         caller = sudo_caller() if profile.this_host else None
         # With `sudo etcdtui --this-host`, the keys for the other hosts are usually the caller's.
@@ -67,7 +68,7 @@ class Route:
         self._run_as = ("sudo", "-n", "-H", "-u", self._caller.pw_name, "--") if self._caller else ()
         self._account = (self._caller.pw_name, self._caller.pw_dir) if self._caller else account()
         self._hint = _SUDO_HINT.format(home=self._account[1]) if caller else ""
-        self.config = SshConfig(profile.ssh_config, self._run_as)
+        self.config = SshConfig(profile.ssh_config, self._run_as, tasks or Tasks(profile.name))
         for texts, shared in ((profile.hosts, profile), (profile.jump, SshHost())):
             for text in texts:
                 self._options(parse_host(text), host_settings(profile, text), shared)

@@ -24,7 +24,6 @@ from etcdtui.providers.ssh.connection.launcher import Output, launch
 from etcdtui.providers.ssh.connection.result import CommandResult, last_line
 from etcdtui.providers.ssh.connection.secrets import Secrets
 from etcdtui.providers.ssh.connection.sudo import Root, Sudo, logged_name, without_wrapper
-from etcdtui.shared_threads import run_in_daemon
 from etcdtui.tasks import close_when_done
 
 if TYPE_CHECKING:
@@ -192,11 +191,13 @@ class Shell:
         series, connection = self._series, self.connection
         prepared, series.next_session = series.next_session, None
         # It fails, for example, if sshd's MaxSessions is reached.
-        channel = prepared.result() if prepared and not prepared.exception() else None
+        channel = (
+            prepared.result() if prepared and not (prepared.cancelled() or prepared.exception()) else None
+        )
         if channel is None or channel.closed:
             channel = connection.session(timeout, must_finish=True)
         if series.is_active and not connection.is_local:
-            series.next_session = run_in_daemon("session", partial(connection.session, timeout))
+            series.next_session = connection.tasks.submit("session", partial(connection.session, timeout))
         return channel
 
     # -- as the login user -----------------------------------------------------------------------

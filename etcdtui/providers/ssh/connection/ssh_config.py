@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import os
 import pwd
 import re
@@ -9,13 +10,17 @@ import shutil
 import signal
 import subprocess
 import threading
+import time
 from collections.abc import Mapping, Sequence
 from concurrent.futures import Future
+from functools import partial
 from pathlib import Path
 
 from etcdtui.debug_log import suppress
-from etcdtui.errors import ConfigError, EtcdtuiError, UsageError
+from etcdtui.errors import ConfigError, ProviderError, UsageError
 from etcdtui.model.text import sanitize
+from etcdtui.providers.ssh.connection.hop import CLOSE_CHECK_INTERVAL
+from etcdtui.tasks import Tasks
 
 SSH_CONFIG_TIMEOUT = 10.0
 """Timeout in seconds for ``ssh -G``. The configuration may run commands and resolve hostnames."""
@@ -104,14 +109,15 @@ class SshConfig:
     Args:
         file: a config file to read instead of the user and system files.
         run_as: a command prefix that switches to the account whose configuration is read.
+        tasks: closing them kills the lookups that are still running.
 
     Raises ConfigError if `file` does not exist.
     """
 
-    def __init__(self, file: Path | None = None, run_as: Sequence[str] = ()) -> None:
+    def __init__(self, file: Path | None, run_as: Sequence[str], tasks: Tasks) -> None:
         if file is not None and not file.exists():
             raise ConfigError(str(file), None, "", "there is no such file")
-        self._file = file
+        self._file, self._tasks = file, tasks
         self._ssh = [*run_as, "ssh"] if run_as and shutil.which("ssh") else ["ssh"]
         self._answers: dict[tuple[str, ...], Future[Options]] = {}
         self.note = ""
@@ -141,28 +147,25 @@ class SshConfig:
         ]
         key = tuple(given)
         if key not in self._answers:
-            answer: Future[Options] = Future()
-            self._answers[key] = answer
-            threading.Thread(target=self._look_up, args=(given, answer), daemon=True).start()
+            self._answers[key] = self._tasks.submit(f"ssh -G {host}", partial(self._look_up, given))
+        if self._answers[key].cancelled():
+            raise ProviderError(f"ssh -G {host}: closed")
         return self._answers[key]
 
-    def _look_up(self, given: list[str], answer: Future[Options]) -> None:
+    def _look_up(self, given: list[str]) -> Options:
         try:
             pwd.getpwuid(os.getuid())
-            answer.set_result(self._options(given))
+            return self._options(given)
         except KeyError:
             self.note = f"user ID {os.getuid()} has no passwd entry, so ssh cannot run{_PROFILE_ONLY_NOTE}"
-            answer.set_result(Options())
         except FileNotFoundError:
             self.note = f"ssh is not installed{_PROFILE_ONLY_NOTE}"
-            answer.set_result(Options())
-        except EtcdtuiError as error:
-            answer.set_exception(error)
         except OSError as error:
-            answer.set_exception(ConfigError("ssh -G", None, "", f"cannot be run: {error.strerror}"))
+            raise ConfigError("ssh -G", None, "", f"cannot be run: {error.strerror}") from None
+        return Options()
 
     def _options(self, given: list[str]) -> Options:
-        code, out, err = _run([*self._ssh, "-G", *given])
+        code, out, err = _run([*self._ssh, "-G", *given], self._tasks.closed)
         if code:
             # A `Match exec` command may also write to stderr. Prefer the error that has a line number.
             errors = [line for line in err.split("\n") if line.strip()] or [f"exit code {code}"]
@@ -170,7 +173,9 @@ class SshConfig:
             raise ConfigError(f"ssh -G {given[-1]}", None, "", sanitize(why.strip(), 200))
         if "addkeystoagent" not in Options(out):
             # Before 7.8, `ssh -G` omits certificates. `ssh -v` lists them just before it logs in.
-            _, _, err = _run([*self._ssh, "-v", "-S", "none", "-o", "ProxyCommand=true", *given])
+            _, _, err = _run(
+                [*self._ssh, "-v", "-S", "none", "-o", "ProxyCommand=true", *given], self._tasks.closed
+            )
             out += "".join(
                 f"\ncertificatefile {path}" for path in re.findall(_CERTIFICATE, err, re.MULTILINE)
             )
@@ -181,20 +186,20 @@ _PROFILE_ONLY_NOTE = ": connecting with the profile's settings only, without ssh
 _CERTIFICATE = r"^debug1: certificate file (.+) type -?\d+\r?$"
 
 
-def _run(argv: list[str]) -> tuple[int, str, str]:
+def _run(argv: list[str], closed: threading.Event) -> tuple[int, str, str]:
     """Run ssh and return its exit code, stdout and stderr. Raises OSError or ConfigError."""
     none, pipe = subprocess.DEVNULL, subprocess.PIPE
     # Start a new session, so that `Match exec` commands cannot access the console's terminal.
-    process = subprocess.Popen(argv, stdin=none, stdout=pipe, stderr=pipe, start_new_session=True)
-    try:
-        out, err = process.communicate(timeout=SSH_CONFIG_TIMEOUT)
-    except subprocess.TimeoutExpired:
+    with subprocess.Popen(argv, stdin=none, stdout=pipe, stderr=pipe, start_new_session=True) as process:
+        deadline = time.monotonic() + SSH_CONFIG_TIMEOUT
+        while not closed.is_set() and time.monotonic() < deadline:
+            with contextlib.suppress(subprocess.TimeoutExpired):
+                out, err = process.communicate(timeout=CLOSE_CHECK_INTERVAL)
+                return process.returncode, os.fsdecode(out), err.decode("utf-8", "replace")
         with suppress(ProcessLookupError):
             os.killpg(process.pid, signal.SIGKILL)
-        process.communicate()
-        why = f"no answer within {SSH_CONFIG_TIMEOUT:g} s: check Match exec commands and DNS"
-        raise ConfigError(f"ssh -G {argv[-1]}", None, "", why) from None
-    return process.returncode, os.fsdecode(out), err.decode("utf-8", "replace")
+    why = f"no answer within {SSH_CONFIG_TIMEOUT:g} s: check Match exec commands and DNS"
+    raise ConfigError(f"ssh -G {argv[-1]}", None, "", "closed" if closed.is_set() else why)
 
 
 def tokens_for(name: str, host: str, port: int, user: str) -> dict[str, str]:

@@ -8,6 +8,7 @@ import threading
 from collections.abc import Callable, Sequence
 from dataclasses import replace
 from enum import StrEnum
+from functools import partial
 from typing import TYPE_CHECKING
 
 from etcdtui.debug_log import suppress
@@ -19,6 +20,7 @@ from etcdtui.providers.ssh.connection.hop import Hop
 from etcdtui.providers.ssh.connection.launcher import RUN, Output, launch
 from etcdtui.providers.ssh.connection.result import CommandResult, last_line
 from etcdtui.providers.ssh.connection.secrets import Secrets
+from etcdtui.providers.ssh.connection.shared_calls import SharedCalls
 
 if TYPE_CHECKING:
     import paramiko
@@ -100,7 +102,7 @@ class Sudo:
         self._purpose = f"sudo {hop.label}"
         self._password_accepted = False
         """Whether sudo has accepted the cached password, so that no further prompt is needed."""
-        self._lock = threading.Lock()
+        self._detection = SharedCalls[object]()
         self._sending = threading.Lock()
         """Held until sudo has judged a password, so that parallel commands do not repeat a wrong one."""
 
@@ -184,6 +186,7 @@ class Sudo:
         """
         if self.root is not Root.IS:
             self.root = Root.UNKNOWN
+            self._detection = SharedCalls()
 
     def detect_between(
         self, own: Sequence[str], privileged: Sequence[str], timeout: float
@@ -197,10 +200,9 @@ class Sudo:
         return self._run_first(own, privileged, timeout=timeout)
 
     def _detect(self) -> Root:
-        with self._lock:
-            while (root := self.root) is Root.UNKNOWN:
-                self._run_first((), ())
-            return root
+        while (root := self.root) is Root.UNKNOWN:
+            self._detection.get(None, partial(self._run_first, (), ()))
+        return root
 
     def _run_first(
         self, own: Sequence[str], privileged: Sequence[str], **limits: float

@@ -1,13 +1,18 @@
-"""Opens the TCP connection to an SSH server. This needs no paramiko, so it can run during that import."""
+"""Opens the TCP connection to an SSH server."""
 
 from __future__ import annotations
 
 import errno
 import ipaddress
+import os
+import select
 import socket
+import threading
+import time
+from contextlib import suppress
+from typing import Any
 
-from etcdtui.debug_log import suppress
-from etcdtui.providers.ssh.connection.hop import Hop
+from etcdtui.providers.ssh.connection.hop import CLOSE_CHECK_INTERVAL, Hop
 
 _FAMILIES = {"inet": socket.AF_INET, "inet6": socket.AF_INET6}
 
@@ -22,8 +27,8 @@ class _QuickAckSocket(socket.socket):
         return super().recv(size, flags)
 
 
-def dial(hop: Hop) -> socket.socket:
-    """Connect to the first reachable address of a host. Raises OSError."""
+def dial(hop: Hop, closed: threading.Event) -> socket.socket:
+    """Connect to the first reachable address of a host, unless `closed` is set meanwhile. Raises OSError."""
     problem = OSError(errno.EADDRNOTAVAIL, "no address")
     family = _FAMILIES.get(hop.family, socket.AF_UNSPEC)
     try:
@@ -35,10 +40,9 @@ def dial(hop: Hop) -> socket.socket:
     for kind, _, _, _, address in addresses:
         sock = _QuickAckSocket(kind, socket.SOCK_STREAM)
         try:
-            sock.settimeout(hop.connect_timeout)
             if hop.bind_address or hop.bind_interface:
                 sock.bind((_source_address(hop, kind), 0))
-            sock.connect(address)
+            _connect(sock, address, hop.connect_timeout, closed)
         except OSError as error:
             problem = error
             sock.close()
@@ -47,6 +51,20 @@ def dial(hop: Hop) -> socket.socket:
         sock.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
         return sock
     raise problem
+
+
+def _connect(sock: socket.socket, address: Any, timeout: float, closed: threading.Event) -> None:
+    deadline, poll = time.monotonic() + timeout, select.poll()
+    sock.setblocking(False)
+    with suppress(BlockingIOError):
+        sock.connect(address)
+    poll.register(sock, select.POLLOUT)
+    while not poll.poll(CLOSE_CHECK_INTERVAL * 1000):
+        if closed.is_set() or time.monotonic() > deadline:
+            raise TimeoutError
+    if code := sock.getsockopt(socket.SOL_SOCKET, socket.SO_ERROR):
+        raise OSError(code, os.strerror(code))
+    sock.settimeout(timeout)
 
 
 def is_loopback(sock: object) -> bool:

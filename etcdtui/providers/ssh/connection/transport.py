@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import contextlib
+import socket
 import threading
 from typing import Any
 
@@ -13,7 +15,7 @@ from paramiko.transport import ChannelMap
 from etcdtui.debug_log import log_error
 from etcdtui.model.text import sanitize
 from etcdtui.providers.ssh.connection.host_keys import CERTIFICATE
-from etcdtui.shared_threads import spawn
+from etcdtui.tasks import Tasks
 
 
 class Transport(paramiko.Transport):  # type: ignore[misc]  # paramiko has no types
@@ -25,8 +27,9 @@ class Transport(paramiko.Transport):  # type: ignore[misc]  # paramiko has no ty
     "packet referred to nonexistent channel" (paramiko issues 1115 and 1705).
     """
 
-    def __init__(self, sock: Any) -> None:
+    def __init__(self, sock: Any, tasks: Tasks) -> None:
         super().__init__(sock)
+        self._tasks = tasks
         self._channels = _Channels(self)
         self._postponed: list[Any] = []
         self._has_requested_service = False
@@ -36,6 +39,21 @@ class Transport(paramiko.Transport):  # type: ignore[misc]  # paramiko has no ty
         """The server's disconnect message, if it sent one. Untrusted text, already sanitized."""
         self.allowed_methods: list[str] | None = None
         """The login methods that the server listed in its last rejection."""
+
+    def run(self) -> None:
+        try:
+            super().run()
+        finally:
+            # paramiko leaves its timer thread running if the connection ends during the handshake.
+            self.packetizer.complete_handshake()
+
+    def abort(self) -> None:
+        """Close the connection. Unlike `close`, do not wait for a thread that may be blocked."""
+        self.active = False
+        if isinstance(self.sock, socket.socket):
+            with contextlib.suppress(OSError):
+                self.sock.shutdown(socket.SHUT_RDWR)
+        self.packetizer.close()
 
     def prefer(self, kinds: list[str]) -> None:
         """Order host key algorithms like ssh: certificates first, and key types in known_hosts before the
@@ -120,7 +138,7 @@ class Transport(paramiko.Transport):  # type: ignore[misc]  # paramiko has no ty
                 handler.abort()
 
         # An agent may take long to sign, and the caller's timeout starts only after this method returns.
-        spawn(send_attempt, "login")
+        self._tasks.spawn("login", send_attempt)
 
     def _parse_disconnect(self, message: Any) -> None:
         message.get_int()

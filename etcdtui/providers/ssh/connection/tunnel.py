@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import contextlib
 import os
+import select
 import signal
 import socket
 import subprocess
@@ -10,6 +12,8 @@ import tempfile
 import termios
 import threading
 from collections.abc import Callable
+from concurrent.futures import wait
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -17,6 +21,7 @@ from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError
 from etcdtui.etcd.sockets import Listener
 from etcdtui.model.text import sanitize
+from etcdtui.tasks import Tasks
 
 _CHUNK = 65536
 
@@ -36,9 +41,11 @@ class Tunnel:
         self._connect = connect
         self._open: set[Any] = set()
         self._lock = threading.Lock()
+        self._tasks = Tasks("tunnel")
         self._listener = Listener(path, self._serve)
 
     def close(self) -> None:
+        self._tasks.close()
         self._listener.close()
         with self._lock:
             ends, self._open = self._open, set()
@@ -56,11 +63,11 @@ class Tunnel:
         far.settimeout(None)
         with self._lock:
             self._open |= {near, far}
-        back = threading.Thread(target=_pump, args=(far, near), daemon=True)
-        back.start()
-        _pump(near, far)
-        # The reverse copy thread exits when the channel closes.
-        back.join(1.0)
+        back = self._tasks.spawn("responses", partial(_pump, far, near))
+        if not back.cancelled():
+            _pump(near, far)
+            # The reverse copy ends when the channel closes.
+            wait([back], 1.0)
         with self._lock:
             self._open -= {near, far}
         _close_quietly(near)
@@ -75,14 +82,15 @@ def _pump(source: Any, destination: Any) -> None:
 
 
 def _close_quietly(end: Any) -> None:
-    with suppress(OSError, EOFError):
-        if isinstance(end, socket.socket):
+    if isinstance(end, socket.socket):
+        with contextlib.suppress(OSError):
             end.shutdown(socket.SHUT_RDWR)
+    with suppress(OSError, EOFError):
         end.close()
 
 
 _EXIT_TIMEOUT = 0.5
-"""Timeout in seconds for a ProxyCommand to exit after it has closed its output."""
+"""Timeout in seconds for a ProxyCommand to exit after it has closed its output, or after SIGTERM."""
 
 
 class ProxyCommandSocket:
@@ -92,14 +100,10 @@ class ProxyCommandSocket:
 
     The command gets a terminal of its own for its prompts. Without one, ssh sends empty passwords.
 
-    Args:
-        passing: with ProxyUseFdpass, the timeout in seconds for the command to pass a connected socket. 0 if
-            the command relays the data itself.
-
-    Raises OSError if the shell cannot be started or no socket is passed in time.
+    Raises OSError if the shell cannot be started.
     """
 
-    def __init__(self, command: str, passing: float = 0) -> None:
+    def __init__(self, command: str) -> None:
         self._stderr = tempfile.TemporaryFile()  # noqa: SIM115 - lives as long as the command
         self._closed = self._stopped_by_us = False
         self._closing = threading.Lock()
@@ -121,16 +125,15 @@ class ProxyCommandSocket:
                 stdin=theirs.fileno(), stdout=theirs.fileno(), stderr=self._stderr, start_new_session=True,
             )  # fmt: skip
         # Reap the process whenever it exits, so that it does not become a zombie.
-        threading.Thread(target=self._reap, name="etcdtui-ssh-proxy", daemon=True).start()
+        self._tasks = Tasks("ProxyCommand")
+        self._tasks.spawn("run", self._reap)
         self._passed = False
-        if passing:
-            self._take_over(passing)
 
     def __getattr__(self, name: str) -> Any:
         return getattr(self._sock, name)
 
     def _reap(self) -> None:
-        with self._terminal, self._their_terminal:
+        with self._terminal, self._their_terminal, contextlib.closing(self._tasks):
             self._process.wait()
 
     def prompt(self) -> str:
@@ -159,8 +162,8 @@ class ProxyCommandSocket:
     def exit_code(self) -> int | None:
         return self._process.returncode
 
-    def _take_over(self, timeout: float) -> None:
-        """Receive the socket that the command passes. If it passes none, `ended` returns the reason."""
+    def take_over(self, timeout: float) -> None:
+        """Receive the socket of ProxyUseFdpass. Without one, `ended` has the reason. Raises OSError."""
         try:
             self._sock.settimeout(timeout)
             _, passed, _, _ = socket.recv_fds(self._sock, 1, 1)
@@ -177,20 +180,27 @@ class ProxyCommandSocket:
             if not self._closed:
                 self._stopped_by_us = self._process.returncode is None and not self._hung_up()
             self._closed = True
-            if self._process.returncode is None:
-                with suppress(ProcessLookupError, PermissionError):
-                    os.killpg(self._process.pid, signal.SIGTERM)
-        with suppress(OSError):
+        self._signal(signal.SIGTERM)
+        self._tasks.schedule("kill", partial(self._signal, signal.SIGKILL), _EXIT_TIMEOUT)
+        with contextlib.suppress(OSError):
             # Wake up any thread that is blocked reading the socket.
             self._sock.shutdown(socket.SHUT_RDWR)
         self._sock.close()
 
+    def _signal(self, number: int) -> None:
+        if self._process.returncode is None:
+            with suppress(ProcessLookupError, PermissionError):
+                os.killpg(self._process.pid, number)
+
     def _hung_up(self) -> bool:
+        # Despite MSG_DONTWAIT, Python's recv waits for the socket's timeout.
+        poll = select.poll()
         try:
-            return self._sock.recv(1, socket.MSG_PEEK | socket.MSG_DONTWAIT) == b""
+            poll.register(self._sock, select.POLLIN)
+            return bool(poll.poll(0)) and self._sock.recv(1, socket.MSG_PEEK | socket.MSG_DONTWAIT) == b""
         except (BlockingIOError, TimeoutError):
             return False
-        except OSError:
+        except (OSError, ValueError):
             return True
 
     def ended(self) -> str:

@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-import threading
+import math
 import time
-from dataclasses import replace
-from functools import cached_property, partial
+from dataclasses import dataclass, replace
+from functools import cached_property
 from typing import TYPE_CHECKING
 from urllib.parse import urlsplit
 
@@ -18,14 +18,15 @@ from etcdtui.model.settings.effective import split_urls
 from etcdtui.model.state.advertised import is_loopback
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.providers.ssh.connection.connection import Connection
+from etcdtui.providers.ssh.connection.hints import Hints
+from etcdtui.providers.ssh.connection.shared_calls import SharedCalls
 from etcdtui.providers.ssh.connection.shell import Shell
 from etcdtui.providers.ssh.host.detect.detection import ServiceManager, ServiceSettings
 from etcdtui.providers.ssh.host.detect.probe import ProbeResult
 from etcdtui.providers.ssh.host.detect.status import describe, is_service_down, mismatches
 from etcdtui.providers.ssh.host.files import Files
-from etcdtui.providers.ssh.host.host import PROBE_TIMEOUT, Host
+from etcdtui.providers.ssh.host.host import PROBE_TIMEOUT, Detection, Host
 from etcdtui.providers.ssh.host.service.log import Log
-from etcdtui.shared_threads import spawn
 
 if TYPE_CHECKING:
     from etcdtui.providers.ssh.host.data.data_dir import DataDir
@@ -41,31 +42,56 @@ def host_tls_hint(name: str) -> str:
     return f"name the CA, client certificate and key on the host in host_tls or host_settings.{name}.host_tls"
 
 
+@dataclass(frozen=True, slots=True)
+class Report:
+    """A host's node according to one probe, or the failure of that probe."""
+
+    node: Node
+    started_at: float = -math.inf
+    """The monotonic time before which none of this was read."""
+    has_failed: bool = False
+    """A login that is still in progress is not a failure."""
+    mismatches: tuple[str, ...] = ()
+    """Mismatches between the unit, the process and the data."""
+    silence: str = ""
+    """`EtcdHost.trouble`, if etcd was running."""
+
+
 class EtcdHost(Host):
     """A host from the profile, with the helpers that start, stop and reconfigure its etcd. Thread-safe."""
 
-    def __init__(self, name: str, connection: Connection, shell: Shell, configured: ServiceSettings) -> None:
-        super().__init__(name, connection, shell, configured)
+    def __init__(
+        self,
+        name: str,
+        connection: Connection,
+        shell: Shell,
+        configured: ServiceSettings,
+        address: str = "",
+        hints: Hints | None = None,
+    ) -> None:
+        super().__init__(name, connection, shell, configured, address, hints)
         self.log = Log(self)
         self.files = Files(self)
         self._trouble = ("", 0.0)
         self._failure = ("", "")
-        self.mismatches: tuple[str, ...] = ()
-        """Mismatches between the unit, the process and the data, found by the last probe."""
-        self.silence = ""
-        """The `trouble` at the last probe, if etcd was running."""
-        self.space: tuple[tuple[int, int], ...] = ()
-        """Free and total bytes of the data and WAL disks, as of the last probe."""
-        self.latest = Node(name)
-        """The most recently observed state of the node."""
-        self.probe_failed = False
-        """Whether the last probe failed. A login that is still in progress is not a failure."""
-        self._updates = threading.Condition()
-        self._requested = self._answered = 0
-        """The number of calls of `start_probe`: so far, and when the probe of `latest` began."""
+        self._report = Report(Node(name))
+        self._wanted = -math.inf
+        """The latest `not_before`. A task updates the report for as long as it is older."""
         self._probe_duration = 0.0
-        self._client_tls: dict[HostTls, ClientTls] = {}
-        self._client_tls_lock = threading.Lock()
+        self._client_tls = SharedCalls[ClientTls]()
+
+    @property
+    def report(self) -> Report:
+        return self._report
+
+    @property
+    def latest(self) -> Node:
+        """The most recently observed state of the node."""
+        return self._report.node
+
+    @property
+    def probe_failed(self) -> bool:
+        return self._report.has_failed
 
     @cached_property
     def service(self) -> Service:
@@ -91,18 +117,14 @@ class EtcdHost(Host):
 
         return Releases(self.files)
 
-    def _is_available(self, probe: ProbeResult) -> bool:
-        """A distribution's server that has lost its data is not free for a plain etcd."""
-        return self.etcd.server is None and super()._is_available(probe)
-
     # -- reachability --------------------------------------------------------------------------------
 
     def unprobed(self) -> ProviderError | None:
         """Return an error if the host has not been probed successfully yet, else None."""
         if self.probed:
             return None
-        if self.latest.detail and self.probe_failed:
-            return ProviderError(self.latest.detail)
+        if (report := self._report).has_failed and report.node.detail:
+            return ProviderError(report.node.detail)
         return NotYet(f"detecting how etcd is run on {self.name}")
 
     def set_trouble(self, trouble: str = "") -> None:
@@ -118,43 +140,48 @@ class EtcdHost(Host):
 
     # -- in the background ---------------------------------------------------------------------------
 
-    def start_probe(self) -> None:
-        """Update `latest` in the background. A running probe may miss a change, so another one follows it."""
-        with self._updates:
-            is_idle = self._answered == self._requested
-            self._requested = request = self._requested + 1
-        if is_idle:
-            self._spawn_update(request)
+    def start_probe(self, not_before: float) -> None:
+        """Get a `report` in the background, unless one that began at `not_before` or later is on its way."""
+        with self._cv:
+            is_due = self._wanted <= self._report.started_at < not_before
+            self._wanted = max(self._wanted, not_before)
+        if is_due:
+            self._spawn_update()
 
-    def _spawn_update(self, request: int) -> None:
-        spawn(partial(self._update, request), f"look-{self.name}")
+    def _spawn_update(self) -> None:
+        if self.connection.tasks.spawn("probe", self._update).cancelled():
+            self._publish(Report(Node(self.name, detail="closed"), math.inf, has_failed=True))
 
-    def _update(self, request: int) -> None:
-        began, node = time.monotonic(), Node(self.name, detail="its probe has failed")
+    def _update(self) -> None:
+        began = time.monotonic()
+        report = Report(Node(self.name, detail="its probe has failed"), began, has_failed=True)
         try:
-            node = self.node()
+            report = self._observe(began)
         finally:
-            with self._updates:
-                self.latest, self._answered, following = node, request, self._requested
-                has_answered = node.run_state is not RunState.UNKNOWN
-                self._probe_duration = min(time.monotonic() - began, PROBE_TIMEOUT) if has_answered else 0.0
-                self._updates.notify_all()
-            if following > request:
-                self._spawn_update(following)
+            self._publish(report)
 
-    def wait(self, timeout: float) -> bool:
-        """Wait for a probe that began after the last `start_probe`. Returns False on timeout.
+    def _publish(self, report: Report) -> None:
+        duration = min(time.monotonic() - report.started_at, PROBE_TIMEOUT)
+        with self._cv:
+            self._report, is_outdated = report, report.started_at < self._wanted
+            self._probe_duration = 0.0 if report.node.run_state is RunState.UNKNOWN else duration
+            self._cv.notify_all()
+        if is_outdated:
+            self._spawn_update()
+
+    def wait(self, timeout: float, not_before: float) -> bool:
+        """Wait for a `report` that began at `not_before` or later. Returns False on timeout.
 
         A slow host gets the time for two of its probes in addition, or its state would never be known.
         """
+        self.start_probe(not_before)
         deadline = time.monotonic() + timeout
-        with self._updates:
-            request = self._requested
-            while self._answered < request:
+        with self._cv:
+            while self._report.started_at < not_before:
                 if (left := deadline + 2 * self._probe_duration - time.monotonic()) <= 0:
                     self._probe_duration = 0.0
                     return False
-                self._updates.wait(left)
+                self._cv.wait(left)
         return True
 
     def own_urls(self) -> dict[str, str]:
@@ -197,48 +224,54 @@ class EtcdHost(Host):
             if not path:
                 return b""
             try:
-                return self._read_bytes(path)
+                return self.usual_files.read(path)
             except NodeError as error:
                 # The key may be readable only by root. If sudo needs a password, prompt for it and retry.
                 if self.shell.has_passwordless_root() or not self.shell.unlock():
                     raise NodeError(error.message, host_tls_hint(self.given_name)) from None
                 return self.shell.read(path)
 
-        with self._client_tls_lock, self.shell.series():
-            if files not in self._client_tls:
-                self._client_tls[files] = ClientTls(
+        def read_all() -> ClientTls:
+            with self.shell.series():
+                return ClientTls(
                     read(files.ca), read(files.cert), read(files.key), files.server_name,
                     ca_file=f"{self.name}:{files.ca}", cert_file=f"{self.name}:{files.cert}",
                 )  # fmt: skip
-            return self._client_tls[files]
+
+        return self._client_tls.get(files, read_all)
 
     def forget_client_tls(self) -> None:
         """Clear the cached TLS files, because they may have been renewed."""
-        with self._client_tls_lock:
-            self._client_tls.clear()
-            self._read_ahead = {}
+        self.usual_files.forget()
+        self._client_tls = SharedCalls()
 
     # -- node state ----------------------------------------------------------------------------------
 
-    def node(self) -> Node:
-        """Probe the host and return its node. An unreachable host has the state UNKNOWN."""
+    def _observe(self, began: float) -> Report:
+        """Probe the host. An unreachable host has the state UNKNOWN."""
         try:
-            probe = self.probe()
+            probe = self.probe(not_before=began)
         except ProviderError as error:
-            self.probe_failed = not isinstance(error, NotYet)
-            self.mismatches, self.space, self.silence = (), (), ""
-            node = self._node(RunState.UNKNOWN, sanitize(error.message), None)
-            return replace(node, pending=not self.probe_failed)
-        self.probe_failed = False
-        seen = probe, self.etcd, self.configured, self.trouble
-        self.mismatches, self.space = mismatches(*seen), probe.space
+            node = self._node(self.detection, RunState.UNKNOWN, sanitize(error.message), None)
+            is_pending = isinstance(error, NotYet)
+            return Report(replace(node, pending=is_pending), began, has_failed=not is_pending)
+        # Another probe may have ended meanwhile, and the service must match the probe.
+        known, trouble = self.detection, self.trouble
+        probe = known.probe or probe
+        seen = probe, known.etcd, self.configured, trouble
         state, detail, pid = describe(*seen)
-        self.silence = self.trouble if state is RunState.RUNNING else ""
         if state is RunState.FAILED and (why := self._why_failed(probe)):
             detail = f"{detail}: {why}"
-        is_pod = self.etcd.manager is ServiceManager.STATIC_POD
-        has_outlived = is_pod and pid is not None and is_service_down(probe)
-        return replace(self._node(state, detail, pid), has_outlived_server=has_outlived)
+        is_pod = known.etcd.manager is ServiceManager.STATIC_POD
+        disks = [f"{si_bytes(free)} free of {si_bytes(size)}" for free, size in dict.fromkeys(probe.space)]
+        node = replace(
+            self._node(known, state, detail, pid),
+            details=(("disk", ", ".join(disks)),) if disks else (),
+            disks=probe.space,
+            has_outlived_server=is_pod and pid is not None and is_service_down(probe),
+        )
+        silence = trouble if state is RunState.RUNNING else ""
+        return Report(node, began, mismatches=mismatches(*seen), silence=silence)
 
     def _why_failed(self, probe: ProbeResult) -> str:
         """Return the failure reason from the log. The log is read only once per failure."""
@@ -248,15 +281,13 @@ class EtcdHost(Host):
                 self._failure = (seen, self.log.last_error())
         return self._failure[1]
 
-    def _node(self, state: RunState, detail: str, pid: int | None) -> Node:
-        detected = self.etcd
-        disks = [f"{si_bytes(free)} free of {si_bytes(size)}" for free, size in dict.fromkeys(self.space)]
+    def _node(self, known: Detection, state: RunState, detail: str, pid: int | None) -> Node:
+        detected, unit = known.etcd, known.probe.unit if known.probe else {}
         return Node(
             name=self.name, run_state=state, detail=detail, pid=pid, member_name=detected.member_name,
             peer_urls=detected.peer_urls, client_urls=detected.client_urls, data_dir=detected.data_dir,
-            details=(("disk", ", ".join(disks)),) if disks else (), disks=self.space,
-            is_restarting=state is RunState.FAILED and self.unit_property("SubState") == "auto-restart",
+            is_restarting=state is RunState.FAILED and unit.get("SubState") == "auto-restart",
             run=str(pid or "") if detected.manager is ServiceManager.STATIC_POD else "",
-            memory_limit=int(limit) if (limit := self.unit_property("MemoryMax")).isdecimal() else None,
+            memory_limit=int(limit) if (limit := unit.get("MemoryMax", "")).isdecimal() else None,
             server=detected.server,
         )  # fmt: skip

@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 import json
+import math
 import threading
 import time
-from collections.abc import Container, Mapping, Sequence
+from collections.abc import Callable, Container, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from functools import partial
-from typing import Any
+from typing import Any, Final
 
 from etcdtui.debug_log import suppress
 from etcdtui.errors import ManagedElsewhere, NodeError, ProviderError
@@ -23,7 +25,8 @@ from etcdtui.providers.preludes import EXISTS
 from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.connection.connection import Connection
 from etcdtui.providers.ssh.connection.hints import Hints
-from etcdtui.providers.ssh.connection.read_ahead import ReadAhead
+from etcdtui.providers.ssh.connection.hop import NODE_NAME, HostId
+from etcdtui.providers.ssh.connection.read_ahead import UsualFiles
 from etcdtui.providers.ssh.connection.result import CommandResult
 from etcdtui.providers.ssh.connection.shell import TAKE, CommandLost, Shell, Watch, checked
 from etcdtui.providers.ssh.connection.sudo import Root
@@ -117,242 +120,191 @@ _RETIRE = Script(
 )
 
 
+@dataclass(frozen=True, slots=True)
+class Detection:
+    """Everything that the probes have found on a host. The host replaces it whole. Times are monotonic."""
+
+    started_at: float = -math.inf
+    """When the last probe began."""
+    full_probe_at: float = -math.inf
+    """When the last full probe began that was due or requested."""
+    changed_at: float = -math.inf
+    """When etcd was last seen to start or exit."""
+    probe: ProbeResult | None = None
+    is_full: bool = False
+    etcd: DetectedService = field(default_factory=DetectedService)
+    probed: bool = False
+    """Whether `etcd` comes from a full probe. Otherwise it is only assumed."""
+    available: bool = False
+    """Whether the host is free: as far as known, it runs no member and is not set up for one."""
+    unlisted: str = ""
+    """`ProbeResult.unlisted` of the last full probe."""
+    other_units: frozenset[str] | None = None
+    """Units of other clusters' members, recorded when the host was decommissioned. None until loaded."""
+    read_errors: Mapping[str, str] = field(default_factory=dict)
+    """By path, the errors of the files that could not be read, or were not found."""
+
+    def answer(self, not_before: float, *, full: bool) -> ProbeResult | None:
+        """Return the last probe if it began late enough, and is of the required kind."""
+        is_enough = self.probed and (self.is_full or not full)
+        return self.probe if is_enough and self.started_at >= not_before else None
+
+    def needs_full_probe(self, now: float) -> bool:
+        """The interval between full probes is short after a change, and then doubles."""
+        interval = max(MIN_FULL_PROBE_INTERVAL, self.full_probe_at - self.changed_at)
+        return not self.probed or now - self.full_probe_at > min(FULL_PROBE_INTERVAL, interval)
+
+
 class Host:
     """Probes one host for its etcd service over SSH. Thread-safe.
 
     Args:
         name: the node name shown in the console.
         configured: the profile's settings for the etcd service on this host.
+        address: for a host that is named after its member, the address from the member list.
+        hints: lists the files to read with the first probe.
     """
 
-    def __init__(self, name: str, connection: Connection, shell: Shell, configured: ServiceSettings) -> None:
-        self.name = name
-        self.given_name = name
+    def __init__(
+        self,
+        name: str,
+        connection: Connection,
+        shell: Shell,
+        configured: ServiceSettings,
+        address: str = "",
+        hints: Hints | None = None,
+    ) -> None:
+        self.id: Final = HostId(name)
+        self.given_name: Final = name
         """The name in the profile. It stays when the node is renamed after its member."""
-        self.address = ""
-        """For a host that is named after its member, the address from the member list."""
-        self.connection = connection
-        self.shell = shell
-        self.configured = configured
-        self.etcd = DetectedService()
-        self.probed = False
-        """Whether a full probe has succeeded."""
-        self.available = False
-        """Whether the host is free: as far as known, it runs no member and is not set up for one."""
-        self.unlisted = ""
-        """`ProbeResult.unlisted` of the last full probe."""
-        self._beside: frozenset[str] | None = None
-        """Units of other clusters' members, recorded when the host was decommissioned. None until loaded."""
-        self.hints = Hints()
-        self._read_ahead: dict[str, bytes | None] = {}
-        """The files that came with the first probe. The next full probe drops them."""
-        self._read_errors: dict[str, str] = {}
-        """By path, the errors of the files that the detection could not read, or did not find."""
-        self._last_probe: ProbeResult | None = None
+        self.address: Final = address
+        self.connection: Final = connection
+        self.shell: Final = shell
+        self.configured: Final = configured
+        self.usual_files: Final = UsualFiles(shell, hints or Hints())
+        self._name = name
+        self._keeps_name = bool(address)
+        self._detection = Detection()
+        self._is_probing = False
         self._watch: Watch | None = None
-        self._last_full_probe = float("-inf")
-        self._last_change = float("-inf")
-        """Monotonic time at which etcd was last seen to start or exit."""
-        self._lock = threading.Lock()
+        self._cv = threading.Condition()
+
+    @property
+    def name(self) -> str:
+        return self._name
+
+    @property
+    def detection(self) -> Detection:
+        return self._detection
+
+    @property
+    def etcd(self) -> DetectedService:
+        return self._detection.etcd
+
+    @property
+    def probed(self) -> bool:
+        return self._detection.probed
+
+    @property
+    def available(self) -> bool:
+        return self._detection.available
+
+    @property
+    def other_units(self) -> frozenset[str]:
+        """The units of other clusters that probes leave out."""
+        return self._detection.other_units or frozenset()
+
+    def take_member_name(self, taken: Container[str]) -> None:
+        """Take the name of the host's member, at most once, unless it is in `taken`."""
+        with self._cv:
+            name = self.etcd.member_name
+            if (
+                not self._keeps_name
+                and self.etcd.peer_urls
+                and NODE_NAME.fullmatch(name)
+                and name not in taken
+            ):
+                self._name = self.shell.name = name
+                self._keeps_name = True
 
     # -- probing -----------------------------------------------------------------------------------
 
-    def probe(self, timeout: float = PROBE_TIMEOUT, *, full: bool = False) -> ProbeResult:
-        """Probe the host now. Raises ProviderError if it is unreachable."""
-        with self._lock, self.shell.series():
+    def probe(
+        self, timeout: float = PROBE_TIMEOUT, *, full: bool = False, not_before: float | None = None
+    ) -> ProbeResult:
+        """Return a probe that began at `not_before` or later; by default, after this call.
+
+        One probe runs at a time, because sshd limits the sessions. Callers that wait for it share the next.
+
+        Raises ProviderError if the host is unreachable.
+        """
+        not_before = time.monotonic() if not_before is None else not_before
+        while True:
+            with self._cv:
+                while (probe := self._detection.answer(not_before, full=full)) is None and self._is_probing:
+                    self._cv.wait()
+                if probe is not None:
+                    return probe
+                new = known = self._detection
+                self._is_probing = True
             try:
-                now = time.monotonic()
-                if full or not self.probed or now - self._last_full_probe > self._full_probe_interval():
-                    self._last_probe = self._probe_fully(timeout)
-                    self._last_full_probe, self.probed = now, True
-                else:
-                    before = self._last_probe
-                    self._last_probe = self._run_probe(self.etcd, timeout, full=False)
-                    if before is not None:
-                        _keep_hidden(before, self._last_probe)
-                        if bool(before.processes) != bool(self._last_probe.processes):
-                            self._last_change = now
-                    if self._has_new_process(before, self._last_probe):
-                        self._last_probe = self._probe_fully(timeout)
-            except CommandLost as error:
-                raise ProviderError(f"{self.name}: its probe{error.ending}") from None
-            return self._last_probe
+                new = self._detect(known, timeout, full=full)
+            finally:
+                with self._cv:
+                    # A probe that overlaps a change of the host may have missed it, and is repeated.
+                    if self._detection is known:
+                        self._detection = new
+                        # A free host keeps its name when it gets a member, because a running plan uses it.
+                        self._keeps_name |= new.available
+                    probe, self._is_probing = self._detection.answer(not_before, full=full), False
+                    self._cv.notify_all()
+            if probe is not None:
+                return probe
+
+    def _detect(self, known: Detection, timeout: float, *, full: bool) -> Detection:
+        try:
+            with self.shell.series():
+                return _Detector(self, known, self._ask_watch).run(timeout, full=full)
+        except CommandLost as error:
+            raise ProviderError(f"{self.name}: its probe{error.ending}") from None
+
+    def _ask_watch(self, args: Sequence[str], timeout: float) -> str:
+        if self._watch is None or self._watch.args != tuple(args):
+            self.stop_probing()
+            self._watch = Watch(self.name, self.connection, PROBE, args)
+        return self._watch.ask(timeout * self.connection.time_factor)
 
     def stop_probing(self) -> None:
         """Close the remote shell that runs the probes."""
         if self._watch is not None:
             self._watch.close()
 
-    @property
-    def other_units(self) -> frozenset[str]:
-        """The units of other clusters that probes leave out."""
-        return self._beside or frozenset()
-
     def note_manifest(self, place: str) -> None:
         """Record a move of the manifest. Only full probes can see into a directory of mode 0700."""
-        with self._lock:
-            if self._last_probe is not None:
-                self._last_probe.manifest = place
+        with self._cv:
+            probe = self._detection.probe
+            self._detection = replace(self._detection, probe=probe and replace(probe, manifest=place))
 
-    def _full_probe_interval(self) -> float:
-        """Return the interval until the next full probe. It is short after a change and then doubles."""
-        return min(
-            FULL_PROBE_INTERVAL, max(MIN_FULL_PROBE_INTERVAL, self._last_full_probe - self._last_change)
-        )
+    def note_settings(self, settings: Mapping[str, str]) -> None:
+        """Record a change of settings that does not affect the detection of the service."""
+        with self._cv:
+            self._detection = replace(self._detection, etcd=replace(self.etcd, settings=settings))
 
-    def _has_new_process(self, before: ProbeResult | None, probe: ProbeResult) -> bool:
-        """Return whether etcd has started or changed its command line since its settings were read."""
-        if self.etcd.contained:
-            # Only a full probe can identify a container's runtime, so any new pid needs one.
-            known = {process.pid for process in before.processes} if before is not None else set()
-            return any(process.pid not in known for process in probe.processes)
-        process = unit_process(probe) if self.etcd.unit else self._member_process(probe)
-        return process is not None and process.argv != self.etcd.argv
-
-    def _run_probe(self, detected: DetectedService, timeout: float, *, full: bool) -> ProbeResult:
-        usual = MANIFEST if full and not self.configured.unit else ""
-        manifest = detected.manifest or self.configured.manifest or usual
-        unit = detected.unit or self.configured.unit
-        data, wal = detected.data_dir, detected.wal_dir
-        pid_file = self.configured.pid_file
-        args = probe_arguments(unit, manifest, pid_file, data, wal, full=full, known_units=KNOWN_UNITS)
-        if full:
-            result = self._run_survey(script(FULL_PROBE, *args), timeout)
-            probe = parse_probe(checked(result, f"{self.name}: its probe has failed").text)
-        else:
-            if self._watch is None or self._watch.args != tuple(args):
-                self.stop_probing()
-                self._watch = Watch(self.name, self.connection, PROBE, args)
-            probe = parse_probe(self._watch.ask(timeout * self.connection.time_factor))
-            is_blind = probe.hides_processes and not probe.processes and not unit
-            if is_blind and self.shell.has_passwordless_root():
-                probe = parse_probe(self.shell.run_privileged(script(PROBE, *args), timeout=timeout).text)
-            if self._last_probe is not None:
-                probe.owner = self._last_probe.owner
-                runners = {process.pid: process.runner for process in self._last_probe.processes}
-                for process in probe.processes:
-                    process.runner = runners.get(process.pid, "")
-        if not probe.has_searched:
-            raise NodeError(f"{self.name}: its processes cannot be listed", "check that grep works there")
-        probe = detect.exclude_unrelated_processes(probe, self.configured, detected, self.shell.uid)
-        if full:
-            exclude_others(probe, self.configured, detected, self._read)
-        elif self._last_probe is not None:
-            # Only a full probe can assign a pod to another cluster.
-            _exclude(probe, {process.pid for process in self._last_probe.strangers if process.in_pod})
-        for name in self._load_other_units() - {self.configured.unit}:
-            probe.candidates.pop(name, None)
-            probe.processes = [process for process in probe.processes if process.unit != name]
-        return probe
-
-    def _run_survey(self, argv: Sequence[str], timeout: float) -> CommandResult:
-        """Return the result of a full probe. The first one also reads all that the detection will need."""
-        if self._beside is not None:
-            return self.shell.run_privileged(argv, timeout=timeout)
-        hinted = () if self._last_probe else tuple(self.hints.files)
-        command = ReadAhead(hinted, argv)
-        record, result = self.shell.run_both(self._record_reader(RETIRED), command.argv, timeout)
-        self._load_other_units(record)
-        self._read_ahead, result = command.split(result)
-        if hinted:
-            # The files that are still needed are added again.
-            self.hints.files = []
-        return result
-
-    def _load_other_units(self, record: str | None = None) -> frozenset[str]:
-        if (units := self._beside) is None:
-            values = self.kept(RETIRED) if record is None else _values_of(record)
-            units = self._beside = frozenset(map(str, values.get("beside", ())))
-        return units
-
-    def _probe_fully(self, timeout: float) -> ProbeResult:
-        timeout, asked = max(timeout, FULL_PROBE_TIMEOUT), self.etcd.unit or self.configured.unit
-        self._read_ahead = {}
-        probe = self._run_probe(self.etcd, timeout, full=True)
-        if self.available and self.probed and asked and (probe.processes or probe.strangers):
-            # Someone has set up this spare host, and perhaps not with the unused unit that it had.
-            self.etcd, asked = DetectedService(), self.configured.unit
-            probe = self._run_probe(self.etcd, timeout, full=True)
-        detected = detect.detect(probe, self.configured, self.etcd, self._read)
-        if detected.manager is ServiceManager.SYSTEMD:
-            if detected.unit != asked:
-                probe = self._run_probe(detected, timeout, full=True)
-            known = not probe.processes and detected.unit == asked
-            if detected.unit == self.etcd.unit:
-                detected = self.etcd
-            if known or detect.is_etcd_unit(probe, detected, self.configured):
-                detected = detect.with_unit(detected, probe, self._read)
-            elif probe.processes:
-                detected = detect.as_process(probe, self.configured, self.etcd, self._read)
-            else:
-                # etcd exited between the probes, and the unit was only the login session that had started it.
-                detected = self.etcd
-        configured = self.configured.unit or self.configured.manifest or self.configured.command
-        if not self._runs(probe) and not configured and detected.manager is not ServiceManager.STATIC_POD:
-            # Prefer the saved command of a process that etcdtui stopped over a unit that never ran.
-            detected = self._recorded(detected)
-        if detected.manifest not in ("", self.configured.manifest or MANIFEST, self.etcd.manifest):
-            # The manifest is not at the path that was probed, so probe again.
-            probe = self._run_probe(detected, timeout, full=True)
-        self.etcd = DetectedService() if self._was_decommissioned(probe, detected) else detected
-        self.unlisted = probe.unlisted
-        self.available = self._is_available(probe) and self._unread_settings(probe) is None
-        return probe
-
-    def unread_settings(self) -> Unknown | None:
+    def unread_settings(self, detection: Detection | None = None) -> Unknown | None:
         """Return the error of a source of settings that is unreadable. It may name another data directory."""
-        return self._unread_settings(self._last_probe or ProbeResult())
-
-    def _unread_settings(self, probe: ProbeResult) -> Unknown | None:
-        if self.etcd.unit and not probe.unit:
-            return Unknown(f"{self.name}: systemctl does not show {self.etcd.unit}")
-        config = "" if self.etcd.contained else parse_flags(self.etcd.argv).get("config-file", "")
-        for path in (config, *environment_files(probe.unit)):
-            if (error := self._read_errors.get(path)) and attempt(partial(self.exists, path)) is not False:
+        known = detection or self.detection
+        unit = known.probe.unit if known.probe else {}
+        if known.etcd.unit and not unit:
+            return Unknown(f"{self.name}: systemctl does not show {known.etcd.unit}")
+        config = "" if known.etcd.contained else parse_flags(known.etcd.argv).get("config-file", "")
+        for path in (config, *environment_files(unit)):
+            if (error := known.read_errors.get(path)) and attempt(partial(self.exists, path)) is not False:
                 return Unknown(error)
         return None
 
     def exists(self, path: str) -> bool:
         """Return whether a path exists, without a prompt. Raises NodeError if that is unknown."""
         return bool(checked(self.shell.run_privileged(script(_EXISTS, path)), self.name).out)
-
-    def _runs(self, probe: ProbeResult) -> bool:
-        """Return whether etcd is running. If a pid file is configured, only that process is considered."""
-        return bool(self._member_process(probe) if self.configured.pid_file else probe.processes)
-
-    def _member_process(self, probe: ProbeResult) -> Process | None:
-        return detect.member_process(probe, self.configured, self.etcd)
-
-    def _is_available(self, probe: ProbeResult) -> bool:
-        """Return whether the host has never been set up for a member, based on the files root can see."""
-        detected = self.etcd
-        if self._runs(probe) or (len(probe.candidates) > 1 and detected.manager is ServiceManager.UNKNOWN):
-            return False
-        if detected.settings.get("initial-cluster") or detected.settings.get("discovery-srv"):
-            return False
-        starts = detected.argv and not (self.configured_file and self._is_gone(self.configured_file))
-        if detected.manager is not ServiceManager.SYSTEMD and (starts or probe.manifest in _MANIFEST_EXISTS):
-            return False
-        if detected.contained:
-            return False
-        return not detected.data_dir or self._without_member(detected.data_dir)
-
-    def _was_decommissioned(self, probe: ProbeResult, detected: DetectedService) -> bool:
-        """Return whether another console has decommissioned the host, leaving nothing that starts etcd."""
-        if probe.processes or detect.is_configured(self.configured):
-            return False
-        if detected.manager is ServiceManager.STATIC_POD:
-            gone = probe.manifest == "absent"
-        else:
-            gone = detected.manager is ServiceManager.PROCESS and not self.kept()
-        return gone and bool(self.kept(RETIRED)) and self._without_member(detected.data_dir)
-
-    def _without_member(self, data_dir: str) -> bool:
-        return self.shell.has_passwordless_root() and self._is_gone(f"{data_dir}/member", data_dir)
-
-    def _is_gone(self, path: str, within: str = "") -> bool:
-        # A path in an unreadable directory may still exist, so do not report it as gone.
-        return self.shell.run_privileged(script(_IS_GONE, within or path, path)).code == 0
 
     def require(self, action: Action) -> None:
         """Raise ManagedElsewhere if the detected service does not support an action."""
@@ -379,8 +331,8 @@ class Host:
         Args:
             detected: the service to assume until then.
         """
-        with self._lock:
-            self.etcd, self.probed = detected or DetectedService(), False
+        with self._cv:
+            self._detection = replace(self._detection, etcd=detected or DetectedService(), probed=False)
 
     def refresh(self, detected: DetectedService | None = None) -> ProbeResult:
         """Run a full probe now, because the host's files have changed."""
@@ -400,20 +352,9 @@ class Host:
         return "" if result.code and not self.exists(path) else checked(result, self.name).text
 
     def _read(self, path: str) -> str:
-        try:
-            content = self._read_bytes(path)
-        except NodeError as error:
-            self._read_errors[path] = error.message
-            return ""
-        self._read_errors.pop(path, None)
-        return content.decode("utf-8", "replace")
-
-    def _read_bytes(self, path: str) -> bytes:
-        """Read a file that every connection to this host needs. Raises NodeError."""
-        self.hints.add_file(path)
-        if (content := self._read_ahead.get(path, False)) is None:
-            raise NodeError(f"{self.name}: {sanitize(path)}: no such file")
-        return content if isinstance(content, bytes) else self.shell.read(path)
+        with suppress(NodeError):
+            return self.usual_files.read(path).decode("utf-8", "replace")
+        return ""
 
     # -- settings ------------------------------------------------------------------------------------
 
@@ -429,7 +370,7 @@ class Host:
 
     def etcdctl_variables(self) -> dict[str, str]:
         """Return the ``ETCDCTL_*`` variables in the unit's environment, or else in kubespray's file."""
-        unit = self._last_probe.unit if self._last_probe else {}
+        unit = probe.unit if (probe := self._detection.probe) else {}
         variables = unit_variables(unit)
         for path in environment_files(unit):
             variables |= read_environment_file(self._read(path))
@@ -439,7 +380,7 @@ class Host:
 
     def unit_property(self, name: str) -> str:
         """Return a property of the unit as of the last probe."""
-        return self._last_probe.unit.get(name, "") if self._last_probe else ""
+        return probe.unit.get(name, "") if (probe := self._detection.probe) else ""
 
     # -- records on the host ---------------------------------------------------------------------------
 
@@ -469,8 +410,11 @@ class Host:
     def keep(self, what: str, values: Mapping[str, Any]) -> None:
         """Save values as a JSON record in the login account's home. Raises NodeError on failure."""
         text, name = json.dumps(values).encode(), self._record + (f".{what}" if what else "")
-        self._beside = None
-        result = self.shell.run(script(_KEEP, RECORDS, name, str(len(text))), stdin=text)
+        try:
+            result = self.shell.run(script(_KEEP, RECORDS, name, str(len(text))), stdin=text)
+        finally:
+            with self._cv:
+                self._detection = replace(self._detection, other_units=None)
         if result.code:
             raise NodeError(
                 f"{self.name}: cannot save the start command in ~/{RECORDS}: {sanitize(result.err, 120)}",
@@ -479,9 +423,9 @@ class Host:
 
     def kept(self, what: str = "") -> dict[str, Any]:
         """Return the values of a saved record. Empty if it is missing or has a newer format."""
-        return _values_of(self.shell.run(self._record_reader(what)).text)
+        return _values_of(self.shell.run(self.record_reader(what)).text)
 
-    def _record_reader(self, what: str) -> list[str]:
+    def record_reader(self, what: str) -> list[str]:
         return script(_KEPT, RECORDS, self._record + (f".{what}" if what else ""))
 
     def drop_command(self, tag: str) -> None:
@@ -492,8 +436,179 @@ class Host:
     def _record(self) -> str:
         return "".join(ch if ch.isalnum() or ch in "._-" else "_" for ch in self.address or self.given_name)
 
+
+class _Detector:
+    """Derives a host's next `Detection` from the known one. No other thread sees the steps in between."""
+
+    def __init__(
+        self, host: Host, known: Detection, ask_watch: Callable[[Sequence[str], float], str]
+    ) -> None:
+        self._host, self._known, self._ask_watch = host, known, ask_watch
+        self.shell, self.configured, self.etcd = host.shell, host.configured, known.etcd
+        self._last_probe, self._beside = known.probe, known.other_units
+        self._read_errors = dict(known.read_errors)
+
+    def run(self, timeout: float, *, full: bool) -> Detection:
+        now, before = time.monotonic(), self._last_probe
+        new = replace(self._known, started_at=now)
+        if full or before is None or new.needs_full_probe(now):
+            new = replace(new, full_probe_at=now)
+        else:
+            probe = self._run_probe(self.etcd, timeout, full=False)
+            _keep_hidden(before, probe)
+            if bool(before.processes) != bool(probe.processes):
+                new = replace(new, changed_at=now)
+            if not self._has_new_process(before, probe):
+                return replace(new, probe=probe, is_full=False, other_units=self._beside)
+        probe = self._probe_fully(timeout)
+        new = replace(
+            new, probe=probe, is_full=True, etcd=self.etcd, probed=True, unlisted=probe.unlisted,
+            other_units=self._beside, read_errors=self._read_errors,
+        )  # fmt: skip
+        return replace(new, available=self._is_available(probe) and self._host.unread_settings(new) is None)
+
+    def _has_new_process(self, before: ProbeResult, probe: ProbeResult) -> bool:
+        """Return whether etcd has started or changed its command line since its settings were read."""
+        if self.etcd.contained:
+            # Only a full probe can identify a container's runtime, so any new pid needs one.
+            known = {process.pid for process in before.processes}
+            return any(process.pid not in known for process in probe.processes)
+        process = unit_process(probe) if self.etcd.unit else self._member_process(probe)
+        return process is not None and process.argv != self.etcd.argv
+
+    def _run_probe(self, detected: DetectedService, timeout: float, *, full: bool) -> ProbeResult:
+        usual = MANIFEST if full and not self.configured.unit else ""
+        manifest = detected.manifest or self.configured.manifest or usual
+        unit = detected.unit or self.configured.unit
+        data, wal = detected.data_dir, detected.wal_dir
+        pid_file = self.configured.pid_file
+        args = probe_arguments(unit, manifest, pid_file, data, wal, full=full, known_units=KNOWN_UNITS)
+        if full:
+            result = self._run_survey(script(FULL_PROBE, *args), timeout)
+            probe = parse_probe(checked(result, f"{self._host.name}: its probe has failed").text)
+        else:
+            probe = parse_probe(self._ask_watch(args, timeout))
+            is_blind = probe.hides_processes and not probe.processes and not unit
+            if is_blind and self.shell.has_passwordless_root():
+                probe = parse_probe(self.shell.run_privileged(script(PROBE, *args), timeout=timeout).text)
+            if self._last_probe is not None:
+                probe.owner = self._last_probe.owner
+                runners = {process.pid: process.runner for process in self._last_probe.processes}
+                for process in probe.processes:
+                    process.runner = runners.get(process.pid, "")
+        if not probe.has_searched:
+            raise NodeError(
+                f"{self._host.name}: its processes cannot be listed", "check that grep works there"
+            )
+        probe = detect.exclude_unrelated_processes(probe, self.configured, detected, self.shell.uid)
+        if full:
+            exclude_others(probe, self.configured, detected, self._read)
+        elif self._last_probe is not None:
+            # Only a full probe can assign a pod to another cluster.
+            _exclude(probe, {process.pid for process in self._last_probe.strangers if process.in_pod})
+        for name in self._load_other_units() - {self.configured.unit}:
+            probe.candidates.pop(name, None)
+            probe.processes = [process for process in probe.processes if process.unit != name]
+        return probe
+
+    def _run_survey(self, argv: Sequence[str], timeout: float) -> CommandResult:
+        """Return the result of a full probe. The first one also reads all that the detection will need."""
+        if self._beside is not None:
+            return self.shell.run_privileged(argv, timeout=timeout)
+        record, result = self._host.usual_files.run_both(self._host.record_reader(RETIRED), argv, timeout)
+        self._load_other_units(record)
+        return result
+
+    def _load_other_units(self, record: str | None = None) -> frozenset[str]:
+        if (units := self._beside) is None:
+            values = self._host.kept(RETIRED) if record is None else _values_of(record)
+            units = self._beside = frozenset(map(str, values.get("beside", ())))
+        return units
+
+    def _probe_fully(self, timeout: float) -> ProbeResult:
+        timeout, asked = max(timeout, FULL_PROBE_TIMEOUT), self.etcd.unit or self.configured.unit
+        self._host.usual_files.forget()
+        probe = self._run_probe(self.etcd, timeout, full=True)
+        if self._known.available and self._known.probed and asked and (probe.processes or probe.strangers):
+            # Someone has set up this spare host, and perhaps not with the unused unit that it had.
+            self.etcd, asked = DetectedService(), self.configured.unit
+            probe = self._run_probe(self.etcd, timeout, full=True)
+        detected = detect.detect(probe, self.configured, self.etcd, self._read)
+        if detected.manager is ServiceManager.SYSTEMD:
+            if detected.unit != asked:
+                probe = self._run_probe(detected, timeout, full=True)
+            known = not probe.processes and detected.unit == asked
+            if detected.unit == self.etcd.unit:
+                detected = self.etcd
+            if known or detect.is_etcd_unit(probe, detected, self.configured):
+                detected = detect.with_unit(detected, probe, self._read)
+            elif probe.processes:
+                detected = detect.as_process(probe, self.configured, self.etcd, self._read)
+            else:
+                # etcd exited between the probes, and the unit was only the login session that had started it.
+                detected = self.etcd
+        configured = self.configured.unit or self.configured.manifest or self.configured.command
+        if not self._runs(probe) and not configured and detected.manager is not ServiceManager.STATIC_POD:
+            # Prefer the saved command of a process that etcdtui stopped over a unit that never ran.
+            detected = self._recorded(detected)
+        if detected.manifest not in ("", self.configured.manifest or MANIFEST, self.etcd.manifest):
+            # The manifest is not at the path that was probed, so probe again.
+            probe = self._run_probe(detected, timeout, full=True)
+        self.etcd = DetectedService() if self._was_decommissioned(probe, detected) else detected
+        return probe
+
+    def _runs(self, probe: ProbeResult) -> bool:
+        """Return whether etcd is running. If a pid file is configured, only that process is considered."""
+        return bool(self._member_process(probe) if self.configured.pid_file else probe.processes)
+
+    def _member_process(self, probe: ProbeResult) -> Process | None:
+        return detect.member_process(probe, self.configured, self.etcd)
+
+    def _is_available(self, probe: ProbeResult) -> bool:
+        """Return whether the host has never been set up for a member, based on the files root can see."""
+        detected = self.etcd
+        if self._runs(probe) or (len(probe.candidates) > 1 and detected.manager is ServiceManager.UNKNOWN):
+            return False
+        if detected.settings.get("initial-cluster") or detected.settings.get("discovery-srv"):
+            return False
+        starts = detected.argv and not (
+            self._host.configured_file and self._is_gone(self._host.configured_file)
+        )
+        if detected.manager is not ServiceManager.SYSTEMD and (starts or probe.manifest in _MANIFEST_EXISTS):
+            return False
+        # A distribution's server that has lost its data is not free for a plain etcd.
+        if detected.contained or detected.server is not None:
+            return False
+        return not detected.data_dir or self._without_member(detected.data_dir)
+
+    def _was_decommissioned(self, probe: ProbeResult, detected: DetectedService) -> bool:
+        """Return whether another console has decommissioned the host, leaving nothing that starts etcd."""
+        if probe.processes or detect.is_configured(self.configured):
+            return False
+        if detected.manager is ServiceManager.STATIC_POD:
+            gone = probe.manifest == "absent"
+        else:
+            gone = detected.manager is ServiceManager.PROCESS and not self._host.kept()
+        return gone and bool(self._host.kept(RETIRED)) and self._without_member(detected.data_dir)
+
+    def _without_member(self, data_dir: str) -> bool:
+        return self.shell.has_passwordless_root() and self._is_gone(f"{data_dir}/member", data_dir)
+
+    def _is_gone(self, path: str, within: str = "") -> bool:
+        # A path in an unreadable directory may still exist, so do not report it as gone.
+        return self.shell.run_privileged(script(_IS_GONE, within or path, path)).code == 0
+
+    def _read(self, path: str) -> str:
+        try:
+            content = self._host.usual_files.read(path)
+        except NodeError as error:
+            self._read_errors[path] = error.message
+            return ""
+        self._read_errors.pop(path, None)
+        return content.decode("utf-8", "replace")
+
     def _recorded(self, detected: DetectedService) -> DetectedService:
-        raw = self.kept()
+        raw = self._host.kept()
         with suppress(ValueError, KeyError, TypeError):
             argv = tuple(str(word) for word in raw["argv"])
             log = self.configured.log_file or str(raw["log"])

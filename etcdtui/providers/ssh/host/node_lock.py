@@ -4,13 +4,13 @@ from __future__ import annotations
 
 import hashlib
 from collections.abc import Mapping, Sequence
-from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 from typing import TYPE_CHECKING
 
 from etcdtui.errors import NodeError, NodesLocked, ProviderError
 from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.ssh.host.detect.detection import ServiceManager
+from etcdtui.tasks import parallel
 
 if TYPE_CHECKING:
     from etcdtui.providers.ssh.connection.shell import Background
@@ -81,8 +81,7 @@ def _ask_all(data_dirs: Mapping[EtcdHost, str], mode: str, holder: str) -> list[
         except ProviderError as error:
             errors.append(error)
 
-    with ThreadPoolExecutor(max(1, len(data_dirs))) as pool:
-        list(pool.map(ask, data_dirs))
+    parallel("lock", ask, data_dirs)
     if not answers:
         raise errors[0] if errors else ProviderError("there is no host to lock")
     return answers

@@ -4,6 +4,7 @@ import json
 import os
 import random
 import subprocess
+import time
 from contextlib import closing, contextmanager
 from dataclasses import replace
 
@@ -90,10 +91,12 @@ def test_first_poll_has_the_disks_of_the_data_directory(server, tmp_path):
     """The probe of `connect` only finds the data directory, so the first poll cannot reuse it."""
     profile = profile_of(server, server.root, pid_file=str(tmp_path / "pid"))
     with etcd_with_file(tmp_path, "n1"), logged_in(profile) as (provider, host):
+        began = time.monotonic()
         provider.connect(30)
-        assert host.wait(30)
+        assert host.wait(30, began)
+        began = time.monotonic()
         provider.nodes()
-        assert host.wait(30) and host.latest.disks
+        assert host.wait(30, began) and host.latest.disks
 
 
 def keys_profile(server, *keys):

@@ -26,7 +26,7 @@ def console(root: Path, servers: list[Sshd], key: Path) -> Iterator[SshProvider]
     provider = SshProvider(profile)
     try:
         for host in provider.hosts().values():
-            host.etcd = DetectedService(settings={"data-dir": str(root / "etcd")})
+            host.forget(DetectedService(settings={"data-dir": str(root / "etcd")}))
         yield provider
     finally:
         provider.close()

@@ -23,12 +23,12 @@ def host_facts(host: EtcdHost, *, is_suspect: bool = False) -> HostFacts:
     lost_file = "" if has_etcd or host.etcd.settings else config_file
     unmounted = host_storage(host).missing() if is_suspect and not has_etcd else ()
     etcd: Presence = PRESENT if has_etcd else ABSENT
-    if host.unlisted and not has_etcd:
-        etcd = Unknown(f"{host.unlisted} has failed, so a stopped etcd cannot be found")
-    starts_empty = _starts_empty(host)
+    if (unlisted := host.detection.unlisted) and not has_etcd:
+        etcd = Unknown(f"{unlisted} has failed, so a stopped etcd cannot be found")
+    starts_empty, report = _starts_empty(host), host.report
     return HostFacts(
-        host.name, address, etcd, host.mismatches, starts_empty, needs_password, lost_file, unmounted,
-        host.silence,
+        host.name, address, etcd, report.mismatches, starts_empty, needs_password, lost_file, unmounted,
+        report.silence,
     )  # fmt: skip
 
 

@@ -11,13 +11,11 @@ import urllib.error
 import urllib.request
 import zlib
 from collections.abc import Sequence
-from concurrent.futures import ThreadPoolExecutor
-from contextvars import copy_context
 from dataclasses import dataclass, field
 from functools import partial
 from pathlib import Path, PurePosixPath
 
-from etcdtui.debug_log import suppress
+from etcdtui.debug_log import logger, suppress, timed
 from etcdtui.errors import NodeError, OptionNeeded, ProviderError
 from etcdtui.model.bootstrap.plan import ReleasePlan
 from etcdtui.model.bootstrap.plan import Source as ReleaseSource
@@ -37,6 +35,7 @@ from etcdtui.providers.ssh.host.files import NOTE, Files, InstallRecord, sha256
 from etcdtui.providers.ssh.host.releases import unpacking
 from etcdtui.providers.ssh.host.releases.packages import PACKAGE_OF, example_command
 from etcdtui.providers.ssh.host.releases.plain_binary import REPLACE, VERSIONS_DIR
+from etcdtui.tasks import parallel
 
 FETCH_TIMEOUT = 30.0
 """A download fails after this many seconds without data."""
@@ -338,7 +337,9 @@ def local_tarball(release: ReleasePlan, cache: Path) -> tuple[Path, str]:
     _require_checksum(release)
     path = Path(release.where) if release.source is ReleaseSource.TARBALL else cache / tarball_name(release)
     if release.source is ReleaseSource.URL and not (path.exists() and release.sha256 == sha256(path)):
-        _fetch(release.where, path)
+        # The URL is not logged, because it may have a token.
+        with timed(logger("releases"), "download"):
+            _fetch(release.where, path)
     digest = sha256(path)
     if not release.sha256:
         _check_tarball(path)
@@ -368,8 +369,7 @@ def _require_checksum(release: ReleasePlan) -> None:
 
 def find_everywhere(hosts: Sequence[Releases]) -> dict[Releases, ReleaseFolder]:
     """Return the installed versions of all hosts, queried in parallel. Raises ProviderError."""
-    with ThreadPoolExecutor(max(1, len(hosts)), thread_name_prefix="etcdtui-release") as pool:
-        return dict(zip(hosts, pool.map(Releases.find, hosts), strict=True))
+    return dict(zip(hosts, parallel("release", Releases.find, hosts), strict=True))
 
 
 def plan_install(hosts: Sequence[Releases], release: ReleasePlan, cache: Path) -> Operation:
@@ -406,10 +406,7 @@ def _install_everywhere(hosts: Sequence[Releases], release: ReleasePlan, cache: 
         target = folders[releases].directory_for(version)
         return releases.install(release, target, "", tarball, record)
 
-    with ThreadPoolExecutor(len(lacking), thread_name_prefix="etcdtui-release") as pool:
-        # The context carries the listener for progress reports.
-        jobs = [pool.submit(copy_context().run, install, releases) for releases in lacking]
-        return "; ".join(job.result() for job in jobs)
+    return "; ".join(parallel("release", install, lacking))
 
 
 def _check_tarball(path: Path) -> None:

@@ -118,6 +118,6 @@ def change_settings(files: Files, before: Source, changes: Changes) -> None:
             files.run(["systemctl", "daemon-reload"])
         # A restore changes these during an outage. They do not affect the detection of a static pod.
         if before.manifest_text and all(name.startswith("initial-cluster") for name in changes):
-            host.etcd = replace(host.etcd, settings=settings)
+            host.note_settings(settings)
         else:
             host.refresh(host.etcd)

@@ -24,7 +24,7 @@ DELETES = re.compile(r"uninstall|k0s reset|kubectl delete|\brm\b|member remove|[
 
 def host_of(name):
     host = Host("n1", None, None, None)
-    host.etcd = DetectedService(supervisor=supervisor_named(name), unit="some.service", others=("other",))
+    host.forget(DetectedService(supervisor=supervisor_named(name), unit="some.service", others=("other",)))
     return host
 
 

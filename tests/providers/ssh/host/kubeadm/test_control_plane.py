@@ -39,7 +39,7 @@ def check(request, tmp_path, monkeypatch):
 
         def read():
             settings = {"listen-client-urls": read.url}
-            host.etcd = DetectedService(manifest=f"{tmp_path}/manifests/etcd.yaml", settings=settings)
+            host.forget(DetectedService(manifest=f"{tmp_path}/manifests/etcd.yaml", settings=settings))
             return ControlPlane(host, ()).dependents()
 
         read.url = f"https://etcd.invalid:{server.port}"
