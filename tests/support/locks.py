@@ -127,7 +127,7 @@ _ASSIGNED = re.compile(r"(?:self\.)?(\w+)\b.*=")
 
 def _owner() -> str:
     """Return the class and attribute name for an etcdtui lock, or the package name for any other lock."""
-    if isinstance(sys._getframe(3).f_locals.get("self"), threading.Thread):
+    if sys._getframe(3).f_code is threading.Thread.__init__.__code__:
         # The internal lock that `Thread.start` briefly waits on.
         return "threading"
     frame = _frame(__name__, "threading")
