@@ -11,6 +11,7 @@ import pytest
 import yaml
 
 from etcdtui.errors import NodeError
+from etcdtui.model.settings.arguments import changed_flags
 from etcdtui.model.settings.environment import parse_environment_file
 from etcdtui.model.state.membership import hardening_changes
 from etcdtui.providers.ssh.host.detect.detection import ServiceManager
@@ -25,7 +26,7 @@ from etcdtui.providers.ssh.host.settings.addresses import (
 )
 from etcdtui.providers.ssh.host.settings.changes import changed
 from etcdtui.providers.ssh.host.settings.file_edits import changed_environment, changed_manifest, exec_start
-from etcdtui.providers.ssh.host.settings.sources import Source, _of_unit, changed_flags
+from etcdtui.providers.ssh.host.settings.sources import Source, _of_unit
 
 JOIN = {"initial-cluster": "a=http://10.0.0.1:2380", "initial-cluster-state": "existing"}
 ENV = '# ours\nETCD_NAME="a"\nETCD_INITIAL_CLUSTER="x=y"\nOTHER=1\n'
