@@ -38,6 +38,9 @@ def test_wheel_contains_data_files_and_entry_points(tmp_path: Path) -> None:
         "etcdtui/config.example.yaml",
     ):
         assert name in names
+    shell_scripts = {str(file.relative_to(ROOT)) for file in (ROOT / "etcdtui").rglob("*.sh")}
+    assert shell_scripts
+    assert shell_scripts <= set(names)
     assert re.findall(r"^(\S+) =", scripts, re.MULTILINE) == [
         "etcdtui", "kubectl-etcdtui", "kubectl_complete-etcdtui",
     ]  # fmt: skip
@@ -50,7 +53,7 @@ def test_docker_context_contains_the_needed_files() -> None:
     left_out = (ROOT / ".dockerignore").read_text().split()
     needed = re.findall(r'^"([\w.]+)" = "etcdtui/', (ROOT / "pyproject.toml").read_text(), re.MULTILINE)
     assert needed
-    assert not {*needed, "etcdtui", "pyproject.toml", "README.md", "LICENSE"} & set(left_out)
+    assert not {*needed, "etcdtui", "requirements", "pyproject.toml", "README.md", "LICENSE"} & set(left_out)
 
 
 @pytest.mark.parametrize("file", ["packaging/standalone", "packaging/standalone.sh", "packaging/notes"])
