@@ -4,8 +4,9 @@ VENV ?= .venv
 BIN := $(VENV)/bin
 DEV := $(VENV)/.dev-installed
 DEMO := $(VENV)/.demo-installed
+INSTALL := $(BIN)/python -m pip install --quiet --disable-pip-version-check --use-pep517
 
-.PHONY: demo test test-slow test-without-go test-busy test-disturbed test-labs test-discovery test-kube test-kubeadm check lint bench bench-kubeadm mutants chaos faults soak test-matrix lab-hosts lab-kube lab-kubeadm tools compiled docs pictures pictures-hosts pictures-kube pictures-bootstrap wheel standalone man clean
+.PHONY: demo test test-slow test-without-go test-busy test-disturbed test-labs test-discovery test-kube test-kubeadm check lint bench bench-kubeadm mutants chaos faults soak test-matrix lab-hosts lab-kube lab-kubeadm tools compiled docs pictures pictures-hosts pictures-kube pictures-bootstrap lock wheel standalone man clean
 
 demo: $(DEMO)
 	$(BIN)/etcdtui demo
@@ -167,18 +168,29 @@ $(BIN)/python:
 
 # PyPI's etcd is old, so download a current version from GitHub while pip runs. From a mirror: make demo ETCD_RELEASES=URL
 ETCD_RELEASES ?= https://github.com/etcd-io/etcd/releases/download
-$(DEMO): pyproject.toml | $(BIN)/python
+# The demo needs only some of the locked packages. pip accepts no hashes in such an installation, so it gets the versions alone.
+$(DEMO): pyproject.toml requirements/dev.txt | $(BIN)/python
+	@sed -n '/==/s/ \\$$//p' requirements/dev.txt >$(VENV)/versions.txt
 	@$(BIN)/python -m etcdtui.providers.local.download $(ETCD_RELEASES) & \
-	$(BIN)/python -m pip install --quiet --disable-pip-version-check --use-pep517 -e '.[demo]' || { kill $$!; exit 1; }; wait
+	$(INSTALL) -c $(VENV)/versions.txt -e '.[demo]' || { kill $$!; exit 1; }; wait
 	@touch $@
 
-$(DEV): pyproject.toml | $(BIN)/python
-	$(BIN)/python -m pip install --quiet --disable-pip-version-check --use-pep517 -e '.[dev]'
+$(DEV): pyproject.toml requirements/build.txt requirements/dev.txt | $(BIN)/python
+	$(INSTALL) -r requirements/build.txt
+	$(INSTALL) --no-build-isolation --no-deps -r requirements/dev.txt
+	$(INSTALL) --no-build-isolation --no-deps -e .
 	@touch $@ $(DEMO)
+
+# Update the lock files after a change of pyproject.toml. Needs uv. Newer versions: make lock MORE=--upgrade
+LOCK := uv pip compile --quiet --universal --python-version 3.11 --generate-hashes --no-annotate --custom-compile-command "make lock"
+lock:
+	$(LOCK) pyproject.toml requirements/build.in --extra dev $(MORE) -o requirements/dev.txt
+	$(LOCK) pyproject.toml --extra backup --extra socks -c requirements/dev.txt -o requirements/release.txt
+	$(LOCK) requirements/build.in -c requirements/dev.txt -o requirements/build.txt
 
 # Packages in dist/: a wheel, a single file that needs no Python (built with micromamba), and the manual page.
 wheel: $(DEV)
-	$(BIN)/python -m pip wheel --quiet --no-deps --wheel-dir dist .
+	$(BIN)/python -m pip wheel --quiet --no-build-isolation --no-deps --wheel-dir dist .
 
 standalone:
 	packaging/standalone

@@ -2,7 +2,10 @@
 FROM python:3.13-slim-bookworm AS build
 WORKDIR /src
 COPY . .
-RUN pip install --no-cache-dir --target /app '.[backup]'
+RUN pip install -r requirements/build.txt
+# etcdtui comes first, because pip does not add to an existing /app/bin.
+RUN pip install --no-build-isolation --no-deps --target /app .
+RUN pip install --no-build-isolation --no-deps --target /app -r requirements/release.txt
 
 FROM python:3.13-slim-bookworm
 RUN useradd --create-home --uid 1000 etcdtui

@@ -1,4 +1,4 @@
-"""Every imported package is declared, and the private names that etcdtui relies on still exist upstream."""
+"""Imported packages are declared and locked, and the private names that etcdtui uses still exist."""
 
 from __future__ import annotations
 
@@ -8,10 +8,13 @@ import re
 import sys
 import tomllib
 from importlib.metadata import packages_distributions
+from itertools import chain
 from pathlib import Path
 from pkgutil import resolve_name
 
 import pytest
+from packaging.requirements import Requirement
+from packaging.utils import canonicalize_name
 
 import etcdtui.etcd.rpc  # noqa: F401  # makes etcd3 importable
 
@@ -74,3 +77,27 @@ def test_every_imported_package_is_a_declared_dependency():
         if declared.isdisjoint(name.lower().replace("_", "-") for name in providers[package])
     ]
     assert not undeclared
+
+
+def locked(name: str) -> set[tuple[str, str]]:
+    """Return the packages and versions of a lock file, which may have nothing but pins with hashes."""
+    text = (ROOT / f"requirements/{name}.txt").read_text().replace("\\\n", "")
+    assert "/" not in text, "a lock file must not name a registry or a path"
+    pin = re.compile(r"([\w-]+)==(\S+)(?: ; [^-]+)?(?: +--hash=sha256:\w{64})+")
+    matches = [pin.fullmatch(line) for line in text.splitlines() if not line.startswith("#")]
+    assert all(matches)
+    return {match.groups() for match in matches}
+
+
+def test_lock_files_satisfy_pyproject_and_agree():
+    config = tomllib.loads((ROOT / "pyproject.toml").read_text())
+    extras = config["project"]["optional-dependencies"]
+    release = config["project"]["dependencies"] + extras["backup"] + extras["socks"]
+    needs = {"build": config["build-system"]["requires"], "release": release, "dev": chain(*extras.values())}
+    for file, requirements in needs.items():
+        pins = locked(file)
+        assert pins <= locked("dev"), "run `make lock`"
+        for wanted in map(Requirement, requirements):
+            versions = [version for name, version in pins if name == canonicalize_name(wanted.name)]
+            is_met = versions and all(version in wanted.specifier for version in versions)
+            assert is_met or wanted.name == "etcdtui", f"{file}.txt lacks {wanted}: run `make lock`"

@@ -20,7 +20,8 @@ jobs:
         run: |
           grep -qx "__version__ = \"${GITHUB_REF_NAME#v}\"" etcdtui/__init__.py
           packaging/notes "${GITHUB_REF_NAME#v}"
-      - run: pip wheel --no-deps --wheel-dir dist .
+      - run: pip install -r requirements/build.txt
+      - run: pip wheel --no-build-isolation --no-deps --wheel-dir dist .
       - uses: actions/upload-artifact@v4
         with:
           name: wheel
