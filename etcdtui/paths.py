@@ -12,8 +12,6 @@ from pathlib import Path
 from typing import IO
 from urllib.parse import quote
 
-from etcdtui.debug_log import log_error, suppress
-
 _PACKAGE = Path(__file__).resolve().parent
 CHECKOUT = _PACKAGE.parent if (_PACKAGE.parent / "Makefile").is_file() else None
 """The source checkout that etcdtui runs from, or None if it is installed as a package."""
@@ -182,6 +180,8 @@ def replace_file(path: Path, text: str | bytes, *, mode: int = 0o600, durable: b
 
 def save_record(path: Path, text: str, *, durable: bool = False) -> None:
     """Replace a state file that etcdtui can work without, and create its directory. Ignores disk errors."""
+    from etcdtui.debug_log import suppress  # shell completion must not wait for `logging`
+
     with suppress(OSError):
         path.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
         replace_file(path, text, durable=durable)
@@ -190,6 +190,8 @@ def save_record(path: Path, text: str, *, durable: bool = False) -> None:
 def save_crash(error: BaseException) -> str:
     """Save an internal error's traceback without local variables; return a message that names the file."""
     import traceback
+
+    from etcdtui.debug_log import log_error
 
     log_error("internal error", error)
     summary = f"internal error: {type(error).__name__} (--log-file FILE writes a log for a bug report)"
