@@ -7,6 +7,7 @@ import subprocess
 import pytest
 
 from etcdtui.config.profiles import EndpointsProfile, UiSettings
+from etcdtui.errors import ProviderError
 from etcdtui.providers.endpoints import EndpointsProvider
 from etcdtui.providers.local.provider import LocalProvider
 from etcdtui.runtime.fleet import Fleet
@@ -31,6 +32,14 @@ def test_local_session_leaves_nothing(local):
 
 def test_endpoints_session_leaves_nothing(local):
     close_at_random_moments(lambda: EndpointsProvider("test", local.seeds()[:1]), seed=1)
+
+
+def test_closed_session_gives_no_diagnosis_and_does_not_reconnect(local, tmp_path):
+    with no_leaks():
+        with console(local, tmp_path) as session:
+            session.settled()
+        with pytest.raises(ProviderError, match="has been closed"):
+            session.diagnosis.run()
 
 
 def test_fleet_that_is_closed_while_it_opens_leaves_nothing(local):

@@ -13,7 +13,7 @@ from typing import NamedTuple
 from etcdtui import paths
 from etcdtui.config.state_file import read_record
 from etcdtui.debug_log import suppress
-from etcdtui.errors import DeadlineExceeded, EtcdtuiError, UsageError
+from etcdtui.errors import DeadlineExceeded, EtcdtuiError, ProviderError, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState, State
 from etcdtui.model.findings import (
     api_servers,
@@ -32,7 +32,7 @@ from etcdtui.model.findings.causes.incident import Incident
 from etcdtui.model.findings.causes.links import peer_links
 from etcdtui.model.findings.logs import LINES, log_findings, slow_requests
 from etcdtui.model.health import Finding, HealthReport
-from etcdtui.model.observed.evidence import Evidence, NodeEvidence
+from etcdtui.model.observed.evidence import Evidence
 from etcdtui.model.observed.facts import ClusterFacts
 from etcdtui.model.observed.surroundings import without_credentials
 from etcdtui.model.state.dependents import Readiness
@@ -49,6 +49,7 @@ from etcdtui.runtime.diagnosis.logs import last_hour, read_log
 from etcdtui.runtime.monitoring.alerts import failed_deliveries
 from etcdtui.runtime.monitoring.backups import read_state
 from etcdtui.runtime.open_cluster import OpenCluster
+from etcdtui.runtime.polling.reader import SESSION_CLOSED
 from etcdtui.runtime.polling.readings import is_proxy_list
 
 DIAGNOSIS_TIMEOUT = 5.0
@@ -90,13 +91,14 @@ def investigate(
     Args:
         evidence: the result of the probes, if they have already run.
     """
-    nodes: dict[str, NodeEvidence] = {}
-    probing = session.tasks.spawn(
-        "evidence", lambda: nodes.update(evidence or collect(session, state, facts))
-    )
+    probing = session.tasks.submit("evidence", lambda: evidence or collect(session, state, facts))
     report = check_health()
     findings = complete(session, state, report, with_hashes=with_hashes)
     futures.wait([probing])
+    if session.tasks.closed.is_set():
+        # Reads that the close has cut short say nothing about the cluster.
+        raise ProviderError(SESSION_CLOSED)
+    nodes = probing.result()
     findings += tuple(
         not_checked(check, f"{name}: {unknown.reason}")
         for name, node in nodes.items()

@@ -105,7 +105,7 @@ class Observed(NamedTuple):
 
 
 class Settings(NamedTuple):
-    """How to poll, and the results of other work that each `ClusterState` includes."""
+    """The polling options, and the results of other work that each `ClusterState` includes."""
 
     refresh: float = 1.0
     timeout: float = DEFAULT_TIMEOUT

@@ -236,7 +236,7 @@ def _nodes_interval(state: PollerState) -> float:
     all_run = not known.provider_error and all(node.run_state is RunState.RUNNING for node in known.nodes)
     if all_run and known.nodes and all(reading.answered for reading in known.readings.values()):
         return interval
-    # Only the list shows what a silent node does. Skip only the quick ticks of an election.
+    # A silent node may be crashing, which only the list shows. So only quick ticks skip it.
     return min(interval, 0.8 * state.settings.refresh)
 
 
