@@ -82,5 +82,5 @@ class UsualFiles:
         return content if isinstance(content, bytes) else self._shell.read(path)
 
     def forget(self) -> None:
-        """Drop the files that were read ahead, including those that are on their way."""
+        """Drop the files that were read ahead, also by a command that is still running."""
         self._contents = {}

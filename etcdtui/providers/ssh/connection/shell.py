@@ -223,8 +223,6 @@ class Shell:
         return self.connection.hop.logged(f"{verb} {logged_name(argv)}")
 
     def _run(self, argv: Sequence[str], stdin: bytes, timeout: float, secret: bytes) -> CommandResult:
-        from paramiko.ssh_exception import SSHException
-
         timeout *= self.connection.time_factor
         deadline = time.monotonic() + timeout
         channel = self._session(timeout)
@@ -243,7 +241,7 @@ class Shell:
             raise CommandLost(
                 label, " was sent but timed out", "check the host before trying again"
             ) from None
-        except (SSHException, EOFError, OSError) as error:
+        except _channel_errors() as error:
             raise CommandLost(label, f": the connection broke: {sanitize(str(error), 80)}") from None
         finally:
             channel.close()
@@ -282,7 +280,7 @@ class Shell:
                 has_exited = not stop() and channel.status_event.wait(TIMEOUT)
                 entry.outcome = f"exit {channel.recv_exit_status()}" if has_exited else "stopped"
                 lost = has_exited and channel.recv_exit_status() < 0
-            except OSError:
+            except _channel_errors():
                 lost = not stop()
             finally:
                 channel.close()
@@ -312,7 +310,7 @@ class Shell:
                 code = channel.recv_exit_status()
                 entry.outcome = f"exit {code}"
                 return CommandResult(code, b"", err.decode("utf-8", "replace"))
-            except (TimeoutError, EOFError, OSError) as error:
+            except _channel_errors() as error:
                 raise ProviderError(
                     f"{self.name}: `{shown(argv)}` was interrupted: "
                     f"{sanitize(str(error), 80) or 'no answer in time'}"
@@ -334,7 +332,7 @@ class Shell:
         except NodeError:
             channel.close()
             raise
-        except (OSError, EOFError) as error:
+        except _channel_errors() as error:
             channel.close()
             raise ProviderError(f"{self.name}: the connection broke: {sanitize(str(error), 80)}") from None
         return Background(self.name, channel, stdout, stderr)
@@ -393,6 +391,13 @@ class Shell:
         if result.code:
             raise NodeError(f"{self.name}: {sanitize(path)}: {sanitize(result.last_error, 120)}")
         return result.out
+
+
+def _channel_errors() -> tuple[type[Exception], ...]:
+    """paramiko raises SSHException if a channel closes while its command is being sent."""
+    from paramiko.ssh_exception import SSHException
+
+    return SSHException, EOFError, OSError
 
 
 def _read_all(
@@ -460,8 +465,6 @@ class Watch:
 
         Raises ProviderError if the host is unreachable or does not respond in time.
         """
-        from paramiko.ssh_exception import SSHException
-
         deadline = time.monotonic() + timeout
         try:
             with self._connection.hop.logged(f"repeat {self._logged_name}"):
@@ -469,8 +472,7 @@ class Watch:
         except TimeoutError:
             self.close()
             raise ProviderError(f"{self._name}: no answer within {timeout:g} s") from None
-        except (OSError, EOFError, SSHException):
-            # paramiko raises SSHException if the channel closes while the command is being sent.
+        except _channel_errors():
             self.close()
             raise ProviderError(f"{self._name}: the connection broke") from None
 

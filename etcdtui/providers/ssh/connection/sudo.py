@@ -268,7 +268,7 @@ def without_wrapper(argv: Sequence[str]) -> Sequence[str]:
 
 
 def logged_name(argv: Sequence[str]) -> str:
-    """Return the name of a command's script or program, without the arguments, which may be secret."""
+    """Return the name of a command's script or binary, without the arguments, which may be secret."""
     if _FIRST in argv:
         _, *inner = without_wrapper(argv)
         return "sudo detection" + (f", then as root if possible: {logged_name(inner)}" if inner else "")

@@ -141,7 +141,7 @@ class EtcdHost(Host):
     # -- in the background ---------------------------------------------------------------------------
 
     def start_probe(self, not_before: float) -> None:
-        """Get a `report` in the background, unless one that began at `not_before` or later is on its way."""
+        """Update `report` in the background until it is no older than `not_before`."""
         with self._cv:
             is_due = self._wanted <= self._report.started_at < not_before
             self._wanted = max(self._wanted, not_before)

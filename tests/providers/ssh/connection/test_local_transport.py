@@ -8,15 +8,17 @@ import signal
 import subprocess
 import sys
 from contextlib import closing
+from unittest import mock
 
 import psutil
 import pytest
+from paramiko.ssh_exception import SSHException
 
 from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError
 from etcdtui.providers.base import NoPrompter
 from etcdtui.providers.ssh.connection import launcher
 from etcdtui.providers.ssh.connection.hop import Hop
-from etcdtui.providers.ssh.connection.local import LocalConnection
+from etcdtui.providers.ssh.connection.local import LocalChannel, LocalConnection
 from etcdtui.providers.ssh.connection.secrets import Secrets
 from etcdtui.providers.ssh.connection.shell import Shell, Watch
 from etcdtui.providers.ssh.this_host import leads_here
@@ -65,6 +67,17 @@ def test_slow_and_endless_commands_have_an_unknown_outcome(shell):
     with pytest.raises(OutcomeUnknown, match="timed out"):
         shell.run(["sh", "-c", "until [ -e go ]; do sleep 0.05; done; rm go"], timeout=0.1)
     shell.run(["sh", "-c", "touch go; while [ -e go ]; do sleep 0.05; done"])
+
+
+@pytest.mark.parametrize("error", [SSHException, EOFError])
+def test_channel_that_closes_during_the_start_is_a_lost_connection(shell, monkeypatch, error):
+    shell.has_passwordless_root()
+    monkeypatch.setattr(LocalChannel, "exec_command", mock.Mock(side_effect=error))
+    for output in (shell.lines(["true"], lambda: False), shell.stream(["true"], root=False, timeout=30)):
+        with pytest.raises(ProviderError):
+            next(output)
+    with pytest.raises(ProviderError):
+        shell.start(["true"])
 
 
 def test_closing_stops_the_long_lived_commands(shell):
