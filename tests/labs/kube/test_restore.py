@@ -201,7 +201,9 @@ def test_quorum_is_recovered_from_a_survivor_killed_by_its_liveness_probe(
     place.wait_ready(3)
     place.etcdctl("put", "color", "blue")
     for pod in ("etcd-1", "etcd-2"):
-        place.end_container(pod, "rm -rf /var/lib/etcd/data/member")
+        # An empty pod that starts while the survivor is down would take its old ID and restore the quorum.
+        # With a file in place of the directory, etcd cannot start.
+        place.end_container(pod, "cd /var/lib/etcd/data", "rm -rf member", ": >member")
 
     def waits_to_start_again() -> bool:
         (status,) = place.pods()["etcd-0"]["status"]["containerStatuses"]
