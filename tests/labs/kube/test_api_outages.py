@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import json
+import re
 import threading
 from collections.abc import Callable, Iterator
 from pathlib import Path
@@ -12,6 +13,7 @@ import pytest
 import yaml
 
 from etcdtui.model.cluster import ClusterState, State
+from etcdtui.providers.kube.connection.websocket import execute
 from etcdtui.providers.kube.provider import KubeProvider
 from tests.labs.kube.support import (
     Console,
@@ -81,6 +83,17 @@ def test_stalled_watch_does_not_hide_a_change_of_a_pod(three: Place, tmp_path: P
         three.run("annotate", "--overwrite", "pod", "etcd-0", "seen=listed")
         provider.nodes()
         assert provider.state().pods["etcd-0"]["metadata"]["annotations"]["seen"] == "listed"
+
+
+def test_log_has_streams_and_commands_but_no_arguments(three: Place, caplog) -> None:
+    caplog.set_level("DEBUG", "etcdtui")
+    with provider_on(three) as provider, contextlib.closing(provider.dial(provider.seeds()[0])) as etcd:
+        etcd.status(20)
+        execute(provider.container("etcd-0"), ["etcdctl", "planted"], 20)
+        wait_until(lambda: "watch /api/" in caplog.text, "the watch is logged")
+    for line in ("portforward: .* HTTP 101", "port-forward .*etcd-0:2379", r"etcd-0: etcdctl: .* exit \d"):
+        assert re.search(line, caplog.text)
+    assert "planted" not in caplog.text
 
 
 def test_closed_sessions_leave_nothing_behind(three: Place) -> None:
