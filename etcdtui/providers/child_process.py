@@ -1,4 +1,4 @@
-"""Runs a program on this machine, and logs its name, duration and exit code."""
+"""Runs a command on this machine, and logs its name, duration and exit code."""
 
 from __future__ import annotations
 
@@ -18,7 +18,7 @@ LOG = logger("local")
 
 
 def program_name(argv: Sequence[str]) -> str:
-    """Name a program and its script for the log. The other arguments can be secret."""
+    """Name a command and its script for the log. The other arguments can be secret."""
     return " ".join((argv[0], *(word.name for word in argv if isinstance(word, Script))))
 
 
@@ -29,11 +29,11 @@ def run_program(
     tasks: IoTasks | None = None,
     **options: Any,
 ) -> subprocess.CompletedProcess[str]:
-    """Run a program and capture its output. Raises OSError or subprocess.TimeoutExpired.
+    """Run a command and capture its output. Raises OSError or subprocess.TimeoutExpired.
 
     Args:
-        tasks: closing them stops the program.
-        options: for `subprocess.Popen`. With ``start_new_session``, the program's children stop with it.
+        tasks: closing them stops the command.
+        options: for `subprocess.Popen`. With ``start_new_session``, the command's children stop with it.
     """
 
     def stop(child: subprocess.Popen[bytes]) -> None:

@@ -24,7 +24,7 @@ CONNECT_TIMEOUT = 3.0
 def connection_pools(configuration: Any, tasks: IoTasks) -> Any:
     """Return the library's pool manager, changed to create a new `client_context` per connection.
 
-    Closing `tasks` shuts down every connection, also one that is being opened.
+    Closing `tasks` shuts down every connection, even during its handshake.
     """
     from kubernetes.client.rest import RESTClientObject
 
