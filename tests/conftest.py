@@ -25,6 +25,11 @@ from tests.support.tools import CURRENT, FAULTY, binaries, missing
 
 __all__ = ["kube", "place", "pytest_terminal_summary"]
 
+# Show the values of failed assertions in these helpers too.
+pytest.register_assert_rewrite(
+    "tests.labs.hosts.scenes", "tests.labs.kube.scenes", "tests.labs.kubeadm.working"
+)
+
 # Use the same examples in every run and no deadline, so that a slow machine causes no random failures.
 settings.register_profile(
     "steady", deadline=None, derandomize=True, suppress_health_check=[HealthCheck.too_slow]

@@ -80,6 +80,12 @@ def test_there_are_no_import_cycles() -> None:
     assert not (smallest := min(circles, key=len, default=())), " -> ".join(smallest)
 
 
+def test_nothing_imports_a_test_module() -> None:
+    pattern = re.compile(r"^ *(from|import) tests\b.*\btest_\w+", re.MULTILINE)
+    files = (file for folder in ("tests", "bench", "docs") for file in (ROOT / folder).rglob("*.py"))
+    assert not [file for file in files if pattern.search(file.read_text())]
+
+
 def test_operation_parts_are_in_their_designated_files() -> None:
     parts: dict[str, list[Any]] = {
         "actions": [action.plan for action in ACTIONS],

@@ -8,8 +8,6 @@ import re
 import signal
 import subprocess
 import sys
-from collections.abc import Iterator
-from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
@@ -18,37 +16,15 @@ import pytest
 from etcdtui.cli import command_signals
 from etcdtui.etcd.rpc.endpoint import Endpoint
 from tests.cli.command import Cli, one_line
+from tests.cli.processes import ended, started
 from tests.providers.local.support import wait_until
 from tests.support.etcd import etcdctl, running
-
-
-@contextmanager
-def started(cli: Cli, *args: str) -> Iterator[subprocess.Popen[str]]:
-    process = subprocess.Popen(
-        [sys.executable, "-m", "etcdtui", *args],
-        stdin=subprocess.DEVNULL,
-        stdout=subprocess.PIPE,
-        stderr=subprocess.PIPE,
-        text=True,
-        env=cli.environ(),
-    )
-    try:
-        yield process
-    finally:
-        process.kill()
-        process.communicate()
 
 
 def until(process: subprocess.Popen[str], word: str) -> None:
     """Read stdout until a line contains `word`."""
     assert process.stdout is not None
     assert any(word in line for line in process.stdout), word
-
-
-def ended(process: subprocess.Popen[str]) -> tuple[int, str, str]:
-    out, err = process.communicate(timeout=100)
-    assert "Traceback" not in out + err
-    return process.returncode, out, err
 
 
 def down(cli: Cli) -> list[str]:

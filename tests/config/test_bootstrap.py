@@ -23,10 +23,9 @@ from etcdtui.model.bootstrap.plan import (
     Source,
     Tls,
 )
-from tests.config.test_load import EXAMPLE, complaint, write
+from tests.config.files import EXAMPLE, SSH, complaint, write
 
 DOCUMENT = Path(__file__).parents[2] / "docs/bootstrap.md"
-SSH = "profiles: {p: {kind: ssh, hosts: [u@a:22, b, c], bootstrap: {%s}}}\n"
 KUBE = "profiles: {p: {kind: kube, bootstrap: {%s}}}\n"
 
 

@@ -27,27 +27,7 @@ from etcdtui.config.remote import KubeProfile, SshProfile
 from etcdtui.errors import ConfigError
 from etcdtui.model.bootstrap.plan import HostsBootstrap, KubeBootstrap, MemberPlan
 from etcdtui.model.views.column_choice import STATUS_COLUMN_KEYS
-
-EXAMPLE = Path(__file__).resolve().parents[2] / "config.example.yaml"
-
-
-def write(tmp_path: Path, text: str) -> Path:
-    file = tmp_path / "config.yaml"
-    file.write_text(text, encoding="utf-8")
-    file.chmod(0o600)
-    return file
-
-
-def complaint(tmp_path: Path, text: str) -> str:
-    """Return the error line that the user sees, without the directory."""
-    try:
-        config = load(write(tmp_path, text), actions=lambda: {"node.stop": "x", "quit": "q"})
-        (error,) = config.errors.values()
-    except ConfigError as whole:
-        error = whole
-    line = str(error)
-    assert "\n" not in line
-    return line.replace(f"{tmp_path}/", "")
+from tests.config.files import EXAMPLE, complaint, write
 
 
 def test_example_configuration_loads_and_shows_every_profile_kind() -> None:

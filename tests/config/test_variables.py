@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from etcdtui.config.load import load
-from tests.config.test_load import complaint, write
+from tests.config.files import complaint, write
 
 ENDPOINTS = "profiles:\n  p:\n    kind: endpoints\n    endpoints: [a:1]\n    "
 SSH = "profiles:\n  p:\n    kind: ssh\n    hosts: [a]\n    "

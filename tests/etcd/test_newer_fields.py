@@ -2,39 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
-from concurrent import futures
-from contextlib import contextmanager
-from typing import Any
-
-import grpc
 import pytest
 
 from etcdtui.errors import Refused
-from etcdtui.etcd.access import Target
-from etcdtui.etcd.api import EtcdWriter
-from etcdtui.etcd.rpc import dial
 from etcdtui.model.cluster import EndpointStatus
-
-
-def _varint(value: int) -> bytes:
-    out = b""
-    while value > 0x7F:
-        out += bytes([value & 0x7F | 0x80])
-        value >>= 7
-    return out + bytes([value])
-
-
-def number(field: int, value: int) -> bytes:
-    """Encode a varint field manually, so that our message definitions are not tested against themselves."""
-    return _varint(field << 3) + _varint(value)
-
-
-def text(field: int, value: bytes) -> bytes:
-    return _varint(field << 3 | 2) + _varint(len(value)) + value
-
-
-HEADER = text(1, number(1, 11) + number(2, 22) + number(3, 33) + number(4, 44))
+from tests.etcd.encoded import HEADER, number, serving, text
 
 
 def status_36(version: bytes = b"3.6.4") -> bytes:
@@ -43,37 +15,6 @@ def status_36(version: bytes = b"3.6.4") -> bytes:
         + number(7, 54) + text(8, b"one") + text(8, b"two") + number(9, 900) + number(10, 1)
         + text(11, b"3.6.0") + number(12, 2**31) + text(13, number(1, 1) + text(2, b"3.5.0"))
     )  # fmt: skip
-
-
-class _Server(grpc.GenericRpcHandler):  # type: ignore[misc]
-    def __init__(self, answers: dict[str, bytes]) -> None:
-        self.answers = answers
-        self.asked: dict[str, bytes] = {}
-
-    def service(self, details: Any) -> Any:
-        name = details.method.rsplit("/", 1)[1]
-        if name not in self.answers:
-            return None
-
-        def answer(request: bytes, _context: Any) -> bytes:
-            self.asked[name] = request
-            return self.answers[name]
-
-        return grpc.unary_unary_rpc_method_handler(answer)
-
-
-@contextmanager
-def serving(**answers: bytes) -> Iterator[tuple[EtcdWriter, _Server]]:
-    handler = _Server(answers)
-    server = grpc.server(futures.ThreadPoolExecutor(2), handlers=[handler])
-    port = server.add_insecure_port("127.0.0.1:0")
-    server.start()
-    etcd = dial(Target(f"http://127.0.0.1:{port}", f"127.0.0.1:{port}"))
-    try:
-        yield etcd, handler
-    finally:
-        etcd.close()
-        server.stop(0).wait()
 
 
 def test_all_status_fields_of_3_6_are_parsed() -> None:

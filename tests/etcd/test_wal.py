@@ -8,26 +8,16 @@ from etcdtui.etcd.salvage.read_wal import _records
 from etcdtui.etcd.storage.database import File
 from etcdtui.etcd.storage.wal import (
     ENTRY,
-    METADATA,
     STATE,
     added_members,
     commit_record,
-    crc32c,
-    frame_of,
     read_wal,
 )
 from etcdtui.model.wire import decode, encode
+from tests.etcd.encoded import wal_of
 
 NAME = "0000000000000000-0000000000000000.wal"
 MEMBERSHIP_CHANGE = 1
-
-
-def wal_of(records):
-    content, checksum = b"", 0
-    for kind, data in [(METADATA, encode((1, 7), (2, 9))), *records]:
-        checksum = crc32c()(checksum, data)
-        content += frame_of(kind, data, checksum)
-    return content
 
 
 def entry(term, index, kind=0, size=10):

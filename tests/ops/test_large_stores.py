@@ -13,7 +13,7 @@ from etcdtui.ops.maintenance.actions import plan_defrag
 from etcdtui.ops.members.remove import plan_replace_member
 from etcdtui.ops.nodes import start_stop as nodes
 from etcdtui.ops.recovery.salvage_choice import NodeCopies
-from tests.ops.members.test_plans import GrowingProvider
+from tests.ops.random_worlds import GrowingProvider
 from tests.ops.worlds import ManagingProvider, answer, member, node, picture, shown, silent, url
 
 GB = 10**9

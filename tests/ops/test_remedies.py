@@ -4,13 +4,11 @@ from __future__ import annotations
 
 import shlex
 from collections import Counter
-from dataclasses import replace
 from random import Random
 
 from etcdtui.cli.parsing.action_arguments import options, remedy_line
 from etcdtui.cli.parsing.parser import build_parser
 from etcdtui.config.profiles import Snapshots
-from etcdtui.model.cluster import Alarm, RevisionGap
 from etcdtui.model.findings import findings
 from etcdtui.model.findings.rules import manual_of
 from etcdtui.model.state.quorum import quorum_status
@@ -18,28 +16,9 @@ from etcdtui.ops.engine import guards
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.registry import actions_for
 from etcdtui.runtime.diagnosis.remedies import RemedyPlanner
-from tests.ops.random_worlds import GrowingProvider, draw
+from tests.ops.random_worlds import GrowingProvider
+from tests.ops.remedy_states import Endpoints, draw_state
 from tests.ops.worlds import PlanningProvider
-from tests.support.flat import Flat
-
-
-class Endpoints(Flat):
-    """A provider without any capability."""
-
-    name, kind = "lab", "endpoints"
-
-
-def draw_state(rng):
-    world = draw(rng)
-    member_ids = [seat.id for seat in world.seats]
-    alarms = [
-        Alarm(rng.choice([*member_ids, 0, 99]), kind)
-        for kind in ("NOSPACE", "CORRUPT")
-        if rng.random() < 0.15
-    ]
-    behind = rng.choice(member_ids) if rng.random() < 0.1 else None
-    gaps = [RevisionGap(behind, other, 3, 8) for other in member_ids if behind not in (None, other)]
-    return replace(world.state(), alarms=tuple(alarms), revision_gaps=tuple(gaps))
 
 
 def test_every_offered_remedy_can_be_planned():

@@ -6,9 +6,9 @@ import json
 import shutil
 import subprocess
 
-from tests.ops.certs import test_real as tls
+from tests.ops.certs.clusters import running as running_with_tls
 from tests.ops.certs.support import Authority
-from tests.ops.recovery.test_v2_real import swap, v2_cluster
+from tests.ops.recovery.stores import swap, v2_cluster
 from tests.support.consoles import cluster, console, ready
 from tests.support.etcd import etcdctl
 from tests.support.kube import lab_up, namespace, wait_until
@@ -97,7 +97,7 @@ def record_rotation(release, folder) -> None:
     """Record a CA rotation after its first round."""
     root = release.home / "tls"
     root.mkdir()
-    with tls.running(root, 1, Authority()) as secured:
+    with running_with_tls(root, 1, Authority()) as secured:
         (config,) = secured.cli.root.glob("config/etcdtui/*.yaml")
         _require(release.run("certs", "rotate-ca", "p", "--yes", "--override=p", f"--config={config}"))
     # Copied as it is: replacing a short host name would damage the certificates.

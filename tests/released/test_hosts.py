@@ -16,7 +16,7 @@ from etcdtui.model.views.tables import member_objects, status_objects
 from etcdtui.ops.engine.plan import read_file
 from tests.cli.command import Cli, environment
 from tests.released.hosts import ADDRESSES, ALIASES, HOME, NAMESPACES, OUTPUTS, PROFILES, comparable, isolated
-from tests.released.test_releases import RELEASES
+from tests.released.records import RELEASES
 from tests.support.sshd import programs
 from tests.support.tools import OLD, etcd
 

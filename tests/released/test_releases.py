@@ -11,7 +11,6 @@ from dataclasses import asdict, replace
 from dataclasses import fields as dataclass_fields
 from itertools import product
 from pathlib import Path
-from typing import Any
 
 import pytest
 
@@ -41,15 +40,9 @@ from etcdtui.suggestions import Command
 from etcdtui.ui.keymap import keymap_problems
 from etcdtui.ui.themes import load as load_theme
 from tests.released.__main__ import fields
+from tests.released.records import RELEASES, read
 from tests.ui.scripted import ScriptedSession, healthy, newer
 
-
-def _date(folder: Path) -> str:
-    return (folder / "released.txt").read_text()
-
-
-RELEASES = sorted((file.parent for file in Path(__file__).parent.glob("*/released.txt")), key=_date)
-"""Oldest first."""
 VALUES = ("3", "5s", "a:1", "x", "bash")
 """Every argument accepts at least one of these values."""
 LINES = {"ctl": "ctl endpoint status"}
@@ -61,10 +54,6 @@ def release(request: pytest.FixtureRequest) -> Path:
     """Return the folder with a release's recordings."""
     folder: Path = request.param
     return folder
-
-
-def read(file: Path) -> Any:
-    return json.loads(file.read_text())
 
 
 @pytest.fixture(scope="module")

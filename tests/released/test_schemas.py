@@ -10,7 +10,7 @@ import pytest
 from etcdtui.ops.arguments.base import CHECKS, VERBS
 from etcdtui.runtime.monitoring.history import decode
 from tests.released import schema
-from tests.released.test_releases import RELEASES
+from tests.released.records import RELEASES
 
 EXPLAINED = {
     # Migrated: `history.decode` and `plan_migration.saved_plan`.

@@ -27,8 +27,8 @@ from etcdtui.providers.kube.statefulset.settings.reconfigure import _backup, _bo
 from etcdtui.providers.ssh.connection.hints import HintFile
 from etcdtui.providers.ssh.connection.hop import Hop
 from etcdtui.runtime.diagnosis import held_before
-from tests.ops.recovery.test_v2_real import v2_cluster
-from tests.released.test_releases import RELEASES, read
+from tests.ops.recovery.stores import v2_cluster
+from tests.released.records import RELEASES, read
 from tests.support.consoles import done, prepare
 from tests.support.etcd import etcdctl
 

@@ -15,8 +15,8 @@ from etcdtui.ops.recovery.member_files import find_files
 from tests.providers.local.support import wait_until
 from tests.salvage.damage import BRANCH, PAGE, STRUCTURE_KINDS, used_pages
 from tests.salvage.fuzz import no_etcd
+from tests.salvage.members import member
 from tests.salvage.samples import Writer, copy_data, pb, serving, wal_ends_at_a_sector_boundary
-from tests.salvage.test_history import member
 from tests.salvage.trial import read_values
 from tests.support.etcd import running
 from tests.support.tools import CURRENT, OLD

@@ -5,7 +5,6 @@ from __future__ import annotations
 import contextlib
 import gzip
 import os
-import random
 import shutil
 import subprocess
 import tarfile
@@ -18,10 +17,11 @@ from etcdtui.providers.offline.scratch_etcd import on_this_machine
 from tests.cli.command import one_line
 from tests.salvage.damage import PAGE
 from tests.salvage.fuzz import no_etcd
-from tests.salvage.samples import Writer, copy_data, grpc, pb
+from tests.salvage.members import member
+from tests.salvage.samples import copy_data, grpc, pb
 from tests.salvage.trial import read_values
 from tests.support import tools
-from tests.support.etcd import raise_alarm, running
+from tests.support.etcd import raise_alarm
 
 
 def real_etcd(version):
@@ -32,16 +32,6 @@ def both_replays(data_dir, tmp_path, version=tools.CURRENT):
     """Yield the report and the values, first with etcd and then without."""
     for find in (real_etcd(version), no_etcd):
         yield rescue(find_files(data_dir), tmp_path / "out.db", find), read_values(tmp_path / "out.db")
-
-
-@contextlib.contextmanager
-def member(root, version=tools.CURRENT):
-    with running(
-        root / "c", 1, version, extra=["--bcrypt-cost=4"], heartbeat_ms=10, election_ms=100
-    ) as cluster:
-        writer = Writer(cluster.urls[0], random.Random(1)).connect()
-        with writer.channel:
-            yield cluster, writer, cluster.procs[0].data_dir
 
 
 def put_op(key, **fields):

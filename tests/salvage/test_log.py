@@ -10,7 +10,7 @@ from etcdtui.etcd.salvage.read_wal import Wal
 from etcdtui.etcd.salvage.requests import PUT
 from etcdtui.etcd.storage.wal import ADD_LEARNER, ADD_VOTER, CONF_CHANGE, ENTRY, REMOVE_MEMBER, STATE
 from etcdtui.model.wire import encode
-from tests.etcd.test_wal import wal_of
+from tests.etcd.encoded import wal_of
 
 
 def loaded(directory, content):

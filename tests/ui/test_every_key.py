@@ -42,7 +42,7 @@ from etcdtui.ui.screens.lists.base import ListScreen
 from etcdtui.ui.screens.lists.undelete import SecretDiff
 from etcdtui.ui.screens.prompts import ChoicePanel, HostKeyPanel, SecretPanel
 from etcdtui.ui.screens.quit import LeavePanel
-from tests.model.views.test_stored_values import POD
+from tests.model.views.samples import POD
 from tests.support.timeouts import scaled_timeout
 from tests.support.tools import etcd
 from tests.ui.pilot import screen_text, until

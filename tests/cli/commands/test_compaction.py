@@ -9,7 +9,7 @@ from etcdtui.etcd.rpc import dial
 from etcdtui.providers.endpoints import target
 from etcdtui.runtime.keys.cursor import Cursor
 from etcdtui.runtime.keys.revisions import ClusterMoment
-from tests.cli.commands.test_purge import interrupt_after_one_batch, put_all, saved_files, secret, stored
+from tests.cli.commands.runs import interrupt_after_one_batch, put_all, saved_files, secret, stored
 from tests.support.etcd import running
 
 

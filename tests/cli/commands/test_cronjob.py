@@ -3,13 +3,12 @@
 from __future__ import annotations
 
 from pathlib import Path
-from typing import Any
 
 import pytest
-import yaml
 
 from etcdtui.cli.commands.cronjob import schedule
 from tests.cli.command import Cli
+from tests.cli.commands.runs import rendered
 
 PROD = """
 profiles:
@@ -18,12 +17,6 @@ profiles:
     endpoints: [{endpoint}]
     snapshots: {{to: "{to}", keep: 2, every: 6h}}
 """
-
-
-def rendered(cli: Cli, name: str) -> dict[str, Any]:
-    done = cli("render", "cronjob", name)
-    assert done.returncode == 0, done.stderr
-    return {resource["kind"]: resource for resource in yaml.safe_load_all(done.stdout)}
 
 
 def test_job_has_no_kubernetes_permissions(cli: Cli) -> None:

@@ -14,7 +14,7 @@ from etcdtui.model.findings.logs import log_findings
 from etcdtui.providers.endpoints import EndpointsProvider, target
 from etcdtui.runtime.diagnosis import floods, slow_clients
 from etcdtui.runtime.diagnosis.logs import read_log
-from tests.cli.commands.test_purge import put_all, secret
+from tests.cli.commands.runs import put_all, secret
 from tests.support.consoles import ready, session_on
 from tests.support.etcd import raise_alarm, running
 

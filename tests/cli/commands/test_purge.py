@@ -17,33 +17,15 @@ from etcdtui.ops.engine import executors as engine
 from etcdtui.ops.purge import executors
 from etcdtui.providers.endpoints import target
 from tests.cli.command import one_line
+from tests.cli.commands.runs import interrupt_after_one_batch, put_all, saved_files, secret, stored
 from tests.support.etcd import CURRENT, running
 
 ENCRYPTED = b"k8s:enc:aescbc:v1:key1:\x01\x02"
 
 
-def secret(name, **metadata):
-    metadata = {"uid": f"uid-{name}", "creationTimestamp": "2020-01-01T00:00:00Z", **metadata}
-    return json.dumps({"apiVersion": "v1", "kind": "Secret", "metadata": metadata}).encode()
-
-
-def put_all(api, values):
-    puts = [{"request_put": {"key": key.encode(), "value": value}} for key, value in values.items()]
-    for start in range(0, len(puts), 10):
-        api.change("Txn", 20, success=puts[start : start + 10])
-
-
-def stored(api):
-    return {kv.key.decode(): kv.value for kv in api.read_range(b"\0", b"\0", 20).keys}
-
-
 def flood(api, count=250):
     put_all(api, {f"/jobs/{number:05}": b"%d" % number for number in range(count)})
     return stored(api)
-
-
-def saved_files(cli):
-    return list(cli.audit.parent.glob("deleted/*"))
 
 
 @pytest.fixture(scope="module")
@@ -268,19 +250,6 @@ def test_nothing_is_deleted_if_the_keys_cannot_be_saved(api, run, cli):
     (cli.audit.parent / "deleted").touch()
     assert "cannot save the keys" in run("purge /jobs/ prod --yes").stderr
     assert stored(api) == before
-
-
-def interrupt_after_one_batch(cli, prefix, signal="SIGINT"):
-    script = f"""
-import signal, sys
-from etcdtui.cli import main
-from etcdtui.ops.purge.executors import _Deleter
-delete = _Deleter.delete_paced
-_Deleter.delete_paced = lambda *args: (delete(*args), signal.raise_signal(signal.{signal}))
-sys.exit(main())
-"""
-    line = [sys.executable, "-c", script, "purge", prefix, "prod", "--yes"]
-    assert subprocess.run(line, env=cli.environ(), capture_output=True, check=False).returncode
 
 
 def test_dependent_created_during_an_interruption_stops_the_resume(api, run, cli):

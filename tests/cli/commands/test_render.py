@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from tests.cli.command import Cli
-from tests.config.test_bootstrap import SSH
+from tests.config.files import SSH
 
 
 def test_render_prints_the_files_and_warnings(cli: Cli) -> None:

@@ -13,7 +13,7 @@ import pytest
 from etcdtui.runtime.diagnosis import health
 from etcdtui.runtime.session import Session
 from tests.cli.command import Cli, one_line
-from tests.cli.test_command_signals import ended, started
+from tests.cli.processes import ended, started
 from tests.support.etcd import EtcdCluster, running
 from tests.support.pki import make_pki
 

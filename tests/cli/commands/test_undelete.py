@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import argparse
 import json
 import re
 import time
@@ -18,7 +17,6 @@ import pytest
 
 from etcdtui.cli import main
 from etcdtui.cli.commands import undelete
-from etcdtui.cli.parsing.arguments import Parser
 from etcdtui.errors import AlreadyDone, Unreachable, UsageError
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.rpc import client, dial
@@ -30,22 +28,10 @@ from etcdtui.providers.endpoints import target
 from etcdtui.runtime.keys import revisions as moments
 from etcdtui.runtime.keys.revisions import ClusterHistory, NothingAnswers, parse_time
 from etcdtui.runtime.monitoring.history import History, history_file
-from tests.ops.rolling.test_checks import says
+from tests.cli.commands.runs import parsed, run
+from tests.ops.rolling.planning import says
 from tests.ops.worlds import simple
 from tests.support.etcd import EtcdCluster, free_ports, running
-
-
-def parsed(*words: str) -> argparse.Namespace:
-    parser = Parser(prog="etcdtui")
-    undelete.add_commands(parser.add_subparsers(dest="command"))
-    args: argparse.Namespace = parser.parse_args(words)
-    return args
-
-
-def run(*words: str) -> int:
-    args = parsed(*words)
-    code: int = getattr(undelete, args.command)(args)
-    return code
 
 
 @dataclass

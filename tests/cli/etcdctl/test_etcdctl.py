@@ -5,10 +5,7 @@ The output formats are those of etcdctl 3.6, regardless of the cluster's version
 
 from __future__ import annotations
 
-import contextlib
-import io
 import json
-import os
 import re
 import shlex
 import subprocess
@@ -19,13 +16,13 @@ from unittest.mock import patch
 
 import pytest
 
-from etcdtui.cli.entrypoint import main
 from etcdtui.cli.etcdctl.output import write
 from etcdtui.etcd.access import Credentials
 from etcdtui.etcd.api import EtcdWriter, Verbatim
 from etcdtui.etcd.rpc import dial
 from etcdtui.providers.endpoints import target
 from tests.cli.command import Cli
+from tests.cli.etcdctl.both import Both
 from tests.support.etcd import EtcdCluster, etcdctl, running
 from tests.support.releases import USUAL
 from tests.support.tools import etcd as etcd_binary
@@ -35,44 +32,6 @@ from tests.support.tools import etcd as etcd_binary
 def cluster(tmp_path_factory: pytest.TempPathFactory) -> Iterator[EtcdCluster]:
     with running(tmp_path_factory.mktemp("etcd"), 1, extra=("--bcrypt-cost=4",)) as found:
         yield found
-
-
-Answer = tuple[str, int]
-
-
-class Both:
-    """Runs etcdctl and etcdtui against the same cluster."""
-
-    def __init__(self, urls: list[str], cli: Cli) -> None:
-        self.urls, self._cli = urls, cli
-        self.errors = ""
-
-    def etcdctl(self, line: str, stdin: str = "", **variables: str) -> Answer:
-        env = {"ETCDCTL_ENDPOINTS": ",".join(self.urls), "PATH": os.environ["PATH"], **variables}
-        argv = [str(etcd_binary(USUAL, "etcdctl")), *shlex.split(line)]
-        done = subprocess.run(
-            argv, input=stdin.encode(), capture_output=True, env=env, timeout=30, check=False
-        )
-        self.errors = done.stderr.decode()
-        output = done.stdout.decode(errors="surrogateescape")
-        # Ignore the usage text that etcdctl prints for an invalid flag.
-        return "" if output.startswith("NAME:") else output, done.returncode
-
-    def etcdtui(self, line: str, stdin: str = "", **env: str) -> Answer:
-        """Run etcdtui in this process, because starting a subprocess would dominate the test time."""
-        out, err = io.TextIOWrapper(io.BytesIO()), io.StringIO()
-        given = io.TextIOWrapper(io.BytesIO(stdin.encode()))
-        environ = self._cli.environ(**{"ETCDCTL_ENDPOINTS": ",".join(self.urls), **env})
-        with (
-            patch.dict(os.environ, environ, clear=True),
-            patch.object(sys, "stdin", given),
-            contextlib.redirect_stdout(out),
-            contextlib.redirect_stderr(err),
-        ):
-            code = main(shlex.split(line))
-        out.seek(0)
-        self.errors = err.getvalue()
-        return out.buffer.read().decode(errors="surrogateescape"), code
 
 
 @pytest.fixture

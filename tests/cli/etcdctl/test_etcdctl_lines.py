@@ -17,7 +17,7 @@ from etcdtui.cli.etcdctl.go_text import go_integer
 from etcdtui.cli.etcdctl.lines import LineError
 from etcdtui.cli.parsing.parser import build_parser
 from tests.cli.command import Cli
-from tests.cli.etcdctl.test_etcdctl import Both
+from tests.cli.etcdctl.both import Both
 from tests.support.etcd import EtcdCluster, etcdctl, running
 from tests.support.releases import BUILT
 from tests.support.tools import etcd as etcd_binary

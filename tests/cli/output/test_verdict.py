@@ -8,7 +8,7 @@ import pytest
 
 from etcdtui.cli.output.verdict import problems
 from etcdtui.model.cluster import RevisionGap, Route
-from tests.model.state.test_membership import seen
+from tests.model.state.states import seen
 
 
 def with_endpoint(route=Route.DIRECT, **status):

@@ -11,7 +11,7 @@ from etcdtui.ops.engine.plan import Outcome
 from tests.labs.hosts.clusters import DATA, LabCluster
 from tests.labs.hosts.lab import Lab
 from tests.labs.hosts.opened import opened
-from tests.labs.hosts.test_recovery import KINDS, NODES, colors, put
+from tests.labs.hosts.scenes import KINDS, NODES, colors, put
 from tests.ops.backups.conftest import server, storage
 from tests.support.object_storage import BUCKET, ObjectStorage
 

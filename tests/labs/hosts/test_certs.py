@@ -1,45 +1,17 @@
 """Certificate renewal and CA rotation on clusters that etcdtui did not create, with a writer running."""
 
-import contextlib
-import json
 import os
 import shutil
 import time
 
 import pytest
 
-from tests.cli.command import Cli
-from tests.labs.hosts.tls_cluster import KUBEADM, KUBESPRAY, Application, TlsCluster
-from tests.ops.certs.support import DAY, Authority, run
+from tests.labs.hosts.scenes import cluster_of
+from tests.labs.hosts.tls_cluster import KUBEADM, KUBESPRAY, Application
+from tests.ops.certs.support import DAY, Authority
 from tests.providers.local.support import wait_until
-from tests.support.tools import release
 
 pytestmark = pytest.mark.timeout(480)
-
-
-@contextlib.contextmanager
-def cluster_of(lab, tmp_path, layouts, version, ca=None):
-    cluster, cli = TlsCluster(lab, layouts, ca or Authority(kind="rsa")), Cli(tmp_path, timeout=300)
-    own = {}
-    for machine in lab.nodes:
-        paths = cluster.paths(machine)
-        if cluster.layouts[machine.name] not in ("kubespray", "static"):
-            own[machine.name] = {
-                "host_tls": {"ca": paths["ca"][0], "cert": paths["client"][0], "key": paths["client"][1]}
-            }
-    profile = {
-        "kind": "ssh",
-        "hosts": ["n1", "n2", "n3"],
-        "ssh_config": str(lab.ssh_config),
-        "host_settings": own,
-    }
-    cli.config(json.dumps({"profiles": {"p": profile}}))
-    try:
-        cluster.up(before=f"ln -sfn etcd-v{release(version)} /opt/etcd")
-        yield cluster, lambda *args, code=0: run(cli, "certs", *args, "p", code=code)
-    finally:
-        for machine in lab.nodes:
-            cluster.clear(machine)
 
 
 def state_of(lab):

@@ -25,7 +25,7 @@ from tests.labs.hosts.distributions import (
 from tests.labs.hosts.lab import Lab
 from tests.labs.hosts.machines import Machine
 from tests.labs.hosts.opened import Seen, opened
-from tests.labs.hosts.test_layouts import refused, state_of, stop
+from tests.labs.hosts.scenes import refused, state_of, stop
 from tests.support.timeouts import scaled_timeout
 
 pytestmark = pytest.mark.timeout(900)

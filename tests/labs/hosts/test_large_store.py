@@ -22,8 +22,7 @@ from bench.measure import WITH_PEAK_MEMORY
 from tests.cli.command import Cli
 from tests.labs.hosts.clusters import DATA, LabCluster
 from tests.labs.hosts.machines import RUN
-from tests.labs.hosts.test_settings import second_network
-from tests.labs.hosts.test_v2_keys import RUN_LINKED_ETCD
+from tests.labs.hosts.scenes import RUN_LINKED_ETCD, second_network
 from tests.providers.local.support import wait_until
 from tests.support import tools
 from tests.support.etcd import running

@@ -11,7 +11,6 @@ from pathlib import Path, PurePosixPath
 import pytest
 
 from etcdtui.config.remote import SshHost
-from etcdtui.errors import EtcdtuiError
 from etcdtui.model.cluster import RunState
 from etcdtui.ops.settings.set_unset import running_quota
 from etcdtui.runtime.member_config import settings_report
@@ -37,6 +36,7 @@ from tests.labs.hosts.layouts_services import (
 )
 from tests.labs.hosts.machines import Machine
 from tests.labs.hosts.opened import Seen, opened
+from tests.labs.hosts.scenes import refused, state_of, stop
 from tests.support.releases import BUILT
 
 pytestmark = [pytest.mark.timeout(900), pytest.mark.long]
@@ -114,24 +114,6 @@ def untouched(machine: Machine) -> Iterator[None]:
     yield
     assert tree(machine) ^ files == set()
     assert running - others(machine) == set()
-
-
-def refused(seen: Seen, action: str, node: str, **options: str) -> str:
-    """Assert that planning an action is refused, and return the reason with its hint."""
-    seen.until(lambda s: not node or state_of(seen, node) is not RunState.UNKNOWN)
-    with pytest.raises(EtcdtuiError) as refusal:
-        seen.session.prepare(action, seen.row(node) if node else None, options)
-    return f"{refusal.value} ({refusal.value.hint})"
-
-
-def state_of(seen: Seen, node: str) -> RunState:
-    found = seen.row(node)
-    return found.node.run_state if found is not None and found.node is not None else RunState.UNKNOWN
-
-
-def stop(seen: Seen, node: str) -> None:
-    seen.done("stop-node", node)
-    seen.until(lambda s: state_of(seen, node) is RunState.STOPPED)
 
 
 def go_round(seen: Seen, new_console: Console, node: str, *, returns: bool) -> None:

@@ -19,34 +19,13 @@ from tests.labs.hosts.bare import bare, console, plan_for, tarball
 from tests.labs.hosts.clusters import DATA, MANIFEST_FILE, LabCluster
 from tests.labs.hosts.lab import Lab
 from tests.labs.hosts.machines import Machine
-from tests.labs.hosts.opened import Answers, Seen, opened
+from tests.labs.hosts.opened import Answers, opened
+from tests.labs.hosts.scenes import KINDS, NODES, colors, put
 from tests.providers.local.support import wait_until
 from tests.support.consoles import bring_up, do, done, prepare, ready
 from tests.support.tools import release
 
 pytestmark = pytest.mark.timeout(600)
-NODES = ("n1", "n2", "n3")
-KINDS = ("systemd", "static", "process")
-
-
-def put(seen: Seen, value: bytes) -> None:
-    """Write the test key."""
-    row = next(row for row in seen.session.state().rows if row.reading.answered)
-    api = seen.provider.dial(row.endpoint)
-    api.put(b"color", value, 5)
-    api.close()
-
-
-def colors(seen: Seen) -> set[str]:
-    """Read the test key from every responding member with linearizable reads."""
-    out = set()
-    for row in seen.session.fresh(3).rows:
-        if row.reading.answered:
-            api = seen.provider.dial(row.endpoint)
-            entry = api.get(b"color", 5)
-            out.add(entry.value.decode() if entry else "")
-            api.close()
-    return out
 
 
 @pytest.mark.long

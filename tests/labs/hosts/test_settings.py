@@ -1,19 +1,15 @@
 """Changes settings and addresses of TLS clusters that etcdtui did not create, with a writer running."""
 
-import contextlib
-import copy
 import json
 import subprocess
 import sys
-from dataclasses import replace
 
 import pytest
 import yaml
 
 from tests.cli.command import Cli
 from tests.labs.hosts.bare import bare, tarball
-from tests.labs.hosts.machines import Nic
-from tests.labs.hosts.test_certs import cluster_of
+from tests.labs.hosts.scenes import cluster_of, second_network
 from tests.labs.hosts.tls_cluster import Application
 from tests.providers.local.support import wait_until
 
@@ -102,28 +98,6 @@ def test_bad_input_is_refused_and_a_failed_member_is_rolled_back(hosts, tmp_path
             assert "/missing" not in run("settings", "p")
             cluster.wait_healthy()
             run("undo", "p", "-y")
-
-
-@contextlib.contextmanager
-def second_network(lab):
-    """Yield a lab whose etcd addresses are 10.214.0.x, and a function that moves hosts to 10.214.1.x."""
-    view = copy.copy(lab)
-    view.nodes = list(lab.nodes)
-
-    def assign(index, address):
-        machine = view.nodes[index]
-        machine.run("ip", "addr", "flush", "dev", "host0", "to", "10.214.0.0/16")
-        machine.run("ip", "addr", "add", f"{address}/16", "dev", "host0")
-        view.nodes[index] = replace(machine, nics=(Nic(machine.nics[0].bridge, f"{address}/16"),))
-
-    try:
-        lab.jump.run("ip", "addr", "replace", "10.214.0.2/16", "dev", "inner0")
-        for index in range(3):
-            assign(index, f"10.214.0.{11 + index}")
-        yield view, lambda *indexes: [assign(index, f"10.214.1.{11 + index}") for index in indexes]
-    finally:
-        for machine in (lab.jump, *lab.nodes):
-            machine.run("ip", "addr", "flush", "to", "10.214.0.0/16")
 
 
 @pytest.mark.long

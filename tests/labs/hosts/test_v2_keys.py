@@ -6,14 +6,9 @@ import pytest
 
 from tests.cli.command import Cli
 from tests.labs.hosts.clusters import DATA, OLDER, LabCluster
-from tests.labs.hosts.test_settings import second_network
+from tests.labs.hosts.scenes import RUN_LINKED_ETCD, second_network
 
 pytestmark = pytest.mark.timeout(600)
-RUN_LINKED_ETCD = r"""
-mkdir -p /etc/systemd/system/etcd.service.d
-printf '[Service]\nExecStart=\nExecStart=/opt/etcd/etcd\n' >/etc/systemd/system/etcd.service.d/older.conf
-systemctl daemon-reload
-"""
 
 
 def v2(machine, *args):

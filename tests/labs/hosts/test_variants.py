@@ -14,7 +14,7 @@ from tests.labs.hosts.bare import assert_laid, bare, console, plan_for, tarball
 from tests.labs.hosts.clusters import DATA, LabCluster
 from tests.labs.hosts.lab import Lab
 from tests.labs.hosts.opened import Answers, Seen, opened
-from tests.labs.hosts.test_recovery import colors, put
+from tests.labs.hosts.scenes import colors, put
 from tests.labs.hosts.variants import APPLETS, Variant, varied
 from tests.support.consoles import bring_up, done
 from tests.support.tools import release

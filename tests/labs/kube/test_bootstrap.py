@@ -2,70 +2,22 @@
 
 from __future__ import annotations
 
-import contextlib
 import json
 import time
-from collections.abc import Iterator
 from dataclasses import replace
 from pathlib import Path
-from typing import Any
 
 import pytest
 import yaml
 
-from etcdtui.config.remote import KubeProfile
-from etcdtui.model.bootstrap.plan import KubeBootstrap, PodAntiAffinity, Tls
+from etcdtui.model.bootstrap.plan import Tls
 from etcdtui.ops.engine.plan import Outcome
-from etcdtui.ops.engine.records.audit import AuditLog
-from etcdtui.ops.engine.records.store import PlanStore
-from etcdtui.providers.factory import open_provider
-from etcdtui.runtime.session import Session
-from tests.labs.kube.support import POLL_TIMEOUT, cli_on, specs
+from tests.labs.kube.scenes import objects, plan_for, session_on
+from tests.labs.kube.support import cli_on, specs
 from tests.support.consoles import bring_up, cut_off, done, ready
 from tests.support.kube import Place, wait_until
 
 pytestmark = [pytest.mark.kube, pytest.mark.timeout(500)]
-
-
-def plan_for(place: Place, tls: Tls = Tls.GENERATED, image: str = "") -> KubeBootstrap:
-    """Return a three-member plan that suits the lab, which has one node and root-owned volumes."""
-    return KubeBootstrap(
-        tls=tls,
-        image=image or place.kube.image(),
-        storage="1Gi",
-        pod_anti_affinity=PodAntiAffinity.PREFERRED,
-        run_as_user=0 if place.kube.lab else 1000,
-        cpu="10m",
-        memory="32Mi",
-        settings={"heartbeat-interval": 100, "election-timeout": 1000},
-    )
-
-
-@contextlib.contextmanager
-def session_on(
-    place: Place, root: Path, plan: KubeBootstrap, name: str = "new", **more: Any
-) -> Iterator[Session]:
-    profile = KubeProfile(
-        name=name,
-        context=place.kube.context,
-        namespace=place.name,
-        kubeconfig=Path(place.kube.kubeconfig) if place.kube.kubeconfig else None,
-        bootstrap=plan,
-        **more,
-    )
-    session = Session(
-        open_provider(profile),
-        profile=name,
-        refresh=0.5,
-        timeout=POLL_TIMEOUT,
-        audit=AuditLog(root / "audit.jsonl"),
-        store=PlanStore(root / "plans"),
-    )
-    session.start()
-    try:
-        yield session
-    finally:
-        session.close()
 
 
 @pytest.mark.usefixtures("data_home")
@@ -97,16 +49,6 @@ def test_bootstrap_completes_after_interruption_at_every_step(place: Place, tmp_
         result = bring_up(session)
         assert result.outcome is Outcome.DONE, result.message
         assert place.get("statefulset", "etcd")["metadata"]["generation"] == 1
-
-
-KINDS = "pdb,service,configmap,secret,statefulset,pod"
-
-
-def objects(place: Place) -> list[str]:
-    resources = place.get(KINDS)["items"]
-    return sorted(
-        f"{o['kind']} {o['metadata']['name']}" for o in resources if o["metadata"]["name"].startswith("etcd")
-    )
 
 
 @pytest.mark.long

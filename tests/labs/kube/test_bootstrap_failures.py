@@ -16,8 +16,8 @@ from etcdtui.model.bootstrap.plan import PodAntiAffinity, Tls
 from etcdtui.ops.engine.plan import Outcome
 from etcdtui.ops.engine.runner import Progress, StepPhase
 from etcdtui.providers.kube.bootstrap.manifests import Manifests
+from tests.labs.kube.scenes import objects, plan_for, session_on
 from tests.labs.kube.support import as_somebody, cli_on, documented_rules, hurried, prepared
-from tests.labs.kube.test_bootstrap import objects, plan_for, session_on
 from tests.support.consoles import bring_up
 from tests.support.kube import Kube, Place, namespace
 

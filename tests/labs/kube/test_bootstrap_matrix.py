@@ -6,32 +6,20 @@ covers. To run all of them: ``pytest --matrix tests/labs/kube/test_bootstrap_mat
 
 from __future__ import annotations
 
-import base64
-import contextlib
 import itertools
 import time
-from collections.abc import Iterator
-from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Any
 
 import pytest
 
-from etcdtui.config.profiles import TlsPaths
-from etcdtui.config.remote import KubeProfile
-from etcdtui.model.bootstrap.plan import KubeBootstrap, Tls
+from etcdtui.model.bootstrap.plan import Tls
 from etcdtui.ops.engine.plan import Outcome
-from etcdtui.ops.engine.records.audit import AuditLog
-from etcdtui.ops.engine.records.store import PlanStore
-from etcdtui.providers.factory import open_provider
-from etcdtui.runtime.session import Session
 from tests.labs.kube.images import name
-from tests.labs.kube.support import POLL_TIMEOUT, prepared
-from tests.labs.kube.test_bootstrap import objects, plan_for
+from tests.labs.kube.scenes import Combination, objects, session_for
+from tests.labs.kube.support import prepared
 from tests.support.consoles import bring_up
-from tests.support.etcd import TlsFiles
 from tests.support.kube import Place, image, wait_until
-from tests.support.pki import make_pki
 from tests.support.releases import DEBIAN
 from tests.support.tools import release
 
@@ -44,22 +32,6 @@ pytestmark = [
 
 OLD, NEW, BARE = image(DEBIAN), image(), name(release(), shell=False)
 """Images of etcd 3.4, of the version under test, and of that version without a shell."""
-
-
-@dataclass(frozen=True)
-class Combination:
-    """One bootstrap configuration."""
-
-    size: int
-    tls: Tls
-    image: str
-    users: bool
-    ordinary: bool = False
-    """Whether the combination also runs without --matrix."""
-
-    def __str__(self) -> str:
-        users = "users" if self.users else "open"
-        return f"{self.size}-{self.tls}-{self.image.rpartition('/')[2].replace(':v', '-')}-{users}"
 
 
 COMBINATIONS = (
@@ -75,58 +47,6 @@ COMBINATIONS = (
 )
 SCALED = {1: 3, 5: 3}
 """Maps the initial size to the size to scale to. Used only without authentication."""
-
-
-def secret(name: str, ca: Path, cert: Path, key: Path) -> dict[str, Any]:
-    files = {"ca.crt": ca, "tls.crt": cert, "tls.key": key}
-    data = {file: base64.b64encode(path.read_bytes()).decode() for file, path in files.items()}
-    return {
-        "apiVersion": "v1",
-        "kind": "Secret",
-        "type": "kubernetes.io/tls",
-        "metadata": {"name": name},
-        "data": data,
-    }
-
-
-def brought(place: Place, folder: Path) -> TlsFiles:
-    """Create user-provided certificates and store them in Secrets."""
-    domain = f"etcd.{place.name}.svc.cluster.local"
-    pki = make_pki(folder, (f"*.{domain}", domain, "localhost"))
-    pair = (pki.ca, pki.server_cert, pki.server_key)
-    place.apply([secret("our-server", *pair), secret("our-peer", *pair)])
-    return pki
-
-
-@contextlib.contextmanager
-def session_for(place: Place, root: Path, way: Combination) -> Iterator[Session]:
-    more: dict[str, Any] = {}
-    boot: KubeBootstrap = replace(plan_for(place, way.tls, way.image), members=way.size, auth=way.users)
-    if way.tls is Tls.PROVIDED:
-        pki = brought(place, root / "pki")
-        boot = replace(boot, secrets=("our-server", "our-peer"))
-        more["tls"] = TlsPaths(pki.ca, pki.client_cert, pki.client_key)
-    if way.users:
-        (root / "secret").write_text("s3cret\n")
-        more["password_file"] = root / "secret"
-    kubeconfig = Path(place.kube.kubeconfig) if place.kube.kubeconfig else None
-    profile = KubeProfile(
-        name="new",
-        context=place.kube.context,
-        namespace=place.name,
-        kubeconfig=kubeconfig,
-        bootstrap=boot,
-        **more,
-    )
-    audit, store = AuditLog(root / "audit.jsonl"), PlanStore(root / "plans")
-    session = Session(
-        open_provider(profile), profile="new", refresh=0.5, timeout=POLL_TIMEOUT, audit=audit, store=store
-    )
-    session.start()
-    try:
-        yield session
-    finally:
-        session.close()
 
 
 @pytest.mark.parametrize(

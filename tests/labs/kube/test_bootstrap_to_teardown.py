@@ -11,8 +11,8 @@ import yaml
 from etcdtui.model.cluster import ClusterState, RunState
 from etcdtui.ops.engine.plan import Outcome
 from etcdtui.runtime.session import Session
+from tests.labs.kube.scenes import objects, plan_for, session_on
 from tests.labs.kube.support import prepared
-from tests.labs.kube.test_bootstrap import objects, plan_for, session_on
 from tests.support.consoles import bring_up
 from tests.support.kube import Place, wait_until
 

@@ -17,8 +17,8 @@ from etcdtui.ops.arguments.members import SetMinAvailable
 from etcdtui.ops.engine.plan import Outcome, Plan
 from etcdtui.ops.engine.runner import Progress
 from etcdtui.runtime.session import Session
+from tests.labs.kube.scenes import plan_for, session_on
 from tests.labs.kube.support import cli_on, prepared, specs
-from tests.labs.kube.test_bootstrap import plan_for, session_on
 from tests.support.consoles import bring_up, cut_off
 from tests.support.kube import Place
 

@@ -13,10 +13,8 @@ from etcdtui.model.bootstrap.plan import Tls
 from etcdtui.model.cluster import RunState
 from etcdtui.ops.engine.plan import Outcome, Plan
 from etcdtui.providers.kube.provider import KubeProvider
-from etcdtui.providers.kube.statefulset.provider_base import HELPER_TIMEOUT
-from etcdtui.runtime.session import Session
-from tests.labs.kube.support import Console, as_somebody, console_on, documented_rules, names
-from tests.labs.kube.test_bootstrap_matrix import Combination, session_for
+from tests.labs.kube.scenes import Combination, carried_out, no_helper_is_left, saved, session_for
+from tests.labs.kube.support import as_somebody, console_on, documented_rules, names
 from tests.providers.kube.sets import Shape, objects
 from tests.support.consoles import bring_up, cut_off, done
 from tests.support.kube import Place, image, wait_until
@@ -25,25 +23,6 @@ pytestmark = [pytest.mark.kube, pytest.mark.timeout(600), pytest.mark.usefixture
 
 SHELL = image()
 HELPER = "localhost/busybox:latest"
-
-
-def saved(console: Console, where: Path) -> str:
-    console.do("snapshot-save", directory=str(where))
-    (file,) = where.glob("*.db")
-    return str(file)
-
-
-def carried_out(session: Session, plan: Plan) -> str:
-    result = session.execute(plan, override="test")
-    assert result.outcome is Outcome.DONE, result.message
-    return result.message
-
-
-def no_helper_is_left(place: Place) -> None:
-    def gone() -> bool:
-        return not place.get("pods", "-l", "etcdtui/helper")["items"]
-
-    wait_until(gone, "the helper pods are gone", HELPER_TIMEOUT, 0.5)
 
 
 def test_snapshot_is_restored_where_the_image_has_no_shell(place: Place, tmp_path: Path) -> None:

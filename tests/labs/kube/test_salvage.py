@@ -7,7 +7,7 @@ import json
 import pytest
 
 from tests.cli.command import Cli
-from tests.labs.kube.test_restore import no_helper_is_left
+from tests.labs.kube.scenes import no_helper_is_left
 from tests.support.kube import image, wait_until
 
 pytestmark = [pytest.mark.kube, pytest.mark.long, pytest.mark.timeout(600)]

@@ -13,8 +13,8 @@ from etcdtui.ops.engine.plan import Outcome
 from etcdtui.providers.kube.provider import KubeProvider
 from etcdtui.runtime.session import Session
 from tests.labs.kube import settings
+from tests.labs.kube.scenes import carried_out, no_helper_is_left, saved
 from tests.labs.kube.support import POLL_TIMEOUT, console_on, names, where
-from tests.labs.kube.test_restore import carried_out, no_helper_is_left, saved
 from tests.providers.kube.sets import Shape, objects
 from tests.support.kube import Place, image, wait_until
 

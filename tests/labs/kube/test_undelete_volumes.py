@@ -10,9 +10,9 @@ import pytest
 
 from etcdtui.etcd.values import prefix_end
 from etcdtui.paths import state_dir
-from tests.cli.commands.test_undelete import run
+from tests.cli.commands.runs import run
 from tests.labs.kube import settings
-from tests.labs.kube.test_undelete import etcd
+from tests.labs.kube.own_store import etcd
 from tests.support.kube import wait_until
 
 __all__ = ["etcd"]

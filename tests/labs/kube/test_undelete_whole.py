@@ -16,12 +16,12 @@ import yaml
 
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.values import KeyValue, prefix_range
-from tests.cli.commands.test_undelete import run
+from tests.cli.commands.runs import run
 from tests.labs.kube import settings
 from tests.labs.kube.api import Api
 from tests.labs.kube.cluster import _apiserver
+from tests.labs.kube.own_store import etcd, objects
 from tests.labs.kube.procs import Processes
-from tests.labs.kube.test_undelete import etcd, objects
 from tests.support.kube import Kube, Place, wait_until
 from tests.support.tools import etcd as binary
 

@@ -9,8 +9,8 @@ import pytest
 
 from etcdtui.model.bootstrap.plan import Tls
 from etcdtui.ops.engine.plan import Outcome
+from tests.labs.kube.scenes import plan_for, session_on
 from tests.labs.kube.support import console_on, leader_of, prepared
-from tests.labs.kube.test_bootstrap import plan_for, session_on
 from tests.support.consoles import bring_up
 from tests.support.kube import Place, image
 from tests.support.releases import BUILT

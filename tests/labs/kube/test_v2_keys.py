@@ -5,7 +5,7 @@ from __future__ import annotations
 import pytest
 
 from tests.cli.command import Cli
-from tests.labs.kube.test_restore import no_helper_is_left
+from tests.labs.kube.scenes import no_helper_is_left
 from tests.support.kube import image
 from tests.support.releases import DEBIAN
 

@@ -18,7 +18,7 @@ from tests.labs.hosts.opened import opened
 from tests.labs.kubeadm.build import COMPONENTS, VERSION
 from tests.labs.kubeadm.cluster import ADMIN, IGNORED, MANIFEST
 from tests.labs.kubeadm.commands import sizes
-from tests.labs.kubeadm.test_recovery import YES, assert_controllers_work, assert_serves
+from tests.labs.kubeadm.working import YES, assert_controllers_work, assert_serves
 from tests.support.timeouts import scaled_timeout
 
 IN_MOVED_TO, IN_CREATE = 0x80, 0x100

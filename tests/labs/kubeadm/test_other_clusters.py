@@ -9,7 +9,7 @@ from etcdtui.model.cluster import RunState
 from etcdtui.polling import wait_until
 from tests.labs.hosts.clusters import MANIFEST, MANIFEST_FILE
 from tests.labs.hosts.opened import opened
-from tests.labs.hosts.test_layouts import state_of, stop
+from tests.labs.hosts.scenes import state_of, stop
 from tests.labs.kubeadm.build import ETCD
 from tests.labs.kubeadm.commands import sizes
 

@@ -2,36 +2,17 @@
 
 from __future__ import annotations
 
-import json
 import re
 import signal
 import subprocess
 import sys
 
-from etcdtui.polling import wait_until
 from tests.labs.kubeadm.availability import READ, watched
 from tests.labs.kubeadm.cluster import ADMIN, IGNORED
 from tests.labs.kubeadm.commands import sizes
-from tests.support.timeouts import scaled_timeout
+from tests.labs.kubeadm.working import YES, assert_controllers_work, assert_serves
 
-YES = ("prod", "--yes", "--override", "prod")
 COMPONENTS = "kube-apiserver|kube-controller|kube-scheduler|kubelet"
-
-
-def assert_serves(cluster, expected, *nodes):
-    """Compare the ConfigMaps in each API server's watch cache, and in a consistent list."""
-    for node in nodes or cluster.nodes:
-        for query in ("?resourceVersion=0", ""):
-            listed = cluster.kubectl(node, "get", "--raw", f"/api/v1/namespaces/default/configmaps{query}")
-            names = {item["metadata"]["name"] for item in json.loads(listed)["items"]}
-            assert names - {"kube-root-ca.crt"} == expected
-    cluster.assert_works(*nodes)
-
-
-def assert_controllers_work(cluster, node):
-    """The controller manager creates a ServiceAccount in every new namespace."""
-    cluster.kubectl(node, "create", "namespace", "new")
-    assert wait_until(lambda: cluster.kubectl(node, "get", "sa", "-n", "new"), scaled_timeout(90), 2)
 
 
 def assert_archived(cluster, output, names):

@@ -7,48 +7,21 @@ import pytest
 
 from etcdtui.errors import CertificateRefused
 from etcdtui.model.cluster import RunState
-from etcdtui.model.findings import api_servers, findings, startup
+from etcdtui.model.findings import api_servers, startup
 from etcdtui.model.findings.base import critical, observed, warning
-from etcdtui.model.findings.causes import explain
 from etcdtui.model.findings.causes.folding import without_conflicts
-from etcdtui.model.findings.causes.incident import Incident
-from etcdtui.model.findings.causes.links import peer_links
 from etcdtui.model.findings.causes.network import shapes
 from etcdtui.model.findings.causes.odd_one import DEFAULT_MEMBER_ID, sides
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.consistency import replace_manually
-from etcdtui.model.findings.rules import condensed, manual_of, ranked
+from etcdtui.model.findings.rules import condensed, manual_of
 from etcdtui.model.health import Remedy
-from etcdtui.model.observed.evidence import FileStatus, NodeEvidence, Probe, Start
-from etcdtui.model.observed.facts import ClusterFacts
+from etcdtui.model.observed.evidence import FileStatus, Probe, Start
 from etcdtui.model.observed.network import Layer, Link, matrix
-from etcdtui.model.settings.effective import resolve
-from etcdtui.model.settings.setting import Setting
 from etcdtui.model.state.dependents import Dependent, Readiness
 from etcdtui.runtime.polling.readings import lost
-from tests.model.build import down, member, node, snapshot, up
-
-NOW, CONFIG, NAMES = 1e9, "/etc/etcd.env", ("n1", "n2", "n3")
-
-
-def file(changed):
-    return FileStatus(False, 1, 0o644, "root", "root", changed)
-
-
-def incident(run_state=RunState.RUNNING, settings=None, readings=None, **of_n3):
-    """All probes succeed, and n3 is down."""
-    state = snapshot(readings or [up(1), up(2), down()], nodes=[node(1), node(2), node(3, run_state)])
-    probes = {member(n).peer_urls[0]: Probe(Layer.IDENTITY, cluster_id="c1") for n in (1, 2, 3)}
-    usual = {"probes": probes, "sources": (CONFIG,), "starts": [Start({}, NOW - 7200)], "clock": (0, 1)}
-    evidence = {name: NodeEvidence(**usual | (of_n3 if name == "n3" else {})) for name in NAMES}
-    values = {name: {"name": name} for name in NAMES} | {"n3": {"name": "n3", **(settings or {})}}
-    own = {name: resolve(Setting(*item, CONFIG) for item in values[name].items()) for name in NAMES}
-    others = [finding for finding in findings(state) if finding.check != "known issues"]
-    return Incident(state, ClusterFacts(settings=own), evidence, others)
-
-
-def problems(case):
-    return ranked(explain(case, peer_links(case)))
+from tests.model.build import down, member, snapshot, up
+from tests.model.findings.evidence import CONFIG, NAMES, NOW, file, incident, problems
 
 
 @pytest.mark.parametrize(

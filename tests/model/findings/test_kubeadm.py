@@ -6,7 +6,7 @@ from etcdtui.model.findings import api_servers, findings
 from etcdtui.model.findings.rules import ranked
 from etcdtui.model.observed.facts import DAY, Certificate, CertificateFact, ClusterFacts, Role
 from etcdtui.model.state.dependents import Dependent, Readiness
-from tests.model.findings.test_findings import snapshot
+from tests.model.findings.states import snapshot
 
 NOW = 1000 * DAY
 FILES = {Role.SERVER: "/pki/etcd/server.crt", Role.KUBERNETES: "/admin.conf"}

@@ -25,8 +25,9 @@ from etcdtui.ops.engine.plan import Check
 from etcdtui.ops.registry import ACTIONS
 from etcdtui.runtime.diagnosis.remedies import RemedyPlanner
 from tests.model.build import down, node, snapshot, up
+from tests.model.findings.evidence import failed
 from tests.ops.random_worlds import GrowingProvider
-from tests.ops.test_remedies import draw_state
+from tests.ops.remedy_states import draw_state
 
 KEEP_THE_KEYS = {
     "start-node", "stop-node", "restart-node", "kill-node", "start-all", "stop-all", "bootstrap",
@@ -48,13 +49,6 @@ REVIEWED = {
 }  # fmt: skip
 """The files whose hints have such a command, together with its precondition. See docs/diagnosis.md."""
 UNMOUNTED = NodeStorage((MissingMount("/disk", "/etc/fstab", "mount /disk"),), has_data=False)
-
-
-def failed(error, storage=None, readings=None):
-    """n3 has exited with this error."""
-    nodes = [node(1), node(2), node(3, RunState.FAILED, detail=error)]
-    state = snapshot(readings or [up(1), up(2), down()], nodes=nodes)
-    return replace(state, facts=ClusterFacts(storage={"n3": storage or NodeStorage()}))
 
 
 def advice(results):

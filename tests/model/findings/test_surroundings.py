@@ -19,7 +19,7 @@ from etcdtui.model.observed.surroundings import proxy_variable, without_credenti
 from etcdtui.providers.inspection import NodeAccess
 from etcdtui.providers.inspection.surroundings import parse_surroundings
 from tests.model.build import member, up
-from tests.model.findings.test_causes import CONFIG, NOW, file, incident, problems
+from tests.model.findings.evidence import CONFIG, NOW, file, incident, problems
 
 RUNNING, FAILED = RunState.RUNNING, RunState.FAILED
 GROUP = "cgroup /sys/fs/cgroup/etcd"

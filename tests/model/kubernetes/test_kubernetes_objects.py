@@ -5,8 +5,8 @@ from __future__ import annotations
 import json
 
 from etcdtui.model.kubernetes.objects import Identity, Owner, decode, differ_in_status_alone, identity
-from tests.etcd.test_newer_fields import number, text
-from tests.model.views.test_stored_values import metadata, stored
+from tests.etcd.encoded import number, text
+from tests.model.views.samples import metadata, stored
 
 
 def test_inlined_fields_are_moved_up_as_in_json() -> None:

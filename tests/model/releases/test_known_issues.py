@@ -16,7 +16,7 @@ from etcdtui.model.releases.versions import (
     learner_fault,
     parse_version,
 )
-from tests.model.releases.test_upgrade import running
+from tests.model.releases.states import running
 from tests.support.releases import BUILT
 
 

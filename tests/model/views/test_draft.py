@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 import random
 
 import pytest
@@ -12,26 +11,7 @@ from etcdtui.errors import UsageError
 from etcdtui.model.views.draft import Draft, merge_values
 from etcdtui.model.views.line_changes import changes
 from etcdtui.model.views.value_syntax import Syntax, find_mistake, syntax_of
-from tests.model.views.test_stored_values import POD
-
-PIECES = [
-    *'ab {}[],:"\\\t\n\r\0\x1b\x0b\x0c\x1c\x7f\x85\u2028\u2029\ufeff\u202eé界␍␀\U0010fffd',
-    "\r\n",
-    "  ",
-]
-
-
-def random_text(rng: random.Random) -> str:
-    def noise() -> str:
-        return "".join(rng.choices(PIECES, k=rng.randrange(12)))
-
-    if rng.random() < 0.6:
-        text = f"{noise()}MARK{noise()}"
-        return text.replace("\n", "\r\n") if rng.random() < 0.3 else text
-    separators = rng.choice([(",", ":"), (", ", ": "), (" ,\t", " :\r")])
-    data = {"a": [[], {}, noise(), {noise(): "MARK"}], "b": 1.10}
-    text = json.dumps(data, separators=separators, ensure_ascii=False)
-    return rng.choice(["", " ", "\ufeff"]) + text + rng.choice(["", "\n", "\r\n", " \n\n", "\r"])
+from tests.model.views.samples import POD, random_text
 
 
 def test_untouched_bytes_stay_the_same() -> None:

@@ -15,33 +15,8 @@ from hypothesis import strategies as st
 from etcdtui.model.kubernetes.objects import decode, last_write, rfc3339, yaml_lines
 from etcdtui.model.views.stored_values import describe, is_secret
 from etcdtui.model.wire import MAX_PROTOBUF_FIELDS
-from tests.etcd.test_newer_fields import number, text
-
-
-def stored(api_version: bytes, kind: bytes, message: bytes) -> bytes:
-    """Return an object encoded as the API server stores it."""
-    return b"k8s\0" + text(1, text(1, api_version) + text(2, kind)) + text(2, message)
-
-
-def metadata(name: bytes, *more: bytes) -> bytes:
-    return text(1, text(1, name) + text(3, b"default") + b"".join(more))
-
-
-def managed(manager: bytes, seconds: int) -> bytes:
-    return text(17, text(1, manager) + text(2, b"Update") + text(4, number(1, seconds)))
-
-
-OWNER = text(13, text(1, b"ReplicaSet") + text(3, b"web-1"))
-CONTAINER = (
-    text(1, b"app") + text(2, b"nginx:1") + text(8, text(1, text(1, b"cpu") + text(2, text(1, b"100m"))))
-)
-POD = stored(
-    b"v1",
-    b"Pod",
-    metadata(b"web-1-x", managed(b"kube-scheduler", 1000), managed(b"kubelet", 2000), OWNER,
-             text(11, text(1, b"app") + text(2, b"web")))
-    + text(2, text(2, CONTAINER) + text(10, b"node-1") + text(99, text(1, b"unheard of") + number(2, 7))),
-)  # fmt: skip
+from tests.etcd.encoded import number, text
+from tests.model.views.samples import POD, custom, metadata, stored
 
 
 def test_protobuf_pod_is_decoded() -> None:
@@ -104,10 +79,6 @@ def test_empty_text_json_binary_and_encrypted_values_are_described() -> None:
         f"{'00000000  00 01 61 62 63':<58}  |..abc|".replace("  |", "  |", 1)
     ]
     assert describe(b"k8s:enc:aescbc:v1:key1:\xff\xfe").form == "encrypted by Kubernetes' API server (aescbc)"
-
-
-def custom(spec: str, kind: str = "Widget") -> bytes:
-    return f'{{"apiVersion":"x.io/v1","kind":"{kind}","spec":{spec}}}'.encode()
 
 
 def test_json_keeps_its_tokens() -> None:

@@ -15,7 +15,7 @@ from etcdtui.ops.backups.snapshots import find
 from etcdtui.ops.backups.store import SnapshotStore
 from etcdtui.providers.endpoints import target
 from etcdtui.providers.local.demo import open_demo
-from tests.cli.commands.test_cronjob import rendered
+from tests.cli.commands.runs import rendered
 from tests.cli.conftest import cli, etcd, wait_healthy
 from tests.providers.local.support import QUICK
 from tests.support.object_storage import BUCKET

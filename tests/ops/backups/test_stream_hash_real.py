@@ -14,7 +14,7 @@ from etcdtui.etcd.storage.stream_hash import Contents, DatabaseHash
 from etcdtui.ops.backups.snapshots import find, snapshot_status
 from etcdtui.providers.endpoints import target
 from tests.ops.maintenance.conftest import saved
-from tests.providers.offline.test_snapshot_file import write_some
+from tests.providers.offline.writes import write_some
 from tests.support.etcd import running
 
 __all__ = ["saved"]

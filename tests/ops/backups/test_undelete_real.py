@@ -9,7 +9,7 @@ import pytest
 from etcdtui.etcd.rpc import dial
 from etcdtui.ops.backups.store import SnapshotStore
 from etcdtui.providers.endpoints import target
-from tests.cli.commands.test_undelete import run
+from tests.cli.commands.runs import run
 from tests.ops.backups.conftest import save
 from tests.support.etcd import running
 from tests.support.object_storage import BUCKET

@@ -12,7 +12,7 @@ from etcdtui.ops.certs.kubeadm import plan_kubeadm_renewal
 from etcdtui.ops.engine.action import Request
 from etcdtui.providers.certs.kubeadm import KubeadmFile, KubeadmPki
 from etcdtui.providers.parts.reading import Observer
-from tests.model.findings.test_findings import snapshot
+from tests.model.findings.states import snapshot
 from tests.ops.certs.support import DAY, Authority
 
 

@@ -18,17 +18,14 @@ from etcdtui.ops.engine.plan import Outcome
 from etcdtui.ops.engine.records import store
 from etcdtui.ops.engine.records.audit import who
 from etcdtui.ops.engine.runner import run
-from tests.ops.engine.test_runner_timing import planned
-from tests.ops.rolling.test_checks import lost
+from tests.ops.engine.timing import HERE, KEY, LOCK, planned, taken
+from tests.ops.rolling.planning import lost
 from tests.ops.scripted import TTL, Cluster, clock, cluster
 from tests.ops.worlds import answer, member, node, picture, simple, url
 
 __all__ = ["clock", "cluster"]
 
 DONE, FAILED, REFUSED = Outcome.DONE, Outcome.FAILED, Outcome.REFUSED
-LOCK, KEY = ChangeLock(ttl=TTL), "/etcdtui/lock"
-HERE = store.current()
-ELSEWHERE = replace(HERE, host="bastion")
 ELECTION = Refused("no leader", details="etcdserver: no leader")
 SILENCE = DeadlineExceeded("no answer in 1.5 s")
 BUSY = Refused("too many requests", details="etcdserver: too many requests")
@@ -36,14 +33,6 @@ DENIED = Refused("permission denied", details="etcdserver: permission denied")
 PARENT = replace(HERE, pid=os.getppid(), started=store._start_time(os.getppid()) or "")
 HELD = f"{KEY} is held until the plan ends"
 ALL = ["lock with lease 1", "stop n2", "start n2", "revoke lease 1"]
-
-
-def taken(cluster: Cluster, owner: store.Owner | None = ELSEWHERE, *, since: float = 0.0) -> Cluster:
-    """Let another console take the lock, regardless of its current holder."""
-    cluster.leases[99] = cluster.clock.now + TTL
-    holder = LockOwner("ops@bastion", owner, "p9", "restart n3", since or cluster.clock.time())
-    cluster.write(KEY, holder.encode() if owner else b"mine", 99)
-    return cluster
 
 
 def expired(cluster: Cluster) -> Cluster:

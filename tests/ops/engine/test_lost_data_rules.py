@@ -14,9 +14,9 @@ from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.engine.resume import can_undo, interrupted_plans
 from etcdtui.ops.engine.runner import run
 from etcdtui.ops.recovery import resume_guards  # noqa: F401  # registers its guards
-from tests.ops.engine.test_resume_steps import DOWN, START, STOP, UP, left
-from tests.ops.engine.test_runner_timing import planned
-from tests.ops.rolling.test_checks import says
+from tests.ops.engine.interrupted import DOWN, START, STOP, UP, left
+from tests.ops.engine.timing import planned
+from tests.ops.rolling.planning import says
 from tests.ops.scripted import clock, cluster
 from tests.ops.stored_args import stored_args
 from tests.ops.worlds import CLUSTER

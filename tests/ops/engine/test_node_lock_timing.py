@@ -18,8 +18,8 @@ from etcdtui.ops.engine.plan import Outcome, Step
 from etcdtui.ops.engine.records import store
 from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ops.engine.runner import run
-from tests.ops.engine.test_lock_timing import taken as takes_the_key
-from tests.ops.engine.test_runner_timing import planned
+from tests.ops.engine.timing import planned
+from tests.ops.engine.timing import taken as takes_the_key
 from tests.ops.random_worlds import Seat, World
 from tests.ops.scripted import TTL, Clock, Cluster, clock
 

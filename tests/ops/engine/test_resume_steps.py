@@ -12,28 +12,20 @@ from etcdtui.errors import StoreError, UsageError
 from etcdtui.model.cluster import ClusterState, Node, RunState
 from etcdtui.model.notes import archived, task
 from etcdtui.ops.engine import resume
-from etcdtui.ops.engine.plan import Check, Outcome, Plan, Step
+from etcdtui.ops.engine.plan import Check, Outcome, Step
 from etcdtui.ops.engine.records import store
-from etcdtui.ops.engine.records.store import PlanStore, StepState, StepStatus, StoredPlan
+from etcdtui.ops.engine.records.store import PlanStore, StepStatus
 from etcdtui.ops.engine.resume import InterruptedPlan, interrupted_plans
 from etcdtui.ops.engine.verifications import run_check
 from etcdtui.ops.registry import ACTIONS
-from tests.model.state.test_membership import seen
-from tests.ops.members.test_checks import with_node
+from tests.model.state.states import seen
+from tests.ops.engine.interrupted import DOWN, START, STOP, UP, left, node
+from tests.ops.members.planning import with_node
 from tests.ops.random_worlds import peer
 from tests.ops.stored_args import stored_args
 from tests.ops.worlds import CLUSTER
 
 assert ACTIONS, "they bring the verifications that steps name"
-ENDED = replace(store.current(), started="0")
-MARKS = {"-": "pending", "r": "begun", "d": "done", "f": "failed"}
-
-
-def node(verb: str, number: int = 3, **more: Any) -> Step:
-    """Return a node step whose title and call are both "VERB nNUMBER"."""
-    name = f"{verb} n{number}"
-    fields = {key: more.pop(key) for key in ("undo", "verify", "guards", "final", "again") if key in more}
-    return Step(f"node.{verb}", stored_args(f"node.{verb}", node=f"n{number}", **more), name, name, **fields)
 
 
 def member(verb: str, number: int, known: bool = True, **more: Any) -> Step:
@@ -47,16 +39,6 @@ def member(verb: str, number: int, known: bool = True, **more: Any) -> Step:
     )
 
 
-def left(marks: str, *steps: Step, before: tuple[Step, ...] = (), **fields: Any) -> InterruptedPlan:
-    """Build an interrupted plan.
-
-    `marks` has one letter per step: done (d), running (r), failed (f), pending (-).
-    """
-    plan = Plan("p1", "test", "test", "lab", CLUSTER, steps, member_ids=(1, 3), members=(1, 2, 3), **fields)
-    states = tuple(StepState(StepStatus(MARKS[mark])) for mark in marks)
-    return InterruptedPlan(StoredPlan(plan, states, "lab", "paper", ENDED, {}, "", before), "why")
-
-
 def rest(found: InterruptedPlan, state: ClusterState) -> list[str]:
     return [step.title for step in resume.finish_plan(found, state, "p2").steps]
 
@@ -65,10 +47,7 @@ def undone(found: InterruptedPlan, state: ClusterState) -> list[str]:
     return [step.title for step in resume.undo_plan(found, state, "p2").steps]
 
 
-START = node("start", undo=node("stop"))
-STOP = node("stop", undo=node("start"))
 IS_DOWN = Check("member-down", {"node": "n3", "member": 3})
-UP, DOWN = seen(3), seen(3, down=(3,))
 ASIDE, PREPARE = node("set-aside"), node("prepare", member=3, peer_urls=[peer(3)])
 
 

@@ -13,7 +13,7 @@ from etcdtui.ops.engine.plan import Check, Outcome
 from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.engine.runner import GUARD_WAIT, StepPhase, run
 from etcdtui.ops.engine.verifications import VERIFICATIONS, CheckResult
-from tests.ops.engine.test_runner_timing import START, STOP, WAIT, Cancel, Owned, planned
+from tests.ops.engine.timing import START, STOP, WAIT, Cancel, Owned, planned
 from tests.ops.scripted import Cluster, clock, cluster
 
 __all__ = ["clock", "cluster"]

@@ -12,36 +12,21 @@ import pytest
 
 from etcdtui.errors import AuditError, DeadlineExceeded, NodeError, OutcomeUnknown, PlanStale, StoreError
 from etcdtui.model.cluster import RunState
-from etcdtui.model.notes import StepResult, Topic, effect, task
+from etcdtui.model.notes import StepResult, Topic, effect
 from etcdtui.ops.engine import runner
-from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.plan import Check, Outcome, Plan, Result, Step
+from etcdtui.ops.engine.plan import Check, Outcome, Result, Step
 from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ops.engine.records.store import PlanStore, StepStatus
 from etcdtui.ops.engine.runner import Progress, StepPhase, one_plan_per_cluster, run
 from etcdtui.ops.engine.verifications import VERIFICATIONS, CheckResult
-from etcdtui.ops.registry import ACTIONS
 from etcdtui.providers.operation import Operation
-from etcdtui.providers.parts.orchestration import Orchestration
-from tests.ops.scripted import Clock, Cluster, Signal, clock, cluster
+from tests.ops.engine.timing import START, STOP, WAIT, Cancel, Owned, planned
+from tests.ops.scripted import Clock, Cluster, clock, cluster
 
 __all__ = ["clock", "cluster"]
 
 DONE, FAILED, UNKNOWN = Outcome.DONE, Outcome.FAILED, Outcome.UNKNOWN
 REFUSED, CANCELLED = Outcome.REFUSED, Outcome.CANCELLED
-STOP, START = "stop n2", "start n2"
-WAIT = Step("wait", {}, "wait", "wait")
-
-
-def planned(cluster: Cluster, action: str = "restart-node", node: str = "n2") -> Plan:
-    """Plan an action. The default, a restart of n2, has two steps: stop and start."""
-    row = cluster.state().row_of_node(node)
-    chosen = next(a for a in ACTIONS if a.id == action)
-    return chosen.plan(Request(cluster.state(), cluster, row, {}, "p1"))
-
-
-class Cancel(Signal):
-    """The cancellation flag."""
 
 
 Script = Callable[[Cluster, Cancel], object]
@@ -404,21 +389,6 @@ def test_plan_with_an_unknown_verb_is_refused_before_its_first_step(cluster: Clu
     plan = replace(plan, steps=(plan.steps[0], replace(plan.steps[1], verb="node.teleport")))
     assert run(plan, cluster).outcome is REFUSED
     assert cluster.sent == []
-
-
-class Owned:
-    """Makes the scripted cluster look like a StatefulSet that a Helm release owns."""
-
-    @property
-    def orchestration(self):
-        return Orchestration(None, None, None, None, owner=self)
-
-    def end_plan(self):
-        with self.call("end_plan"):
-            return (task("reverted"),)
-
-    def tasks_to_keep(self):
-        return (task("keep it"),)
 
 
 KEEP = (effect("changes a setting", topic=Topic.KEEP_CHANGE), effect("restarts a node"))

@@ -20,7 +20,7 @@ from etcdtui.ops.leases import revoke
 from etcdtui.providers.endpoints import EndpointsProvider, target
 from etcdtui.runtime.lookups.leader import leader_api
 from etcdtui.runtime.session import Session
-from tests.cli.commands.test_undelete import run
+from tests.cli.commands.runs import run
 from tests.support.etcd import EtcdCluster, raise_alarm, running
 from tests.support.tools import OLD_TOO
 

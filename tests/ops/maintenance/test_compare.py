@@ -18,7 +18,7 @@ from etcdtui.model.cluster import ClusterState, RevisionGap
 from etcdtui.ops.engine.executors import EXECUTORS, Context
 from etcdtui.ops.maintenance import compare
 from etcdtui.ops.maintenance.compare import DataDiffers, compare_others_step, compare_step, count_step
-from tests.ops.rolling.test_checks import says
+from tests.ops.rolling.planning import says
 from tests.ops.worlds import CLUSTER, member, simple, url
 
 ALL, TWO = simple(3), simple(3, down=(3,))

@@ -7,23 +7,21 @@ import os
 import re
 import signal
 import threading
-import time
 from dataclasses import replace
 from pathlib import Path
 
 import pytest
 
 from etcdtui.cli.commands.undelete import opened_file
-from etcdtui.errors import AlreadyDone, EtcdError, ProviderError, UsageError
+from etcdtui.errors import AlreadyDone, ProviderError, UsageError
 from etcdtui.etcd.api import EtcdWriter
-from etcdtui.etcd.errors import is_transient
 from etcdtui.model.cluster import EndpointStatus, State
 from etcdtui.model.state.space import space_of
 from etcdtui.ops.engine.plan import Outcome, Plan
 from etcdtui.ops.engine.runner import Progress, StepPhase
 from etcdtui.ops.maintenance import executors, history
-from etcdtui.providers.base import Provider
 from etcdtui.runtime.session import Session
+from tests.ops.maintenance.filling import fill
 from tests.providers.local.support import etcdctl, wait_until
 from tests.support.consoles import cluster, console, cut_off, do, prepare, ready
 from tests.support.etcd import FLUSH_EVERY_WRITE, freeze, raise_alarm
@@ -32,28 +30,7 @@ from tests.support.timeouts import scaled_timeout
 from tests.support.tools import OLD_TOO
 from tests.support.writer import Writer
 
-BLOCK = b"x" * 400_000
 QUOTA = ("--quota-backend-bytes=16000000", FLUSH_EVERY_WRITE)
-
-
-def fill(provider: Provider, megabytes: int, *, until_full: bool = False) -> None:
-    """Overwrite one key repeatedly to create history that a compaction can discard."""
-    api = provider.dial(provider.seeds()[0])
-    left = megabytes * 1_000_000 // len(BLOCK)
-    deadline = time.monotonic() + scaled_timeout(40)
-    try:
-        while left:
-            try:
-                api.put(b"big", BLOCK, 10)
-            except EtcdError as error:
-                if until_full and "space exceeded" in error.message:
-                    return
-                # A transient error during an election. It does not matter here whether the write was applied.
-                assert is_transient(error) and time.monotonic() < deadline, error
-            else:
-                left -= 1
-    finally:
-        api.close()
 
 
 def free_bytes(session: Session) -> list[int]:

@@ -23,7 +23,7 @@ from etcdtui.ops.engine.guards import evaluate
 from etcdtui.ops.recovery.disk_space import missing_space
 from etcdtui.ops.recovery.restore_source import RestoreSource, restore_source
 from etcdtui.providers.offline.data_dir import Disk, StoredData, measure
-from tests.ops.rolling.test_checks import says
+from tests.ops.rolling.planning import says
 from tests.ops.worlds import CLUSTER, ManagingProvider, PlanningProvider, simple
 
 NODES = ("n1", "n2", "n3")

@@ -18,7 +18,8 @@ from etcdtui.ops.members.checks import MAX_NODE_RESTARTS, RESTART_GRACE, member_
 from etcdtui.providers.capabilities import is_managed, lifecycle_of
 from etcdtui.providers.parts.nodes import Data, Provisioning, Settings
 from etcdtui.providers.released.adapter import adapt
-from tests.model.state.test_membership import at, seen, since
+from tests.model.state.states import at, seen, since
+from tests.ops.members.planning import follows, with_node
 from tests.ops.random_worlds import peer
 from tests.ops.worlds import ManagingProvider
 
@@ -111,24 +112,6 @@ def test_guards(check: Check, state: ClusterState, ok: bool, overridable: bool, 
     verdict = evaluate(check, state)
     assert (verdict.ok, verdict.overridable) == (ok, overridable), verdict.reason
     assert verdict.reason.startswith(reason), verdict.reason
-
-
-def with_node(state: ClusterState, number: int, **fields: Any) -> ClusterState:
-    """Return the snapshot with one member's node fields changed."""
-    nodes = tuple(replace(n, **fields) if n.name == f"n{number}" else n for n in state.nodes)
-    by_name = {node.name: node for node in nodes}
-    rows = tuple(replace(row, node=by_name[row.node.name]) if row.node else row for row in state.rows)
-    return replace(state, nodes=nodes, rows=rows)
-
-
-def follows(state: ClusterState, number: int, leader: int) -> ClusterState:
-    rows = []
-    for row in state.rows:
-        status = row.reading.status
-        if status is not None and row.member_id == number:
-            row = replace(row, reading=replace(row.reading, status=replace(status, leader=leader)))
-        rows.append(row)
-    return replace(state, rows=tuple(rows))
 
 
 FAILED = RunState.FAILED

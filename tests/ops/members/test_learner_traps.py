@@ -9,8 +9,8 @@ import pytest
 from etcdtui.errors import GuardRefused, UsageError
 from etcdtui.model.settings.arguments import of_argv
 from etcdtui.ops.engine.guards import evaluate
-from tests.ops.members.test_plans import JOIN, make, said, verbs, world
-from tests.ops.rolling.test_upgrade_plans import ReleasesProvider
+from tests.ops.members.planning import JOIN, make, said, verbs, world
+from tests.ops.rolling.planning import ReleasesProvider
 
 
 @pytest.mark.parametrize("version", ["3.6.0", "3.6.3"])

@@ -22,46 +22,20 @@ from etcdtui.ops.engine.records.store import StepState, StepStatus, StoredPlan
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.verifications import VERIFICATIONS, run_check
 from etcdtui.ops.members import steps
-from etcdtui.ops.registry import ACTIONS
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.parts.hosts import HostAccess
-from tests.ops.nodes.test_plans import Bare
+from tests.ops.members.planning import BY_ID, JOIN, make, said, verbs, world
+from tests.ops.nodes.planning import Bare
 from tests.ops.random_worlds import GrowingProvider, Seat, World, client, peer
 from tests.ops.worlds import simple, stubs
 
-BY_ID = {a.id: a for a in ACTIONS if a.group == "members" and a.id != "move-leader"}
 KEYS = {
     "add-member": "a", "promote": "P", "remove-member": "D", "replace-member": "R",
     "update-peer-urls": "E", "scale": "S", "change-address": "",
 }  # fmt: skip
 
 
-def world(count: int, *down: int, leader: int = 1, version: str = "3.5.1", learner: int = 0) -> ClusterState:
-    seats = [Seat(n, n) for n in range(1, count + 1)]
-    for n in down:
-        seats[n - 1].up, seats[n - 1].seen, seats[n - 1].run = False, "silent", RunState.STOPPED
-    if learner:
-        seats.append(Seat(learner, learner, learner=True))
-    return World(seats, version, leader).state()
-
-
-def make(
-    action: str, state: ClusterState, name: str = "", provider: Provider | None = None, **given: Any
-) -> Plan:
-    row = state.find(name) if name else None
-    return BY_ID[action].plan(Request(state, provider or GrowingProvider(), row, given, "p1"))
-
-
-def verbs(plan: Plan) -> list[str]:
-    return [f"{s.verb} {s.args.get('node') or ''}".strip() for s in plan.steps]
-
-
-def said(plan: Plan) -> str:
-    return " / ".join(plan.consequences)
-
-
-JOIN = ("wait", "member.add n51", "node.prepare n51", "node.start n51", "wait", "member.promote n51", "wait")
 COMPARE = "hash.compare"
 
 

@@ -18,23 +18,13 @@ from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.verifications import VERIFICATIONS
 from etcdtui.ops.registry import ACTIONS, actions_for
 from etcdtui.providers.base import Provider
+from tests.ops.nodes.planning import Bare
 from tests.ops.worlds import PlanningProvider, answer, member, node, picture, silent, simple, url
-from tests.support.flat import Flat
 
 BY_ID = {a.id: a for a in ACTIONS}
 NODE_ACTIONS = tuple(a for a in ACTIONS if a.group == "node")
 """Node actions need no options. The other actions have their own tests."""
 RESERVED = {"j", "k", "h", "l", "g", "G", "u", "c", "p", "q", "?", ":", "/"}
-
-
-class Bare(Flat):
-    """A provider without any capabilities."""
-
-    name = "bare"
-    kind = "endpoints"
-    seeds = PlanningProvider.seeds
-    dial = PlanningProvider.dial
-    close = PlanningProvider.close
 
 
 def make(action: str, state: ClusterState, name: str = "") -> Plan:

@@ -10,15 +10,13 @@ import pytest
 from etcdtui.errors import GuardRefused, NodeError, NotOffered
 from etcdtui.model.cluster import ClusterState, RunState
 from etcdtui.model.notes import Topic
-from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.guards import review
 from etcdtui.ops.engine.plan import Plan
 from etcdtui.ops.engine.safety.data_checks import StartCheck, check_votes
-from etcdtui.ops.nodes.start_all import plan_start_all
 from etcdtui.providers.offline.data_dir import StoredData, find_gap
-from tests.ops.engine.safety.test_data_checks import Disks, unlisted
+from tests.ops.engine.safety.disks import Disks, unlisted
+from tests.ops.nodes.planning import disk, disks, order, planned
 from tests.ops.worlds import (
-    CLUSTER,
     OrchestratedProvider,
     answer,
     member,
@@ -36,25 +34,6 @@ ALL_DOWN = simple(3, down=(1, 2, 3))
 @pytest.fixture(autouse=True)
 def home(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
-
-
-def disk(member: int, index: int, term: int = 5) -> StoredData:
-    """Return stored data in which all entries except the last are known to be committed."""
-    return StoredData("/data", CLUSTER, member, term, index, 10, members=3, committed=index - 1)
-
-
-def disks(*indexes: int, term: int = 5) -> dict[str, StoredData]:
-    """Return the stored data of n1, n2 and so on. `term` applies only to the last node."""
-    last = len(indexes)
-    return {f"n{n}": disk(n, index, term if n == last else 5) for n, index in enumerate(indexes, 1)}
-
-
-def planned(state: ClusterState, provider: Disks) -> Plan:
-    return plan_start_all(Request(state, provider, None, {}, "p1"))
-
-
-def order(plan: Plan) -> list[str | None]:
-    return [step.args.get("node") for step in plan.steps]
 
 
 def refusals(plan: Plan, state: ClusterState) -> list[str]:

@@ -7,7 +7,7 @@ import pytest
 from etcdtui.errors import ProviderError
 from etcdtui.etcd.storage.database import fnv
 from etcdtui.providers.local import data_dir
-from tests.ops.recovery.test_real import value
+from tests.ops.recovery.stores import value
 from tests.providers.local.support import etcdctl
 from tests.support.consoles import cluster
 

@@ -12,10 +12,9 @@ from etcdtui.ops.engine.executors import execute
 from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.recovery import executors, steps
 from etcdtui.providers.operation import Operation
-from tests.ops.engine.safety.test_data_checks import full, unlisted
-from tests.ops.engine.safety.test_start_checks_on_hosts import Hosts
+from tests.ops.engine.safety.disks import Hosts, full, unlisted
 from tests.ops.random_worlds import peer
-from tests.ops.rolling.test_checks import says
+from tests.ops.rolling.planning import says
 from tests.ops.worlds import CLUSTER, PlanningProvider, simple
 
 NEW = "http://10.0.0.9:2380"

@@ -16,37 +16,8 @@ from etcdtui.ops.engine.plan import Check, Plan
 from etcdtui.ops.engine.verifications import run_check
 from etcdtui.ops.recovery import actions
 from etcdtui.ops.recovery.steps import pairs_of
-from tests.ops.worlds import OrchestratedProvider, shown, simple
-
-
-class TogetherProvider(OrchestratedProvider):
-    """A fake StatefulSet provider that supports planning a restore but cannot run one."""
-
-    def __init__(self, lacks: str = "") -> None:
-        self.lacks = lacks
-
-    def plan_stop_all(self):
-        return shown("replicas 0")
-
-    def plan_start_all(self):
-        return shown("replicas 3")
-
-    def plan_restore(self, node, *args, **options):
-        return shown(f"restore {node}")
-
-    def plan_archive(self, node, archive_id):
-        return shown(f"shelve {node}")
-
-    def plan_unarchive(self, node, archive_id):
-        return shown(f"unshelve {node}")
-
-    def plan_dry_run(self):
-        if self.lacks:
-            raise NotOffered(self.lacks)
-        return shown("try")
-
-    def plan_read_database(self, node, save):
-        return shown(f"cat {node}")
+from tests.ops.recovery.together import TogetherProvider
+from tests.ops.worlds import simple
 
 
 def planned(down: tuple[int, ...], **options: str) -> Plan:

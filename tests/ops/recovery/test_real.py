@@ -24,35 +24,10 @@ from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.local.provider import LocalProvider
 from etcdtui.providers.offline import sole_member
 from etcdtui.runtime.session import Session
+from tests.ops.recovery.stores import NAME, saved, value
 from tests.providers.local.support import etcdctl, node, wait_until
 from tests.support.consoles import cluster, console, cut_off, do, done, prepare, ready
 from tests.support.tools import OLD_TOO, release
-
-NAME = "demo"
-
-
-def value(provider: LocalProvider, name: str, key: bytes = b"color") -> str:
-    """Return a key's value from this node's member, using a linearizable read."""
-    api = provider.dial(node(provider, name).client_urls[0])
-    try:
-        entry = api.get(key, 20)
-        return entry.value.decode() if entry is not None else ""
-    finally:
-        api.close()
-
-
-def saved(session: Session, where: Path) -> str:
-    """Save a snapshot with color=blue, then set color=red. Return the snapshot's path."""
-    provider = session.provider
-    assert isinstance(provider, LocalProvider)
-    etcdctl(provider, "put", "color", "blue")
-    # Make sure that every member has applied the write, since any of them may serve the snapshot.
-    assert {value(provider, name) for name in provider.node_names()} == {"blue"}
-    result = do(session, "snapshot-save", directory=str(where))
-    assert result.outcome is Outcome.DONE, result.message
-    etcdctl(provider, "put", "color", "red")
-    (file,) = where.glob("*.db")
-    return str(file)
 
 
 @pytest.mark.timeout(120)

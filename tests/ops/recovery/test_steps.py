@@ -31,12 +31,12 @@ from etcdtui.providers.offline.sole_member import SoleMember
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.parts.nodes import OfflineTools
 from etcdtui.suggestions import Command
-from tests.model.state.test_membership import seen
-from tests.ops.engine.safety.test_data_checks import EMPTY, Disks, full
-from tests.ops.members.test_checks import with_node
+from tests.model.state.states import seen
+from tests.ops.engine.safety.disks import EMPTY, Disks, full
+from tests.ops.members.planning import with_node
 from tests.ops.random_worlds import peer
-from tests.ops.recovery.test_orchestrated_plans import TogetherProvider
-from tests.ops.rolling.test_checks import says
+from tests.ops.recovery.together import TogetherProvider
+from tests.ops.rolling.planning import says
 from tests.ops.worlds import CLUSTER, ManagingProvider, OrchestratedProvider, PlanningProvider, stubs
 
 STOPPED, FAILED, UNKNOWN = RunState.STOPPED, RunState.FAILED, RunState.UNKNOWN

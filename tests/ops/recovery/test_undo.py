@@ -19,10 +19,10 @@ from etcdtui.ops.engine import guards
 from etcdtui.ops.engine.plan import Check, Plan, Step
 from etcdtui.ops.recovery import resume_guards
 from etcdtui.providers.offline.data_dir import DataDamaged, StoredData
-from tests.model.state.test_membership import seen
-from tests.ops.engine.safety.test_data_checks import Disks, full
-from tests.ops.engine.test_resume_steps import left
-from tests.ops.rolling.test_checks import says
+from tests.model.state.states import seen
+from tests.ops.engine.interrupted import left
+from tests.ops.engine.safety.disks import Disks, full
+from tests.ops.rolling.planning import says
 from tests.ops.worlds import CLUSTER, PlanningProvider, url
 from tests.support.timeouts import scaled_timeout
 

@@ -9,7 +9,7 @@ import pytest
 
 from etcdtui.ops.engine.plan import Outcome
 from etcdtui.providers.local.provider import LocalProvider
-from tests.ops.recovery.test_real import NAME, saved, value
+from tests.ops.recovery.stores import NAME, saved, value
 from tests.providers.local.support import wait_until
 from tests.support.consoles import cluster, console, cut_off, done, prepare, ready
 from tests.support.tools import OLD_TOO

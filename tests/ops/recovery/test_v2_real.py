@@ -1,33 +1,17 @@
 """The keys of the v2 API in restores, recoveries, snapshots and changes of settings, on real etcd."""
 
-import contextlib
 from pathlib import Path
 
 import pytest
 
 from etcdtui.errors import GuardRefused, NodeError
 from etcdtui.ops.engine.review import summary
+from tests.ops.recovery.stores import swap, v2_cluster
 from tests.providers.local.support import etcdctl, wait_until
 from tests.support.aged_state import Gateway
-from tests.support.consoles import cluster, console, cut_off, do, done, prepare, ready
+from tests.support.consoles import cut_off, do, done, prepare, ready
 
 pytestmark = pytest.mark.timeout(240)
-V2 = ("--enable-v2=true", "--snapshot-count=15")
-
-
-@contextlib.contextmanager
-def v2_cluster(root, size, version="3.4"):
-    with cluster(root / "c", size, version, V2) as provider, console(provider, root) as session:
-        ready(session, size)
-        yield provider, session, Gateway(provider.seeds()[0])
-
-
-def swap(gateway, count):
-    """Update a key as Patroni does. Each write depends on the exact v2 index of the previous one."""
-    node = gateway.v2("PUT", "/pg/config", value="first")
-    for number in range(count):
-        node = gateway.v2("PUT", "/pg/config", value=number, prevIndex=node["modifiedIndex"])
-    return node
 
 
 def kill(provider, session, *names):

@@ -10,7 +10,7 @@ from typing import Any
 import pytest
 
 from etcdtui.errors import DeadlineExceeded, NotOffered, Refused, Unreachable
-from etcdtui.model.cluster import ClusterState, EndpointRow, Reading, RunState, State
+from etcdtui.model.cluster import ClusterState, EndpointRow, Reading, RunState
 from etcdtui.model.state.quorum import TRANSFER_LAG
 from etcdtui.ops import registry  # noqa: F401  # registers the executors
 from etcdtui.ops.engine.executors import EXECUTORS
@@ -18,8 +18,9 @@ from etcdtui.ops.engine.guards import evaluate
 from etcdtui.ops.engine.plan import Check
 from etcdtui.ops.engine.verifications import run_check
 from etcdtui.ops.rolling.checks import NODE_FAILURE_GRACE, is_healthy
-from tests.model.state.test_membership import at, seen
-from tests.ops.members.test_checks import follows, with_node
+from tests.model.state.states import at, seen
+from tests.ops.members.planning import follows, with_node
+from tests.ops.rolling.planning import lost, says
 from tests.ops.scripted import Cluster, clock, cluster
 from tests.ops.worlds import PlanningProvider
 
@@ -28,24 +29,6 @@ __all__ = ["clock", "cluster"]
 STOPPED, FAILED, RUNNING = RunState.STOPPED, RunState.FAILED, RunState.RUNNING
 LEARNER = seen(3, learner="answers")
 FAR = 10 * TRANSFER_LAG
-
-
-def says(state: ClusterState, *numbers: int, **fields: Any) -> ClusterState:
-    """Override status fields of the given members, or of all members."""
-    rows = []
-    for row in state.rows:
-        status = row.reading.status
-        if status is not None and (not numbers or row.member_id in numbers):
-            row = replace(row, reading=replace(row.reading, status=replace(status, **fields)))
-        rows.append(row)
-    return replace(state, rows=tuple(rows))
-
-
-def lost(state: ClusterState) -> ClusterState:
-    """Mark the last member as down while keeping its previous status."""
-    row = state.rows[-1]
-    row = replace(row, reading=replace(row.reading, outcome=State.DOWN))
-    return replace(state, rows=(*state.rows[:-1], row))
 
 
 def target(member: int, source: int | None = None, name: str = "leader-target") -> Check:

@@ -12,7 +12,7 @@ from etcdtui.ops.engine.executors import cancellable_by, execute, reporting_to
 from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.rolling import executors
 from etcdtui.providers.operation import Operation
-from tests.ops.rolling.test_checks import says
+from tests.ops.rolling.planning import says
 from tests.ops.scripted import clock, cluster
 from tests.ops.worlds import simple
 

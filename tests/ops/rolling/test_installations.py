@@ -13,7 +13,7 @@ from etcdtui.ops.engine.executors import EXECUTORS
 from etcdtui.ops.rolling import actions, executors
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.settings.node_config import NodeConfig, TlsFile
-from tests.ops.rolling.test_upgrade_plans import Packaged, ReleasesProvider, versions
+from tests.ops.rolling.planning import Packaged, ReleasesProvider, versions
 from tests.ops.worlds import simple
 
 

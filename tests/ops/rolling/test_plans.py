@@ -17,6 +17,7 @@ from etcdtui.ops.engine.verifications import run_check
 from etcdtui.ops.rolling import steps
 from etcdtui.ops.rolling.actions import ROLLING_RESTART
 from etcdtui.ops.rolling.checks import is_healthy
+from tests.ops.rolling.planning import verbs
 from tests.ops.worlds import (
     PlanningProvider,
     World,
@@ -29,10 +30,6 @@ from tests.ops.worlds import (
     url,
     worlds,
 )
-
-
-def verbs(plan: Plan) -> list[str]:
-    return [f"{s.verb.split('.')[-1]} {s.args.get('node') or s.args.get('target')}" for s in plan.steps]
 
 
 def test_followers_first_and_the_leader_last_after_moving_leadership() -> None:

@@ -10,22 +10,14 @@ import pytest
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import EXECUTORS
 from etcdtui.ops.engine.plan import Outcome
-from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ops.engine.runner import run
 from etcdtui.ops.rolling.actions import ROLLING_RESTART
-from etcdtui.providers.local.provider import LocalProvider
-from tests.ops.rolling.test_plans import verbs
+from tests.ops.rolling.contexts import context_of
+from tests.ops.rolling.planning import verbs
 from tests.providers.local.support import demo, etcdctl, healthy, wait_healthy, wait_until
 from tests.support.etcd import freeze
-from tests.support.provider import DirectContext
 from tests.support.timeouts import scaled_timeout
 from tests.support.writer import ELECTIONS, Writer
-
-
-def context_of(provider: LocalProvider, tmp_path: Path) -> DirectContext:
-    context = DirectContext(provider, AuditLog(tmp_path / "audit.jsonl"))
-    context.fresh(5)
-    return context
 
 
 @pytest.mark.timeout(150)

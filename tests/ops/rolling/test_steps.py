@@ -16,9 +16,9 @@ from etcdtui.ops.engine.plan import Check, Step
 from etcdtui.ops.rolling.steps import cancel_steps, order_notes, plan_order, steps, switch_step
 from etcdtui.ops.statefulset.rolling import pull_steps
 from etcdtui.providers.base import Provider
-from tests.model.state.test_membership import seen
-from tests.ops.members.test_checks import with_node
-from tests.ops.rolling.test_checks import says
+from tests.model.state.states import seen
+from tests.ops.members.planning import with_node
+from tests.ops.rolling.planning import says
 from tests.ops.worlds import ManagingProvider, OrchestratedProvider, PlanningProvider, shown
 
 

@@ -13,7 +13,6 @@ from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.cluster import Alarm, ClusterState
 from etcdtui.model.settings.arguments import of_argv
 from etcdtui.model.settings.environment import of_environment
-from etcdtui.model.settings.setting import Setting
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import EXECUTORS
 from etcdtui.ops.engine.guards import GUARDS, evaluate
@@ -21,50 +20,9 @@ from etcdtui.ops.engine.plan import Check, Plan
 from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ops.engine.verifications import run_check
 from etcdtui.ops.rolling import actions
-from etcdtui.providers.capabilities import Release
-from etcdtui.providers.parts.hosts import HostAccess
-from tests.etcd.test_newer_fields import HEADER, number, serving, text
-from tests.ops.rolling.test_plans import verbs
-from tests.ops.worlds import ManagingProvider, PlanningProvider, shown, simple, stubs
-
-
-class ReleasesProvider(ManagingProvider):
-    """A fake provider that lists releases but can only plan, not switch."""
-
-    def __init__(self, *versions: str) -> None:
-        self.versions = versions
-        self.declared: tuple[Setting, ...] = ()
-        self.settings_of = ""
-        """The only node that has `settings`, or empty for all nodes."""
-
-    def releases(self) -> tuple[Release, ...]:
-        return tuple(Release(version, f"/opt/etcd-{version}") for version in self.versions)
-
-    def node_release(self, node: str) -> str:
-        return "3.5.1"
-
-    def node_settings(self, node: str) -> tuple[Setting, ...]:
-        return self.declared if self.settings_of in ("", node) else ()
-
-    def plan_switch(self, node, version):
-        return shown(f"switch {node} to {version}")
-
-    def plan_start(self, node, version=""):
-        return shown(f"start {node} with {version}" if version else f"start {node}")
-
-    def plan_stop(self, node, timeout=0):
-        return shown(f"stop {node}")
-
-
-def versions(*texts: str, leader: int = 1, **fields: Any) -> ClusterState:
-    """Return a healthy cluster whose members n1, n2, ... run these versions."""
-    state = simple(len(texts), leader=leader)
-    rows = []
-    for row, version in zip(state.rows, texts, strict=True):
-        assert row.reading.status is not None
-        status = replace(row.reading.status, version=version, **fields)
-        rows.append(replace(row, reading=replace(row.reading, status=status)))
-    return replace(state, rows=tuple(rows))
+from tests.etcd.encoded import HEADER, number, serving, text
+from tests.ops.rolling.planning import Packaged, ReleasesProvider, verbs, versions
+from tests.ops.worlds import PlanningProvider, simple
 
 
 def test_each_node_is_stopped_switched_and_started_and_the_leader_is_last() -> None:
@@ -111,18 +69,6 @@ def test_impossible_upgrades_are_refused_with_a_reason(
     provider = ReleasesProvider("3.4.23", "3.5.1", "3.6.4")
     with pytest.raises(error, match=words):
         actions.plan_upgrade(Request(versions(*now), provider, options={"version": target}))
-
-
-class Packaged(ReleasesProvider, stubs(HostAccess)):
-    """A provider that can install releases, but whose nodes run a packaged etcd that cannot be switched."""
-
-    def plan_switch(self, node, version):
-        raise NodeError(
-            f"{node}: its etcd /usr/bin/etcd is not started through a link", "upgrade its package"
-        )
-
-    def plan_install(self, version, source, sha256):
-        return shown("")
 
 
 @pytest.mark.parametrize("options", [{}, {"version": "3.6.9"}])

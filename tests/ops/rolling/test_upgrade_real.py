@@ -22,7 +22,7 @@ from etcdtui.ops.rolling import actions
 from etcdtui.providers.local.cluster import cluster_version
 from etcdtui.providers.local.demo import open_demo
 from etcdtui.providers.local.provider import LocalProvider
-from tests.ops.rolling.test_real import context_of
+from tests.ops.rolling.contexts import context_of
 from tests.providers.local.support import QUICK, demo, wait_healthy, wait_until
 from tests.support.etcd import running
 from tests.support.provider import DirectContext, ProcProvider

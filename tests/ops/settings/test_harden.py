@@ -12,7 +12,7 @@ from etcdtui.ops.engine.guards import evaluate
 from etcdtui.ops.settings.harden import plan_harden
 from etcdtui.providers.settings.node_config import NodeConfig
 from etcdtui.providers.settings.node_files import FileEdit
-from tests.ops.engine.safety.test_data_checks import never_started
+from tests.ops.engine.safety.disks import never_started
 from tests.ops.worlds import ManagingProvider, simple
 
 

@@ -16,7 +16,7 @@ from etcdtui.ops.engine.guards import evaluate
 from etcdtui.ops.engine.plan import Check
 from etcdtui.ops.undelete import plan
 from etcdtui.ops.undelete.chosen import ChosenKey, ChosenKeys, Position
-from tests.ops.rolling.test_checks import says
+from tests.ops.rolling.planning import says
 from tests.ops.worlds import simple
 
 

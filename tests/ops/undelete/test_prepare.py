@@ -13,8 +13,8 @@ from etcdtui.ops.undelete.chosen import ChosenKeys
 from etcdtui.ops.undelete.compare import Source
 from etcdtui.ops.undelete.plan import discard, prepare
 from etcdtui.ops.undelete.scope import UndeleteFilter
+from tests.ops.undelete.objects import JOB, SHOP, WEB
 from tests.ops.undelete.store import Store, stored
-from tests.ops.undelete.test_selection import JOB, SHOP, WEB
 from tests.ops.worlds import PlanningProvider, simple
 
 THEN = Store({"/app/a": b"1", "/app/b": b""})

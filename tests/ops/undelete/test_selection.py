@@ -4,12 +4,10 @@ import pytest
 
 from etcdtui.ops.undelete.objects import describe
 from etcdtui.ops.undelete.scope import matches
+from tests.ops.undelete.objects import ACCOUNT, JOB, POD, SECRET, SET, SHOP, WEB
 from tests.ops.undelete.store import Planned, Store, claim, stored, volume
 
-SHOP, ACCOUNT = "/registry/namespaces/shop", "/registry/serviceaccounts/shop/default"
-WEB, SET, POD = (f"/registry/{kind}/shop/web" for kind in ("deployments", "replicasets", "pods"))
 CLAIM, VOLUME = "/registry/persistentvolumeclaims/shop/data", "/registry/persistentvolumes/pv"
-JOB, SECRET = "/registry/jobs/shop/migrate", "/registry/secrets/shop/db"
 WIDGET = "/registry/example.com/widgets/shop/one"
 DEFINITIONS = "/registry/apiextensions.k8s.io/customresourcedefinitions"
 DEFINITION = f"{DEFINITIONS}/widgets.example.com"

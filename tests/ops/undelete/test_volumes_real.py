@@ -9,7 +9,7 @@ from etcdtui.etcd.rpc import dial
 from etcdtui.ops.engine.executors import EXECUTORS
 from etcdtui.ops.undelete import plan
 from etcdtui.providers.endpoints import target
-from tests.cli.commands.test_undelete import run
+from tests.cli.commands.runs import run
 from tests.ops.undelete.store import claim, stored, volume
 from tests.support.etcd import running
 

@@ -15,23 +15,11 @@ from etcdtui.etcd.rpc import dial
 from etcdtui.etcd.storage.snapshot_file import SnapshotFile
 from etcdtui.etcd.values import prefix_range
 from etcdtui.providers.endpoints import target
+from tests.providers.offline.writes import write_some
 from tests.support.etcd import running
 from tests.support.timeouts import scaled_timeout
 
 PREFIXES = (b"", b"/a/", b"/a/1", b"\xff", b"/none/")
-
-
-def write_some(api: EtcdWriter, chance: random.Random, count: int) -> None:
-    """Randomly write, overwrite and delete keys and ranges, some with a lease."""
-    lease = api.lease_grant(600, 20)
-    for _ in range(count):
-        key = chance.choice((b"/a/", b"/b/", b"\xff")) + str(chance.randrange(40)).encode()
-        if chance.random() < 0.25:
-            api.delete(key, 5, end=chance.choice((b"", key + b"\xff")))
-        else:
-            # Include empty values and values that are larger than a database page.
-            value = chance.randbytes(chance.choice((0, 10, 900, 20_000)))
-            api.put(key, value, 5, lease=chance.choice((0, 0, lease)))
 
 
 def check_other_prefixes(path: Path, wanted: bytes, api: EtcdWriter, chance: random.Random) -> None:

@@ -7,14 +7,14 @@ import stat
 import subprocess
 import time
 from collections.abc import Iterator, Sequence
-from contextlib import ExitStack, contextmanager, suppress
+from contextlib import ExitStack, suppress
 from pathlib import Path
 from typing import Any
 
 import pytest
 
 from etcdtui.config.profiles import TlsPaths
-from etcdtui.config.remote import HostTls, SshProfile
+from etcdtui.config.remote import HostTls
 from etcdtui.errors import (
     CertificateRefused,
     DeadlineExceeded,
@@ -33,42 +33,18 @@ from etcdtui.model.cluster import Alarm, ClusterState, RunState
 from etcdtui.model.findings import findings
 from etcdtui.model.monitoring.metrics import parse
 from etcdtui.model.observed.facts import ClusterFacts
-from etcdtui.providers.factory import open_provider
 from etcdtui.providers.ssh.connection.result import CommandResult
 from etcdtui.providers.ssh.host.detect.detection import DetectedService, ServiceManager
-from etcdtui.providers.ssh.provider import SshProvider
 from tests.providers.local.support import wait_until
+from tests.providers.ssh.providers import provider
 from tests.support.etcd import EtcdCluster, free_ports, make_cluster, raise_alarm, running
 from tests.support.pki import make_pki
-from tests.support.sshd import Sshd, keygen, sshds
+from tests.support.sshd import Sshd, sshds
 from tests.support.timeouts import scaled_timeout
 from tests.support.tools import OLD_TOO, release
 from tests.support.tools import etcd as etcd_binary
 
 WAIT = 5.0
-
-
-@contextmanager
-def provider(server: Sshd, tmp: Path, connect: bool = True, **more: Any) -> Iterator[SshProvider]:
-    key = tmp / "id"
-    if not key.exists():
-        keygen(key)
-        server.authorize(key)
-    (tmp / "known").write_text(server.known_hosts_line)
-    profile = SshProfile(
-        name="lab", hosts=(server.spot,), identity_file=key, known_hosts=tmp / "known",
-        ssh_config=Path("/dev/null"), sudo=False, **more,
-    )  # fmt: skip
-    opened = open_provider(profile)
-    assert isinstance(opened, SshProvider)
-    try:
-        if connect:
-            opened.connect(10)
-        yield opened
-    finally:
-        began = time.monotonic()
-        opened.close()
-        assert time.monotonic() - began < scaled_timeout(5)
 
 
 def failure(api: EtcdWriter) -> Exception:

@@ -13,7 +13,7 @@ from etcdtui.runtime.diagnosis.remedy_watcher import RemedyWatcher
 from etcdtui.tasks import Tasks
 from etcdtui.ui.rendering.finding_lines import finding_lines
 from etcdtui.ui.rendering.headline import headline
-from tests.ops.test_remedies import Endpoints
+from tests.ops.remedy_states import Endpoints
 from tests.support.timeouts import scaled_timeout
 from tests.ui.scripted import IDS, healthy
 

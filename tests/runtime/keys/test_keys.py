@@ -21,7 +21,7 @@ from etcdtui.runtime.keys import browser, preview
 from etcdtui.runtime.keys.browser import KeyReader, count_writes, was_compacted
 from etcdtui.runtime.keys.preview import Previewer
 from etcdtui.runtime.session import Session
-from tests.model.views.test_stored_values import POD
+from tests.model.views.samples import POD
 from tests.providers.local.support import wait_until
 from tests.support.etcd import EtcdCluster, running
 from tests.support.keys import QUICK, fill, objects

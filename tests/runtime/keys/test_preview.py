@@ -18,7 +18,7 @@ from etcdtui.runtime.keys.browser import KeyReader
 from etcdtui.runtime.keys.locks import find_locks
 from etcdtui.runtime.keys.preview import KeyPreview, Previewer
 from etcdtui.runtime.session import Session
-from tests.model.views.test_stored_values import POD
+from tests.model.views.samples import POD
 from tests.providers.local.support import wait_until
 from tests.support.etcd import running
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import json
-import sys
 import threading
 import time
 from collections.abc import Callable, Iterator
@@ -24,6 +23,7 @@ from etcdtui.runtime.monitoring import alerts
 from etcdtui.runtime.monitoring.alerts import Alerts, failed_deliveries, record_file
 from tests.model.build import down, snapshot, up
 from tests.providers.local.support import wait_until
+from tests.runtime.monitoring.receivers import keeping, told
 from tests.support.etcd import free_ports
 from tests.support.timeouts import scaled_timeout
 
@@ -56,17 +56,6 @@ class Watched:
             self.at += shot.refresh
             for watcher in list(self.watchers):
                 watcher(replace(shot, taken_at=self.at))
-
-
-def keeping(file: Path) -> OnFinding:
-    """Return a command that appends each alert to a file."""
-    program = "import sys, os; open(sys.argv[1], 'a').write(sys.stdin.read() + chr(10))"
-    return OnFinding(command=(sys.executable, "-c", program, str(file)))
-
-
-def told(file: Path) -> list[tuple[str, str]]:
-    lines = file.read_text().splitlines() if file.exists() else []
-    return [(alert["state"], alert["message"]) for alert in map(json.loads, lines)]
 
 
 def test_two_watchers_send_each_alert_once(tmp_path: Path) -> None:

@@ -9,8 +9,7 @@ import pytest
 
 from etcdtui.ui.rendering.value_diff import MAX_LINES, diff_lines
 from etcdtui.ui.widgets.listing import text_of
-from tests.model.views.test_draft import PIECES, random_text
-from tests.model.views.test_stored_values import POD, custom
+from tests.model.views.samples import PIECES, POD, custom, random_text
 
 
 def diff(old: bytes, new: bytes, *, is_full: bool = False) -> list[str]:

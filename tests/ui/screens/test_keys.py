@@ -30,8 +30,8 @@ from etcdtui.ui.screens.keys import KeysScreen
 from etcdtui.ui.screens.lists.access import KeyAccessScreen
 from etcdtui.ui.screens.lists.leases import LeaseKeysScreen
 from etcdtui.ui.widgets.tables import Grid
-from tests.etcd.test_newer_fields import text
-from tests.model.views.test_stored_values import POD, metadata, stored
+from tests.etcd.encoded import text
+from tests.model.views.samples import POD, metadata, stored
 from tests.support.etcd import EtcdCluster, running
 from tests.ui.pilot import escape_until, screen_text, shows, until
 

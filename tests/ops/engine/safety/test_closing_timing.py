@@ -15,7 +15,7 @@ from etcdtui.ops.engine.plan import Outcome, Plan, Step
 from etcdtui.ops.engine.review import leading_warnings
 from etcdtui.ops.engine.runner import run
 from etcdtui.ops.engine.safety import closing
-from tests.ops.engine.test_runner_timing import planned
+from tests.ops.engine.timing import planned
 from tests.ops.scripted import Signal, clock, cluster
 
 __all__ = ["clock", "cluster"]

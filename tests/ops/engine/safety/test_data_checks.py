@@ -12,7 +12,7 @@ import pytest
 from msgspec import UNSET
 
 from etcdtui.errors import GuardRefused, NodeError, OutcomeUnknown
-from etcdtui.model.cluster import ClusterState, Member, RunState
+from etcdtui.model.cluster import ClusterState, RunState
 from etcdtui.model.state.quorum import TRANSFER_LAG
 from etcdtui.ops.engine.guards import evaluate
 from etcdtui.ops.engine.plan import Plan, Step
@@ -25,34 +25,19 @@ from etcdtui.ops.engine.safety.data_checks import (
     check_start,
     foreign_data,
 )
-from etcdtui.providers.offline.data_dir import DataDamaged, StoredData
-from tests.ops.random_worlds import peer
-from tests.ops.rolling.test_checks import says
+from etcdtui.providers.offline.data_dir import StoredData
+from tests.ops.engine.safety.disks import (
+    ALL_DOWN,
+    EMPTY,
+    ONE_DOWN,
+    Disks,
+    bootstrapped,
+    full,
+    never_started,
+    unlisted,
+)
+from tests.ops.rolling.planning import says
 from tests.ops.worlds import CLUSTER, PlanningProvider, simple
-
-EMPTY = StoredData("/data")
-
-
-def full(member: int, index: int = 100, term: int = 5, members: int = 3) -> StoredData:
-    return StoredData("/data", CLUSTER, member, term, index, 10, members=members)
-
-
-def bootstrapped(member: int) -> StoredData:
-    """Return the data of a new cluster's member that is still waiting for its peers."""
-    return StoredData("/data", CLUSTER, member, 1, 3, 1, members=3)
-
-
-class Disks(PlanningProvider):
-    """A provider with each node's data by name. None stands for damaged data."""
-
-    def __init__(self, **held: StoredData | None) -> None:
-        self.held, self.asked = held, list[str]()
-
-    def inspect_data(self, node: str) -> StoredData:
-        self.asked.append(node)
-        if (data := self.held[node]) is None:
-            raise DataDamaged(f"{node}: damaged", "", is_database=True)
-        return data
 
 
 @pytest.fixture(autouse=True)
@@ -60,20 +45,6 @@ def home(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
 
 
-def unlisted(state: ClusterState) -> ClusterState:
-    """Return the state in which no member responds and no member list was ever read."""
-    rows = tuple(replace(row, member=None) for row in state.rows)
-    return replace(state, rows=rows, members=(), members_known=False)
-
-
-def never_started(state: ClusterState) -> ClusterState:
-    """Return the state in which n3 was added but has never run."""
-    added = Member(3, "", (peer(3),))
-    rows = tuple(replace(r, member=added) if r.member and r.member.id == 3 else r for r in state.rows)
-    return replace(state, rows=rows, members=(*state.members[:2], added))
-
-
-ONE_DOWN, ALL_DOWN = simple(3, down=(3,)), simple(3, down=(1, 2, 3))
 LOST, NONE = "n3 has lost its data: /data holds no data, and ", "n3 holds no data, and "
 
 

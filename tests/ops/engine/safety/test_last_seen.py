@@ -7,8 +7,8 @@ from dataclasses import replace
 
 from etcdtui import paths
 from etcdtui.ops.engine.safety.last_seen import accept, last_seen, remember
-from tests.ops.engine.safety.test_data_checks import full
-from tests.ops.rolling.test_checks import says
+from tests.ops.engine.safety.disks import full
+from tests.ops.rolling.planning import says
 from tests.ops.worlds import CLUSTER, simple
 
 FILE = f"members/{CLUSTER:x}.json"

@@ -5,11 +5,8 @@ from types import SimpleNamespace
 
 import pytest
 
-from etcdtui.errors import AlreadyDone, GuardRefused, NodeError
+from etcdtui.errors import AlreadyDone, GuardRefused
 from etcdtui.model.cluster import RunState
-from etcdtui.model.observed.mounts import MissingMount
-from etcdtui.model.settings.arguments import of_argv
-from etcdtui.model.settings.effective import resolve
 from etcdtui.ops.engine.guards import evaluate
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.safety import data_checks, last_seen
@@ -22,21 +19,20 @@ from etcdtui.ops.engine.safety.data_checks import (
     data_without_leader,
     foreign_data,
 )
-from etcdtui.providers.parts.hosts import HostAccess
-from etcdtui.providers.settings.node_config import NodeConfig
-from tests.ops.engine.safety.test_data_checks import (
+from tests.ops.engine.safety.disks import (
     ALL_DOWN,
     EMPTY,
     ONE_DOWN,
     Disks,
+    Hosts,
     bootstrapped,
     full,
     never_started,
     unlisted,
 )
-from tests.ops.members.test_checks import with_node
-from tests.ops.nodes.test_start_all import disks, order, planned
-from tests.ops.rolling.test_checks import lost, says
+from tests.ops.members.planning import with_node
+from tests.ops.nodes.planning import disks, order, planned
+from tests.ops.rolling.planning import lost, says
 from tests.ops.worlds import (
     CLUSTER,
     ManagingProvider,
@@ -47,34 +43,8 @@ from tests.ops.worlds import (
     shown,
     silent,
     simple,
-    stubs,
     url,
 )
-
-
-class Hosts(Disks, ManagingProvider, stubs(HostAccess)):
-    flags, unmounted, static_pods, broken_kubelets = (), (), (), ()
-
-    def having(self, **fields):
-        vars(self).update(fields)
-        return self
-
-    def node_config(self, node):
-        return NodeConfig(resolve(of_argv(["etcd", *self.flags], "etcd.service")))
-
-    def node_storage(self, node):
-        mounts = (MissingMount("/disk", "/etc/fstab", "mount /disk"),) * (node in self.unmounted)
-        return SimpleNamespace(missing=lambda: mounts)
-
-    def plan_restart(self, node):
-        return shown("restart") if node in self.static_pods else None
-
-    def require_kubelet(self, node):
-        if node in self.broken_kubelets:
-            raise NodeError(f"{node}: the kubelet fails")
-
-    def data_files(self, node):
-        return self.held[node]
 
 
 def healthy(**more):

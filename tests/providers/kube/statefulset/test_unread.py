@@ -26,8 +26,8 @@ from etcdtui.runtime.diagnosis.remedies import RemedyPlanner
 from etcdtui.runtime.session import Session
 from tests.model.build import up
 from tests.providers.kube.sets import Shape
-from tests.providers.kube.statefulset.pods.test_generated_plans import BY_ID, SPACE, Objects
-from tests.providers.kube.statefulset.pods.test_generated_plans import offline as offline
+from tests.providers.kube.statefulset.pods.offline import BY_ID, SPACE, Objects
+from tests.providers.kube.statefulset.pods.offline import offline as offline
 from tests.support.leaks import no_leaks
 
 REAL_INSPECT, REAL_START = DataDir.inspect_data, PodWatch.start

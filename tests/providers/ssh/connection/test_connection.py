@@ -29,6 +29,7 @@ from etcdtui.providers.ssh.connection.shell import Shell
 from etcdtui.providers.ssh.connection.sudo import Root
 from etcdtui.providers.ssh.connection.tunnel import ProxyCommandSocket
 from tests.labs.hosts import slow
+from tests.providers.ssh.connection.person import WAIT, Person, until
 from tests.support.sshd import USER, Sshd, keygen, listens, sshds
 from tests.support.timeouts import scaled_timeout
 
@@ -38,24 +39,6 @@ SUDO = """\
 echo "%s" >&2
 exit 1
 """
-WAIT = 30.0
-"""A generous timeout for operations that take under a second on an idle machine."""
-
-
-class Person:
-    """A fake user who gives the same answer to every prompt and records the prompts."""
-
-    def __init__(self, secret: str | None = None, accept: bool = False) -> None:
-        self.secret, self.accept = secret, accept
-        self.asked: list[str] = []
-
-    def ask_secret(self, prompt: str) -> str | None:
-        self.asked.append(prompt)
-        return self.secret
-
-    def confirm_host_key(self, host: str, fingerprint: str) -> bool:
-        self.asked.append(fingerprint)
-        return self.accept
 
 
 @pytest.fixture
@@ -580,14 +563,6 @@ def test_channel_closes_cleanly_when_the_connection_has_just_broken(
         assert channel.closed
     finally:
         close(link)
-
-
-def until(true: object, timeout: float = WAIT) -> None:
-    assert callable(true)
-    deadline = time.monotonic() + scaled_timeout(timeout)
-    while not true():
-        assert time.monotonic() < deadline
-        threading.Event().wait(0.02)
 
 
 def test_channel_that_closes_during_a_rekey_does_not_break_the_connection(

@@ -14,7 +14,7 @@ from etcdtui.providers.ssh.connection import connection
 from etcdtui.providers.ssh.connection.hop import Status
 from etcdtui.providers.ssh.connection.proxy_login import with_errors
 from etcdtui.providers.ssh.provider import SshProvider
-from tests.providers.ssh.connection.test_connection import WAIT, Person, until
+from tests.providers.ssh.connection.person import WAIT, Person, until
 from tests.support.sshd import keygen, sshds
 
 pytestmark = pytest.mark.slow

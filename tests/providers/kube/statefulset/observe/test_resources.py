@@ -5,15 +5,12 @@ Uses the lab's manifests and API server status objects.
 
 from __future__ import annotations
 
-import copy
-import functools
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import UTC, datetime
-from typing import Any, NoReturn
+from typing import Any
 
 import pytest
-import yaml
 
 from etcdtui.config.remote import KubeProfile
 from etcdtui.errors import NodeError, ProviderError
@@ -25,28 +22,13 @@ from etcdtui.providers.kube.connection.api import ApiError
 from etcdtui.providers.kube.provider import KubeProvider
 from etcdtui.providers.kube.statefulset.observe.events import KubernetesEvents
 from etcdtui.providers.kube.statefulset.observe.resources import matches, runs_etcd
-from etcdtui.providers.kube.statefulset.observe.spec import EtcdSet, read_set
+from etcdtui.providers.kube.statefulset.observe.spec import read_set
 from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState, pod_state
 from etcdtui.providers.kube.statefulset.pods.lifecycle import Lifecycle
 from tests.labs.kube.support import documented_rules
 from tests.providers.kube.drift import drift
 from tests.providers.kube.sets import checked
-from tests.support.kube import MANIFESTS
-
-
-@functools.cache
-def parsed(folder: str) -> dict[str, Any]:
-    """Return the StatefulSet in a manifest directory. Cached, because parsing is slower than most tests."""
-    texts = "\n---\n".join(file.read_text() for file in sorted((MANIFESTS / folder).glob("*.yaml")))
-    resource: dict[str, Any] = next(o for o in yaml.safe_load_all(texts) if o and o["kind"] == "StatefulSet")
-    return resource
-
-
-def manifest(folder: str, **changes: Any) -> dict[str, Any]:
-    objects = copy.deepcopy(parsed(folder))
-    objects["metadata"] = {**objects["metadata"], "namespace": "shop", **changes.pop("metadata", {})}
-    objects["spec"].update(changes)
-    return dict(objects)
+from tests.providers.kube.statefulset.observe.objects import READY, FakeReader, manifest, member, pod
 
 
 def test_self_managed_statefulset_is_detected_with_its_initial_size() -> None:
@@ -95,37 +77,6 @@ def test_unlistable_pvcs_are_not_assumed_to_be_deleted() -> None:
     provider.close()
 
 
-class FakeReader:
-    """A fake reader that returns a fixed state."""
-
-    core = "/api/v1/namespaces/shop"
-    set_path = "/apis/apps/v1/namespaces/shop/statefulsets/etcd"
-
-    def __init__(self, picture: StatefulSetState) -> None:
-        self._state = picture
-
-    @property
-    def access(self) -> NoReturn:
-        raise ProviderError("there is no API server")
-
-    api = access
-
-    def read_set(self) -> EtcdSet:
-        return self._state.etcd
-
-    def pods(self) -> Mapping[str, Any]:
-        return self._state.pods
-
-    def invalidate(self) -> None:
-        """Nothing is read again."""
-
-    def close(self) -> None:
-        """There is no connection."""
-
-    def refresh(self) -> StatefulSetState:
-        return self._state
-
-
 def test_per_pod_config_files_are_detected() -> None:
     spec = read_set(manifest("config-files"))
     assert (spec.config_map, spec.config_file, spec.scripted) == ("etcd-config", "{pod}.yaml", False)
@@ -167,23 +118,8 @@ def test_only_sets_that_run_etcd_are_candidates() -> None:
     assert runs_etcd(other)
 
 
-def pod(name: str = "etcd-0", **status: Any) -> dict[str, Any]:
-    container = status.pop("container", {"state": {"running": {}}})
-    deleted = {"deletionTimestamp": "2024-01-01T00:00:00Z"} if status.pop("deleted", False) else {}
-    return {
-        "metadata": {"name": name, "uid": name, "creationTimestamp": "2024-01-01T00:00:00Z", **deleted},
-        "spec": {"containers": [{"name": "etcd", "image": "etcd:v3.5.1"}]},
-        "status": {
-            "phase": "Running",
-            "containerStatuses": [{"name": "etcd", "restartCount": 0, **container}],
-            **status,
-        },
-    }
-
-
 WAITING: dict[str, str] = {}
 UNSCHEDULED = {"type": "PodScheduled", "status": "False", "reason": "Unschedulable", "message": "no room"}
-READY = [{"type": "Ready", "status": "True"}]
 
 
 @pytest.mark.parametrize(
@@ -238,11 +174,6 @@ def test_pod_status_is_mapped_to_run_state_and_summary(
 ) -> None:
     found = pod_state(made, "etcd")
     assert (found.run_state, found.summary) == (state, words)
-
-
-def member(number: int, name: str = "", pod: str = "") -> Member:
-    host = f"{pod or f'etcd-{number}'}.etcd.shop.svc.cluster.local"
-    return Member(number + 1, name or f"etcd-{number}", (f"http://{host}:2380",), (f"http://{host}:2379",))
 
 
 def picture(replicas: int, pods: list[dict[str, Any]], pvcs: list[str]) -> StatefulSetState:

@@ -22,7 +22,7 @@ from etcdtui.providers.kube.statefulset.pods.scaling import changed_file
 from tests.ops.worlds import simple
 from tests.providers.kube.drift import drift
 from tests.providers.kube.sets import checked
-from tests.providers.kube.statefulset.observe.test_resources import READY, FakeReader, manifest, member, pod
+from tests.providers.kube.statefulset.observe.objects import READY, FakeReader, manifest, member, pod
 
 
 def controller_wants(spec: dict[str, Any]) -> list[int]:

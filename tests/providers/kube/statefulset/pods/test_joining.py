@@ -12,7 +12,7 @@ from etcdtui.providers.kube.provider import KubeProvider
 from etcdtui.providers.kube.statefulset.observe.spec import read_set
 from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState
 from etcdtui.providers.kube.statefulset.pods.joining import change_settings, value_of
-from tests.providers.kube.statefulset.observe.test_resources import manifest
+from tests.providers.kube.statefulset.observe.objects import manifest
 
 OLD, NEW = "a=http://a:2380,b=http://b:2380", "a=http://a:2380,b=http://b:2380,c=http://c:2380"
 WANTED = {"initial-cluster": NEW, "initial-cluster-state": "existing"}

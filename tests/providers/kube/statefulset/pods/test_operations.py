@@ -14,8 +14,8 @@ from etcdtui.providers.kube.provider import KubeProvider
 from etcdtui.providers.kube.statefulset.pods import lifecycle
 from etcdtui.providers.operation import Operation
 from tests.providers.kube.sets import SIZE, checked, shape_of
-from tests.providers.kube.statefulset.pods.test_generated_plans import Json, Objects
-from tests.providers.kube.statefulset.pods.test_generated_plans import offline as offline
+from tests.providers.kube.statefulset.pods.offline import Json, Objects
+from tests.providers.kube.statefulset.pods.offline import offline as offline
 
 Planner = Callable[[KubeProvider], Operation]
 IMAGE = "example.org/other/etcd:v3.6.5-r1"

@@ -16,7 +16,7 @@ from etcdtui.providers.ssh.host.detect.detection import DetectedService
 from etcdtui.providers.ssh.host.detect.supervision import SUPERVISORS, Action, supervisor_named
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.runtime.diagnosis.remedies import RemedyPlanner
-from tests.model.findings.test_preconditions import failed
+from tests.model.findings.evidence import failed
 from tests.ops.random_worlds import GrowingProvider
 
 DELETES = re.compile(r"uninstall|k0s reset|kubectl delete|\brm\b|member remove|[Dd]elete|etcd leave")

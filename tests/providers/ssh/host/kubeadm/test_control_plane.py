@@ -19,7 +19,7 @@ from etcdtui.providers.ssh.host.detect.detection import DetectedService
 from etcdtui.providers.ssh.host.kubeadm import control_plane
 from etcdtui.providers.ssh.host.kubeadm.control_plane import ControlPlane, readyz_url, uses_etcd
 from etcdtui.providers.ssh.host.kubeadm.readyz import parse_response
-from tests.providers.ssh.test_endpoint import provider
+from tests.providers.ssh.providers import provider
 from tests.support.pki import make_pki
 from tests.support.sshd import sshds
 from tests.support.tools import missing

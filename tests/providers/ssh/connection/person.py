@@ -1,0 +1,35 @@
+"""A scripted operator who answers prompts."""
+
+from __future__ import annotations
+
+import threading
+import time
+
+from tests.support.timeouts import scaled_timeout
+
+WAIT = 30.0
+"""A generous timeout for operations that take under a second on an idle machine."""
+
+
+class Person:
+    """A fake user who gives the same answer to every prompt and records the prompts."""
+
+    def __init__(self, secret: str | None = None, accept: bool = False) -> None:
+        self.secret, self.accept = secret, accept
+        self.asked: list[str] = []
+
+    def ask_secret(self, prompt: str) -> str | None:
+        self.asked.append(prompt)
+        return self.secret
+
+    def confirm_host_key(self, host: str, fingerprint: str) -> bool:
+        self.asked.append(fingerprint)
+        return self.accept
+
+
+def until(true: object, timeout: float = WAIT) -> None:
+    assert callable(true)
+    deadline = time.monotonic() + scaled_timeout(timeout)
+    while not true():
+        assert time.monotonic() < deadline
+        threading.Event().wait(0.02)
