@@ -12,10 +12,6 @@ import threading
 import time
 from collections import deque
 from collections.abc import Callable
-from typing import TYPE_CHECKING, TypeVar
-
-if TYPE_CHECKING:
-    from concurrent.futures import Future
 
 MAX_ACTIVE_THREADS = 4
 """Maximum number of active threads. More threads would only compete for the CPU."""
@@ -26,7 +22,6 @@ THREAD_IDLE_TIMEOUT = 10.0
 POOL_IDLE_TIMEOUT = 0.2
 """Time in seconds without queued work or timers, after which the scheduler and all idle threads exit."""
 Work = Callable[[], object]
-T = TypeVar("T")
 
 
 class SharedThreads:
@@ -150,26 +145,3 @@ class SharedThreads:
 
 
 SHARED = SharedThreads()
-
-
-def spawn(work: Callable[[], object], name: str) -> threading.Thread:
-    """Run a function in a daemon thread."""
-    thread = threading.Thread(target=work, name=f"etcdtui-{name}", daemon=True)
-    thread.start()
-    return thread
-
-
-def run_in_daemon(name: str, function: Callable[[], T]) -> Future[T]:
-    """Call a function in a daemon thread, which does not delay the exit after Ctrl+C."""
-    from concurrent.futures import Future
-
-    future = Future[T]()
-
-    def run() -> None:
-        try:
-            future.set_result(function())
-        except BaseException as error:  # noqa: BLE001  # raised again by `Future.result`
-            future.set_exception(error)
-
-    spawn(run, name)
-    return future

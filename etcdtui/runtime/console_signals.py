@@ -87,7 +87,7 @@ def _handle(number: int, _frame: object) -> None:
         return
     _Request.received = number
     # Avoid threading.Thread: starting it takes locks that the interrupted main thread may hold.
-    _thread.start_new_thread(_force_exit, (after_signal(number),))
+    _thread.start_new_thread(_force_exit, (after_signal(number),))  # noqa: TID251
     if _Request.callback is None:
         raise Quit(after_signal(number))
     # If the event loop is already closed, the console is exiting anyway.
