@@ -24,7 +24,7 @@ from etcdtui.cli.output.verdict import exit_code, problems
 from etcdtui.cli.session import GRPC_PACKAGE, running
 from etcdtui.cli.target import read_config, settings_for
 from etcdtui.config.profiles import Profile
-from etcdtui.debug_log import log_error, suppress
+from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.text import plural, sanitize
 from etcdtui.model.views.fleet import COLUMNS, Condition, Summary, sheet, summarize
@@ -146,7 +146,6 @@ def _replies(
             # The line of each cluster starts with its name already.
             return Reply(error.exit_code, str(error).removeprefix(f"{profile.name}: "))  # text of profiles
         except Exception as error:  # noqa: BLE001  # top of the thread
-            log_error(profile.name, error)
             return Reply(exit_codes.CRASHED, save_crash(error))
 
     waiting, done = deque(profiles), SimpleQueue[tuple[str, Reply] | int]()
