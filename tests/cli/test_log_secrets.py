@@ -203,7 +203,7 @@ def test_kubernetes_token_and_secrets(logged: Logged, tmp_path: Path) -> None:
             logins.add(login := self.headers["Authorization"])
             name = self.path.partition("?")[0].partition("/namespaces/etcd/")[2]
             body = stored.get(name) if "/" in name else {"items": []}
-            self.send_response(200 if body else 404, login)
+            self.send_response(200 if body else 400 if name == "secrets/missing" else 404, login)
             self.end_headers()
             self.wfile.write(json.dumps(body or {"message": login}).encode())
 
@@ -218,8 +218,9 @@ def test_kubernetes_token_and_secrets(logged: Logged, tmp_path: Path) -> None:
         (tmp_path / "kubeconfig").write_text(json.dumps(kubeconfig))
         logged.env["KUBECONFIG"] = str(tmp_path / "kubeconfig")
         for name in ("root", "missing"):
-            logged.run(
+            output = logged.run(
                 f"status --context c --statefulset etcd --tls-secret tls --password-secret {name}", fails=True
             )
+    assert PLANTED in output
     assert logins == {f"Bearer {PLANTED}"}
     logged.check([rf"\.kube: .*GET .*/secrets/{name}.* ms, " for name in ("tls", "root", "missing")])
