@@ -11,25 +11,26 @@ import re
 from collections.abc import Callable, Iterator
 from itertools import pairwise
 from pathlib import Path
+from tempfile import TemporaryDirectory
 
 from etcdtui import exit_codes
 from etcdtui.cli.parsing.help import sections
+from etcdtui.config.profiles import EndpointsProfile
+from etcdtui.config.remote import KubeProfile, SshProfile
+from etcdtui.model.bootstrap.plan import HostsBootstrap, KubeBootstrap
 from etcdtui.model.text import lower_first
 from etcdtui.ops.registry import ACTIONS
-from etcdtui.providers.endpoints import EndpointsProvider
-from etcdtui.providers.kube.bootstrap.provider import KubeBootstrapProvider
-from etcdtui.providers.local.provider import LocalProvider
-from etcdtui.providers.ssh.bootstrap.provider import SshBootstrapProvider
+from etcdtui.providers.factory import open_provider
+from etcdtui.providers.local.demo import open_demo
 from etcdtui.ui.keymap import KEYS, format_key
 
 Rows = Iterator[tuple[str, ...]]
 PAGES = sorted(Path(__file__).parent.glob("*.md"))
 PLACE = re.compile(r"(?<=<!-- generated: )([\w-]+) -->\n.*?(?=<!-- end -->)", re.DOTALL)
-_PROVIDERS: dict[str, type] = {
-    "local": LocalProvider,
-    "SSH": SshBootstrapProvider,
-    "Kubernetes": KubeBootstrapProvider,
-    "endpoints": EndpointsProvider,
+_PROFILES = {
+    "SSH": SshProfile(name="docs", hosts=("n1",), bootstrap=HostsBootstrap()),
+    "Kubernetes": KubeProfile(name="docs", bootstrap=KubeBootstrap()),
+    "endpoints": EndpointsProfile(name="docs", endpoints=("n1:2379",)),
 }
 
 
@@ -45,10 +46,13 @@ def _commands() -> Rows:
 
 def _action_keys() -> Rows:
     yield "key", "action", "ID", "only on"
+    # A provider has its parts before it connects.
+    with TemporaryDirectory() as directory:
+        local = open_demo(Path(directory), launch=False)
+    providers = {"local": local} | {name: open_provider(profile) for name, profile in _PROFILES.items()}
     for action in ACTIONS:
-        # Capabilities are methods, so a provider without a cluster is enough to ask.
-        offered = [name for name, kind in _PROVIDERS.items() if action.offered(object.__new__(kind))]
-        limited = ", ".join(offered) if len(offered) < len(_PROVIDERS) else ""
+        offered = [name for name, provider in providers.items() if action.offered(provider)]
+        limited = ", ".join(offered) if len(offered) < len(providers) else ""
         yield _key(action.key), lower_first(action.title), f"`action.{action.id}`", limited
 
 

@@ -20,12 +20,6 @@ from etcdtui.providers.factory import open_provider
 from etcdtui.runtime.session import Session
 
 GRPC_PACKAGE = "etcdtui.etcd.rpc"
-_SESSION_MODULES = (
-    GRPC_PACKAGE,
-    "etcdtui.runtime.polling.poller",
-    "etcdtui.runtime.diagnosis.data_loss",
-)
-"""Every session imports them sooner or later. Here, that overlaps with the logins."""
 CONNECT_TIMEOUT = 20.0
 
 
@@ -69,8 +63,7 @@ def running(
         provider.observer.start_connecting()
         # Import before the timeout starts, because on a busy machine the import can exceed the poll timeout.
         with deferred_signals():
-            for module in _SESSION_MODULES:
-                import_module(module)
+            import_module(GRPC_PACKAGE)
         with suppress(*([ProviderError] if patient else [])):
             provider.observer.connect(session.state().scaled(CONNECT_TIMEOUT))
         session.start()

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import importlib
 import pkgutil
+import sys
 
 
 class Script(str):
@@ -18,14 +19,16 @@ class Script(str):
     needs: frozenset[str]
     optional: frozenset[str]
     name: str
-    """For the debug log: the name of its file, or the beginning of its own text."""
+    """For the debug log: the name of its file, or the place where it is made. Its text may hold values."""
 
     def __new__(cls, *parts: str, needs: str = "", optional: str = "") -> Script:
         self = super().__new__(cls, "".join(parts))
         preludes = [part for part in parts if isinstance(part, Script)]
         self.needs = frozenset(needs.split()).union(*(part.needs for part in preludes))
         self.optional = frozenset(optional.split()).union(*(part.optional for part in preludes)) - self.needs
-        self.name = parts[-1].name if isinstance(parts[-1], Script) else " ".join(parts[-1].split())[:60]
+        maker = sys._getframe(1)
+        place = f"{maker.f_globals['__name__'].removeprefix('etcdtui.providers.')}:{maker.f_lineno}"
+        self.name = parts[-1].name if isinstance(parts[-1], Script) else place
         return self
 
 

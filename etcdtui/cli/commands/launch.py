@@ -181,7 +181,7 @@ def _list(args: argparse.Namespace, config: Config, profiles: Sequence[Profile])
             listed = profiles if args.profile else with_this_host(profiles, is_first=not config.profiles)
             clusters = _fleet(args, config, listed, prompter, cleanup)
             if not args.profile:
-                search(listed, clusters.add, log_in=args.all)
+                cleanup.close(search(listed, clusters.add, log_in=args.all).close)
             return clusters
 
         app = EtcdtuiApp(placeholder, config.ui, prompter=prompter, fleet=fleet, from_list=True)

@@ -267,7 +267,7 @@ class SshProvider(Provider, LoggedIn):
         deadline = time.monotonic() + timeout
         for host in hosts.values():
             while host.connection.status is Status.CONNECTING and time.monotonic() < deadline:
-                with suppress(ProviderError):
+                with contextlib.suppress(ProviderError):
                     host.connection.wait(0.1)
                 if self._secrets.open:
                     deadline = time.monotonic() + timeout

@@ -28,7 +28,7 @@ from urllib.request import HTTPRedirectHandler, Request, build_opener
 from etcdtui import paths
 from etcdtui.config.profiles import OnFinding
 from etcdtui.config.state_file import read_record
-from etcdtui.debug_log import suppress
+from etcdtui.debug_log import logger, suppress, timed
 from etcdtui.errors import StoreError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.findings import findings
@@ -296,7 +296,9 @@ class _Target:
                 self._delivered = _Record.read(profile).delivered.get(name, {})
             if (key in self._delivered) == is_active:
                 return ""
-            error = self._send({name: _disarm_mentions(value) for name, value in payload.items()})
+            with timed(logger("alerts"), name) as call:
+                error = self._send({name: _disarm_mentions(value) for name, value in payload.items()})
+                call.outcome = "failed" if error else ""
             if not error and is_active:
                 self._delivered[key] = payload["message"]
             elif not error:

@@ -6,6 +6,7 @@ A state is stored when it differs visibly from the previous one, and otherwise e
 
 from __future__ import annotations
 
+import contextlib
 import math
 import os
 import queue
@@ -141,7 +142,7 @@ class History:
 
     def _write(self) -> None:
         """Run the queued writes. A None in the queue closes the file."""
-        with suppress(queue.Empty):
+        with contextlib.suppress(queue.Empty):
             while (work := self._work.get_nowait()) is not None:
                 try:
                     with self._lock:
