@@ -336,7 +336,7 @@ class LocalCluster:
         raise ProviderError(
             f"etcd {version}, which ran last, is no longer installed",
             f"put it on PATH or into {cache_dir() / 'etcd' / version}, or choose another version",
-            command=Command("upgrade", ("VERSION",)),
+            command=Command.action("upgrade", version="VERSION"),
         )
 
     def known_paths(self) -> tuple[str, ...]:

@@ -159,7 +159,7 @@ def check_unchanged(existing: Mapping[str, str], planned: Mapping[str, str]) -> 
         return
     if missing := [name.removesuffix(".yaml") for name in planned if name not in have]:
         text = f"the cluster exists without {', '.join(missing)}; a bootstrap does not add members"
-        scale = Command("scale", (str(len(planned)),))
+        scale = Command.action("scale", voters=len(planned))
         raise ProviderError(text, f"add them with {scale}, or set `members` to the existing number")
     for name, text in planned.items():
         if is_bootstrapped(have[name]) and (changed := changes(have[name], load_or_empty(text))):

@@ -261,7 +261,7 @@ class DataDir:
         if changes := hardening_changes(source.settings):
             if source.manager is not ServiceManager.SYSTEMD and not source.config_file:
                 # The kubelet restarts etcd if its manifest changes, and a process keeps its command line.
-                harden = Command("harden", flags=("--restart",))
+                harden = Command("harden").with_option("restart")
                 left = task(f"prevent {host.name} from starting without its data", harden)
                 return StepResult(f"{host.name}: not changed, because that needs a restart", (left,))
             change_settings(self.files, source, changes)
