@@ -26,7 +26,7 @@ from etcdtui.errors import (
     StepCancelled,
 )
 from etcdtui.etcd.errors import may_have_happened
-from etcdtui.model.cluster import ClusterState, State
+from etcdtui.model.cluster import ClusterState, RunState, State
 from etcdtui.model.notes import Note, NoteKind, StepResult, Topic, archived, task, warning
 from etcdtui.model.text import natural_order, sanitize
 from etcdtui.model.unknown import Unknown
@@ -570,7 +570,7 @@ class _Run:
             else row
             for row in state.rows
         )
-        return replace(state, rows=rows)
+        return _without_old_stops(replace(state, rows=rows))
 
     def _logged(self, phase: str) -> timed:
         """Log a phase of the current step. Titles, arguments and results can hold stored values."""
@@ -597,3 +597,18 @@ class _Run:
             titles = self.plan.steps[self.index].title, self.plan.title
             total = len(self.plan.steps)
             self.progress(Progress(self.index, total, phase, text, end, *titles, is_routine, fraction))
+
+
+def _without_old_stops(state: ClusterState) -> ClusterState:
+    """If the nodes were not listed, the state has their last list. A stopped one may be running by now."""
+    if not state.provider_error:
+        return state
+    unknown = {
+        node.name: replace(node, run_state=RunState.UNKNOWN, detail=state.provider_error)
+        for node in state.nodes
+        if node.run_state.has_ended
+    }
+    rows = (
+        replace(row, node=unknown.get(row.node.name, row.node)) if row.node else row for row in state.rows
+    )
+    return replace(state, nodes=tuple(unknown.get(node.name, node) for node in state.nodes), rows=tuple(rows))

@@ -13,6 +13,7 @@ import pytest
 from etcdtui.errors import AuditError, DeadlineExceeded, NodeError, OutcomeUnknown, PlanStale, StoreError
 from etcdtui.model.cluster import RunState
 from etcdtui.model.notes import StepResult, Topic, effect
+from etcdtui.ops.arguments.nodes import NodeRunState
 from etcdtui.ops.engine import runner
 from etcdtui.ops.engine.plan import Check, Outcome, Result, Step
 from etcdtui.ops.engine.records.audit import AuditLog
@@ -497,3 +498,12 @@ def test_debug_log_has_the_phases_of_a_plan_but_none_of_its_values(cluster: Clus
     ):
         assert re.search(f"p1 {line}", caplog.text)
     assert "s3cret" not in caplog.text
+
+
+@pytest.mark.parametrize(("error", "outcome"), [("", DONE), ("the API server is down", FAILED)])
+def test_old_list_of_nodes_does_not_prove_a_stop(cluster, error, outcome):
+    plan = planned(cluster)
+    stop = replace(plan.steps[0], verify=Check.of(NodeRunState("n2", states=("stopped",))))
+    cluster.on("node.stop done", lambda: cluster.fields.update(provider_error=error))
+    result = run(replace(plan, steps=(stop,)), cluster)
+    assert result.outcome is outcome and error in result.message
