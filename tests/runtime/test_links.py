@@ -60,7 +60,7 @@ def by_ssh(urls: list[str], root: Path) -> Iterator[tuple[Provider, Callable[[],
 
 def documented() -> set[tuple[str, str]]:
     """Return the lock order from ``docs/architecture.md``, including its transitive closure."""
-    text = (ROOT / "docs/architecture.md").read_text().partition("## Locks")[2].partition("\n## ")[0]
+    text = (ROOT / "docs/architecture.md").read_text().partition("## Concurrency")[2].partition("\n## ")[0]
     rows = [re.findall(r"`(\w+\.\w+)`", line) for line in text.splitlines() if line.startswith("| `")]
     pairs = {(held, inside) for held, *others in rows for inside in others}
     while further := {(a, d) for a, b in pairs for c, d in pairs if b == c} - pairs:

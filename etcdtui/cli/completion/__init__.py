@@ -16,7 +16,6 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from etcdtui import __version__, paths
-from etcdtui.debug_log import log_error
 from etcdtui.user_files import decode_text, read_user_file
 
 if TYPE_CHECKING:
@@ -29,8 +28,7 @@ def complete(words: Sequence[str]) -> int:
     try:
         candidates = list(_candidates(_table(), before, word))
         print("\n".join(candidates), end="\n" if candidates else "")
-    except Exception as error:  # noqa: BLE001  # never print an error into the user's prompt
-        log_error("completion", error)
+    except Exception:  # noqa: BLE001  # never print an error into the user's prompt
         return 1
     return 0
 
