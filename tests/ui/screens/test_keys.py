@@ -263,8 +263,8 @@ async def test_keys_load_once_a_member_responds(
 async def test_undelete_hides_the_diff_of_a_secret(
     cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
 ) -> None:
-    api.compact(api.put(b"/registry/secrets/a/gone", b"hunter2", 20), 20)
-    api.delete(b"/registry/secrets/a/gone", 20)
+    api.compact(api.put(b"/app/secrets/a/gone", b"hunter2", 20), 20)
+    api.delete(b"/app/secrets/a/gone", 20)
     async with browser(cluster, tmp_path) as (app, pilot):
         await pilot.press("u")
         await shows(app, pilot, "gone", "1 deleted")
