@@ -1,4 +1,4 @@
-"""The debug log: what etcdtui asked of other programs, how long it took and how it ended.
+"""The debug log: commands, requests and tasks, with their durations and outcomes.
 
 Users attach the log to public reports. So it never gets the text of an exception, the output of a program or
 the body of a request, and the loggers of libraries do not write to it.

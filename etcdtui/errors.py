@@ -108,7 +108,7 @@ class NodesLocked(ProviderError):
 
 
 class NotOffered(ProviderError):
-    """The provider does not have the requested capability."""
+    """The provider lacks the part that a request needs."""
 
     exit_code = exit_codes.INVALID
 

@@ -64,7 +64,7 @@ class Tasks:
         return future
 
     def close(self, timeout: float | None = 0.0) -> None:
-        """Cancel what is scheduled, and wait this many seconds for what is running. A task may call it."""
+        """Cancel scheduled tasks, and wait this many seconds for running tasks. A task may call it."""
         with self._lock:
             self.closed.set()
             scheduled = list(self._scheduled)

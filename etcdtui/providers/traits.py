@@ -1,4 +1,4 @@
-"""How the released recipes describe nodes. A provider with an `Orchestration` has all of these traits."""
+"""The traits of nodes in the released recipes. A provider with an `Orchestration` has them all."""
 
 from __future__ import annotations
 

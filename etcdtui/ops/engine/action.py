@@ -166,7 +166,7 @@ class Action:
     scope: Scope
     mutating: bool = True
     offered: Callable[[Provider], bool] = lambda _provider: True
-    """Returns whether a provider has the capabilities that the action needs."""
+    """Returns whether a provider has the parts that the action needs."""
     plan: Callable[[Request], Plan]
     """Builds the plan without changing anything. Raises UsageError or GuardRefused if no plan is possible."""
     fields: tuple[Field, ...] = ()

@@ -1,4 +1,4 @@
-"""The certificates that kubeadm keeps on a control plane, and the capability to renew them."""
+"""The certificates that kubeadm keeps on a control plane, and their renewal."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The capability to locate the TLS files of a node, so that they can be renewed."""
+"""The locations of the TLS files of a node, so that they can be renewed."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The capability to restart members of other clusters that share a node's TLS files."""
+"""Members of other clusters that share a node's TLS files."""
 
 from __future__ import annotations
 

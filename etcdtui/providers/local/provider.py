@@ -198,7 +198,7 @@ class LocalProvider(Provider, Observer):
         return started.errors | self._cluster.ended_early(started, settle)
 
     def _forget(self, node: str) -> None:
-        """A later node of this name is not the one that was running before the launch."""
+        """A later node of this name is new, even if this node was running before the launch."""
         self._adopted -= {node}
 
     # -- shutdown --------------------------------------------------------------------------

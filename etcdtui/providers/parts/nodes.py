@@ -101,7 +101,7 @@ class Locking(Protocol):
 
 
 class Provisioning(Protocol):
-    """Prepares the nodes of new members, and retires those of removed ones."""
+    """Prepares nodes for new members, and decommissions them after a removal."""
 
     def propose_nodes(self, count: int) -> tuple[NewNode, ...]:
         """Return names and URLs for `count` new nodes, without changing anything. Raises ProviderError."""

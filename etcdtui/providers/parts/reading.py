@@ -29,7 +29,7 @@ class Observer:
     nodes: Callable[[], tuple[Node, ...]] | None = None
     """Reads the nodes now, which may take a few seconds. None if only endpoints are known."""
     check_permissions: Callable[[bool], tuple[Finding, ...]] | None = None
-    """Returns a finding for each permission. With True, it skips those that only changes need."""
+    """Returns a finding for each permission. With True, it checks only the permissions to read."""
     log_in: Callable[[Credentials | None], None] | None = None
     """Switches to another etcd user, or to none, including on open connections. Must not block."""
 
@@ -160,7 +160,7 @@ class Inspector(NamedTuple):
     dependents: Callable[[str], tuple[Dependent, ...]] | None = None
     """Finds the known clients of the node's member, and checks their readiness now."""
     api_client: Callable[[str], ApiClient | None] | None = None
-    """How the node's Kubernetes API server connects to this cluster, if it does. Reads no private key."""
+    """The connection of the node's Kubernetes API server to this cluster, if any. Reads no private key."""
 
     def without_helpers(self) -> Inspector:
         """Return an inspector that starts neither a pod nor a trial etcd."""

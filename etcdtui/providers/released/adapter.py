@@ -34,7 +34,7 @@ _PAIRS = {
     "plan_unarchive": ("unarchive", 2, 2),
     "plan_restore": ("restore_node", 4, 4),
 }
-"""Operations that were two methods: the one that acts, and how many arguments ``describe_*`` and it take."""
+"""For operations that were two methods: the acting method, and the arguments to describe and to act."""
 _OPTIONAL: dict[str, object] = {
     **dict.fromkeys(("plan_restart", "blank_node", "require_kubelet", "require_root", "require_hosts")),
     **dict.fromkeys(("missing_tools", "planned_nodes", "tasks_after_removal", "tasks_after_move"), ()),

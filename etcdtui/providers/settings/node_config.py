@@ -1,4 +1,4 @@
-"""The capability to read a node's settings and the public parts of its TLS files."""
+"""A node's settings and the public parts of its TLS files."""
 
 from __future__ import annotations
 

@@ -1,1 +1,1 @@
-"""The capabilities for new clusters and new hosts."""
+"""Shared code for new clusters and new hosts."""

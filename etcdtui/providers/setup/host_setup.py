@@ -1,4 +1,4 @@
-"""The capability to install etcd's accounts, binaries and certificates on a host before it joins."""
+"""The installation of etcd's accounts, binaries and certificates on a host before it joins."""
 
 from __future__ import annotations
 

@@ -45,7 +45,7 @@ T = TypeVar("T")
 
 
 class Hosts(Protocol):
-    """What the parts need from the provider."""
+    """The provider, as its parts use it."""
 
     name: str
 

@@ -37,7 +37,7 @@ class RemedyPlanner:
     """Plans remedies for one state of a cluster.
 
     Args:
-        provider: with all its capabilities, also if the session is read-only.
+        provider: with all its parts, also if the session is read-only.
         read_only: whether the profile forbids changes, so that no changing action can be offered.
     """
 

@@ -1,4 +1,4 @@
-"""Runs commands, and reads what they have left."""
+"""Runs commands, and reads their results."""
 
 from __future__ import annotations
 

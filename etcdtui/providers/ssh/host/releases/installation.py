@@ -57,7 +57,7 @@ _USERS = Script(SAFELY, script_file(__name__, "installation_users.sh"), needs="g
 
 
 class HostInstallation:
-    """See `etcdtui.providers.capabilities.Installation`.
+    """See `etcdtui.providers.parts.hosts.Installation`.
 
     Args:
         members: the pids of this cluster's members on the same machine.
