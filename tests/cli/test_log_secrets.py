@@ -33,6 +33,7 @@ from tests.support.tools import etcd, release
 
 PLANTED = "planted_secret"
 """Part of every secret that the tests choose."""
+OTHER_UID = 54321
 SUDO = f"""# Asks for a password like sudo, but grants no privileges.
 if [ -z "$HAS_ASKED" ]; then
     [ "$2" = -S ] && printf %s "$4" >&2 && read -r word && [ "$word" = {PLANTED}-sudo ] || exit 1
@@ -96,7 +97,8 @@ def typed(monkeypatch: pytest.MonkeyPatch) -> set[str]:
 @pytest.mark.slow
 @pytest.mark.timeout(180)
 def test_ssh_logins_and_plans(logged: Logged, typed: set[str], tmp_path: Path) -> None:
-    for name, script in (("id", "echo 1234"), ("sudo", SUDO)):
+    # Root would need no sudo, so it poses as another account.
+    for name, script in (("id", f"echo {os.geteuid() or OTHER_UID}"), ("sudo", SUDO)):
         (tmp_path / name).write_text(f"#!/bin/sh\n{script}\n")
         (tmp_path / name).chmod(0o755)
     with sshds(tmp_path, more="Match all\nPasswordAuthentication yes") as (server,):
@@ -131,6 +133,10 @@ def test_ssh_logins_and_plans(logged: Logged, typed: set[str], tmp_path: Path) -
             pid_file = tmp_path / "var/n1.pid"
             logged.profile(**ssh, etcdctl=True, host_tls=tls, etcd_user="root", pid_file=pid_file)
             logged.run("status")
+            # Stopping the etcd of another account needs sudo.
+            (tmp_path / "id").write_text(f"#!/bin/sh\necho {OTHER_UID}\n")
+            logged.profile(**ssh, host_tls=tls, etcd_user="root", pid_file=pid_file)
+            logged.run("stop n1 --yes --override prod")
         finally:
             for file in tmp_path.glob("var/*.pid"):
                 with suppress(psutil.NoSuchProcess):
