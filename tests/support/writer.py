@@ -50,6 +50,7 @@ class Writer:
         reach: returns the API for a URL; None to connect directly.
         pause: seconds between writes; 0 writes as fast as etcd responds.
         prefix: the key prefix.
+        timeout: seconds after which a put counts as failed.
     """
 
     def __init__(
@@ -60,8 +61,9 @@ class Writer:
         reach: Callable[[str], EtcdWriter] | None = None,
         pause: float = 0.02,
         prefix: bytes = PREFIX,
+        timeout: float = PUT_TIMEOUT,
     ) -> None:
-        self._prefix = prefix
+        self._prefix, self._timeout = prefix, timeout
         self._urls = list(urls)
         self._current = current
         self._reach = reach or (lambda url: dial(Target(url, url.split("://")[-1])))
@@ -157,7 +159,7 @@ class Writer:
             try:
                 if url not in self._apis:
                     self._apis[url] = self._reach(url)
-                self._apis[url].put(self._key(number), _value(number), PUT_TIMEOUT)
+                self._apis[url].put(self._key(number), _value(number), self._timeout)
             except EtcdError as error:
                 self.errors.append(f"{url}: {error.message}")
                 if self._known() != self._urls:

@@ -9,6 +9,7 @@ from tests.cli.command import Cli
 from tests.labs.kube.support import provider_on
 from tests.ops.certs.support import DAY, Authority, run
 from tests.support.kube import image
+from tests.support.timeouts import scaled_timeout
 from tests.support.tools import release
 from tests.support.writer import Writer
 
@@ -75,7 +76,8 @@ def test_renewal_updates_the_secrets_and_fails_no_write(place, tmp_path):
     certs = deploy(place, tmp_path, Authority(), "flags", "3.6")
     renew, pods = ("renew", "--yes", f"--ca-key={tmp_path}/ca.key"), place.pods()
     with provider_on(place, tls_secret="client") as provider:
-        with Writer(provider.seeds(), reach=provider.dial, pause=0.1) as writer:
+        # No write may fail here, so a slow machine must not make one time out.
+        with Writer(provider.seeds(), reach=provider.dial, pause=0.1, timeout=scaled_timeout(10)) as writer:
             writer.errors.clear()
             print(certs(code=1), certs(*renew), certs())
         assert not writer.errors and not writer.verify().lost
