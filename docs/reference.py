@@ -5,6 +5,7 @@ A page marks the place of a table with the lines ``<!-- generated: NAME -->`` an
 
 from __future__ import annotations
 
+import argparse
 import ast
 import inspect
 import re
@@ -14,11 +15,13 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from etcdtui import exit_codes
-from etcdtui.cli.parsing.help import sections
+from etcdtui.cli.etcdctl.lines import LINES
+from etcdtui.cli.parsing.help import SHARED_SECTIONS, argument_sections, leaf_commands, sections, usage
+from etcdtui.cli.parsing.parser import build_parser
 from etcdtui.config.profiles import EndpointsProfile
 from etcdtui.config.remote import KubeProfile, SshProfile
 from etcdtui.model.bootstrap.plan import HostsBootstrap, KubeBootstrap
-from etcdtui.model.text import lower_first
+from etcdtui.model.text import as_sentence, lower_first, upper_first
 from etcdtui.ops.registry import ACTIONS
 from etcdtui.providers.factory import open_provider
 from etcdtui.providers.local.demo import open_demo
@@ -75,23 +78,56 @@ def _exit_codes() -> Rows:
                 raise ValueError(f"exit code {code!r} has no docstring")
 
 
-TABLES: dict[str, Callable[[], Rows]] = {
-    "commands": _commands,
-    "action-keys": _action_keys,
-    "view-keys": _view_keys,
-    "exit-codes": _exit_codes,
+def _table(rows: Rows) -> Iterator[str]:
+    titles, *others = rows
+    head, *lines = (f"| {' | '.join(row)} |".replace("|  |", "| |") for row in (titles, *others))
+    yield from (head, "|---" * len(titles) + "|", *lines, "")
+
+
+def _arguments(arguments: list[argparse.Action]) -> Rows:
+    yield "argument", "meaning"
+    for argument in arguments:
+        choices = "|".join(argument.choices or ())
+        value = "" if argument.nargs == 0 else str(argument.metavar or choices or argument.dest.upper())
+        words = f"{', '.join(argument.option_strings)} {value}".strip()
+        text = as_sentence(argument.help or "").replace("%%", "%")
+        yield f"`{words}`".replace("|", r"\|"), text.replace("|", r"\|")
+
+
+def _flags() -> Iterator[str]:
+    commands = {leaf.prog.removeprefix("etcdtui "): leaf for leaf in leaf_commands(build_parser())}
+    for title in SHARED_SECTIONS:
+        yield from (f"## {upper_first(title)}", "")
+        yield from _table(_arguments(argument_sections(commands["stop"])[title]))
+    for subject, names in sections().items():
+        listed = [
+            name for first in names for name in commands if name.split()[0] == first and first not in LINES
+        ]
+        yield from (f"## Commands: {subject}", "") if listed else ()
+        for name in listed:
+            command = commands[name]
+            own = [
+                argument
+                for title, arguments in argument_sections(command).items()
+                for argument in arguments
+                if title not in SHARED_SECTIONS and argument.dest != "profile"
+            ]
+            yield from (f"### {name}", "", f"    {usage(command)}", "", command.description or "", "")
+            yield from _table(_arguments(own)) if own else ()
+
+
+TABLES: dict[str, Callable[[], Iterator[str]]] = {
+    "commands": lambda: _table(_commands()),
+    "flags": _flags,
+    "action-keys": lambda: _table(_action_keys()),
+    "view-keys": lambda: _table(_view_keys()),
+    "exit-codes": lambda: _table(_exit_codes()),
 }
 
 
 def with_current_tables(page: str) -> str:
     """Return the text of a page with its tables generated from the code."""
-
-    def table(place: re.Match[str]) -> str:
-        titles, *rows = TABLES[place[1]]()
-        head, *lines = (f"| {' | '.join(row)} |".replace("|  |", "| |") for row in (titles, *rows))
-        return "\n".join((f"{place[1]} -->", head, "|---" * len(titles) + "|", *lines, "", ""))
-
-    return PLACE.sub(table, page)
+    return PLACE.sub(lambda place: "\n".join((f"{place[1]} -->", *TABLES[place[1]](), "")), page)
 
 
 if __name__ == "__main__":

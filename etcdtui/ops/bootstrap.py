@@ -265,6 +265,7 @@ class DestroyOptions(Options):
         "keep: archive it, or keep the PVCs; delete: delete it",
         default=KEEP,
         choices=(KEEP, DELETE),
+        flag_help="`keep` archives the members' data, or keeps their PVCs. `delete` deletes it",
     )
 
 

@@ -9,8 +9,9 @@ from typing import cast
 import etcdtui
 from etcdtui.cli.completion import script
 from etcdtui.cli.parsing.arguments import Parser
-from etcdtui.cli.parsing.help import examples
+from etcdtui.cli.parsing.help import examples, leaf_commands
 from etcdtui.cli.parsing.parser import EPILOG, build_parser
+from etcdtui.model.text import as_sentence
 
 _FILES = (
     ("~/.config/etcdtui/config.yaml", "configuration: profiles, settings, keys"),
@@ -32,7 +33,7 @@ def man(_args: argparse.Namespace) -> int:
 
 def page(parser: Parser) -> Iterator[str]:
     """Yield the lines of the manual page in man(7) format."""
-    commands = dict(_commands(parser))
+    commands = {leaf.prog.removeprefix("etcdtui "): cast(Parser, leaf) for leaf in leaf_commands(parser)}
     shared = {flag for action in commands["status"]._actions for flag in action.option_strings}
     yield f'.TH ETCDTUI 1 "" "etcdtui {etcdtui.__version__}" "User Commands"'
     yield from (".SH NAME", r"etcdtui \- operations console for etcd clusters")
@@ -62,20 +63,12 @@ def page(parser: Parser) -> Iterator[str]:
     yield from (".SH SEE ALSO", _SEE)
 
 
-def _commands(parser: Parser, before: str = "") -> Iterator[tuple[str, Parser]]:
-    for action in parser._actions:
-        if isinstance(action, argparse._SubParsersAction):
-            for name, command in cast(dict[str, Parser], action.choices).items():
-                inner = list(_commands(command, f"{before}{name} "))
-                yield from inner or [(f"{before}{name}", command)]
-
-
 def _options(actions: Iterable[argparse.Action]) -> Iterator[str]:
     for action in actions:
         if action.option_strings and action.help != argparse.SUPPRESS:
             value = "" if action.nargs == 0 else f" {_text(str(action.metavar or action.dest.upper()))}"
             yield from (".TP", rf"\fB{_text(', '.join(action.option_strings))}\fR{value}")
-            yield _text((action.help or "").replace("%%", "%"))
+            yield _text(as_sentence(action.help or "").replace("%%", "%"))
 
 
 def _text(text: str) -> str:

@@ -84,25 +84,29 @@ def add_commands(commands: Any) -> None:
 
 def _arguments(command: Any) -> None:
     command.add_argument(
-        "prefix", metavar="PREFIX", help="beginning of the keys, such as /registry/configmaps/"
+        "prefix", metavar="PREFIX", help="select the keys that start with this, such as /registry/configmaps/"
     )
     arguments.add_target(command)
     command.add_argument(
         "--at",
         metavar="MOMENT",
-        help=f"{MOMENT}: each key just before it was deleted, as far as the history reaches (default)",
+        help=f"take the values of this moment: a {MOMENT}. With 'last', each key has its value from just "
+        "before its deletion (default: last, or with --from the snapshot's revision)",
     )
     command.add_argument(
         "--from",
         dest="source",
         metavar="SNAPSHOT",
-        help="snapshot, data directory of a stopped member, or file that `del` saved",
+        help="read the old values from a snapshot, a stopped member's data directory, or a file that `del` "
+        "saved (default: the cluster's history)",
     )
-    command.add_argument("--identity", metavar="FILE", help="secret key of an encrypted snapshot")
-    text = "keys that match PATTERN, or have it between slashes; may be repeated"
-    command.add_argument("--only", action="append", default=[], metavar="PATTERN", help=f"only {text}")
     command.add_argument(
-        "--except", dest="excluded", action="append", default=[], metavar="PATTERN", help=f"no {text}"
+        "--identity", metavar="FILE", help="decrypt the snapshot with the secret key in FILE"
+    )
+    text = "keys that match PATTERN, or have it between slashes; may be repeated"
+    command.add_argument("--only", action="append", default=[], metavar="PATTERN", help=f"select only {text}")
+    command.add_argument(
+        "--except", dest="excluded", action="append", default=[], metavar="PATTERN", help=f"leave out {text}"
     )
     command.add_argument(
         "--short-lived",
@@ -114,10 +118,14 @@ def _arguments(command: Any) -> None:
         action="append",
         default=[],
         metavar="NAME",
-        help="only this Kubernetes namespace and its objects, without earlier deletions; may be repeated",
+        help="select this Kubernetes namespace and its objects, without earlier deletions; may be repeated",
     )
-    command.add_argument("--since", metavar="MOMENT", help="only deletions from this revision or time on")
-    command.add_argument("--until", metavar="MOMENT", help="only deletions up to this revision or time")
+    command.add_argument(
+        "--since", metavar="MOMENT", help="select only deletions from this revision or time on"
+    )
+    command.add_argument(
+        "--until", metavar="MOMENT", help="select only deletions up to this revision or time"
+    )
 
 
 def undelete(args: argparse.Namespace) -> int:

@@ -34,8 +34,12 @@ def add(commands: Any, name: str, build: Callable[[str], Parser]) -> None:
     _add_flags(command, line.flags)
     _add_flags(command, GLOBAL)
     add_target(command, timeout=False, named=False)
-    command.add_argument(
-        "--timeout", "--command-timeout", type=go_duration, metavar="TIME", help="timeout, such as 5s"
+    command.general.add_argument(
+        "--timeout",
+        "--command-timeout",
+        type=go_duration,
+        metavar="TIME",
+        help="give up after this time, such as 5s",
     )
     for flag in IGNORED:
         command.add_argument(flag, type=go_duration, help=argparse.SUPPRESS)
@@ -65,4 +69,6 @@ def add_snapshots(verbs: Any) -> None:
         def rest(_parser: Parser, args: Sequence[str], verb: str = verb) -> argparse.Namespace:
             return argparse.Namespace(command=f"snapshot {verb}", rest=args)
 
-        verbs.add_parser(verb, help=text, description=f"{text}, using the local etcdutl.", read=rest)
+        verbs.add_parser(
+            verb, help=text, description=f"{upper_first(text)}, using the local etcdutl.", read=rest
+        )

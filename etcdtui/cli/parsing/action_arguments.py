@@ -26,7 +26,7 @@ from etcdtui.model.settings.pasted import split_assignments
 from etcdtui.model.settings.setting import flag_name
 from etcdtui.model.settings.values import is_setting
 from etcdtui.model.text import lower_first, sanitize
-from etcdtui.ops.engine.action import Action, Field, Kind, Scope, values
+from etcdtui.ops.engine.action import Action, Field, Kind, Scope, as_typed, values
 from etcdtui.ops.registry import ACTIONS
 from etcdtui.suggestions import Invocation
 from etcdtui.user_files import first_line, read_user_file
@@ -64,40 +64,42 @@ def add_action(commands: Subparsers, action: Action, name: str) -> Parser:
     if action.id.startswith("settings-"):
         command.takes_flag = lambda word: "=" in word or is_setting(flag_name(word))
     if action.scope is Scope.NODE:
-        command.add_argument("node", metavar="NODE", help="name, host, member ID or endpoint")
+        command.add_argument(
+            "node", metavar="NODE", help="the node's name or host, or its member's ID or endpoint"
+        )
     for field in action.fields:
         if field.required and field.kind is not Kind.SECRET:
             word = WORD_LISTS.get(action.id)
             metavar, count = (word, "+") if word else (_metavar(field), None)
             command.add_argument(_dest(field), metavar=metavar, nargs=count, help=_help(field))
-    group = command.add_argument_group("options of this operation")
     for field in action.fields:
         if field.kind is Kind.SECRET or not field.required:
-            _add_option(group, field)
+            _add_option(command, field)
     if action.id == "salvage":
-        text = "only write a snapshot; NODE is then a local data directory, database file or archive"
-        group.add_argument("--to", metavar="FILE", help=text)
-        group.add_argument("--wal-dir", metavar="DIR", help="with --to: etcd's --wal-dir, if it has one")
+        text = "only write a snapshot to FILE. NODE is then a local data directory, database file or archive"
+        command.add_argument("--to", metavar="FILE", help=text)
+        text = "with --to, read the WAL from DIR (default: the data directory)"
+        command.add_argument("--wal-dir", metavar="DIR", help=text)
     add_target(command)
     if action.id in ON_SEVERAL:
         add_several(command)
-    add_decision(command)
-    command.add_argument("--save", metavar="FILE", help="save the plan for `etcdtui run` and exit")
+    add_decision(command).add_argument(
+        "--save", metavar="FILE", help="save the plan for `etcdtui run` and exit"
+    )
     return command
 
 
-def _add_option(group: Any, field: Field) -> None:
+def _add_option(command: Parser, field: Field) -> None:
     flag, dest = _flag(field), _dest(field)
     if field.kind is Kind.SECRET:
         if field.name != CONFIRMATION_FIELD:
-            text = f"file with {lower_first(field.label)} in its first line (default: prompt)"
-            group.add_argument(f"{flag}-file", dest=dest, metavar="FILE", help=text)
+            command.add_argument(f"{flag}-file", dest=dest, metavar="FILE", help=_help(field))
     elif field.kind is Kind.BOOL:
-        group.add_argument(flag, dest=dest, action=argparse.BooleanOptionalAction, help=_help(field))
+        command.add_argument(flag, dest=dest, action=argparse.BooleanOptionalAction, help=_help(field))
     elif field.is_filter:
-        group.add_argument(flag, dest=dest, action="append", metavar=_metavar(field), help=_help(field))
+        command.add_argument(flag, dest=dest, action="append", metavar=_metavar(field), help=_help(field))
     else:
-        group.add_argument(flag, dest=dest, metavar=_metavar(field), help=_help(field))
+        command.add_argument(flag, dest=dest, metavar=_metavar(field), help=_help(field))
 
 
 def remedy_line(finding: Finding, state: ClusterState, target: Sequence[str]) -> str:
@@ -198,6 +200,8 @@ def _metavar(field: Field) -> str:
 
 
 def _help(field: Field) -> str:
+    text = field.flag_help or lower_first(field.label) + (f": {field.help}" if field.help else "")
+    if field.default is not None and not callable(field.default):
+        text += f" (default: {as_typed(field, field.default)})"
     # argparse takes a percent sign for a placeholder of its own.
-    text = lower_first(field.label) + (f": {field.help}" if field.help else "")
     return text.replace("%", "%%")

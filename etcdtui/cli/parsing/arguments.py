@@ -9,7 +9,14 @@ from typing import Any, NoReturn
 
 from etcdtui.cli import log_file
 from etcdtui.cli.output.printing import print_error
-from etcdtui.cli.parsing.help import help_text, usage
+from etcdtui.cli.parsing.help import (
+    CLUSTER_OPTIONS,
+    GENERAL_OPTIONS,
+    KUBERNETES_OPTIONS,
+    PLAN_OPTIONS,
+    help_text,
+    usage,
+)
 from etcdtui.config import profiles
 from etcdtui.errors import UsageError
 from etcdtui.model.text import as_sentence
@@ -29,10 +36,12 @@ class Parser(argparse.ArgumentParser):
     def __init__(
         self, *, read: Callable[[Parser, Any], argparse.Namespace] | None = None, **kwargs: Any
     ) -> None:
-        super().__init__(**{"allow_abbrev": False, **kwargs})
+        super().__init__(**{"allow_abbrev": False, "add_help": False, **kwargs})
+        self.general = self.add_argument_group(GENERAL_OPTIONS)
+        self.general.add_argument("-h", "--help", action="help", help="show this help and exit")
         # Only for the help and the completion: `log_file.split` removes this flag before parsing.
         text = f"append a debug log to this file (default: ${log_file.VARIABLE})"
-        self.add_argument(log_file.FLAG, metavar="FILE", default=argparse.SUPPRESS, help=text)
+        self.general.add_argument(log_file.FLAG, metavar="FILE", default=argparse.SUPPRESS, help=text)
         self.read = read
         self.default_verb = ""
         """The subcommand to use if the first argument is none, as in ``settings prod``."""
@@ -145,13 +154,14 @@ def _comma_list(text: str) -> tuple[str, ...]:
     return items
 
 
-def add_output(command: argparse.ArgumentParser, *forms: str) -> None:
+def add_output(command: argparse._ActionsContainer, *forms: str) -> None:
     """Add the output format option. The first format is the default."""
     flags = ("-o", "--output", "-w", "--write-out")
-    command.add_argument(*flags, dest="output", choices=forms, default=forms[0], help="output format")
+    text = f"print the result as {' or '.join(forms)} (default: {forms[0]})"
+    command.add_argument(*flags, dest="output", choices=forms, default=forms[0], metavar="FORMAT", help=text)
 
 
-def add_deadline(command: argparse.ArgumentParser, help_text: str) -> None:
+def add_deadline(command: argparse._ActionsContainer, help_text: str) -> None:
     """Add --deadline, which limits the duration of the whole command."""
     command.add_argument("--deadline", type=span, metavar="TIME", help=help_text)
 
@@ -165,32 +175,37 @@ def span(text: str) -> float:
     return seconds
 
 
-def add_decision(command: argparse.ArgumentParser) -> None:
-    """Add the options for running a plan."""
-    command.add_argument("-y", "--yes", action="store_true", help="skip the confirmation prompt")
-    add_deadline(command, "stop after this time, once the current step is finished")
-    command.add_argument(
+def add_decision(command: argparse.ArgumentParser) -> argparse._ArgumentGroup:
+    """Add the options for running a plan, and return their group."""
+    group = command.add_argument_group(PLAN_OPTIONS)
+    group.add_argument("-y", "--yes", action="store_true", help="skip the confirmation prompt")
+    add_deadline(group, "stop after this time, once the current step is finished")
+    group.add_argument(
         "--dry-run", action="store_true", help="show the plan and its safety checks, then exit"
     )
-    command.add_argument(
-        "--override", metavar="CLUSTER", help="override a safety check; requires the cluster name"
+    group.add_argument(
+        "--override",
+        metavar="CLUSTER",
+        help="run although a safety check refuses; type the cluster's name to confirm",
     )
-    command.add_argument(
+    group.add_argument(
         "--accept-data-loss", action="store_true", help="run even if the only copy of some data is lost"
     )
-    command.add_argument(
+    group.add_argument(
         "--verbose", action="store_true", help="print the exact commands and every check of each step"
     )
-    add_output(command, "text", "json")
+    add_output(group, "text", "json")
+    return group
 
 
-def add_config(command: argparse.ArgumentParser) -> None:
-    command.add_argument("--config", metavar="FILE", help="configuration file")
+def add_config(command: Parser) -> None:
+    text = "read the profiles from FILE (default: $ETCDTUI_CONFIG, or ~/.config/etcdtui/config.yaml)"
+    command.general.add_argument("--config", metavar="FILE", help=text)
 
 
-def add_timeout(command: argparse.ArgumentParser, *flags: str) -> None:
-    text = "timeout per request, such as 500ms"
-    command.add_argument(*flags, type=checked(profiles.seconds), metavar="TIME", help=text)
+def add_timeout(command: Parser, *flags: str) -> None:
+    text = "wait this long for each request (default: the profile's timeout, or 1.5s; in Kubernetes 3s)"
+    command.general.add_argument(*flags, type=checked(profiles.seconds), metavar="TIME", help=text)
 
 
 def add_target(command: Parser, *, timeout: bool = True, named: bool = True) -> None:
@@ -200,23 +215,35 @@ def add_target(command: Parser, *, timeout: bool = True, named: bool = True) -> 
         named: whether to add the positional PROFILE argument.
     """
     if named:
-        command.add_argument("profile", nargs="?", metavar="PROFILE", help="profile name, or demo")
+        text = "the cluster's profile, or demo (default: the configured `default`, or $ETCDCTL_ENDPOINTS)"
+        command.add_argument("profile", nargs="?", metavar="PROFILE", help=text)
     else:
         command.set_defaults(profile=None)
     add_config(command)
     if timeout:
         add_timeout(command, "--timeout", "--command-timeout")
-    group = command.add_argument_group("clusters without a profile")
-    group.add_argument("--local", action="store_true", help="the local cluster of `etcdtui demo`")
-    group.add_argument("--dir", metavar="DIR", help="with --local: data directory")
-    group.add_argument("--this-host", action="store_true", help="the etcd on this host; needs no SSH")
-    group.add_argument("--ssh", type=_comma_list, metavar="HOST,HOST", help="hosts to connect to over SSH")
-    group.add_argument("-J", dest="jump", type=_comma_list, metavar="JUMP", help="with --ssh: jump hosts")
-    group.add_argument("--endpoints", type=checked(profiles.endpoints), metavar="URL,URL", help="client URLs")
-    group.add_argument("--cacert", metavar="FILE", help="trusted CA certificates")
-    group.add_argument("--cert", metavar="FILE", help="client certificate")
-    group.add_argument("--key", metavar="FILE", help="client key")
-    group.add_argument("--server-name", metavar="NAME", help="server name for certificate verification")
+    group = command.add_argument_group(CLUSTER_OPTIONS)
+    group.add_argument("--local", action="store_true", help="use the local cluster of `etcdtui demo`")
+    group.add_argument("--dir", metavar="DIR", help="with --local, use the cluster in DIR")
+    group.add_argument("--this-host", action="store_true", help="use the etcd on this host, without SSH")
+    group.add_argument("--ssh", type=_comma_list, metavar="HOST,HOST", help="log in to these hosts with SSH")
+    group.add_argument(
+        "-J",
+        dest="jump",
+        type=_comma_list,
+        metavar="JUMP",
+        help="with --ssh, log in through these jump hosts",
+    )
+    group.add_argument(
+        "--endpoints",
+        type=checked(profiles.endpoints),
+        metavar="URL,URL",
+        help="connect to these client URLs",
+    )
+    group.add_argument("--cacert", metavar="FILE", help="verify the members with the CA certificates in FILE")
+    group.add_argument("--cert", metavar="FILE", help="present this client certificate")
+    group.add_argument("--key", metavar="FILE", help="read the key of --cert from FILE")
+    group.add_argument("--server-name", metavar="NAME", help="expect this name in the members' certificates")
     group.add_argument(
         "--insecure-skip-tls-verify",
         action="store_true",
@@ -225,35 +252,39 @@ def add_target(command: Parser, *, timeout: bool = True, named: bool = True) -> 
     group.add_argument(
         "--user",
         metavar="NAME[:PASSWORD]",
-        help="etcd user; prefer ETCDCTL_PASSWORD or the prompt for the password",
+        help="log in to etcd as this user. Prefer ETCDCTL_PASSWORD or the prompt for the password",
     )
-    group = command.add_argument_group("Kubernetes")
-    group.add_argument("--context", metavar="CTX", help="kubeconfig context")
-    group.add_argument("-n", "--namespace", metavar="NS", help="with --context: namespace")
-    group.add_argument("--statefulset", metavar="NAME", help="with --context: StatefulSet")
+    group = command.add_argument_group(KUBERNETES_OPTIONS)
+    group.add_argument("--context", metavar="CTX", help="use this context of the kubeconfig")
+    group.add_argument(
+        "-n", "--namespace", metavar="NS", help="with --context, look for etcd in this namespace"
+    )
+    group.add_argument("--statefulset", metavar="NAME", help="with --context, use this StatefulSet")
     group.add_argument(
         "--static-pods",
         action="store_true",
-        help="with --context: static pods of a kubeadm control plane",
+        help="with --context, use the static pods of a kubeadm control plane",
     )
     group.add_argument(
-        "--tls-secret", metavar="NAME", help="with --context: Secret with CA and client certificate"
+        "--tls-secret",
+        metavar="NAME",
+        help="with --context, read the CA and client certificate from this Secret",
     )
     group.add_argument(
         "--password-secret",
         metavar="NAME[/KEY]",
-        help="with --context: Secret with the password of --user (default: root)",
+        help="with --context, read the password of --user, or of root, from this Secret",
     )
     group.add_argument(
         "--helper-image",
         metavar="IMAGE",
-        help="image with a shell, to restore volumes if the etcd image has none",
+        help="work on volumes with this image, if the etcd image has no shell",
     )
 
 
 def add_all(command: Parser) -> None:
     """Add --all, for commands that also accept a group or a pattern as PROFILE."""
-    text = "all profiles; PROFILE may also be a group or a pattern such as 'prod-*'"
+    text = "use all profiles. PROFILE may also be a group or a pattern such as 'prod-*'"
     command.add_argument("--all", action="store_true", help=text)
 
 
@@ -263,5 +294,5 @@ def add_several(command: Parser) -> None:
         "--parallel",
         type=number(1, 1000),
         metavar="N",
-        help="with several clusters: number to process in parallel (default: 8)",
+        help="with several clusters, process N at a time (default: 8)",
     )

@@ -5,6 +5,8 @@ from __future__ import annotations
 import argparse
 from collections.abc import Iterator, Mapping
 
+from etcdtui.model.text import as_sentence
+
 SUBJECTS: Mapping[str, str] = {
     "console": "launch demo browse",
     "watch": "status members health diagnose wait report record space",
@@ -43,6 +45,12 @@ COMMON: Mapping[str, str] = {
     "set up": "adopt bootstrap doctor",
 }
 """The commands that the overview names."""
+PLAN_OPTIONS = "running the plan"
+CLUSTER_OPTIONS = "selecting a cluster without a profile"
+KUBERNETES_OPTIONS = "selecting a cluster in Kubernetes"
+GENERAL_OPTIONS = "general options"
+SHARED_SECTIONS = (PLAN_OPTIONS, CLUSTER_OPTIONS, KUBERNETES_OPTIONS, GENERAL_OPTIONS)
+"""The sections of options that many commands share. They follow a command's own options, in this order."""
 
 
 def overview() -> str:
@@ -103,11 +111,37 @@ def usage(parser: argparse.ArgumentParser) -> str:
     return " ".join((parser.prog, *places, "[options]"))
 
 
+class _Sentences(argparse.HelpFormatter):
+    def _get_help_string(self, action: argparse.Action) -> str:
+        return as_sentence(action.help or "")
+
+
+def argument_sections(parser: argparse.ArgumentParser) -> dict[str, list[argparse.Action]]:
+    """Return the visible arguments of a command by the title of their section, its own first."""
+    groups = {group.title or "": group._group_actions for group in parser._action_groups}
+    titles = [*(title for title in groups if title not in SHARED_SECTIONS), *SHARED_SECTIONS]
+    return {title: [a for a in groups.get(title, ()) if a.help != argparse.SUPPRESS] for title in titles}
+
+
 def help_text(parser: argparse.ArgumentParser) -> str:
-    if parser.prog != "etcdtui":
-        text = argparse.ArgumentParser.format_help(parser)
-        return "\n  ".join((f"{text}\nexamples:", *examples(parser))) + "\n"
-    return overview()
+    if parser.prog == "etcdtui":
+        return overview()
+    formatter = _Sentences(parser.prog)
+    formatter.add_usage(parser.usage or usage(parser), (), ())
+    formatter.add_text(parser.description)
+    for title, arguments in argument_sections(parser).items():
+        formatter.start_section(title)
+        formatter.add_arguments(arguments)
+        formatter.end_section()
+    return "\n  ".join((f"{formatter.format_help()}\nexamples:", *examples(parser))) + "\n"
+
+
+def leaf_commands(parser: argparse.ArgumentParser) -> Iterator[argparse.ArgumentParser]:
+    """Yield the commands below a parser that have no subcommands."""
+    for action in parser._actions:
+        if isinstance(action, argparse._SubParsersAction):
+            for command in action.choices.values():
+                yield from list(leaf_commands(command)) or [command]
 
 
 def all_commands(parser: argparse.ArgumentParser) -> str:

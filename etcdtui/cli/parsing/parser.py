@@ -60,9 +60,12 @@ def build_parser(asked: str = "") -> Parser:
 def _add_console_options(command: Parser) -> None:
     command.add_argument("--read-only", action="store_true", help="disable all changes")
     command.add_argument(
-        "--refresh", type=checked(profiles.seconds), metavar="TIME", help="refresh interval, such as 1s"
+        "--refresh",
+        type=checked(profiles.seconds),
+        metavar="TIME",
+        help="poll the members at this interval (default: 1s)",
     )
-    command.add_argument("--theme", metavar="NAME", help="color theme; see `etcdtui themes`")
+    command.add_argument("--theme", metavar="NAME", help="use this color theme; `etcdtui themes` lists them")
 
 
 def _launch(commands: Subparsers) -> None:
@@ -86,10 +89,12 @@ def _demo(commands: Subparsers) -> None:
         "--nodes",
         type=number(1, profiles.MAX_NODES),
         metavar="N",
-        help=f"number of members of a new cluster, 1 to {profiles.MAX_NODES}",
+        help=f"create a new cluster with N members, 1 to {profiles.MAX_NODES} (default: 3)",
     )
     command.add_argument("--keep-running", action="store_true", help="keep the members running on exit")
-    command.add_argument("--dir", metavar="DIR", help="data directory")
+    command.add_argument(
+        "--dir", metavar="DIR", help="keep the cluster in DIR (default: ~/.local/share/etcdtui/demo)"
+    )
     command.add_argument("--stop", action="store_true", help="stop a running demo cluster and exit")
     add_timeout(command, "--timeout")
     add_config(command)
@@ -132,9 +137,9 @@ def _wait(commands: Subparsers) -> None:
         dest="condition",
         choices=("healthy", "quorum", "leader"),
         default="healthy",
-        help="condition to wait for (default: healthy)",
+        help="wait for this condition (default: healthy)",
     )
-    add_deadline(command, "give up after this time, such as 5m")
+    add_deadline(command, "give up after this time, such as 5m (default: never)")
     add_output(command, "text", "json")
 
 
@@ -143,7 +148,7 @@ def _record(commands: Subparsers) -> None:
     command.examples = ("record prod",)
     add_target(command)
     add_all(command)
-    add_deadline(command, "exit after this time")
+    add_deadline(command, "exit after this time (default: never)")
     text = "at this interval, such as 24h, defragment members that have enough free pages (default: never)"
     command.add_argument("--defrag-every", type=span, metavar="TIME", help=text)
 
@@ -157,7 +162,7 @@ def _report(commands: Subparsers) -> None:
         type=span,
         default=7200.0,
         metavar="TIME",
-        help="how far to look back (default: 2h, at most 24h)",
+        help="look back this far, at most 24h (default: 2h)",
     )
     add_output(command, "markdown", "json")
 
@@ -173,7 +178,11 @@ def _diagnose(commands: Subparsers) -> None:
         help="also compare the members' data; reads every database in full",
     )
     command.add_argument(
-        "--watch", type=span, default=2.0, metavar="TIME", help="how long to watch the members (default: 2s)"
+        "--watch",
+        type=span,
+        default=2.0,
+        metavar="TIME",
+        help="watch the members for this long (default: 2s)",
     )
     command.add_argument(
         "--network", action="store_true", help="show the first failing layer from each member to each other"
@@ -233,14 +242,14 @@ def _plans(commands: Subparsers) -> None:
             # `forget` asks for no confirmation, so it needs at least the ID or the profile.
             nargs=None if name == "forget" else "?",
             default="",
-            help="plan ID or a prefix of it; may be left out if the cluster has only one interrupted plan",
+            help="the plan's ID or its beginning. You can omit it if only one plan is interrupted",
         )
         add_target(command)
         if name != "forget":
             add_decision(command)
     run = add_command(commands, "run", "run a plan that was saved with --save")
     run.examples = ("run plan.json prod",)
-    run.add_argument("file", metavar="FILE", help="plan file")
+    run.add_argument("file", metavar="FILE", help="the file that --save wrote")
     add_target(run)
     add_decision(run)
 
@@ -255,12 +264,20 @@ def _snapshots(commands: Subparsers) -> None:
     add_target(save)
     add_several(save)
     place = save.add_mutually_exclusive_group()
-    place.add_argument("--directory", metavar="DIR", help="target directory (default: one per cluster)")
-    place.add_argument("--file", metavar="FILE", help="target file; overwritten once the new one is complete")
+    place.add_argument(
+        "--directory",
+        metavar="DIR",
+        help="save into DIR (default: the profile's `snapshots.to`, or ~/.local/share/etcdtui/snapshots)",
+    )
+    place.add_argument(
+        "--file",
+        metavar="FILE",
+        help="save as FILE. An existing file is replaced once the new one is complete",
+    )
     place.add_argument(
         "--to",
         metavar="ADDRESS",
-        help="folder in object storage, such as s3://bucket/prod/; also gs:// and az://",
+        help="upload into this folder, such as s3://bucket/prod/; gs:// and az:// work too",
     )
     save.add_argument("--recipient", metavar="KEY", help="encrypt for this age or SSH public key")
     save.add_argument(
@@ -285,25 +302,28 @@ def _snapshots(commands: Subparsers) -> None:
         metavar="N",
         help="delete snapshots older than N days, except the newest of --keep",
     )
-    add_deadline(save, "give up after this time, such as 10m")
+    add_deadline(save, "give up after this time, such as 10m (default: never)")
     add_output(save, "text", "json")
     save.set_defaults(command="snapshot save")
     listed = add_command(verbs, "list", "list the snapshots that etcdtui has saved")
     listed.examples = ("snapshot list prod",)
     listed.add_argument(
-        "place", nargs="?", metavar="PROFILE|ADDRESS", help="profile, directory or folder in object storage"
+        "place",
+        nargs="?",
+        metavar="PROFILE|ADDRESS",
+        help="a profile, a directory, or a folder in object storage",
     )
     add_config(listed)
     add_output(listed, "table", "json")
     listed.set_defaults(command="snapshot list")
     verify = add_command(verbs, "verify", "verify a snapshot")
     verify.examples = ("snapshot verify snapshot.db",)
-    verify.add_argument("file", metavar="FILE", help="file, or address in object storage")
-    verify.add_argument("--identity", metavar="FILE", help="secret key of an encrypted snapshot")
+    verify.add_argument("file", metavar="FILE", help="a file, or an address in object storage")
+    verify.add_argument("--identity", metavar="FILE", help="decrypt the snapshot with the secret key in FILE")
     verify.set_defaults(command="snapshot verify")
     delete = add_command(verbs, "delete", "delete snapshots that etcdtui has saved")
     delete.examples = ("snapshot delete s3://bucket/prod/old.db",)
-    delete.add_argument("files", nargs="+", metavar="FILE", help="file, or address in object storage")
+    delete.add_argument("files", nargs="+", metavar="FILE", help="a file, or an address in object storage")
     delete.add_argument("-y", "--yes", action="store_true", help="skip the confirmation prompt")
     delete.set_defaults(command="snapshot delete")
     etcdctl_arguments.add_snapshots(verbs)
@@ -337,13 +357,21 @@ def _undelete(commands: Subparsers) -> None:
 def _keys(commands: Subparsers) -> None:
     command = add_command(commands, "space", "list the prefixes whose keys use the most space")
     command.examples = ("space /registry/ prod",)
-    command.add_argument("prefix", metavar="PREFIX", help="key prefix, such as /registry/; '' for all keys")
+    command.add_argument(
+        "prefix",
+        metavar="PREFIX",
+        help="count the keys that start with this, such as /registry/; '' counts all",
+    )
     add_target(command)
     add_output(command, "table", "json")
     command = add_command(commands, "browse", "browse the keys in a snapshot or data directory")
     command.examples = ("browse snapshot.db",)
-    command.add_argument("file", metavar="SNAPSHOT", help="snapshot, or data directory of a stopped member")
-    command.add_argument("--identity", metavar="FILE", help="secret key of an encrypted snapshot")
+    command.add_argument(
+        "file", metavar="SNAPSHOT", help="a snapshot, or the data directory of a stopped member"
+    )
+    command.add_argument(
+        "--identity", metavar="FILE", help="decrypt the snapshot with the secret key in FILE"
+    )
 
 
 def _doctor(commands: Subparsers) -> None:
@@ -361,7 +389,9 @@ def _rights(commands: Subparsers) -> None:
     command = add_command(commands, "rights", text)
     command.examples = ("rights prod --read-only",)
     add_target(command, timeout=False)
-    command.add_argument("--read-only", action="store_true", help="only the permissions for read-only use")
+    command.add_argument(
+        "--read-only", action="store_true", help="print only the permissions for read-only use"
+    )
 
 
 def _render(commands: Subparsers) -> None:
@@ -369,14 +399,14 @@ def _render(commands: Subparsers) -> None:
     command = add_command(commands, "render", text)
     command.examples = ("render prod", "render cronjob prod --image registry.example/etcdtui:1")
     command.add_argument(
-        "profile", metavar="PROFILE", help="profile with a `bootstrap` section; or cronjob and a profile"
+        "profile", metavar="PROFILE", help="a profile with a `bootstrap` section, or the word cronjob"
     )
     command.add_argument(
-        "name", nargs="?", metavar="PROFILE", help="after cronjob: profile whose snapshots a CronJob saves"
+        "name", nargs="?", metavar="PROFILE", help="after cronjob, the profile whose snapshots the job saves"
     )
     add_config(command)
     command.add_argument(
-        "--image", metavar="IMAGE", default="", help="after cronjob: etcdtui container image"
+        "--image", metavar="IMAGE", default="", help="with cronjob, run this container image of etcdtui"
     )
     command.add_argument(
         "--existing", action="store_true", help="print the files in their state after bootstrapping"
@@ -385,14 +415,14 @@ def _render(commands: Subparsers) -> None:
         "--only",
         metavar="KIND/NAME",
         default="",
-        help="only this Kubernetes object, such as service/etcd-client",
+        help="print only this Kubernetes object, such as service/etcd-client",
     )
 
 
 def _adopt(commands: Subparsers) -> None:
     command = add_command(commands, "adopt", "save a running cluster as a profile")
     command.examples = ("adopt prod --ssh etcd-a -J ops@bastion",)
-    command.add_argument("name", metavar="NAME", help="profile name")
+    command.add_argument("name", metavar="NAME", help="the name of the new profile")
     add_target(command, named=False)
     command.add_argument("--overwrite", action="store_true", help="overwrite an existing profile")
     command.add_argument("--dry-run", action="store_true", help="print the profile without saving it")
@@ -403,7 +433,9 @@ def _offline(commands: Subparsers) -> None:
     verbs = config.add_subparsers(dest="verb", metavar="check|path|example", required=True)
     check = add_command(verbs, "check", "validate the configuration file")
     check.examples = ("config check",)
-    check.add_argument("file", nargs="?", metavar="FILE", help="file to validate (default: the active one)")
+    check.add_argument(
+        "file", nargs="?", metavar="FILE", help="the file to validate (default: the active one)"
+    )
     add_config(check)
     check.set_defaults(command="config check")
     path = add_command(verbs, "path", "print the path of the configuration file")
@@ -417,7 +449,11 @@ def _offline(commands: Subparsers) -> None:
     audit = add_command(commands, "audit", "show the audit log")
     audit.examples = ("audit --last 5",)
     audit.add_argument(
-        "--last", type=number(1, 1_000_000), default=20, metavar="N", help="number of records (default: 20)"
+        "--last",
+        type=number(1, 1_000_000),
+        default=20,
+        metavar="N",
+        help="show the last N records (default: 20)",
     )
     add_output(audit, "table", "json")
 
@@ -428,7 +464,7 @@ SHELLS = ("bash", "zsh", "fish")
 def _manual(commands: Subparsers) -> None:
     completion = add_command(commands, "completion", "print the completion script for a shell")
     completion.examples = ("completion bash",)
-    completion.add_argument("shell", choices=SHELLS, metavar="SHELL", help=", ".join(SHELLS))
+    completion.add_argument("shell", choices=SHELLS, metavar="SHELL", help="one of " + ", ".join(SHELLS))
     add_command(commands, "man", "print the manual page, for `man -l -`").examples = ("man | man -l -",)
 
 

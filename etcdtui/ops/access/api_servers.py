@@ -165,7 +165,13 @@ def _grant(args: GrantRoot, context: Context) -> str:
 
 
 class AllowOptions(Options):
-    password = option("Root's password", Kind.SECRET, "only if no host has the key of etcd's CA")
+    password = option(
+        "Root's password",
+        Kind.SECRET,
+        "only if no host has the key of etcd's CA",
+        flag_help="read root's password from the first line of FILE. It is needed only if no host has the "
+        "key of etcd's CA",
+    )
 
 
 ALLOW_API_SERVERS = Action(

@@ -250,14 +250,40 @@ def _first_user(request: Request, name: str) -> Step:
 
 
 class AuthOptions(Options):
-    password = option("Root's password", Kind.SECRET, "root has all permissions", required=True)
-    again = option("Confirm password", Kind.SECRET, "type the password again", required=True)
-    new_user = option("Additional user", Kind.TEXT, "gets a role of the same name; empty: none")
-    new_password = option("Its password", Kind.SECRET, beside="new_user")
-    access = option(
-        "Access", Kind.CHOICE, "applies to the key prefix below", default=ACCESS[0], choices=ACCESS
+    password = option(
+        "Root's password",
+        Kind.SECRET,
+        "root has all permissions",
+        required=True,
+        flag_help="read root's password from the first line of FILE (default: prompt)",
     )
-    prefix = option("Key prefix", Kind.TEXT, "such as /app/; empty for all keys")
+    again = option("Confirm password", Kind.SECRET, "type the password again", required=True)
+    new_user = option(
+        "Additional user",
+        Kind.TEXT,
+        "gets a role of the same name; empty: none",
+        flag_help="also create this user, with a role of the same name (default: only root)",
+    )
+    new_password = option(
+        "Its password",
+        Kind.SECRET,
+        beside="new_user",
+        flag_help="read the password of --new-user from the first line of FILE (default: prompt)",
+    )
+    access = option(
+        "Access",
+        Kind.CHOICE,
+        "applies to the key prefix below",
+        default=ACCESS[0],
+        choices=ACCESS,
+        flag_help="give --new-user this access to --prefix: readwrite, read or write",
+    )
+    prefix = option(
+        "Key prefix",
+        Kind.TEXT,
+        "such as /app/; empty for all keys",
+        flag_help="limit --new-user to the keys with this prefix, such as /app/ (default: all keys)",
+    )
 
 
 AUTH_ENABLE = Action(

@@ -82,6 +82,7 @@ class Field:
     label: str
     kind: Kind
     help: str = ""
+    """A short hint next to the label in the form."""
     required: bool = False
     default: Any = None
     """The default value, or a function that computes it from the request. None for no default."""
@@ -97,6 +98,8 @@ class Field:
     """Whether spaces around the text are part of it, as in the name of a key."""
     offered: Callable[[Provider], bool] | None = None
     """Returns whether the option applies to a provider. None means that it applies to all providers."""
+    flag_help: str = ""
+    """What the flag does, for `--help`. A constant `default` is appended; name any other default here."""
 
 
 class Options:
@@ -141,7 +144,7 @@ def option(label: str, kind: _TextKind, hint: str = "", **details: Any) -> str: 
 @overload
 def option(label: str, kind: Literal[Kind.BOOL], hint: str = "", **details: Any) -> bool: ...
 @overload
-def option(label: str, kind: Literal[Kind.INT], hint: str = "", *, default: int) -> int: ...
+def option(label: str, kind: Literal[Kind.INT], hint: str = "", *, default: int, **details: Any) -> int: ...
 @overload
 def option(label: str, kind: Literal[Kind.INT], hint: str = "", **details: Any) -> int | None: ...
 @overload
@@ -286,7 +289,7 @@ def prompts(action: Action, request: Request, typed: Mapping[str, str] | None = 
             field.kind,
             field.help,
             field.required,
-            typed.get(field.name, _text(field, _resolve(request, field.default))),
+            typed.get(field.name, as_typed(field, _resolve(request, field.default))),
             _resolve(request, field.choices),
         )
         for field in action.fields
@@ -298,7 +301,8 @@ def _resolve(request: Request, value: Any) -> Any:
     return value(request) if callable(value) else value
 
 
-def _text(field: Field, value: Any) -> str:
+def as_typed(field: Field, value: Any) -> str:
+    """Return a field's value as an operator would type it."""
     if field.kind is Kind.BOOL:
         return "yes" if value else "no"
     if value is None:

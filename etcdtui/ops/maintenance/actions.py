@@ -91,12 +91,17 @@ class QuotaOption(Options):
         "Quota in bytes",
         Kind.INT,
         "--quota-backend-bytes of the members, which etcd before 3.6 does not report",
+        flag_help="assume that --quota-backend-bytes is N bytes, because etcd before 3.6 does not report "
+        "it (default: detected)",
     )
 
 
 class SnapshotOption(Options):
     snapshot = option(
-        "Save a snapshot first", Kind.BOOL, "it contains the history, so deleted keys stay restorable"
+        "Save a snapshot first",
+        Kind.BOOL,
+        "it contains the history, so deleted keys stay restorable",
+        flag_help="save a snapshot first. It contains the history, so deleted keys can still be restored",
     )
 
 
@@ -165,17 +170,22 @@ class CompactOptions(SnapshotOption):
         Kind.INT,
         "number of revisions, unless one of the next two options is given",
         default=KEEP,
+        flag_help="keep the last N revisions, unless you give --last or --revision",
     )
     last = option(
         "Or keep writes of the last",
         Kind.DURATION,
         "such as 2h; limited to the time that this console has been running",
+        flag_help="keep the writes of the last TIME, such as 2h. A console or `record` must have watched "
+        "the cluster for that long",
     )
-    revision = option("Or compact to revision", Kind.INT)
+    revision = option("Or compact to revision", Kind.INT, flag_help="delete the history before revision N")
     physical = option(
         "Wait for the physical compaction",
         Kind.BOOL,
         "so that defragmenting right afterwards reclaims all of the space",
+        flag_help="wait until the old revisions are removed from the database, so that a defragmentation "
+        "right afterwards frees all of their space",
     )
 
 
@@ -241,9 +251,14 @@ class DefragOptions(PauseOption):
         Kind.INT,
         "members with less free space are skipped",
         default=MIN_FREE_PERCENT,
+        flag_help="skip members whose database has less than N percent of free space",
     )
     min_free_bytes = option(
-        "Minimum free space (bytes)", Kind.INT, "both conditions must be met", default=MIN_FREE
+        "Minimum free space (bytes)",
+        Kind.INT,
+        "both conditions must be met",
+        default=MIN_FREE,
+        flag_help="skip members whose database has less than N bytes of free space",
     )
 
 
@@ -335,6 +350,7 @@ class DisarmOptions(QuotaOption):
         "one kind, or all",
         default=ALL,
         choices=lambda request: (ALL, *_raised(request)),
+        flag_help="disarm only this kind of alarm, NOSPACE or CORRUPT",
     )
 
 
@@ -422,12 +438,19 @@ def _recurrence_warning(request: Request, row: EndpointRow) -> tuple[Note, ...]:
 
 
 class FreeSpaceOptions(PauseOption, QuotaOption, SnapshotOption):
-    keep = option("Keep the last revisions", Kind.INT, "0 frees most space", default=0)
+    keep = option(
+        "Keep the last revisions",
+        Kind.INT,
+        "0 frees most space",
+        default=0,
+        flag_help="keep the last N revisions; 0 frees the most space",
+    )
     before_alarm = option(
         "Without an alarm",
         Kind.BOOL,
         "compact and defragment before the database reaches its quota",
         in_form=False,
+        flag_help="compact and defragment although there is no NOSPACE alarm yet",
     )
 
 

@@ -146,17 +146,29 @@ class AddOptions(Options):
         Kind.BOOL,
         "skip the learner phase; needed for etcd 3.3 and 3.6.0 to 3.6.3",
         default=lambda request: not members_steps.learners(request.state),
+        flag_help="add the member as a voter at once, without the learner phase. etcd 3.3 and 3.6.0 to "
+        "3.6.3 need this",
     )
-    peer_urls = option("Peer URLs", Kind.TEXT, "only for an etcd that you start yourself")
+    peer_urls = option(
+        "Peer URLs",
+        Kind.TEXT,
+        "only for an etcd that you start yourself",
+        flag_help="only register a member with these peer URLs. You then start its etcd yourself",
+    )
     node = option(
         "Node",
         Kind.CHOICE,
         "a host without a member; empty: the next available one",
         choices=_available_names,
         offered=has_hosts,
+        flag_help="set up the member on this host (default: the profile's next host without a member)",
     )
     name = option(
-        "Name", Kind.TEXT, "member name (--name); empty: derived from the existing members", offered=has_hosts
+        "Name",
+        Kind.TEXT,
+        "member name (--name); empty: derived from the existing members",
+        offered=has_hosts,
+        flag_help="give the member this name (default: derived from the names of the others)",
     )
     ca_key = ca_key_option(offered=has_hosts)
 

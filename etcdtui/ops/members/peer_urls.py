@@ -75,6 +75,7 @@ class PeerUrlOptions(Options):
         default=lambda request: (
             ",".join(request.row.member.peer_urls) if request.row and request.row.member else None
         ),
+        flag_help="the new URLs, separated by commas, such as http://10.0.0.4:2380",
     )
 
 

@@ -327,6 +327,7 @@ class ReplaceOptions(Options):
         Kind.BOOL,
         "replace it although it responds, and disarm a CORRUPT alarm afterwards",
         in_form=False,
+        flag_help="replace a member that responds but has wrong data, and disarm a CORRUPT alarm afterwards",
     )
     ca_key = ca_key_option(offered=has_hosts, in_form=False)
 

@@ -154,12 +154,16 @@ class ScaleOptions(Options):
         "1, 3, 5 or 7; an even number does not tolerate more failures",
         required=True,
         default=lambda request: len(request.state.voters) + 2,
+        flag_help="the number of voters: 1, 3, 5 or 7. An even number tolerates no more failures than the "
+        "odd one below it",
     )
     delete_data = option(
         "Delete the PVCs of removed nodes",
         Kind.BOOL,
         "data left by a removed member prevents a new member from starting on the same volume",
         offered=lambda provider: provider.orchestration is not None,
+        flag_help="in Kubernetes, delete the PVCs of removed members. Their old data keeps a new member "
+        "from starting on the same volume",
     )
     ca_key = ca_key_option(offered=has_hosts, in_form=False)
 

@@ -21,21 +21,56 @@ _MAX_LABEL_NAMES = 1000
 
 
 class PurgeOptions(Options):
-    prefix = option("Prefix", Kind.TEXT, "such as /registry/events/", required=True, is_exact=True)
-    in_namespace = option("Namespaces", Kind.TEXT, "only objects in one of these", is_filter=True)
+    prefix = option(
+        "Prefix",
+        Kind.TEXT,
+        "such as /registry/events/",
+        required=True,
+        is_exact=True,
+        flag_help="delete keys that start with this text, such as /registry/events/",
+    )
+    in_namespace = option(
+        "Namespaces",
+        Kind.TEXT,
+        "only objects in one of these",
+        is_filter=True,
+        flag_help="delete only Kubernetes objects in this namespace; may be repeated",
+    )
     label = option(
-        "Labels", Kind.TEXT, "only objects with all of these, such as app=runner,tier!=db", is_filter=True
+        "Labels",
+        Kind.TEXT,
+        "only objects with all of these, such as app=runner,tier!=db",
+        is_filter=True,
+        flag_help="delete only objects that have all of these labels, such as app=runner,tier!=db",
     )
     older_than = option(
-        "Older than", Kind.DURATION, "only objects above this age, such as 1h30m or 1w", is_filter=True
+        "Older than",
+        Kind.DURATION,
+        "only objects above this age, such as 1h30m or 1w",
+        is_filter=True,
+        flag_help="delete only objects that were created more than TIME ago, such as 1h30m or 1w",
     )
     writer = option(
-        "Writers", Kind.TEXT, "only objects with one of these managers in managedFields", is_filter=True
+        "Writers",
+        Kind.TEXT,
+        "only objects with one of these managers in managedFields",
+        is_filter=True,
+        flag_help="delete only objects that have this manager in their managedFields; may be repeated",
     )
     only = option(
-        "Only", Kind.TEXT, "keys that match one of these patterns, or have it between slashes", is_filter=True
+        "Only",
+        Kind.TEXT,
+        "keys that match one of these patterns, or have it between slashes",
+        is_filter=True,
+        flag_help="delete only keys that match this pattern, or have it between slashes; may be repeated",
     )
-    except_ = option("Except", Kind.TEXT, "keep keys that match one of these patterns", is_filter=True)
+    except_ = option(
+        "Except",
+        Kind.TEXT,
+        "keep keys that match one of these patterns",
+        is_filter=True,
+        flag_help="keep keys that match this pattern; may be repeated",
+    )
 
 
 class Filters:

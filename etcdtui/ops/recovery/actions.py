@@ -215,11 +215,27 @@ RESTART_WATCHERS = task("restart all clients with watches: revisions may repeat"
 
 class RestoreOptions(Options):
     snapshot = option(
-        "Snapshot", Kind.PATH, "a local file, or a URL in object storage", required=True, default=newest
+        "Snapshot",
+        Kind.PATH,
+        "a local file, or a URL in object storage",
+        required=True,
+        default=newest,
+        flag_help="the snapshot: a local file, or an address in object storage such as "
+        "s3://bucket/prod/NAME.db",
     )
-    identity = option("Secret key", Kind.PATH, "file with the key of an encrypted snapshot")
+    identity = option(
+        "Secret key",
+        Kind.PATH,
+        "file with the key of an encrypted snapshot",
+        flag_help="decrypt the snapshot with the secret key in FILE",
+    )
     revision_bump = option(
-        "Revision bump", Kind.INT, "where the restore tool supports it; 0: none", default=REVISION_BUMP
+        "Revision bump",
+        Kind.INT,
+        "where the restore tool supports it; 0: none",
+        default=REVISION_BUMP,
+        flag_help="raise the revision by N, so that clients with watches notice the restore and read "
+        "their keys again. 0 turns this off. etcd before 3.5.10 may not support it",
     )
 
 
@@ -512,7 +528,14 @@ def scale_back_tasks(state: ClusterState) -> Iterator[Note]:
 
 
 class RecoverOptions(Options):
-    node = option("Node", Kind.CHOICE, "the node with the newest data", default=best, choices=survivors)
+    node = option(
+        "Node",
+        Kind.CHOICE,
+        "the node with the newest data",
+        default=best,
+        choices=survivors,
+        flag_help="rebuild the cluster from the data of this node (default: the node with the newest data)",
+    )
     directory = directory_option(
         "where the database is saved; in Kubernetes only",
         offered=lambda provider: provider.orchestration is not None,

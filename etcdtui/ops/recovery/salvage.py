@@ -209,7 +209,12 @@ def _second_plan(plan: Plan) -> Remedy | None:
 
 
 class SalvageOptions(DirectoryOption):
-    only = option("Only this node", Kind.BOOL, "use its data even if another node has better data")
+    only = option(
+        "Only this node",
+        Kind.BOOL,
+        "use its data even if another node has better data",
+        flag_help="use the data of NODE even if another node has better data",
+    )
 
 
 SALVAGE = Action(

@@ -76,7 +76,15 @@ def directory_option(hint: str, **details: object) -> str:
     def proposal(request: Request) -> str:
         return str(snapshots.directory_for(request.state.name))
 
-    return option("Snapshot directory", Kind.PATH, hint, default=proposal, **details)
+    return option(
+        "Snapshot directory",
+        Kind.PATH,
+        hint,
+        default=proposal,
+        flag_help="save the recovered database as a snapshot in this directory (default: the cluster's "
+        "folder in ~/.local/share/etcdtui/snapshots)",
+        **details,
+    )
 
 
 class DirectoryOption(Options):

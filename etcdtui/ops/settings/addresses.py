@@ -393,7 +393,13 @@ def _check_newest(args: CheckNewestData, context: Context) -> str:
 
 
 class AddressOptions(CaKeyOption):
-    addresses = option("Addresses", Kind.TEXT, "NODE=ADDRESS, such as n2=10.0.1.12", required=True)
+    addresses = option(
+        "Addresses",
+        Kind.TEXT,
+        "NODE=ADDRESS, such as n2=10.0.1.12",
+        required=True,
+        flag_help="the nodes and their new addresses, such as n2=10.0.1.12",
+    )
 
 
 CHANGE_ADDRESS = Action(

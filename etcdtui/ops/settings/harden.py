@@ -130,8 +130,18 @@ def plan_harden(request: Request) -> Plan:
 
 
 class HardenOptions(Options):
-    restart = option("Allow restarts", Kind.BOOL, "restart static pods and manually started processes")
-    undo = option("Undo", Kind.BOOL, "list all members again, and set the initial state to new")
+    restart = option(
+        "Allow restarts",
+        Kind.BOOL,
+        "restart static pods and manually started processes",
+        flag_help="also harden static pods and manually started processes, which restarts them",
+    )
+    undo = option(
+        "Undo",
+        Kind.BOOL,
+        "list all members again, and set the initial state to new",
+        flag_help="revert the hardening: list all members again, and set the initial cluster state to new",
+    )
 
 
 HARDEN = Action(

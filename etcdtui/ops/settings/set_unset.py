@@ -325,7 +325,13 @@ def _write_profile(args: UpdateProfile, context: Context) -> str:
 
 
 class SetOptions(Options):
-    settings = option("Settings", Kind.TEXT, "NAME=VALUE, such as quota-backend-bytes=8GiB", required=True)
+    settings = option(
+        "Settings",
+        Kind.TEXT,
+        "NAME=VALUE, such as quota-backend-bytes=8GiB",
+        required=True,
+        flag_help="the settings to change, such as quota-backend-bytes=8GiB",
+    )
 
 
 SET = Action(
@@ -341,7 +347,13 @@ SET = Action(
 
 
 class UnsetOptions(Options):
-    names = option("Settings", Kind.TEXT, "names, such as snapshot-count", required=True)
+    names = option(
+        "Settings",
+        Kind.TEXT,
+        "names, such as snapshot-count",
+        required=True,
+        flag_help="the settings to remove, such as snapshot-count",
+    )
 
 
 UNSET = Action(

@@ -48,7 +48,7 @@ def help_texts(parser: argparse.ArgumentParser) -> Iterator[str]:
 
 def test_acronyms_and_names_keep_their_case_in_all_help_texts() -> None:
     texts = set(help_texts(build_parser()))
-    assert any(text.startswith("CA key") for text in texts)
+    assert any("this CA key" in text for text in texts)
     names = "kubernetes|helm|bitnami|patroni|prometheus|Etcd(ctl|utl|tui)?|Kubeadm|Systemd"
     wrong = re.compile(rf"(?<![\w./-])((?!gRPC)[a-z][A-Z]+|{names})(?![\w./-])")
     assert not [text for text in texts if wrong.search(text)]
@@ -80,6 +80,17 @@ def test_help_flag_and_help_command_print_the_same(capsys: pytest.CaptureFixture
     with pytest.raises(SystemExit):
         main(["help", "scale"])
     assert capsys.readouterr().out == text
+
+
+def test_own_options_come_first_as_sentences_with_defaults(commands, monkeypatch):
+    monkeypatch.setenv("COLUMNS", "400")
+    text = commands["restore"].format_help()
+    flags = re.findall(r"^  (?:-\w, )?(--[\w-]+)", text, re.M)
+    assert flags[:3] == ["--identity", "--revision-bump", "--yes"] and flags.index("--ssh") < flags.index(
+        "--help"
+    )
+    assert re.search(r"--revision-bump N +Raise the revision by N, .*\(default: 1000000000\)\.\n", text)
+    assert "(default: 5s)." in commands["defrag"].format_help()
 
 
 @pytest.mark.parametrize(
