@@ -16,6 +16,7 @@ from etcdtui.model.findings import (
     certificates,
     consistency,
     data_loss,
+    lost_nodes,
     metrics,
     mounts,
     settings,
@@ -59,7 +60,7 @@ def _relate(state: ClusterState, results: Iterable[Finding]) -> tuple[Finding, .
     linked = link_causes(mounts.subordinate(state, dict.fromkeys(_without_planned(state, results))))
     if state.data_loss is not None:
         return tuple(data_loss.subordinate(linked))
-    linked = certificates.link_kubeadm_expiry(state, tuple(statefulset.subordinate(linked)))
+    linked = certificates.link_kubeadm_expiry(state, lost_nodes.subordinate(statefulset.subordinate(linked)))
     silent = {row.key for row in state.rows if not row.reading.answered}
     down = (finding for finding in linked if finding.check == "members" and finding.row in silent)
     broken = {finding.row: finding.follows for finding in down if finding.follows not in ("", "members")}

@@ -160,6 +160,7 @@ class Code(StrEnum):
     PROCESS_NOT_RESPONDING = "process-not-responding", "drift"
     MEMBER_WITHOUT_NODE = "member-without-node", "drift"
     STATEFULSET_DELETED = "statefulset-deleted", "drift"
+    POD_NODE_LOST = "pod-node-lost", "drift"
     POD_NOT_JOINED = "pod-not-joined", "drift"
     POD_WITHOUT_MEMBER = "pod-without-member", "drift"
     POD_FAILING = "pod-failing", "drift"

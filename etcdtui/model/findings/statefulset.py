@@ -11,8 +11,9 @@ from itertools import takewhile
 from etcdtui.model.cluster import ClusterState, RunState, State
 from etcdtui.model.findings.base import critical, not_checked, observing, ok, problem, run, warning
 from etcdtui.model.findings.codes import Code
+from etcdtui.model.findings.lost_nodes import lost_nodes
 from etcdtui.model.health import Finding, Remedy, Step
-from etcdtui.model.kubernetes.statefulset import HALTED, IMAGE_PULL_ERRORS, StatefulSet
+from etcdtui.model.kubernetes.statefulset import HALTED, IMAGE_PULL_ERRORS, KUBELET_WAIT, StatefulSet
 from etcdtui.model.state.events import Severity
 from etcdtui.model.state.quorum import is_healthy_voter, quorum_of, quorum_status
 from etcdtui.model.text import duration, name_list, plural, sanitize
@@ -22,8 +23,6 @@ from etcdtui.suggestions import Command
 CHECK = "drift"
 CRASH_LOOP_RESTARTS = 3
 """Restart count from which a failed container is treated as crash looping."""
-KUBELET_WAIT = 60.0
-"""Extra seconds after a pod's grace period for a busy kubelet to report that the pod has terminated."""
 DATA_LOST_MESSAGES = (
     "has already been bootstrapped",
     "Was the raft log corrupted, truncated, or lost?",
@@ -56,6 +55,7 @@ def drift(workloads: Sequence[StatefulSet], state: ClusterState, now: float) -> 
             continue
         findings += (
             *(not_checked(CHECK, reason) for reason in workload.unread),
+            *lost_nodes(workload, state),
             *_scaled_down(workload, state),
             *(_membership(workload, state) if state.members_known else ()),
             *_crash_loops(workload, state),
@@ -188,11 +188,11 @@ def _stuck_pods(workload: StatefulSet, now: float) -> Iterator[Finding]:
     for name, pod in workload.pods.items():
         summary, report = sanitize(pod.summary, 160), partial(_of_pod, Code.POD_NOT_STARTING, name)
         if pod.deleted_at is not None:
-            if now - pod.deleted_at > KUBELET_WAIT:
+            if now - pod.deleted_at > KUBELET_WAIT and not pod.node_problem:
                 machine = sanitize(pod.machine or "its machine", 80)
                 text = f"{name} should have terminated {duration(now - pod.deleted_at)} ago on {machine}"
-                advice = "kill the pod once you are sure that machine is off"
-                yield _of_pod(Code.POD_NOT_TERMINATING, name, f"{text}: {advice}", "kill-node")
+                advice = "check the pod's finalizers, and the kubelet's log"
+                yield _of_pod(Code.POD_NOT_TERMINATING, name, f"{text}: {advice}")
         elif pod.waiting_reason == "Unschedulable":
             yield report(f"{name} is {summary}: free up or add the resources it requests")
         elif pod.waiting_reason in IMAGE_PULL_ERRORS:

@@ -14,6 +14,8 @@ HALTED_SUFFIX = "::halted-by-etcdtui"
 """Makes a pod's image name invalid, so that the kubelet cannot run its container."""
 HALTED = "Halted"
 """The `PodState.waiting_reason` of such a pod."""
+KUBELET_WAIT = 60.0
+"""Extra seconds after a pod's grace period for a busy kubelet to report that the pod has terminated."""
 
 
 class PodState(NamedTuple):
@@ -31,6 +33,8 @@ class PodState(NamedTuple):
     deleted_at: float | None
     """The end of the grace period of a terminating pod."""
     was_oom_killed: bool = False
+    node_problem: str = ""
+    """Set if the pod's Kubernetes node is not Ready. The pod's state is then unknown: etcd may still run."""
 
 
 class Claim(NamedTuple):

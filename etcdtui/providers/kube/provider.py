@@ -43,7 +43,7 @@ from etcdtui.providers.kube.siblings import (
 )
 from etcdtui.providers.kube.statefulset.node_lock import Lease
 from etcdtui.providers.kube.statefulset.observe.facts import collect_facts, pod_readiness
-from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState
+from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState, node_problem_of
 from etcdtui.providers.kube.statefulset.pods.budgets import Budgets
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.settings.password_secret import (
@@ -133,6 +133,8 @@ class PodLogs(KubeProviderBase):
     ) -> Iterator[str]:
         owner = self._owner_of(node)
         reader = owner.reader()
+        if problem := node_problem_of(owner.state().pods.get(node, {})):
+            raise NodeError(f"{node}: {problem}")
         query = {"container": owner.state().etcd.container, **query}
         try:
             for line in reader.api.lines(f"{reader.core}/pods/{node}/log", query, timeout, stop):

@@ -18,6 +18,7 @@ from etcdtui.model.unknown import Unknown, attempt, split
 from etcdtui.model.untrusted import read_json
 from etcdtui.providers.kube.connection.api import Api, ApiError, ApiForbidden, Json
 from etcdtui.providers.kube.statefulset.bitnami.scripts import Files
+from etcdtui.providers.kube.statefulset.observe.lost_pods import machine_to_check, with_node_state
 from etcdtui.providers.kube.statefulset.observe.resources import matches, port_in
 from etcdtui.providers.kube.statefulset.observe.scaled_away import ScaledAway
 from etcdtui.providers.kube.statefulset.observe.spec import EtcdSet, read_set
@@ -102,6 +103,8 @@ class _Related(NamedTuple):
     """Has no pods, and all budgets of the namespace."""
     scripts: Files
     """The contents of the ConfigMaps with scripts that the pods run."""
+    machines: Mapping[str, Json | Unknown]
+    """The Nodes of the pods that are not ready."""
 
 
 class StatefulSetReader:
@@ -186,7 +189,7 @@ class StatefulSetReader:
         if related is None or related.basis != (data, pods) or self._is_outdated(related, etcd, pods):
             self._related = related = self._read_related(etcd, (data, pods))
             etcd = self._parse(data, related)
-        extra = related.state
+        extra, pods = related.state, {name: with_node_state(p, related.machines) for name, p in pods.items()}
         labels = [pod["metadata"].get("labels") or {} for pod in pods.values()] or [etcd.labels]
         budgets = extra.budgets and tuple(budget for budget in extra.budgets if _covers(budget, labels))
         ending = f"StatefulSet {sanitize(etcd.name)} is being deleted" if etcd.deleted else ""
@@ -266,7 +269,12 @@ class StatefulSetReader:
             bool(config_map.get("immutable")),
             next(iter(unread.values()), None),
         )
-        return _Related(started_at, basis, state, scripts)
+        machines = set(filter(None, map(machine_to_check, basis[1].values())))
+        return _Related(started_at, basis, state, scripts, {name: self.read_node(name) for name in machines})
+
+    def read_node(self, name: str) -> Json | Unknown:
+        """Fetch a Node. Empty if it does not exist. A Role cannot grant this, so it is often unknown."""
+        return attempt(lambda: self.api.find(f"/api/v1/nodes/{name}") or {})
 
 
 def _by_name(listed: Mapping[str, Any]) -> dict[str, Json]:

@@ -24,6 +24,8 @@ MEMBERS = "etcdtui-members"
 """Key in a pod's configuration file that lists all members after `initial-cluster` has been reduced to the
 pod's own member. etcd ignores this key.
 """
+NODE_LOST = "NodeLost"
+"""The status reason that the reader gives a pod whose Kubernetes node is not Ready."""
 _NOT_READ = Unknown("not read yet")
 
 
@@ -34,6 +36,12 @@ def pod_state(pod: Json, container: str) -> PodState:
     container_status = _container_status(pod, container)
     restarts = container_status.get("restartCount", 0)
     last = _exit_reason((container_status.get("lastState") or {}).get("terminated"))
+    if problem := node_problem_of(pod):
+        deleted_at, machine = timestamp_of(pod["metadata"].get("deletionTimestamp")), pod["spec"]["nodeName"]
+        return PodState(
+            RunState.UNKNOWN, problem, NODE_LOST, False, restarts, last, "", machine, deleted_at,
+            node_problem=problem,
+        )  # fmt: skip
     current = container_status.get("state") or {}
     state, summary = _container_state(current, phase, status)
     if state is RunState.FAILED:
@@ -51,6 +59,12 @@ def pod_state(pod: Json, container: str) -> PodState:
     ended = current.get("terminated") or (container_status.get("lastState") or {}).get("terminated") or {}
     waiting, is_oom = HALTED if is_halted else waiting, ended.get("reason") == "OOMKilled"
     return PodState(state, summary, phase, ready, restarts, last, waiting, machine, deleted_at, is_oom)
+
+
+def node_problem_of(pod: Json) -> str:
+    """Return `PodState.node_problem`."""
+    status = pod.get("status") or {}
+    return str(status.get("message") or NODE_LOST) if status.get("reason") == NODE_LOST else ""
 
 
 def is_ready(pod: Json) -> bool:
@@ -279,6 +293,7 @@ class StatefulSetState:
             detail=self._detail(name, pod, state),
             run=run_of(pod, self.etcd.container),
             restarts=state.restarts,
+            unreachable=bool(state.node_problem),
             last_end=state.last_exit,
             was_oom_killed=state.was_oom_killed,
             memory_limit=_memory_limit(pod, self.etcd.container),
@@ -304,7 +319,7 @@ class StatefulSetState:
             parts.append(f"{plural(state.restarts, 'restart')}{last}")
         if age := _age(pod):
             parts.append(f"{age} old")
-        if state.machine:
+        if state.machine and not state.node_problem:
             parts.append(f"on {state.machine}")
         if pvc := self._pvc_summary(name):
             parts.append(f"PVC {pvc}")
@@ -378,7 +393,7 @@ class StatefulSetState:
 def _brief(state: PodState) -> str:
     """Return a short pod status, e.g. ``ready``, ``terminating`` or ``CrashLoopBackOff ↻3``."""
     word = state.waiting_reason or state.phase
-    if state.deleted_at:
+    if state.deleted_at and not state.node_problem:
         word = "terminating"
     elif word == "Running" and state.run_state is RunState.RUNNING:
         word = "ready" if state.ready else "not ready"

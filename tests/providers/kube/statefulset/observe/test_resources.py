@@ -304,7 +304,7 @@ def test_unschedulable_and_stuck_terminating_pods_are_reported() -> None:
     (only,) = drift(state, shot, now=ended + 30)
     assert only.message.startswith("etcd-1 is Pending ")
     _, hung = drift(state, shot, now=ended + 600)
-    assert hung.message.startswith("etcd-2 should have terminated 10m00s ago") and hung.remedy == "kill-node"
+    assert hung.message.startswith("etcd-2 should have terminated 10m00s ago") and not hung.remedy
 
 
 def test_pod_status_has_a_short_form_for_the_table() -> None:
