@@ -137,16 +137,20 @@ class TcpServer(socketserver.ThreadingTCPServer):
     allow_reuse_address = daemon_threads = True
 
 
+def start(api: Api, address: str) -> None:
+    """Serve in threads that end with the process."""
+    for path, store in (("/api/v1/services", services), ("/api/v1/endpoints", endpoints)):
+        threading.Thread(target=api.follow, args=(path, store, lock), daemon=True).start()
+    for server in (TcpServer((address, 53), Tcp), UdpServer((address, 53), Udp)):
+        threading.Thread(target=server.serve_forever, kwargs={"poll_interval": 3600}, daemon=True).start()
+
+
 def main() -> None:
     parser = argparse.ArgumentParser()
     settings.add_flags(parser)
     s = settings.from_args(parser.parse_args())
-    api = Api(s)
-    for path, store in (("/api/v1/services", services), ("/api/v1/endpoints", endpoints)):
-        threading.Thread(target=api.follow, args=(path, store, lock), daemon=True).start()
-    tcp = TcpServer((s.node_ip, 53), Tcp)
-    threading.Thread(target=tcp.serve_forever, kwargs={"poll_interval": 3600}, daemon=True).start()
-    UdpServer((s.node_ip, 53), Udp).serve_forever(poll_interval=3600)
+    start(Api(s), s.node_ip)
+    threading.Event().wait()
 
 
 if __name__ == "__main__":

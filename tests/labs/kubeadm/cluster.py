@@ -109,9 +109,15 @@ class Kubeadm:
         node.write(
             "/etc/systemd/system/kubelet.service.d/lab.conf", f"[Service]\nExecStart=\nExecStart={start}\n"
         )
-        node.write(CONFIG, yaml.safe_dump_all([self.configuration(), kubelet.CONFIG]))
+        node.write(CONFIG, yaml.safe_dump_all([self.configuration(), self.kubelet_configuration()]))
         node.run("sh", "-ec", "systemctl enable -q containerd kubelet; systemctl start containerd")
+        self._import_images(node)
+
+    def _import_images(self, node: Machine) -> None:
         node.run("ctr", "-n", "k8s.io", "images", "import", IMAGES, timeout=300)
+
+    def kubelet_configuration(self) -> dict[str, object]:
+        return kubelet.CONFIG
 
     def configuration(self, **more: object) -> dict[str, object]:
         return {

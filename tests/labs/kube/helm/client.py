@@ -23,12 +23,12 @@ def _encode(text):
 class ServiceClient:
     """Writes through etcd's HTTP API, and records the acknowledged keys."""
 
-    def __init__(self, namespace, service, password):
+    def __init__(self, namespace, service, password, api=None):
         self.acknowledged = set()
         self.ready_counts = []
         """The number of ready pods before each write of the latest `writing` block."""
         self._path = f"/api/v1/namespaces/{namespace}/endpoints/{service}"
-        self._api = Api(settings.from_environment())
+        self._api = api or Api(settings.from_environment())
         self._password = password
         self._tokens = {}
 
