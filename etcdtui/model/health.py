@@ -110,6 +110,8 @@ class Finding:
     """The manual fix of a member that has to be started afterwards, without that start."""
     refused: tuple[str, ...] = ()
     """The actions of `refusals`."""
+    waits_for: str = ""
+    """`check` of the finding whose fix has to come first. That finding is listed before this one."""
     proof: str = ""
     """The fact that confirms the cause, if the message is not that fact itself."""
     verify: Step = ""
@@ -158,6 +160,8 @@ class HealthReport:
     """Time of the run, in Unix seconds."""
     links: tuple[Link, ...] = ()
     """The matrix of the members. Only a diagnosis has it."""
+    changed_at: float = 0.0
+    """Unix time of the last reboot or edit of a binary, settings or TLS file. Only a diagnosis has it."""
 
     @property
     def healthy(self) -> bool:

@@ -131,7 +131,7 @@ class Session:
         self._data = DataLossWatcher(
             self.tasks, self.provider, self.reader, self._know_loss, self._data_check_failed
         )
-        self.diagnosis = DiagnosisService(self, self._poller)
+        self.diagnosis = DiagnosisService(self, self._poller, lambda: self._plans_dir)
 
     @classmethod
     def of(

@@ -95,7 +95,7 @@ def _save(args: argparse.Namespace, config: Config, session: Session, *, has_bar
             raise GuardRefused(f"{sanitize(state.name)}: {loss.sentence()}", hint)
         if not loss.keeper:
             session.accept_data()
-    row = save_snapshot.source(state)
+    row = save_snapshot.source(state, args.member)
     file = Path(args.file).expanduser().absolute() if args.file else None
     location = file.parent if file else args.to or args.directory or settings.to or directory_for(profile)
     api = session.reader(row.endpoint)

@@ -279,6 +279,7 @@ def _snapshots(commands: Subparsers) -> None:
         metavar="ADDRESS",
         help="upload into this folder, such as s3://bucket/prod/; gs:// and az:// work too",
     )
+    save.add_argument("--member", metavar="NAME", default="", help="save the data of this member")
     save.add_argument("--recipient", metavar="KEY", help="encrypt for this age or SSH public key")
     save.add_argument(
         "--accept-data-loss", action="store_true", help="save even if the cluster has lost its data"

@@ -116,6 +116,7 @@ def _voter_count(state: ClusterState) -> Iterator[Finding]:
             Code.EVEN_VOTERS,
             f"{voters} is even: it tolerates no more failures than {voters - 1} would",
             manual="add or remove one voter",
+            follows="" if all(member.started or member.is_learner for member in state.members) else "members",
         )
     else:
         yield _ok("number of voters", plural(voters, "voter"))

@@ -96,8 +96,11 @@ def _quorum_lost(state: ClusterState, message: str) -> Finding:
         return critical(Code.QUORUM_LOST, message)
     started = [row for row in silent if row.member is None or row.member.started]
     cause = f"etcd rejects writes until enough of {names(silent)} respond again."
-    if len(started) < len(silent):
-        cause += " A voter that was added but never started counts too, and removing it needs a quorum."
+    for member in (row.member for row in silent if row.member and row not in started):
+        cause += (
+            f" {member.hex_id} ({sanitize(', '.join(member.peer_urls), 120)}) was added but never started."
+            " It counts as a voter, and removing it needs a quorum."
+        )
     if unseen := [row for row in started if row.node is not None and row.node.run_state is RunState.UNKNOWN]:
         cause += (
             f" Recover the quorum only if etcd is lost for good on {names(unseen)}, which was not checked."

@@ -8,11 +8,12 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import replace
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Route
-from etcdtui.model.findings.base import critical, names, not_checked, observing, ok, warning
+from etcdtui.model.findings.base import critical, names, not_checked, observing, ok, run, warning
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.state.events import Severity
 from etcdtui.model.text import name_list, plural, sanitize
+from etcdtui.suggestions import Command, is_plain_word
 
 APPLY_LAG_CRITICAL = 5000
 """Committed but unapplied entries at which etcd rejects writes (`maxGapBetweenApplyAndCommitIndex`)."""
@@ -101,17 +102,27 @@ def revisions(state: ClusterState) -> Iterator[Finding]:
         if state.behind_proxy or any(row.reading.route is Route.HIDDEN for row in state.rows):
             yield not_checked("data", "members that cannot be reached directly cannot be compared")
         return
-    for behind in dict.fromkeys(gap.behind for gap in state.revision_gaps):
-        gaps = [gap for gap in state.revision_gaps if gap.behind == behind]
-        others = sanitize(name_list(state.label(gap.ahead) for gap in gaps), 200)
-        text = (
-            f"{sanitize(state.label(behind), 60)} has lost writes: its revision is {gaps[0].revision}, "
-            f"but {gaps[0].expected} on {others} at the same raft index"
-        )
-        ahead = {gap.ahead for gap in gaps}
-        majority = sum(voter.member_id in ahead for voter in state.voters) * 2 > len(state.voters)
-        named = map(state.label, (behind, *sorted(ahead)))
-        yield _diverged(Code.REVISION_GAP, text, named, state.row_of_member(behind) if majority else None)
+    by_member = {
+        gap.behind: gap for gap in sorted(state.revision_gaps, key=lambda g: g.expected - g.revision)
+    }
+    newest = sorted({gap.ahead for gap in state.revision_gaps} - by_member.keys())
+    others = sanitize(name_list(map(state.label, newest)), 200)
+    text = "; ".join(
+        f"{sanitize(state.label(behind), 60)} has lost writes: its revision is {gap.revision}, "
+        f"but {gap.expected} on {others} at the same raft index"
+        for behind, gap in sorted(by_member.items(), key=lambda item: state.label(item[0]))
+    )
+    named = [state.label(member) for member in (*by_member, *newest)]
+    row = state.row_of_member(next(iter(by_member)))
+    if row is None or sum(voter.member_id in newest for voter in state.voters) * 2 <= len(state.voters):
+        keeper = state.label(newest[0]) if newest else ""
+        yield _diverged(state, Code.REVISION_GAP, text, named, None, keeper)
+    elif len(by_member) > 1:
+        # A new member copies the leader's data, so a replacement requires that all other members agree.
+        remove = Remedy("remove-member", row.key)
+        yield critical(Code.REVISION_GAP, text, remove, about=named, manual=replace_manually(row))
+    else:
+        yield _diverged(state, Code.REVISION_GAP, text, named, row)
 
 
 @observing
@@ -129,9 +140,21 @@ def compare_hashes(state: ClusterState, revision: int, hashes: Mapping[str, int]
     if count * 2 <= len(hashes) or not odd:
         members = sanitize(name_list(hashes), 200)
         text = f"the data of {members} differs at revision {revision}: no majority agrees"
-        return _diverged(Code.HASH_MISMATCH, text, hashes, None)
+        return _diverged(state, Code.HASH_MISMATCH, text, hashes, None)
     text = f"{names(odd)} has different data than the majority at revision {revision}"
-    return _diverged(Code.HASH_MISMATCH, text, (row.name for row in odd), odd[0])
+    return _diverged(state, Code.HASH_MISMATCH, text, (row.name for row in odd), odd[0])
+
+
+@observing
+def with_hashes_of_others(
+    state: ClusterState, finding: Finding, revision: int, hashes: Mapping[str, int]
+) -> Finding:
+    """Withdraw the replacement of a member that has lost writes, if the others differ among themselves."""
+    if finding.code is not Code.REVISION_GAP or len(set(hashes.values())) < 2:
+        return finding
+    others = sanitize(name_list(hashes), 200)
+    text = f"{finding.message}; the data of {others} differs too, at revision {revision}"
+    return _diverged(state, finding.code, text, finding.members, None)
 
 
 def add_hashes(findings: list[Finding], hashes: Finding, *, is_requested: bool) -> list[Finding]:
@@ -142,12 +165,35 @@ def add_hashes(findings: list[Finding], hashes: Finding, *, is_requested: bool) 
     return [*(replace(f.caused_by("data"), row="") if f in alarms else f for f in findings), hashes]
 
 
-def _diverged(code: Code, message: str, about: Iterable[str], row: EndpointRow | None) -> Finding:
-    """Return a finding about diverged data. `row` is the member to replace; None if no majority agrees."""
-    if row is None:
-        manual = "save a snapshot from each member, decide which member has the right data, and restore it"
-        return critical(code, message, about=about, manual=manual)
-    return critical(code, message, replace_diverged(row), about=about, manual=replace_manually(row))
+def _diverged(
+    state: ClusterState,
+    code: Code,
+    message: str,
+    about: Iterable[str],
+    row: EndpointRow | None,
+    newest: str = "",
+) -> Finding:
+    """Return a finding about diverged data.
+
+    Args:
+        row: the member to replace; None if no majority agrees.
+        newest: the member with the highest revision, if that is known.
+    """
+    if row is not None:
+        return critical(code, message, replace_diverged(row), about=about, manual=replace_manually(row))
+    name = newest if is_plain_word(newest) else "NAME"
+    save = Command("snapshot save", flags=(f"--member={name}", f"--file={name}.db"))
+    restore = Command("restore", (f"{name}.db",), (f"--override={state.name}",))
+    choice = f"To keep the data of {name}, which has the most writes," if name == newest else "Then"
+    return critical(
+        code,
+        message,
+        about=about,
+        cause="No majority has the same data, so replacing one member cannot repair it. "
+        "Clients get different answers.",
+        manual=(run(f"stop the writers, and decide which member has the right data. {choice} run", save),
+                run("then run", restore)),
+    )  # fmt: skip
 
 
 def replace_diverged(row: EndpointRow) -> Remedy:

@@ -102,6 +102,8 @@ def withhold_unsafe(state: ClusterState, findings: Iterable[Finding]) -> tuple[F
         is_explained = any(mounts.is_cut_off(state, row) for row in state.rows if row.activity is None)
         if check is _disks_are_mounted and is_explained and not safe:
             return finding.caused_by(mounts.CHECK)
-        return replace(finding.offering(*safe), manual=(instead,) if instead else finding.manual)
+        needs_quorum = check is _others_have_a_copy and not safe and not quorum_status(state).has_quorum
+        manual, waits_for = (instead,) if instead else finding.manual, "quorum" if needs_quorum else ""
+        return replace(finding.offering(*safe), manual=manual, waits_for=waits_for)
 
     return tuple(map(gate, findings))

@@ -227,10 +227,16 @@ def rule_of(finding: Finding) -> Rule | None:
 
 
 def ranked(findings: Iterable[Finding]) -> tuple[Finding, ...]:
-    """Return the problems, the most urgent first, with consequences right after their cause."""
+    """Return the problems, the most urgent first, with consequences right after their cause.
+
+    A problem whose fix has to wait for another fix comes after that one.
+    """
     wrong = [finding for finding in findings if finding.is_problem]
     wrong.sort(key=lambda f: (_SEVERITIES.index(f.severity), _ORDER.get(f.check, len(RULES))))
-    causes = [finding for finding in wrong if not finding.follows]
+    roots, causes = [finding for finding in wrong if not finding.follows], list[Finding]()
+    while roots:
+        awaited = (n for n, own in enumerate(roots) if own.check == roots[0].waits_for and not own.waits_for)
+        causes.append(roots.pop(next(awaited, 0)))
     for finding in wrong:
         if finding.follows:
             same = [n for n, cause in enumerate(causes) if finding.follows in (cause.check, cause.follows)]
@@ -240,13 +246,16 @@ def ranked(findings: Iterable[Finding]) -> tuple[Finding, ...]:
 
 
 def condensed(findings: Iterable[Finding]) -> Iterator[Finding]:
-    """Keep one line for each check among the consequences of a root cause, and count the others."""
+    """Keep one line for a consequence that several members share. A different fault keeps its own line."""
     groups: dict[object, list[Finding]] = {}
     for finding in findings:
-        groups.setdefault((finding.root, finding.check) if finding.root else finding, []).append(finding)
+        kind = (finding.root, finding.check, finding.code, finding.terms)
+        groups.setdefault(kind if finding.root else finding, []).append(finding)
     for first, *others in groups.values():
-        count = f" (and {len(others)} more)" if others else ""
-        yield replace(first, message=sanitize(first.message, 160) + count) if first.root else first
+        more = dict.fromkeys(name for own in others for name in own.members if name not in first.members)
+        rest = f"likewise {sanitize(', '.join(more), 200)}" if more else f"and {len(others)} more"
+        message = sanitize(first.message, 160) + (f" ({rest})" if others else "")
+        yield replace(first, message=message) if first.root else first
 
 
 def link_causes(findings: Iterable[Finding]) -> tuple[Finding, ...]:

@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from etcdtui.debug_log import suppress
-from etcdtui.errors import EtcdError, EtcdtuiError, NotPermitted, ProviderError
+from etcdtui.errors import EtcdError, EtcdtuiError, NotPermitted, ProviderError, UsageError
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.values import prefix_range
 from etcdtui.model.cluster import ClusterState, EndpointRow, EndpointStatus, State
@@ -19,7 +19,7 @@ from etcdtui.model.distributions import BOOTSTRAP_PREFIX
 from etcdtui.model.releases.versions import may_have_v2_api
 from etcdtui.model.state.quorum import is_healthy_voter, quorum_status
 from etcdtui.model.state.space import time_for
-from etcdtui.model.text import describe_v2_keys, plural, sanitize
+from etcdtui.model.text import describe_v2_keys, name_list, plural, sanitize
 from etcdtui.ops.backups import encryption, snapshots
 from etcdtui.ops.backups.snapshots import Origin, SnapshotError, SnapshotStatus
 from etcdtui.ops.backups.store import SnapshotStore
@@ -30,18 +30,28 @@ _CLOCK_TIMEOUT = 2.0
 _V2_TIMEOUT = 5.0
 
 
-def source(state: ClusterState) -> EndpointRow:
+def source(state: ClusterState, member: str = "") -> EndpointRow:
     """Return the voter to save from: a healthy follower, else the leader, else the one with the newest data.
 
-    Raises ProviderError if no voter answers.
+    A member that has lost writes comes last. Raises ProviderError if no voter answers.
+
+    Args:
+        member: the only member to consider; empty for all.
     """
     answering = [row for row in state.voters if row.reading.answered]
     if not answering:
         raise ProviderError(f"{sanitize(state.name)}: no voter answers, so no snapshot can be saved")
+    if member:
+        if (chosen := state.find(member)) is None or chosen not in answering:
+            hint = f"choose one of {name_list(row.name for row in answering)}"
+            raise UsageError(f"{sanitize(member, 60)} is not a voter that answers", sanitize(hint))
+        return chosen
 
-    def rank(row: EndpointRow) -> tuple[bool, int, bool, str]:
+    def rank(row: EndpointRow) -> tuple[bool, bool, int, bool, str]:
         healthy = is_healthy_voter(state, row)
-        return not healthy, 0 if healthy else -status_of(row).revision, row.state is State.LEADER, row.name
+        is_behind = any(gap.behind == row.member_id for gap in state.revision_gaps)
+        newest = 0 if healthy else -status_of(row).revision
+        return is_behind, not healthy, newest, row.state is State.LEADER, row.name
 
     return min(answering, key=rank)
 

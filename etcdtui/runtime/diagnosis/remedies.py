@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import copy
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from functools import partial
 from typing import NoReturn
@@ -13,7 +13,7 @@ from etcdtui.errors import EtcdtuiError, GuardRefused, ManagedElsewhere, NotOffe
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.findings.preconditions import PRECONDITIONS, withhold_unsafe
 from etcdtui.model.health import Finding, Remedy
-from etcdtui.model.text import sanitize
+from etcdtui.model.text import duration, sanitize
 from etcdtui.ops.arguments.cluster import OnlyCopy
 from etcdtui.ops.arguments.nodes import DataIsNewer, DataIsOlder, KeepsData
 from etcdtui.ops.engine import guards
@@ -22,6 +22,7 @@ from etcdtui.ops.nodes.restart_check import without_trials
 from etcdtui.ops.reach import plan_within_reach
 from etcdtui.ops.registry import actions_for
 from etcdtui.providers.base import Provider
+from etcdtui.runtime.diagnosis.failed_fixes import FailedFix
 from etcdtui.tasks import run_all
 
 PLANNING_TIMEOUT = 30.0
@@ -33,17 +34,29 @@ class _DataAtRisk(GuardRefused):
     """A guard has refused a remedy to protect data. Its manual equivalent would destroy the same data."""
 
 
+class _JustFailed(EtcdtuiError):
+    """The remedy has just failed. Its manual equivalent would only skip the step that stopped it."""
+
+
 class RemedyPlanner:
     """Plans remedies for one state of a cluster.
 
     Args:
         provider: with all its parts, also if the session is read-only.
         read_only: whether the profile forbids changes, so that no changing action can be offered.
+        failed: the fixes that must not be offered again.
     """
 
     def __init__(
-        self, state: ClusterState, provider: Provider, backups: Snapshots, *, read_only: bool = False
+        self,
+        state: ClusterState,
+        provider: Provider,
+        backups: Snapshots,
+        *,
+        read_only: bool = False,
+        failed: Sequence[FailedFix] = (),
     ) -> None:
+        self._failed = failed
         self._request = Request(state, _without_helper_pods(provider), None, {}, "diagnose", backups)
         self._actions = {action.id: action for action in actions_for(provider, read_only)}
         self._hint = "" if read_only else provider.observer.reach_hint()
@@ -72,6 +85,10 @@ class RemedyPlanner:
                 raise _DataAtRisk(verdict.reason)
         if final:
             raise GuardRefused(final[0].reason)
+        for failed in self._failed:
+            if (failed.action, failed.row) == (action.id, row.key if row else ""):
+                text = f"it failed {duration(failed.age)} ago, and no change was seen since: {failed.reason}"
+                raise _JustFailed(text)
         return Remedy(action.id, row.key if row else "", tuple(options.items()), bool(refusals))
 
     def choose_all(self, findings: Iterable[Finding]) -> tuple[Finding, ...]:
@@ -115,6 +132,9 @@ def _refusal(remedy: Remedy, error: Exception) -> str:
 
 def _instead(remedy: Remedy, error: Exception) -> str:
     """Return the advice that replaces the manual equivalent of a refused remedy. Empty if that is safe."""
+    if isinstance(error, _JustFailed):
+        action = remedy.action.removesuffix("-node")
+        return f"remove the obstacle before you retry `{action}`: {sanitize(str(error), 1000)}"
     if remedy.action not in PRECONDITIONS:
         return ""
     if isinstance(error, ManagedElsewhere) and error.is_distribution:

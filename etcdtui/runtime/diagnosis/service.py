@@ -14,6 +14,8 @@ from etcdtui.runtime.diagnosis.facts import FactsWatcher
 from etcdtui.runtime.polling.poller import Poller
 
 if TYPE_CHECKING:
+    from pathlib import Path
+
     from etcdtui.model.health import EndpointHealth, Finding, HealthReport
     from etcdtui.model.observed.evidence import Evidence
     from etcdtui.model.observed.facts import ClusterFacts
@@ -24,8 +26,8 @@ if TYPE_CHECKING:
 class DiagnosisService:
     """Examines a session's cluster. The poller includes the results in its later states."""
 
-    def __init__(self, session: OpenCluster, poller: Poller) -> None:
-        self._session, self._poller = session, poller
+    def __init__(self, session: OpenCluster, poller: Poller, plans_dir: Callable[[], Path]) -> None:
+        self._session, self._poller, self._plans_dir = session, poller, plans_dir
         self._facts = FactsWatcher(session, lambda facts: poller.configure(facts=facts))
 
     def watch_facts(self) -> None:
@@ -107,7 +109,8 @@ class DiagnosisService:
         report = examine(state, evidence)
         if corrected := with_crashes(self._session, state):
             state, report = corrected, examine(corrected)
-        return replace(report, findings=without_conflicts(self.plan_remedies(report.findings, state)))
+        planned = self.plan_remedies(report.findings, state, report.changed_at)
+        return replace(report, findings=without_conflicts(planned))
 
     def _read_facts(self, state: ClusterState) -> ClusterFacts:
         from etcdtui.model.findings.causes.incident import distinct_rows
@@ -121,16 +124,27 @@ class DiagnosisService:
 
         return self.plan_remedies([compare_data(self._session)], self._session.state())[0]
 
-    def plan_remedies(self, findings: Sequence[Finding], state: ClusterState) -> tuple[Finding, ...]:
-        """Return the findings, each with the first remedy that can be planned now, or with none."""
+    def plan_remedies(
+        self, findings: Sequence[Finding], state: ClusterState, changed_at: float = 0.0
+    ) -> tuple[Finding, ...]:
+        """Return the findings, each with the first remedy that can be planned now, or with none.
+
+        Args:
+            changed_at: see `HealthReport.changed_at`.
+        """
         if not any(finding.remedies for finding in findings):
             return tuple(findings)
-        return self._remedy_planner(state).choose_all(findings)
+        return self._remedy_planner(state, changed_at).choose_all(findings)
 
-    def _remedy_planner(self, state: ClusterState) -> RemedyPlanner:
+    def _remedy_planner(self, state: ClusterState, changed_at: float = 0.0) -> RemedyPlanner:
+        from etcdtui.runtime.diagnosis.failed_fixes import read_failed_fixes
         from etcdtui.runtime.diagnosis.remedies import RemedyPlanner
 
-        session = self._session
+        session, failed = self._session, read_failed_fixes(self._plans_dir(), state, changed_at)
         return RemedyPlanner(
-            state, session.whole_provider, session.snapshots, read_only=session.changes_forbidden
+            state,
+            session.whole_provider,
+            session.snapshots,
+            read_only=session.changes_forbidden,
+            failed=failed,
         )

@@ -106,7 +106,7 @@ def investigate(
     )
     incident = Incident(state, facts, nodes, findings)
     links = peer_links(incident)
-    return replace(report, findings=explain(incident, links), links=links)
+    return replace(report, findings=explain(incident, links), links=links, changed_at=incident.changed_at)
 
 
 def with_crashes(session: OpenCluster, state: ClusterState) -> ClusterState | None:
@@ -139,10 +139,24 @@ def complete(
     findings = startup.without_repetitions([*report.findings, *gather(session, state)])
     if with_hashes or any(alarm.kind == "CORRUPT" for alarm in state.alarms or ()):
         findings = consistency.add_hashes(findings, compare_data(session), is_requested=with_hashes)
+    if state.revision_gaps:
+        findings = _compare_those_ahead(session, state, findings)
     of_etcd = [finding for finding in findings if finding.check != api_servers.CHECK]
     combined = combine(state, (*availability.failed_reads(state, report, of_etcd), *of_etcd))
     servers = (finding for finding in findings if finding.check == api_servers.CHECK)
     return (*combined, *(api_servers.with_cause(state, server, combined) for server in servers))
+
+
+def _compare_those_ahead(session: OpenCluster, state: ClusterState, findings: list[Finding]) -> list[Finding]:
+    """Check that the majority agrees, before the only member that is behind it is replaced."""
+    behind = {gap.behind for gap in state.revision_gaps}
+    if len(behind) > 1:
+        return findings
+    try:
+        revision, hashes = hash_data(session, partial=True, without=behind.pop())
+    except EtcdtuiError as error:
+        return [*findings, not_checked("data", f"the members that are ahead were not compared: {error}")]
+    return [consistency.with_hashes_of_others(state, finding, revision, hashes) for finding in findings]
 
 
 def compare_data(session: OpenCluster) -> Finding:

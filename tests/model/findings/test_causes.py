@@ -131,7 +131,7 @@ def test_only_the_odd_clock_is_reported():
 def test_text_folds_consequences_that_json_keeps():
     results = problems(incident(readings=[down(), down(), down()]))
     (line,) = (finding.message for finding in condensed(results) if finding.check == "members")
-    assert line.endswith("(and 2 more)") and sum(finding.check == "members" for finding in results) == 3
+    assert line.endswith("(likewise n2, n3)") and sum(finding.check == "members" for finding in results) == 3
 
 
 def test_start_is_withdrawn_beside_a_recovery():

@@ -14,7 +14,6 @@ from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.rules import ranked
 from etcdtui.model.health import Finding, Instruction, Step
 from etcdtui.model.observed.facts import DAY, Role
-from etcdtui.model.settings.tls import FILE_KINDS
 from etcdtui.model.state.events import Severity
 from etcdtui.model.state.quorum import quorum_of, quorum_status
 from etcdtui.model.text import duration, sanitize
@@ -91,6 +90,8 @@ def fold(incident: Incident, causes: Iterable[Cause], known: Mapping[str, Findin
         if is_disconnected and rows and (root := by_name.get(rows[0].name)):
             return root if root.check == "network" or not incident.serves(rows[0]) else None
         for row in rows:
+            if row.name in by_name and _is_second_fault(finding, by_name[row.name]):
+                return None
             if (
                 row.name in known
                 and finding.check == known[row.name].check != "certificates"
@@ -127,6 +128,14 @@ def fold(incident: Incident, causes: Iterable[Cause], known: Mapping[str, Findin
     )
 
 
+def _is_second_fault(finding: Finding, root: Finding) -> bool:
+    """Return whether a setting would still keep a member from starting after another one is corrected."""
+    is_read = finding.code is Code.SETTING_BLOCKS_START and finding.is_observed
+    return is_read and (
+        root.code is Code.SETTING_BREAKS_MEMBER or (root.is_observed and root.code is finding.code)
+    )
+
+
 def _main_cause(incident: Incident, causes: Sequence[Finding]) -> Finding | None:
     """Choose among the causes, one for each failing member. A repair is preferred to a recovery."""
     repairable = [own for own in causes if own.check not in _DATA_IS_GONE]
@@ -147,13 +156,11 @@ def _changes(incident: Incident, rows: Iterable[EndpointRow]) -> tuple[str, ...]
 
 def _changes_on(incident: Incident, row: EndpointRow) -> Iterator[str]:
     """Yield a line with the proven changes since the last good start. All times are from the node's clock."""
-    node, good = incident.node(row), incident.good_start(row)
+    good = incident.good_start(row)
     if good is None or not good.ready_at:
         return
-    paths = dict.fromkeys((node.binary, *node.sources, *map(incident.settings(row).get, FILE_KINDS)))
-    times = {path: file.changed for path in paths if (file := node.files.get(path))}
     by_time: dict[str, list[str]] = {}
-    for subject, time in sorted({**times, "host rebooted": node.booted}.items(), key=lambda item: item[1]):
+    for subject, time in sorted(incident.change_times(row).items(), key=lambda item: item[1]):
         if time > good.ready_at:
             by_time.setdefault(_clock(time, incident), []).append(subject)
     if by_time:
@@ -231,7 +238,13 @@ def _has_joined(incident: Incident, row: EndpointRow) -> bool:
 
 
 def without_conflicts(findings: Sequence[Finding]) -> tuple[Finding, ...]:
-    """Withdraw the planned fixes that contradict a more urgent one, such as a start beside a recovery."""
+    """Choose among the planned fixes of all findings, so that the first finding has a fix that works now.
+
+    A fix that contradicts a more urgent one is withdrawn, such as a start beside a recovery.
+    """
+    if any(own.code is Code.QUORUM_LOST and own.remedy for own in findings):
+        # Nearly all actions are refused without a quorum.
+        findings = [replace(own, waits_for="quorum") if own.refused else own for own in findings]
     first = next((own for own in ranked(findings) if own.remedy in _REBUILDS | _KEEPS_CLUSTER), None)
     if first is None:
         return tuple(findings)
@@ -243,7 +256,7 @@ def without_conflicts(findings: Sequence[Finding]) -> tuple[Finding, ...]:
         is_refused = first.remedy in _REBUILDS and refused
         if not is_refused and (finding.remedy not in conflicting or finding.remedies == first.remedies):
             return finding
-        action = first.remedy.removesuffix("-node")
-        return replace(finding.offering(), manual=(f"use the fix `{action}` first, then diagnose again",))
+        step = f"use the fix `{first.remedy.removesuffix('-node')}` first, then diagnose again"
+        return replace(finding.offering(), manual=(step,), waits_for=first.check)
 
     return tuple(map(settle, findings))

@@ -14,6 +14,7 @@ from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding, Manual, Remedy, Step
 from etcdtui.model.observed.evidence import Evidence, NodeEvidence, Start, parse_address
 from etcdtui.model.observed.facts import ClusterFacts, MemberSettings
+from etcdtui.model.settings.tls import FILE_KINDS
 
 PROBATION_PERIOD = 3600.0
 """Seconds during which a start is not yet taken as good: a member can start and still be unusable."""
@@ -163,6 +164,18 @@ class Incident:
         if is_current and self.state.wall_time - (good[-1].ready_at or 0) < PROBATION_PERIOD:
             good.pop()
         return good[-1] if good else None
+
+    def change_times(self, row: EndpointRow) -> dict[str, float]:
+        """Return when a node's binary, settings and TLS files were last changed, and when it was booted."""
+        node = self.node(row)
+        paths = dict.fromkeys((node.binary, *node.sources, *map(self.settings(row).get, FILE_KINDS)))
+        times = {path: file.changed for path in paths if (file := node.files.get(path))}
+        return {**times, "host rebooted": node.booted}
+
+    @property
+    def changed_at(self) -> float:
+        """The latest of all `change_times`."""
+        return max((time for row in self.rows for time in self.change_times(row).values()), default=0.0)
 
     def has_changed(self, row: EndpointRow, *paths: str) -> bool | None:
         """Return whether a file is newer than the last good start; None if that is unknown."""

@@ -78,9 +78,19 @@ def rejected_setting(incident: Incident, row: EndpointRow) -> Cause | None:
     errors = {} if is_running(row) else _errors(incident, row)
     invalid = (own for own in incident.problems("certificates") if own.code is not Code.CERTIFICATE_EXPIRING)
     errors |= {finding.message: _terms(finding) for finding in invalid}
+    causes: list[Cause] = []
     for error, terms in errors.items():
         if named := [own for own in unusual.values() if _is_named(terms, own.name, own.value)]:
-            return _cause(incident, row, named, _failure(row), error)
+            causes.append(_cause(incident, row, named, "" if causes else _failure(row), error))
+            unusual = {name: own for name, own in unusual.items() if own not in named}
+    if causes:
+        # etcd exits at the first wrong setting, but all of them have to be corrected.
+        return replace(
+            causes[0],
+            message="; also, ".join(cause.message for cause in causes),
+            steps=tuple(step for cause in causes for step in cause.steps),
+            explains=tuple(finding for cause in causes for finding in cause.explains),
+        )
     # If all members have a new restriction, none is unusual. The certificates have worked before.
     for error, terms in errors.items() if is_running(row) and _is_edited(incident, row) else ():
         if rules := [name for name in filter(_SECURITY.fullmatch, settings.values) if mentions(terms, name)]:
@@ -322,7 +332,7 @@ def _cause(
         Code.SETTING_BREAKS_MEMBER,
         suspects[0].name,
         (row,),
-        f"{row.name} {failure}: {'; '.join(filter(None, (error[:300], *texts)))}",
+        (failure and f"{row.name} {failure}: ") + "; ".join(filter(None, (error[:300], *texts))),
         _REASON,
         tuple(steps),
         needs_restart=True,

@@ -97,7 +97,8 @@ class PlanLog:
         store, plan = self._store, self._plan
         try:
             if self._file is not None:
-                self._file.end(result.outcome, result.message, final=result.final)
+                responding = tuple(row.key for row, _ in self._context.state().answering)
+                self._file.end(result.outcome, result.message, final=result.final, responding=responding)
             elif store is not None and plan.origin and result.outcome is Outcome.DONE:
                 store.retire(plan.origin)
         except AuditError as error:

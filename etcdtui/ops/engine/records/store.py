@@ -156,6 +156,8 @@ class StoredPlan:
     """The cluster's raft term and revision when the plan started. None if no member responded."""
     final: bool = False
     """See `Result.final`."""
+    responding: tuple[str, ...] | None = None
+    """`EndpointRow.key` of the members that responded when the plan ended. None if that is unknown."""
 
     @property
     def id(self) -> str:
@@ -182,6 +184,7 @@ class StoredPlan:
             "message": self.message,
             "began_at": self.began_at,
             "final": self.final,
+            "responding": self.responding,
         }
 
 
@@ -204,6 +207,7 @@ def _stored_plan(data: Mapping[str, Any]) -> StoredPlan:
         message=str(data["message"]),
         began_at=msgspec.convert(data.get("began_at"), tuple[int, int] | None),
         final=bool(data["final"]),
+        responding=msgspec.convert(data.get("responding"), tuple[str, ...] | None),
     )
 
 
@@ -229,11 +233,17 @@ class PlanFile:
         added = (StepState(),) * (len(plan.steps) - len(self.entry.states))
         self._write(replace(self.entry, plan=plan, states=(*self.entry.states, *added)))
 
-    def end(self, outcome: Outcome, message: str, *, final: bool = False) -> None:
+    def end(
+        self,
+        outcome: Outcome,
+        message: str,
+        *,
+        final: bool = False,
+        responding: tuple[str, ...] | None = None,
+    ) -> None:
         """Record the outcome. The plan stays resumable unless it completed or no step was started."""
-        self._write(
-            replace(self.entry, outcome=outcome, message=without_secrets(sanitize(message)), final=final)
-        )
+        text = without_secrets(sanitize(message))
+        self._write(replace(self.entry, outcome=outcome, message=text, final=final, responding=responding))
         if outcome is Outcome.DONE or all(s.mark is StepStatus.PENDING for s in self.entry.states):
             self.store.retire(self.entry.id)
 

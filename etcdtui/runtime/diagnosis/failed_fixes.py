@@ -1,0 +1,60 @@
+"""Finds the plans that have just failed, and would fail again because nothing has changed since."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Iterator
+from datetime import datetime
+from pathlib import Path
+from typing import NamedTuple
+
+from etcdtui.model.cluster import ClusterState
+from etcdtui.ops.engine.executors import only_reads
+from etcdtui.ops.engine.guards import is_elsewhere
+from etcdtui.ops.engine.plan import Outcome
+from etcdtui.ops.engine.records.store import PlanStore, StoredPlan
+
+MAX_AGE = 900.0
+"""Seconds after which a fix is offered again, because its obstacle may be gone without a visible change."""
+
+
+class FailedFix(NamedTuple):
+    action: str
+    row: str
+    """See `Remedy` for both."""
+    age: float
+    """Seconds since the failure."""
+    reason: str
+
+
+def read_failed_fixes(directory: Path, state: ClusterState, changed_at: float) -> tuple[FailedFix, ...]:
+    """Return the `failed_fixes` among the stored plans. An unreadable plan withholds no fix."""
+    store = PlanStore(directory)
+    return tuple(failed_fixes((*store.entries(), *store.finished()), state, changed_at))
+
+
+def failed_fixes(plans: Iterable[StoredPlan], state: ClusterState, changed_at: float) -> Iterator[FailedFix]:
+    """Yield the recent failures since the last successful change, while the same members respond.
+
+    Args:
+        changed_at: see `HealthReport.changed_at`.
+    """
+    responding = {row.key for row, _ in state.answering}
+    for stored in sorted(plans, key=lambda stored: stored.saved, reverse=True):
+        plan, ended = stored.plan, _end_time(stored)
+        is_other = None not in (plan.cluster_id, state.cluster_id) and plan.cluster_id != state.cluster_id
+        if plan.cluster_name != state.name or is_elsewhere(plan.place, state) or is_other:
+            continue
+        if stored.outcome is Outcome.DONE and not only_reads(plan.steps):
+            return
+        is_recent = ended > max(changed_at, state.wall_time - MAX_AGE)
+        is_same = stored.responding is not None and set(stored.responding) == responding
+        if stored.outcome is Outcome.FAILED and not plan.undoes and is_recent and is_same:
+            yield FailedFix(plan.action, plan.target, max(0.0, state.wall_time - ended), stored.message)
+
+
+def _end_time(stored: StoredPlan) -> float:
+    """Return the Unix time of a plan's last step, or 0 if its file has no valid time."""
+    try:
+        return datetime.fromisoformat(max((stored.saved, *(step.time for step in stored.states)))).timestamp()
+    except ValueError:
+        return 0.0
