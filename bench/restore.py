@@ -1,0 +1,151 @@
+"""Restoring and salvaging a store of 1 GB on three SSH hosts, as in ``bench/ssh.py``.
+
+The peer of a restore works on all hosts in parallel: it copies the snapshot, restores it next to the old
+data, stops etcd with SIGTERM, swaps the directories and starts etcd. It ends with the first healthy response
+of every member, and checks nothing else. A client writes every 20 ms on both sides.
+
+For the salvage, all members are killed. One database loses its meta pages, and the other two are deleted.
+``BENCH_RESTORE`` sets another size in MB.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import shlex
+import shutil
+import tempfile
+import time
+from collections.abc import Callable, Iterator
+from pathlib import Path
+from statistics import median
+from unittest import mock
+
+import psutil
+import yaml
+
+from bench import snapshot, ssh
+from bench.measure import ETCDTUI, Row, command, etcdctl, interleave, medians, peak_memory, seconds
+from etcdtui.ops.arguments.recovery import REVISION_BUMP
+from etcdtui.polling import attempts
+from tests.support.tools import etcd as binary
+from tests.support.writer import Writer
+
+MAX_MEMORY = 150.0
+
+
+class _Cluster:
+    """Three members that etcdtui has bootstrapped, and the figures of its runs."""
+
+    def __init__(self, root: Path, config: Path, tarball: Path, file: Path) -> None:
+        self._root, self._config, self._file = root, config, file
+        self._profile, self._urls = ssh._write_profile(root, config, tarball)
+        command(*ETCDTUI, "bootstrap", *self._profile, "--yes")
+        self._data = [root / f"data/m{n}" for n in ssh.HOSTS]
+        self.peaks: list[float] = []
+
+    def etcdtui(self, *argv: object) -> float:
+        """Return the seconds of an action. It has no memory of the other runs, which replace the data."""
+        with mock.patch.dict(os.environ, XDG_STATE_HOME=tempfile.mkdtemp(dir=self._root)):
+            argv = (*argv, *self._profile, "--yes", "--override", self._profile[0])
+            took = seconds(lambda: self.peaks.append(peak_memory(*argv)[1]))
+        self._delete_old_data()
+        return took
+
+    def restore(self) -> float:
+        return self.etcdtui("restore", self._file)
+
+    def salvage(self) -> float:
+        processes = [self._process(n) for n in ssh.HOSTS]
+        for process in processes:
+            process.kill()
+        psutil.wait_procs(processes, 10)
+        with (self._data[0] / "member/snap/db").open("r+b") as database:
+            database.write(bytes(8192))
+        for data in self._data[1:]:
+            (data / "member/snap/db").unlink()
+        with tempfile.TemporaryDirectory(dir=self._root) as directory:
+            return self.etcdtui("salvage", "--directory", directory, "m0")
+
+    def restore_with_script(self) -> float:
+        starts = [self._process(n).cmdline() for n in ssh.HOSTS]
+        settings = [
+            yaml.safe_load(Path(start[-1].partition("=")[2] or start[-1]).read_text()) for start in starts
+        ]
+        members = ",".join(f"{own['name']}={own['initial-advertise-peer-urls']}" for own in settings)
+        token = f"script-{time.time_ns()}"
+
+        def prepare(n: int) -> None:
+            data, own = self._data[n], settings[n]
+            command("scp", "-q", "-F", self._config, self._file, f"h{n}:{data}.db")
+            restore = shlex.join([
+                str(binary(tool="etcdutl")), "snapshot", "restore", f"{data}.db", f"--data-dir={data}.new",
+                f"--name={own['name']}", f"--initial-cluster={members}", f"--initial-cluster-token={token}",
+                f"--initial-advertise-peer-urls={own['initial-advertise-peer-urls']}",
+                f"--bump-revision={REVISION_BUMP}", "--mark-compacted",
+            ])  # fmt: skip
+            self._on(n, f"{restore}; rm {data}.db")
+
+        def stop(n: int) -> None:
+            pid = self._process(n).pid
+            self._on(n, f"kill {pid}; while [ -e /proc/{pid}/exe ]; do sleep 0.02; done")
+
+        def start(n: int) -> None:
+            data = self._data[n]
+            etcd = f"nohup {shlex.join(starts[n])} >>{data}.log 2>&1 </dev/null & echo $! >{data}.pid"
+            self._on(n, f"mv {data} {data}.old; mv {data}.new {data}; {etcd}")
+
+        began = time.monotonic()
+        for phase in (prepare, stop, start):
+            ssh._on_all_hosts(phase)
+        for _ in attempts(600, 0.1):
+            with contextlib.suppress(RuntimeError):
+                command(*etcdctl(*self._urls), "endpoint", "health")
+                took = time.monotonic() - began
+                self._delete_old_data()
+                return took
+        raise TimeoutError("the members of the script did not become healthy")
+
+    def under_writes(self, restore: Callable[[], float], gaps: list[float]) -> float:
+        """Return the seconds of a restore, and append its longest time without a write to `gaps`."""
+        with Writer(self._urls) as writer:
+            took = restore()
+            writer.wait_for(1)
+        gaps.append(writer.verify([]).longest_gap)
+        return took
+
+    def _on(self, host: int, script: str) -> None:
+        command("ssh", "-F", self._config, f"h{host}", f"set -e; {script}")
+
+    def _process(self, host: int) -> psutil.Process:
+        return psutil.Process(int(Path(f"{self._data[host]}.pid").read_text()))
+
+    def _delete_old_data(self) -> None:
+        for old in filter(Path.is_dir, self._root.glob("data/m*.*")):
+            shutil.rmtree(old)
+
+
+def run(root: Path, quick: bool) -> Iterator[Row]:
+    size = 100_000_000 if quick else int(os.environ.get("BENCH_RESTORE", "1000")) * 1_000_000
+    file, rounds = root / "snapshot.db", 1 if quick else 3
+    with snapshot._filled(root, size) as (source, _):
+        command(*etcdctl(*source.urls), "snapshot", "save", file)
+    shutil.rmtree(root / "cluster")
+    with ssh._hosts(root, "etcdutl") as (config, tarball, _):
+        cluster = _Cluster(root / "ours", config, tarball, file)
+        cluster.restore_with_script()  # so that every round replaces a full store
+        gaps: tuple[list[float], list[float]] = [], []
+        figures = interleave(
+            lambda: cluster.under_writes(cluster.restore, gaps[0]),
+            lambda: cluster.under_writes(cluster.restore_with_script, gaps[1]),
+            rounds,
+        )
+        peer = "`scp`, `etcdutl snapshot restore`, stop, swap and start, in parallel"
+        yield Row(f"restore {snapshot._size(file)} on 3 SSH hosts", peer, "s", 1.2, *figures)
+        yield Row("its time without writes", "the same", "s", 1.2, *medians(*gaps))
+        salvage = median(cluster.salvage() for _ in range(rounds))
+        yield Row(
+            "salvage that store without its meta pages", "that restore", "s", 2, rounds, salvage, figures[1]
+        )
+        peak = max(cluster.peaks)
+        yield Row("peak memory of both", "a limit", "MB", 1, len(cluster.peaks), peak, MAX_MEMORY)
