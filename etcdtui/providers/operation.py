@@ -9,6 +9,8 @@ from dataclasses import dataclass, field, replace
 from functools import reduce
 
 from etcdtui.model.notes import StepResult
+from etcdtui.providers.progress import LISTENER, slowest_only
+from etcdtui.tasks import parallel
 
 _observer: ContextVar[Callable[[Operation], None] | None] = ContextVar("observer", default=None)
 
@@ -57,6 +59,24 @@ def joined(parts: Sequence[Operation | str]) -> Operation:
     summaries = (part if isinstance(part, str) else part.summary for part in parts)
     commands = tuple(command for operation in operations for command in operation.commands)
     return Operation("; ".join(filter(None, summaries)), perform, commands, check=check)
+
+
+def together(operations: Sequence[Operation]) -> Operation:
+    """Combine operations on different nodes, to be performed at the same time.
+
+    If one fails, the others still finish. The progress is that of the slowest one.
+    """
+
+    def perform() -> StepResult:
+        listeners = slowest_only(len(operations))
+
+        def run(index: int) -> StepResult:
+            LISTENER.set(listeners[index])
+            return StepResult.of(operations[index].perform())
+
+        return reduce(StepResult.then, parallel("operation", run, range(len(operations))), StepResult(""))
+
+    return replace(joined(operations), perform=perform)
 
 
 @contextmanager

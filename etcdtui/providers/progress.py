@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from contextvars import ContextVar
+from functools import partial
 
 Listener = Callable[[str, float | None], None]
 """Receives the text of a report, and the completed share from 0 to 1 if the step knows it."""
@@ -18,6 +19,18 @@ def report_progress(text: str, done: float = 0, total: float = 0) -> None:
     """
     if (listener := LISTENER.get()) is not None:
         listener(text, share(done, total))
+
+
+def slowest_only(count: int) -> list[Listener]:
+    """Return a listener for each of several parallel jobs. Only the slowest job is reported."""
+    listener, shares = LISTENER.get(), [1.0] * count
+
+    def report(index: int, text: str, fraction: float | None) -> None:
+        shares[index] = 1.0 if fraction is None else fraction
+        if listener is not None and shares[index] <= min(shares):
+            listener(text, fraction)
+
+    return [partial(report, index) for index in range(count)]
 
 
 def share(done: float, total: float) -> float | None:

@@ -11,6 +11,8 @@ from etcdtui.config.profiles import Snapshots
 from etcdtui.errors import GuardRefused
 from etcdtui.model.health import Remedy
 from etcdtui.ops.arguments.recovery import REVISION_BUMP
+from etcdtui.ops.recovery.member_files import current_fingerprint
+from etcdtui.providers.offline.data_dir import LocalFiles
 from etcdtui.runtime.diagnosis.remedies import RemedyPlanner
 from tests.providers.local.support import etcdctl, wait_until
 from tests.salvage.damage import PAGE
@@ -52,10 +54,22 @@ def test_only_member_is_salvaged_and_its_data_is_archived(tmp_path, version):
         assert "has changed since the review" in session.execute(stale).message
         plan = prepare(session, "salvage", "n1")
         assert plan.title.endswith(" from n1 (complete)")
-        done(session.execute(plan))
+        result = session.execute(plan)
+        done(result)
+        assert "the files of n1 have not changed" in [step.text for step in result.step_results]
         assert etcdctl(provider, "get", "color", "--print-value-only").strip() == "red"
         assert session.fresh(3).answers[0].revision > REVISION_BUMP
         assert (provider.directory / f"aside/n1-{plan.id}/n1/member/snap/db").read_bytes() == damaged
+
+
+def test_fingerprint_shows_a_write_that_keeps_the_sizes_and_times(tmp_path):
+    (wal := tmp_path / "data/member/wal/0-0.wal").parent.mkdir(parents=True)
+    fingerprints = []
+    for number, content in enumerate((b"old\0", b"old\0", b"old!")):
+        wal.write_bytes(content)
+        os.utime(wal, (1, 1))
+        fingerprints.append(current_fingerprint(LocalFiles(tmp_path / "data"), tmp_path / str(number)))
+    assert fingerprints[0] == fingerprints[1] != fingerprints[2]
 
 
 @pytest.mark.slow

@@ -74,15 +74,21 @@ class _Restore(StepArgs, frozen=True, omit_defaults=True):
 
 
 class StageRestore(_Restore, frozen=True):
-    """Restore a snapshot into a temporary directory, while the node may still run."""
+    """Restore a snapshot into a temporary directory, while the node may still run.
+
+    If `node` is empty, it runs on all members of `initial_cluster` at the same time.
+    """
 
     verb = "restore.stage"
     traits = Trait.AUXILIARY
 
 
 class UnstageRestore(StepArgs, frozen=True):
+    """Delete the temporary directory on `node`, or else on `nodes`."""
+
     verb = "restore.unstage"
     node: str
+    nodes: tuple[str, ...] = ()
 
 
 class RestoreNode(_Restore, frozen=True):
@@ -142,6 +148,8 @@ class ConfirmSalvage(StepArgs, frozen=True):
     keys: int
     directory: str
     """For temporary files."""
+    fingerprint: str = ""
+    """The state of the files that were reviewed. Only other files have to be salvaged again."""
 
 
 class CheckNewestData(StepArgs, frozen=True):

@@ -23,7 +23,8 @@ from etcdtui.ops.recovery.v2_keys import add_saved_keys
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import data_of, lifecycle_of, offline_tools, on_hosts
 from etcdtui.providers.offline.data_dir import StoredData
-from etcdtui.providers.operation import Operation
+from etcdtui.providers.operation import Operation, together
+from etcdtui.tasks import parallel
 
 UPDATE_TIMEOUT = 10.0
 
@@ -44,9 +45,16 @@ def _unarchive(args: UnarchiveData, context: Context) -> StepResult:
 
 
 def plan_stage(provider: Provider, args: StageRestore) -> Operation:
-    return on_hosts(provider).plan_stage_restore(
-        args.node, args.snapshot, args.initial_cluster, args.token, bump=args.bump
-    )
+    def plan(node: str) -> Operation:
+        return on_hosts(provider).plan_stage_restore(
+            node, args.snapshot, args.initial_cluster, args.token, bump=args.bump
+        )
+
+    return together(parallel("plan", plan, [args.node] if args.node else args.initial_cluster))
+
+
+def plan_unstage(provider: Provider, args: UnstageRestore) -> Operation:
+    return together([on_hosts(provider).plan_unstage_restore(node) for node in args.nodes or [args.node]])
 
 
 def plan_restore(provider: Provider, args: RestoreNode) -> Operation:
@@ -62,7 +70,7 @@ def _stage(args: StageRestore, context: Context) -> Operation:
 
 @executor(UnstageRestore)
 def _unstage(args: UnstageRestore, context: Context) -> Operation:
-    return on_hosts(context.provider).plan_unstage_restore(args.node)
+    return plan_unstage(context.provider, args)
 
 
 @executor(RestoreNode)

@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 import contextlib
+import hashlib
 import itertools
 import re
 import tempfile
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path, PurePosixPath
 
 from etcdtui import paths
@@ -70,6 +71,28 @@ def copy_files(files: DataFiles, member: Path, *patterns: str) -> MemberFiles:
     return MemberFiles(
         member / DATABASE, sorted(member.glob("wal/*.wal")), sorted(member.glob("snap/*.snap"))
     )
+
+
+def fingerprint(listing: Mapping[str, tuple[int, int]], wal: Sequence[Path]) -> str:
+    """Return a digest of a node's files that changes with every write.
+
+    Modification times have only seconds, so the digest includes the last WAL file, which gets every write.
+
+    Args:
+        listing: the result of `DataFiles.list`, from before the files were copied.
+        wal: the copies of the WAL files, in order.
+    """
+    digest = hashlib.sha256(repr(sorted(listing.items())).encode())
+    for block in snapshots.blocks(wal[-1]) if wal else ():
+        digest.update(block)
+    return digest.hexdigest()
+
+
+def current_fingerprint(files: DataFiles, work: Path) -> str:
+    """Return the `fingerprint` of a node. Only its last WAL file is copied, to `work`."""
+    listing = files.list()
+    download(files, work, *sorted(name for name in listing if name.startswith("wal/"))[-1:])
+    return fingerprint(listing, list(work.glob("wal/*.wal")))
 
 
 def unpacked(path: Path, member: Path) -> Path:

@@ -32,14 +32,14 @@ from etcdtui.ops.recovery import actions as recovery_actions
 from etcdtui.ops.recovery import salvage_file
 from etcdtui.ops.recovery import steps as recovery_steps
 from etcdtui.ops.recovery.disk_space import space_checks
-from etcdtui.ops.recovery.member_files import work_directory
+from etcdtui.ops.recovery.member_files import current_fingerprint, work_directory
 from etcdtui.ops.recovery.restore_source import restore_source
 from etcdtui.ops.recovery.salvage_choice import NodeCopies
 from etcdtui.ops.recovery.steps import Pair
 from etcdtui.ops.recovery.v2_keys import DirectoryOption, plan_transfer
 from etcdtui.ops.statefulset import recovery as statefulset
 from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import is_managed, lifecycle_of
+from etcdtui.providers.capabilities import data_of, has_hosts, is_managed, lifecycle_of
 from etcdtui.suggestions import Command
 
 
@@ -147,11 +147,14 @@ def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan
     space, unmeasured = space_checks(provider, all_names, source.status.size)
     check = replace(source.check, guards=space)
     v2 = plan_transfer(request, list(results))
-    rebuild = recovery_steps.rebuild(request, pairs, path, f"salvaged-{request.plan_id}", tool_bump, v2)
+    token = f"salvaged-{request.plan_id}"
+    rebuild = recovery_steps.rebuild(request, pairs, path, token, tool_bump, v2, staged=has_hosts(provider))
     confirm = Step.of(
-        ConfirmSalvage(best, results[best].revision, results[best].keys, str(directory)),
+        ConfirmSalvage(
+            best, results[best].revision, results[best].keys, str(directory), copies.fingerprints[best]
+        ),
         f"check that the data of {sanitize(best)} is still as reviewed",
-        "copy member/snap/db and the WAL to this machine again, and salvage the copy",
+        "compare its last WAL file and the sizes and times of its files; if they differ, salvage it again",
     )
     # Without the stop for pods, which are stopped already: its undo would start them again.
     stops = () if provider.orchestration is not None else _stop_steps(provider, pairs)
@@ -159,6 +162,7 @@ def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan
     steps = (
         *with_guard([check], needed),
         *statefulset.dry_run_steps(provider),
+        *rebuild.staging,
         *with_guard([*stops, confirm], needed),
         *rebuild.steps,
         compare_step(),
@@ -195,6 +199,9 @@ def _tools_can_bump(provider: Provider, names: Sequence[str]) -> bool:
 @executor(ConfirmSalvage)
 def _confirm(args: ConfirmSalvage, context: Context) -> str:
     with work_directory(Path(args.directory)) as work:
+        files = data_of(context.provider).data_files(args.node)
+        if args.fingerprint and current_fingerprint(files, work / "wal") == args.fingerprint:
+            return f"the files of {sanitize(args.node)} have not changed"
         now = NodeCopies(context.provider, work).salvage(args.node).rescued
     figures = f"{sanitize(args.node)} has {plural(now.keys, 'key')} at revision {now.revision}"
     if (now.revision, now.keys) != (args.revision, args.keys):

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import itertools
 import shutil
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
@@ -16,7 +16,7 @@ from etcdtui.etcd.salvage.rescue import MemberFiles, Rescued, rescue
 from etcdtui.etcd.salvage.scratch import ScratchEtcd
 from etcdtui.model.notes import Note, effect, warning
 from etcdtui.model.text import plural, sanitize, si_bytes
-from etcdtui.ops.recovery.member_files import copy_files, node_etcd, work_directory
+from etcdtui.ops.recovery.member_files import copy_files, fingerprint, node_etcd, work_directory
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import data_of
 from etcdtui.providers.offline.data_dir import DATABASE, DataFiles
@@ -43,6 +43,8 @@ class NodeCopies:
         self._errors: list[str] = []
         self.results: dict[str, Rescued] = {}
         """The result of each readable node, after `choose`."""
+        self.fingerprints: dict[str, str] = {}
+        """The `fingerprint` of the files that each of the `results` is from."""
 
     def salvage(self, node: str, database_of: str = "") -> Salvaged:
         """Salvage a node, optionally with the database of another one. Raises an EtcdtuiError.
@@ -53,7 +55,8 @@ class NodeCopies:
         stored = data_of(self._provider).data_files(node)
         try:
             with work_directory(self._work) as copy:
-                files = _copy(node, stored, copy, *(("*.snap", "*.wal") if database_of else ("*",)))
+                listing, files = _copy(node, stored, copy, *(("*.snap", "*.wal") if database_of else ("*",)))
+                self.fingerprints.setdefault(node, fingerprint(listing, files.wal))
                 if database_of:
                     _copy(database_of, data_of(self._provider).data_files(database_of), copy, DATABASE)
                 rescued = rescue(files, output, partial(self._find_etcd, node), bump=self._bump)
@@ -123,10 +126,12 @@ class NodeCopies:
         yield from (warning(f"not readable: {error}") for error in self._errors)
 
 
-def _copy(node: str, files: DataFiles, member: Path, *patterns: str) -> MemberFiles:
-    """Run `copy_files`. Raises GuardRefused if the connection fails."""
+def _copy(
+    node: str, files: DataFiles, member: Path, *patterns: str
+) -> tuple[Mapping[str, tuple[int, int]], MemberFiles]:
+    """List the files, and then run `copy_files`. Raises GuardRefused if the connection fails."""
     try:
-        return copy_files(files, member, *patterns)
+        return files.list(), copy_files(files, member, *patterns)
     except NodeError:
         raise
     except EtcdtuiError as error:

@@ -12,7 +12,7 @@ from etcdtui.model.notes import Note, effect, warning
 from etcdtui.model.settings.effective import moved_peer_urls
 from etcdtui.model.state.membership import cluster_id, member_id
 from etcdtui.model.state.quorum import quorum_of
-from etcdtui.model.text import sanitize
+from etcdtui.model.text import name_list, sanitize
 from etcdtui.model.unknown import ABSENT, PRESENT, Presence, attempt, split
 from etcdtui.ops.arguments.nodes import NodeStopped
 from etcdtui.ops.arguments.recovery import (
@@ -29,7 +29,7 @@ from etcdtui.ops.engine.plan import Step, wait_step
 from etcdtui.ops.engine.safety.data_checks import read_data, unmounted
 from etcdtui.ops.nodes import start_stop as nodes
 from etcdtui.ops.recovery.alarms import CLEAR_ALARMS
-from etcdtui.ops.recovery.executors import plan_restore, plan_stage
+from etcdtui.ops.recovery.executors import plan_restore, plan_stage, plan_unstage
 from etcdtui.ops.recovery.v2_keys import V2Transfer
 from etcdtui.ops.statefulset import recovery as statefulset
 from etcdtui.ops.statefulset.nodes import has_member_scripts
@@ -38,7 +38,6 @@ from etcdtui.providers.capabilities import (
     data_of,
     has_hosts,
     is_managed,
-    on_hosts,
 )
 from etcdtui.providers.offline.data_dir import DataDamaged, StoredData
 from etcdtui.suggestions import Command
@@ -294,19 +293,14 @@ def rebuild(
         CLEAR_ALARMS,
         *statefulset.archive_former_steps(provider, request.plan_id),
     )
-    staging = tuple(_stage_step(provider, restore) for restore in restores.values() if staged)
+    staging = (_stage_step(provider, StageRestore("", str(path), members, token, bump)),) if staged else ()
     return ClusterRebuild(staging, steps, founds)
 
 
-def _stage_step(provider: Provider, restore: RestoreNode) -> Step:
-    node, name = restore.node, sanitize(restore.node)
-    args = StageRestore(node, restore.snapshot, restore.initial_cluster, restore.token, restore.bump)
-    undo = Step.of(
-        UnstageRestore(node),
-        f"delete the prepared data on {name}",
-        on_hosts(provider).plan_unstage_restore(node),
-    )
-    return Step.of(args, f"prepare the restored data on {name}", plan_stage(provider, args), undo=undo)
+def _stage_step(provider: Provider, args: StageRestore) -> Step:
+    names, unstage = name_list(args.initial_cluster), UnstageRestore("", tuple(args.initial_cluster))
+    undo = Step.of(unstage, f"delete the prepared data on {names}", plan_unstage(provider, unstage))
+    return Step.of(args, f"prepare the restored data on {names}", plan_stage(provider, args), undo=undo)
 
 
 def _restore_step(request: Request, node: Node, args: RestoreNode) -> Step:

@@ -18,7 +18,6 @@ from etcdtui.ops.arguments.recovery import (
     ConfirmSalvage,
     CopyData,
     RestoreNode,
-    StageRestore,
     UnarchiveData,
 )
 from etcdtui.ops.arguments.rolling import InstallVersion, RestartWithVersion, SwitchVersion
@@ -32,7 +31,7 @@ TIMEOUT = 10.0
 _DATA = (Work.FILES, Work.DATA)
 _WORK: dict[type[StepArgs], tuple[Work, ...]] = {
     **dict.fromkeys((Reconfigure, RequireData), (Work.FILES,)),
-    **dict.fromkeys((ArchiveData, UnarchiveData, ArchiveOldData, StageRestore, RestoreNode), _DATA),
+    **dict.fromkeys((ArchiveData, UnarchiveData, ArchiveOldData, RestoreNode), _DATA),
     **dict.fromkeys((DecommissionNode, SaveStoppedNode, RunBootstrapStep), _DATA),
     **dict.fromkeys((CopyData, ConfirmSalvage), (*_DATA, Work.RECOVER)),
     **dict.fromkeys((PrepareNode, SetUpHost, CheckForBootstrap), (*_DATA, Work.INSTALL)),

@@ -138,16 +138,20 @@ class Files:
         size = local.stat().st_size
         if self.sha256(destination, size) == digest:
             return destination
-
-        def progress(done: int, _total: int) -> None:
-            if size >= PROGRESS_STEP:
-                report_progress(f"{host.name}: copied {si_bytes(done)} of {si_bytes(size)}", done, size)
-
-        host.connection.upload(local, destination, progress)
+        self.send(local, destination)
         if (actual := self.sha256(destination, size)) != digest:
             hint = "check the host's disk, then run the plan again"
             raise NodeError(f"{host.name}: {destination}: its SHA-256 is {actual}, expected {digest}", hint)
         return destination
+
+    def send(self, local: Path, destination: str) -> None:
+        """Like `upload`, but to an absolute path, and for a file whose reader verifies it."""
+
+        def progress(done: int, size: int) -> None:
+            if size >= PROGRESS_STEP:
+                report_progress(f"{self.host.name}: copied {si_bytes(done)} of {si_bytes(size)}", done, size)
+
+        self.host.connection.upload(local, destination, progress)
 
     def in_home(self, path: str) -> str:
         """Create the parent directory of a path under the account's home, and return the absolute path."""

@@ -14,7 +14,8 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any
 
-from etcdtui.errors import NodeError, NotOffered
+from etcdtui.debug_log import suppress
+from etcdtui.errors import NodeError, NotOffered, ProviderError
 from etcdtui.model.formats import newer
 from etcdtui.model.notes import StepResult, task
 from etcdtui.model.observed.facts import MemberSettings
@@ -34,7 +35,7 @@ from etcdtui.providers.ssh.host.detect.detection import ServiceManager
 from etcdtui.providers.ssh.host.detect.mounts import require_mounted
 from etcdtui.providers.ssh.host.detect.probe import ProbeResult
 from etcdtui.providers.ssh.host.detect.tools import FIND_TOOL, find_tools, tool_arguments
-from etcdtui.providers.ssh.host.files import Files, sha256
+from etcdtui.providers.ssh.host.files import Files
 from etcdtui.providers.ssh.host.host import RECORDS
 from etcdtui.providers.ssh.host.settings.changes import change_settings
 from etcdtui.providers.ssh.host.settings.node_config import read_config
@@ -130,15 +131,24 @@ class HostData(RecoverableData):
         return ["env", "ETCDCTL_API=3", *super().tool_command(tool, *args)]
 
     def snapshot_path(self, snapshot: str) -> str:
-        return posixpath.join(self._directory.home, _upload_name(snapshot))
+        return posixpath.join(self._directory.home, self._upload_name(snapshot))
+
+    def _upload_name(self, snapshot: str) -> str:
+        """Return the path of a snapshot's copy below the login's home, which several hosts may share."""
+        digest = hashlib.sha256(os.fsencode(f"{self.member_name} {snapshot}")).hexdigest()
+        return f"{RECORDS}/snapshot-{digest[:16]}.db"
 
     def run_staging(self, snapshot: str, restore: Callable[[], None]) -> None:
         directory, local = self._directory, Path(snapshot)
         if not directory.holds_member():
             directory.create(self._configured, owner(self._files, read(self._host)))
-        upload = self._files.upload(local, _upload_name(snapshot), sha256(local))
-        restore()
-        self._host.shell.run(["rm", "-f", "--", upload])
+        # The restore tool verifies the SHA-256 at the end of the snapshot.
+        self._files.send(local, upload := self._files.in_home(self._upload_name(snapshot)))
+        try:
+            restore()
+        finally:
+            with suppress(ProviderError):
+                self._host.shell.run(["rm", "-f", "--", upload])
         staged = self.files_in(self.part)
         directory.staged = staged.list(), inspect(self.node, staged)
 
@@ -191,11 +201,6 @@ class HostData(RecoverableData):
 
     def set_token(self, token: str) -> None:
         change_settings(self._files, self._source, {"initial-cluster-token": token})
-
-
-def _upload_name(snapshot: str) -> str:
-    """Return the path of a snapshot's copy below the login account's home. The file need not exist yet."""
-    return f"{RECORDS}/snapshot-{hashlib.sha256(os.fsencode(snapshot)).hexdigest()[:16]}.db"
 
 
 class DataDir:
