@@ -25,7 +25,8 @@ def missing_space(provider: Provider, nodes: Sequence[str], size: int) -> str | 
         return ""
 
     def disks(node: str) -> tuple[Disk, ...] | Unknown:
-        return attempt(lambda: data_of(provider).restore_disks(node))
+        measured = attempt(lambda: data_of(provider).restore_disks(node))
+        return measured or Unknown(f"{node}: its disk cannot be measured")
 
     disks_by_node, unread = split(dict(zip(nodes, parallel("disks", disks, nodes), strict=True)))
     needed: dict[str, int] = {}

@@ -26,6 +26,7 @@ from etcdtui.model.notes import Note, effect, warning
 from etcdtui.model.releases.versions import may_have_v2_api
 from etcdtui.model.settings.values import is_same
 from etcdtui.model.text import describe_v2_keys, sanitize
+from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.nodes import NodeStopped
 from etcdtui.ops.arguments.recovery import SaveV2Keys
 from etcdtui.ops.backups import snapshots
@@ -116,8 +117,9 @@ def plan_transfer(request: Request, nodes: Sequence[str], *, is_recovery: bool =
     except EtcdtuiError as error:
         return V2Transfer(loss=f"v2 keys will be lost, if there are any: {sanitize(error.message, 200)}")
     if data is None:
-        if not any(_is_enabled(provider, node) for node in nodes):
-            return V2Transfer()
+        if True not in (enabled := [_is_enabled(provider, node) for node in nodes]):
+            # If the API may be enabled, a client can still write the first v2 key before the stop.
+            return V2Transfer(save if any(isinstance(answer, Unknown) for answer in enabled) else None)
         loss = "the new cluster will have no v2 keys: enable-v2 is set, but none are in the data directories"
         return V2Transfer(save, "" if is_recovery or served_keys(request) == () else loss)
     if data.store is None:
@@ -132,13 +134,13 @@ def _has_pods(request: Request) -> bool:
     return request.provider.orchestration is not None and states != {RunState.STOPPED}
 
 
-def _is_enabled(provider: Provider, node: str) -> bool:
-    with suppress(EtcdtuiError):
-        if provider.inspector.node_config is not None:
-            return is_same(
-                "enable-v2", provider.inspector.node_config(node).settings.get("enable-v2", "false"), "true"
-            )
-    return False
+def _is_enabled(provider: Provider, node: str) -> bool | Unknown:
+    if (read := provider.inspector.node_config) is None:
+        return False
+    try:
+        return is_same("enable-v2", read(node).settings.get("enable-v2", "false"), "true")
+    except EtcdtuiError as error:
+        return Unknown(error.message)
 
 
 def served_keys(request: Request) -> tuple[str, ...] | None:

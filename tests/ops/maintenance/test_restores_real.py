@@ -68,8 +68,9 @@ def test_full_disk_is_found_before_a_node_stops(
         plan = prepare(session, "restore", options={"snapshot": str(saved)})
         assert any("n1: /data has" in verdict.reason for verdict in session.verdicts(plan))
         assert session.execute(plan).outcome is Outcome.REFUSED
-        monkeypatch.undo()
+        monkeypatch.setattr(LocalArchive, "restore_disks", lambda *_: ())
         plan = prepare(session, "restore", options={"snapshot": str(saved)})
+        assert any("not checked: the free disk space" in note.text for note in plan.notes)
         monkeypatch.setattr(LocalArchive, "restore_disks", lambda *_: (Disk("d", "/data", 10**6),))
         failed = session.execute(plan, override="demo")
         assert "n1: /data has" in failed.message

@@ -53,6 +53,20 @@ def test_restore_keeps_keys_that_were_written_after_the_review_and_before_a_resu
         assert (gateway.v2("GET", "/pg/config"), gateway.v2("GET", "/pg/status")) == (node, later)
 
 
+def test_first_v2_key_is_kept_if_the_settings_cannot_be_read(tmp_path, monkeypatch):
+    def unreadable(*args):
+        raise NodeError("permission denied")
+
+    with v2_cluster(tmp_path, 1) as (provider, session, gateway):
+        etcdctl(provider, "snapshot", "save", saved := str(tmp_path / "saved.db"))
+        with monkeypatch.context() as patch:
+            patch.setattr(provider, "inspector", provider.inspector._replace(node_config=unreadable))
+            plan = prepare(session, "restore", options={"snapshot": saved})
+        node = swap(gateway, 1)
+        done(session.execute(plan, override="demo"))
+        assert gateway.v2("GET", "/pg/config") == node
+
+
 def test_reviews_lead_with_the_keys_that_are_lost(tmp_path, monkeypatch):
     def first_line(action, **options):
         return summary(prepare(session, action, options=options), ())[0].text
