@@ -316,6 +316,8 @@ class Node:
     """The server of k3s, RKE2 or k0s that runs the node's etcd."""
     has_outlived_server: bool = False
     """Whether etcd's pod is running although RKE2's service is stopped."""
+    describe_command: str = ""
+    """The kubectl command that shows the state and the events of its pod; empty if it is no pod."""
 
     @property
     def host(self) -> str:

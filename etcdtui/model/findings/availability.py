@@ -221,6 +221,8 @@ def _not_responding(state: ClusterState, row: EndpointRow) -> Finding:
         RunState.FAILED: "The etcd process exited. See its log.",
     }
     cause = causes.get(node.run_state if node else RunState.UNKNOWN) or as_sentence(row.reading.hint)
+    if node and node.describe_command and node.run_state in (RunState.STARTING, RunState.FAILED):
+        cause = f"Kubernetes reports: {detail}."
     if row.state is State.NOT_PERMITTED:
         cause = cause or "The member runs, but rejects the user or the certificate of this profile."
     candidates = _start(row)
@@ -236,6 +238,8 @@ def _not_responding(state: ClusterState, row: EndpointRow) -> Finding:
 
 
 def _inspect(row: EndpointRow) -> str:
+    if row.node is not None and row.node.describe_command:
+        return f"run `{sanitize(row.node.describe_command)}`, and read the log of {names([row])}"
     text = f"check the machine, the etcd process and the log of {names([row])}"
     if row.member is None:
         return text

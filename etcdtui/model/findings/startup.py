@@ -35,6 +35,8 @@ class Failure:
     """Whether the member has to be started after `repair`."""
     has_files: bool = False
     """Whether the data is lost although the data directory has a WAL and a database."""
+    in_pod: str = ""
+    """Replaces `repair` for a pod, which the kubelet starts again."""
 
     @property
     def check(self) -> str:
@@ -67,23 +69,27 @@ FAILURES = (
     Failure(r"member count is unequal", Code.INITIAL_CLUSTER_WRONG,
             "its --initial-cluster does not list exactly the members", _SET_INITIAL_CLUSTER),
     Failure(r"no space left on device|disk quota exceeded", Code.DISK_FULL, "its disk is full",
-            "free space on the disk of its data directory"),
+            "free space on the disk of its data directory", in_pod="enlarge its volume"),
     Failure(r"read-only file system|input/output error", Code.DISK_FAILING,
-            "its disk is read-only or failing", "check the kernel log and repair the file system"),
+            "its disk is read-only or failing", "check the kernel log and repair the file system",
+            in_pod="make its `volumeMounts` entry writable, or repair the volume"),
     Failure(r"private key (type )?does not match", Code.CERTIFICATE_INVALID,
             "a key does not match its certificate", "install the matching key", is_in_facts=True),
     Failure(r"failed to find (any|certificate) PEM data|tls: failed to parse private key|"
             r"open \S+\.(pem|crt|key): no such file|(KeyFile and CertFile|key/cert) .*must",
             Code.CERTIFICATE_INVALID, "a certificate or key file is missing or damaged",
-            "restore the file", is_in_facts=True),
+            "restore the file", is_in_facts=True,
+            in_pod="make `volumeMounts` and the keys of the Secret match etcd's TLS paths"),
     Failure(rf"{_EXPIRED}|not yet valid", Code.TLS_EXPIRY_ERROR, "a certificate has expired",
             "renew the certificate", is_in_facts=True),
     Failure(r"(open|mkdir|stat|WAL|directory)\b[^;·]*permission denied|without desired file permission",
             Code.PERMISSION_DENIED, "its account may not access a file",
-            "give etcd's account the ownership of that path (chown -R)"),
+            "give etcd's account the ownership of that path (chown -R)",
+            in_pod="set `securityContext.fsGroup`, or change the volume's owner in an init container"),
     # Before "failed to purge": etcd also exits with that message if it has no file descriptor left.
     Failure(r"too many open files", Code.OPEN_FILES_EXHAUSTED, "it reached its limit of open files",
-            "stop the client that leaks connections or raise LimitNOFILE"),
+            "stop the client that leaks connections or raise LimitNOFILE",
+            in_pod="stop the client that leaks connections"),
     Failure(r"has already been bootstrapped|failed to purge|/member/\S*: no such file or directory",
             Code.MEMBER_DATA_LOST, "its WAL or its whole data directory is gone"),
     Failure(r"tocommit\(\d+\) is out of range", Code.MEMBER_DATA_LOST,
@@ -97,12 +103,14 @@ FAILURES = (
     Failure(r"cannot assign requested address", Code.ADDRESS_UNAVAILABLE,
             "it listens on an address that its host does not have",
             "put the host's current address into the listen and advertise URLs, start the member, "
-            "then run update-peer-urls", is_in_facts=True, needs_start=False),
+            "then run update-peer-urls", is_in_facts=True, needs_start=False,
+            in_pod="put 0.0.0.0 into etcd's listen URLs, because a pod's address changes"),
     Failure(r"address already in use", Code.PORT_IN_USE, "another process listens on its port",
-            "stop that process (`ss -ltnp` shows it)"),
+            "stop that process (`ss -ltnp` shows it)",
+            in_pod="change the port, which another container or, with `hostNetwork`, the node uses"),
     Failure(r"file already locked|flocked by another process|another etcd process is using",
             Code.DATA_DIR_LOCKED, "another process has locked its data", "stop that process",
-            while_running=True),
+            while_running=True, in_pod="give each pod its own volume, with `volumeClaimTemplates`"),
     Failure(r"conflicting environment variable", Code.SETTING_BLOCKS_START,
             "a setting is both a flag and a variable", REMOVE_ONE, is_in_facts=True),
     Failure(r"flag provided but not defined|invalid (boolean )?value .* for |"
@@ -178,12 +186,15 @@ def explain(state: ClusterState, row: EndpointRow, failure: Failure, message: st
     # Both sides log a mismatch, and without a quorum either of them may have the data.
     meaning = "it and a peer have different cluster IDs" if is_unclear else failure.meaning
     repair = failure.repair if failure.needs_start else ""
+    manual = f"{repair}, then start the member" if repair else failure.repair or replace_manually(row)
+    if failure.in_pod and row.node is not None and row.node.describe_command:
+        manual = repair = failure.in_pod
     yield critical(
         failure.code,
         f"{names([row])}: {meaning} ({error})",
         *_remedies(state, row, failure),
         row=row,
-        manual=f"{repair}, then start the member" if repair else failure.repair or replace_manually(row),
+        manual=manual,
         repair=repair,
         terms=(error, "initial-cluster") if failure.code is Code.PEER_URL_MISMATCH else (error,),
     )

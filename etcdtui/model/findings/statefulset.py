@@ -70,8 +70,8 @@ def drift(workloads: Sequence[StatefulSet], state: ClusterState, now: float) -> 
     return tuple(dict.fromkeys(findings)) or (ok(CHECK, "replicas, pods, PVCs and members agree"),)
 
 
-def _of_pod(code: Code, pod: str, message: str, action: str = "") -> Finding:
-    return warning(code, message, *([Remedy(action, pod)] if action else []), about=[pod])
+def _of_pod(code: Code, pod: str, message: str, action: str = "", manual: str = "") -> Finding:
+    return warning(code, message, *([Remedy(action, pod)] if action else []), about=[pod], manual=manual)
 
 
 def _scale_to(voters: int) -> Remedy:
@@ -174,13 +174,13 @@ def _crash_loops(workload: StatefulSet, state: ClusterState) -> Iterator[Finding
             continue
         text = f"{name} keeps failing ({pod.restarts} restarts, {why})"
         if is_lost or name in workload.self_joining:
-            yield _of_pod(Code.POD_FAILING, name, f"{text}: replace the member", "replace-member")
+            yield _of_pod(Code.POD_FAILING, name, text, "replace-member", "replace the member")
         elif is_silent and not workload.failures.get(name):
             text += ": its start script hides etcd's errors; if the settings are correct, replace the member"
             yield _of_pod(Code.POD_FAILING, name, text, "replace-member")
         else:
             advice = "expand its PVC" if DISK_FULL_MESSAGE in why else "check its log"  # text of etcd
-            yield _of_pod(Code.POD_FAILING, name, f"{text}: {advice}")
+            yield _of_pod(Code.POD_FAILING, name, text, manual=advice)
 
 
 def _stuck_pods(workload: StatefulSet, now: float) -> Iterator[Finding]:
@@ -194,11 +194,13 @@ def _stuck_pods(workload: StatefulSet, now: float) -> Iterator[Finding]:
                 advice = "check the pod's finalizers, and the kubelet's log"
                 yield _of_pod(Code.POD_NOT_TERMINATING, name, f"{text}: {advice}")
         elif pod.waiting_reason == "Unschedulable":
-            yield report(f"{name} is {summary}: free up or add the resources it requests")
+            yield report(f"{name} is {summary}", manual="give it a node and a volume that meet its demands")
         elif pod.waiting_reason in IMAGE_PULL_ERRORS:
-            yield report(f"{name} does not start, {summary}: use an image that its machine can pull")
+            yield report(f"{name} does not start, {summary}", manual="use an image that its node can pull")
         elif pod.waiting_reason in CONFIG_ERRORS:
-            yield report(f"{name} does not start, {summary}: correct that in the StatefulSet's template")
+            yield report(
+                f"{name} does not start, {summary}", manual="correct that in the StatefulSet's template"
+            )
 
 
 def _pvc_problems(workload: StatefulSet, state: ClusterState) -> Iterator[Finding]:
@@ -227,7 +229,9 @@ def _pvc_problems(workload: StatefulSet, state: ClusterState) -> Iterator[Findin
             text = f"PVC {pvc} has lost its volume: replace the member"
             yield _of_pod(Code.PVC_LOST, pod, text, "replace-member")
         elif phase == "Pending":
-            yield warning(Code.PVC_UNBOUND, f"PVC {pvc} is not bound: check its events and StorageClass")
+            yield warning(
+                Code.PVC_UNBOUND, f"PVC {pvc} is not bound", manual="check its events and StorageClass"
+            )
 
 
 def _is_healthy(state: ClusterState, pod: str) -> bool:

@@ -8,6 +8,7 @@ from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from etcdtui.model.cluster import Member
+from etcdtui.model.kubernetes.pods import Pod
 from etcdtui.model.observed.network import Layer
 from etcdtui.model.observed.surroundings import Surroundings
 from etcdtui.model.unknown import Unknown
@@ -124,6 +125,8 @@ class NodeEvidence:
     log_command: str = ""
     """A command that prints the end of the log. It runs on the node, unless `is_pod`."""
     is_pod: bool = False
+    pod: Pod | None = None
+    """Only the pods that a StatefulSet wants have it."""
     trial: str | None = None
     """etcd's error in a trial start with the current settings. Empty if it started, None without a trial."""
     data: DataSummary | None = None

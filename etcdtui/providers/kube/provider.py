@@ -55,6 +55,7 @@ from etcdtui.providers.parts.orchestration import Orchestration
 from etcdtui.providers.parts.reading import Inspector
 
 if TYPE_CHECKING:
+    from etcdtui.model.kubernetes.pods import Pod
     from etcdtui.providers.certs.layout import TlsLayout
     from etcdtui.providers.kube.set_parts import SetParts
     from etcdtui.providers.settings.node_config import NodeConfig
@@ -419,6 +420,7 @@ class KubeProvider(KubePods):
         self.inspector = self.inspector._replace(
             tls_layout=self.tls_layout,
             dependents=self.dependents,
+            pods=self.read_pods,
             # Looking up a method would import its part now.
             running_settings=lambda node: settings.running_settings(node),
             try_settings=lambda node, changes: settings.try_settings(node, changes),
@@ -441,6 +443,12 @@ class KubeProvider(KubePods):
         from etcdtui.providers.kube.statefulset.settings.node_config import read_config
 
         return read_config(self.siblings.of(node), node)
+
+    def read_pods(self) -> Mapping[str, Pod]:
+        from etcdtui.providers.kube.statefulset.observe.pod_evidence import read_pods
+
+        providers = self.siblings.all() if self.siblings.found else [self]
+        return {name: pod for provider in providers for name, pod in read_pods(provider).items()}
 
     def local_tls(self) -> TlsPaths | None:
         return self.profile.tls

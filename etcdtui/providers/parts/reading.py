@@ -10,6 +10,7 @@ if TYPE_CHECKING:
     from etcdtui.etcd.access import Credentials
     from etcdtui.model.cluster import ClusterState, Member, Node
     from etcdtui.model.health import Finding
+    from etcdtui.model.kubernetes.pods import Pod
     from etcdtui.model.observed.mounts import NodeStorage
     from etcdtui.model.settings.setting import Changes
     from etcdtui.model.state.client_access import ApiClient
@@ -161,6 +162,8 @@ class Inspector(NamedTuple):
     """Finds the known clients of the node's member, and checks their readiness now."""
     api_client: Callable[[str], ApiClient | None] | None = None
     """The connection of the node's Kubernetes API server to this cluster, if any. Reads no private key."""
+    pods: Callable[[], Mapping[str, Pod]] | None = None
+    """Kubernetes' own account of all pods, by node. Raises ProviderError."""
 
     def without_helpers(self) -> Inspector:
         """Return an inspector that starts neither a pod nor a trial etcd."""

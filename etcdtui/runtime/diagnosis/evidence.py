@@ -30,7 +30,7 @@ from etcdtui.model.observed.facts import ClusterFacts, MemberSettings
 from etcdtui.model.observed.network import Layer
 from etcdtui.model.observed.surroundings import without_credentials
 from etcdtui.model.state.advertised import is_loopback
-from etcdtui.model.unknown import Unknown
+from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.providers.inspection import TIMEOUT, NodeAccess
 from etcdtui.providers.inspection.node import read_firewall, read_node
 from etcdtui.providers.inspection.peers import PROBE_TIMEOUT, probe_urls
@@ -53,6 +53,7 @@ _NO_ACCESS = "probes need access to the nodes: connect with --this-host, --ssh o
 _HTTP_READ = b'{"key": "aGVhbHRo", "serializable": true, "count_only": true}'
 """Counts the key ``health``, which needs no quorum."""
 _MISMATCH = "cluster ID mismatch"
+_PODS = "pods"
 _UNKNOWN_SETTINGS = MemberSettings({}, is_complete=False)
 
 
@@ -64,7 +65,10 @@ def collect(session: OpenCluster, state: ClusterState, facts: ClusterFacts) -> E
         run_all((partial(_attempt, task) for task in tasks), "evidence", state.scaled(TIMEOUT))
 
     urls = _urls(state, state.members)
-    run(task for node in nodes for task in (partial(node.inspect, urls), node.read_log, node.ask_directly))
+    tasks = [
+        task for node in nodes for task in (partial(node.inspect, urls), node.read_log, node.ask_directly)
+    ]
+    run([*tasks, partial(_read_pods, session, nodes)])
     probes = [probe for node in nodes for probe in node.evidence.probes.values()]
     # If no client port answers, only the peer ports know the member list.
     members = state.members or max((probe.members for probe in probes), key=len, default=())
@@ -74,6 +78,22 @@ def collect(session: OpenCluster, state: ClusterState, facts: ClusterFacts) -> E
         run(node.read_firewall for node in nodes)
     # Threads that are overdue must not change the results any more.
     return {node.row.name: node.result() for node in nodes}
+
+
+def _read_pods(session: OpenCluster, nodes: Sequence[_Node]) -> None:
+    if (read := session.provider.inspector.pods) is None or not nodes:
+        return
+    unread = nodes[0].evidence.unread
+    unread[_PODS] = Unknown("no answer in time")
+    if isinstance(pods := attempt(read), Unknown):
+        unread[_PODS] = pods
+        return
+    for node in nodes:
+        node.evidence.pod = pods.get(node.row.node.name) if node.row.node else None
+    del unread[_PODS]
+    for pod in pods.values():
+        if pod.workload.unread and not pod.is_healthy:
+            unread[_PODS] = Unknown(pod.workload.unread)
 
 
 def _attempt(task: Callable[[], None]) -> None:

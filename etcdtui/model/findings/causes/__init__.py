@@ -11,6 +11,7 @@ from etcdtui.model.findings.causes import disks, exits, files, limits, network, 
 from etcdtui.model.findings.causes.certainty import with_certainty
 from etcdtui.model.findings.causes.folding import explanation, fold, lacks_quorum
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running
+from etcdtui.model.findings.causes.pods import advice, probes, services, starting
 from etcdtui.model.findings.causes.unknown import unknown
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding
@@ -18,6 +19,14 @@ from etcdtui.model.observed.network import Layer, Link
 from etcdtui.model.state.events import Severity
 
 _Check = Callable[[Incident, EndpointRow], Cause | None]
+_KUBERNETES: tuple[_Check, ...] = (
+    starting.not_created,
+    starting.unbound_claim,
+    starting.not_scheduled,
+    starting.not_started,
+    probes.wrong_probe,
+)
+"""Checks of the reasons for which Kubernetes does not let etcd run."""
 _SURROUNDINGS: tuple[_Check, ...] = (
     limits.frozen,
     limits.oom_killed,
@@ -66,7 +75,7 @@ def explain(incident: Incident, links: Sequence[Link]) -> tuple[Finding, ...]:
     known: dict[str, Finding] = {}
 
     def explained() -> set[str]:
-        return {row.name for cause in causes for row in cause.rows} | known.keys()
+        return {row.name for cause in causes for row in (*cause.rows, *cause.held_back)} | known.keys()
 
     def run(checks: Iterable[_Check], rows: Iterable[EndpointRow] = incident.rows) -> None:
         for row in [row for row in rows if row.name not in explained()]:
@@ -94,8 +103,11 @@ def explain(incident: Incident, links: Sequence[Link]) -> tuple[Finding, ...]:
     for finding in incident.problems("peer URLs"):
         if any(remedy.action == "change-address" for remedy in finding.remedies):
             known = {row.name: finding for row in incident.rows if incident.has_moved(row)} | known
+    run(_KUBERNETES)
     run(_SURROUNDINGS)
+    run([advice.known_error])
     run(_PROVEN)
+    run([starting.deadlock, services.unresolved_peers])
     run([lambda _, row: network.blocked_join(incident, row, links)])
     proxy = partial(variables.proxy, links=links)
     run([_if_confirmed(proxy), _if_confirmed(limits.throttled)], running)
@@ -106,7 +118,7 @@ def explain(incident: Incident, links: Sequence[Link]) -> tuple[Finding, ...]:
     specific = {finding.row for finding in incident.with_code(*_NOT_OF_SETTINGS)}
     run(_AFTER_EXIT, (row for row in incident.rows if row not in running and row.key not in specific))
     accept(is_vague=True)
-    run([exits.missing_address, exits.nothing_to_join, exits.exited])
+    run([exits.missing_address, exits.nothing_to_join, exits.exited, advice.exiting_container])
     run([network.unreachable_peers], running)
     blocked = {row.name for cause in causes if cause.code.check == "network" for row in cause.rows}
     others = [link for link in links if link.source not in blocked]
@@ -117,8 +129,13 @@ def explain(incident: Incident, links: Sequence[Link]) -> tuple[Finding, ...]:
         suspects = (row for row in running if not incident.lacks_client_certificate(row))
         run([settings.unusual_setting, settings.tls_restriction, variables.unusual_variable], suspects)
         causes += list(network.peer_causes(incident, links, Layer.TLS, explained()))
+    run([probes.never_ready, starting.failing_sidecar, starting.evicted, services.client_service])
+    causes[:] = starting.with_held_back(incident, causes, explained())
+    if not lacks_quorum(incident, explained()) or not (explained() or incident.with_code(Code.SCALED_DOWN)):
+        run([probes.impatient_probe] * (not incident.state.alarms))
     if not lacks_quorum(incident, explained()):
         run([proxy, limits.throttled], running)
         run([lambda _, row: unknown(incident, row, links)])
     run([network.http_api, network.no_http_api])
-    return with_certainty(incident, fold(incident, causes, known))
+    findings = with_certainty(incident, fold(incident, causes, known))
+    return tuple(advice.for_pods(incident, finding) for finding in findings)

@@ -10,6 +10,7 @@ from etcdtui.model.cluster import EndpointRow, State
 from etcdtui.model.findings import api_servers
 from etcdtui.model.findings.base import names, problem, run
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running
+from etcdtui.model.findings.causes.pods.common import replace_pods
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.rules import ranked
 from etcdtui.model.health import Finding, Instruction, Step
@@ -73,13 +74,21 @@ def fold(incident: Incident, causes: Iterable[Cause], known: Mapping[str, Findin
     for cause in causes:
         groups.setdefault((cause.code.check, cause.topic), []).append(cause)
     roots = {_finding(incident, group): group for group in groups.values()}
-    by_name = {row.name: root for root, group in roots.items() for own in group for row in own.rows}
+    by_name = {
+        row.name: root
+        for root, group in roots.items()
+        for own in group
+        for row in (*own.rows, *own.held_back)
+    }
     by_name |= known
     listed = {finding: root for root, group in roots.items() for own in group for finding in own.explains}
     failing = [row for row in incident.rows if incident.is_member(row) and not incident.serves(row)]
     waits = lacks_quorum(incident, by_name)
-    unexplained = [row for row in failing if row.name not in by_name and not (waits and is_running(row))]
     main = _main_cause(incident, [by_name[row.name] for row in failing if row.name in by_name])
+    if waits and main is not None:
+        # A liveness probe can kill the members that wait for the others.
+        by_name = {row.name: main for row in failing if incident.killing_probe(row)} | by_name
+    unexplained = [row for row in failing if row.name not in by_name and not (waits and is_running(row))]
 
     def root_of(finding: Finding) -> Finding | None:
         if finding in listed or not finding.is_problem or finding in known.values():
@@ -112,7 +121,7 @@ def fold(incident: Incident, causes: Iterable[Cause], known: Mapping[str, Findin
     results = []
     for finding in incident.findings:
         if root := root_of(finding):
-            if finding.message != root.message:
+            if finding.message not in (root.message, *(own.message for own in roots.get(root, ()))):
                 results.append(replace(finding.caused_by(root.check), root=root.identity))
             continue
         rows = [row for row in failing if known.get(row.name) == finding]
@@ -209,6 +218,8 @@ def _restart(incident: Incident, rows: Sequence[EndpointRow]) -> list[Step]:
     nodes = [row.node for row in rows if row.node]
     if not nodes:
         return []
+    if (steps := replace_pods(incident, rows)) is not None:
+        return steps
     commands = [
         Command.action("start" if node.run_state.has_ended else "restart", node.name) for node in nodes
     ]

@@ -12,6 +12,7 @@ from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Route, RunS
 from etcdtui.model.findings.base import on_node
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding, Manual, Remedy, Step
+from etcdtui.model.monitoring.measures import TREND_WINDOW
 from etcdtui.model.observed.evidence import Evidence, NodeEvidence, Start, parse_address
 from etcdtui.model.observed.facts import ClusterFacts, MemberSettings
 from etcdtui.model.settings.tls import FILE_KINDS
@@ -49,6 +50,8 @@ class Cause:
     proof: str = ""
     verify: Step = ""
     """See `Finding` for both."""
+    held_back: tuple[EndpointRow, ...] = ()
+    """The members that are down only because they wait for `rows`."""
 
 
 def distinct_rows(state: ClusterState) -> tuple[EndpointRow, ...]:
@@ -151,6 +154,25 @@ class Incident:
         node = self.node(row)
         step = f"run `{node.log_command or 'journalctl -n 100 -u etcd'}`"
         return step if node.is_pod else on_node(row.name, step)
+
+    def killing_probe(self, row: EndpointRow) -> str:
+        """Return ``liveness`` or ``startup`` if that probe has recently ended a run of a pod's etcd."""
+        pod = self.node(row).pod
+        if (
+            pod is None
+            or pod.etcd is None
+            or pod.etcd.exit_reason in ("", "OOMKilled")
+            or self.exit_error(row)
+        ):
+            return ""
+        if is_running(row) and self.state.wall_time - pod.etcd.exited_at > TREND_WINDOW:
+            return ""
+        # The kubelet drops most events of a long restart loop.
+        for event in reversed(pod.events):
+            kill = re.match(r"Container (\S+) failed (\w+) probe", event.message)  # text of Kubernetes
+            if kill and kill[1] == pod.etcd.name and pod.etcd.exited_at - event.at < PROBATION_PERIOD:
+                return kill[2]
+        return ""
 
     def lacked_peers(self, row: EndpointRow) -> bool:
         """Return whether etcd has exited because it could not reach another machine."""

@@ -87,7 +87,7 @@ class KubernetesEvents:
             self._reading.release()
 
     def _read(self, reader: StatefulSetReader, state: StatefulSetState) -> None:
-        items = list(_list_events(reader.api, f"{reader.core}/events"))
+        items = list(list_events(reader.api, f"{reader.core}/events"))
         events = [e for item in items if (e := self.take_in(item, state)) is not None]
         events.sort(key=lambda e: e.wall_time)
         with self._lock:
@@ -119,7 +119,7 @@ class KubernetesEvents:
         return Event(at, "node", severity, text, routine_for=subject if is_routine else "")
 
 
-def _list_events(api: Api, path: str) -> Iterator[Mapping[str, Any]]:
+def list_events(api: Api, path: str) -> Iterator[Mapping[str, Any]]:
     """Yield the events of a namespace page by page, not sorted by time. Raises ApiError."""
     query: dict[str, str | int] = {"limit": PAGE_SIZE}
     for _ in range(MAX_PAGES):

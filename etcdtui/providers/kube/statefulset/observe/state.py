@@ -279,6 +279,8 @@ class StatefulSetState:
             member_name=name,
             client_urls=(self.etcd.client_url(name, tls=tls),),
             peer_urls=self._peer_urls(name),
+            describe_command=f"kubectl -n {self.etcd.namespace} describe "
+            + (f"pod {name}" if pod else f"sts {self.etcd.name}"),
         )
         if pod is None:
             why = "no pod" if name in self.etcd.wanted else self.etcd.set_back()

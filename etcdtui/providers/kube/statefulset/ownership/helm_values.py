@@ -34,12 +34,16 @@ class Values:
     """Descriptions of the changes for which no value is known."""
 
 
+def is_bitnami(container: Json) -> bool:
+    return bool({"ETCD_ON_K8S", "BITNAMI_DEBUG"} & environment(container).keys())
+
+
 def values_to_keep(
     container: Json, replicas: int, release: HelmRelease | None, *, is_chart: bool = True
 ) -> Values:
     """Return the values that differ from the release. Without a release, return all that plans can change."""
     values, prefix = Values(), release.prefix if release else ""
-    is_known = is_chart and bool({"ETCD_ON_K8S", "BITNAMI_DEBUG"} & environment(container).keys())
+    is_known = is_chart and is_bitnami(container)
 
     def keep(description: str, key: str = "", value: object = "", flag: str = "--set-string") -> None:
         if is_known and key:

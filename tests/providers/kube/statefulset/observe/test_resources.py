@@ -15,6 +15,7 @@ import pytest
 from etcdtui.config.remote import KubeProfile
 from etcdtui.errors import NodeError, ProviderError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Reading, RunState, State
+from etcdtui.model.findings.rules import manual_of
 from etcdtui.model.settings.versions import ignored, refused
 from etcdtui.providers.kube.bootstrap.steps import explain_apply_error
 from etcdtui.providers.kube.connection import permissions
@@ -199,8 +200,9 @@ def test_drift_names_each_mismatch_with_its_remedy() -> None:
     assert "datadir-etcd-3 holds the data of a removed member" in stale and "scaling up deletes it" in stale
     broken = {"restartCount": 5, "state": {"waiting": {"reason": "CrashLoopBackOff"}}}
     looping = pod("etcd-3", container=broken)
-    loop, *_ = drifts(picture(4, [*pods, looping], [*pvcs, "datadir-etcd-3"]), members)
-    assert "etcd-3 keeps failing (5 restarts" in loop and "replace the member" in loop
+    shot = ClusterState("t", members=tuple(members), members_known=True)
+    loop, *_ = drift(picture(4, [*pods, looping], [*pvcs, "datadir-etcd-3"]), shot)
+    assert "etcd-3 keeps failing (5 restarts" in loop.message and loop.remedy == "replace-member"
     stranger, *_ = drifts(picture(4, [*pods, pod("etcd-3")], pvcs), members)
     assert "pod etcd-3 is running but is not a member" in stranger
     assert any("keeps 2 of 5 pods, quorum is 3" in text for text in drifts(picture(5, pods, pvcs), members))
@@ -292,7 +294,7 @@ def test_pod_start_failure_finding_has_a_remedy(made: dict[str, str], why: str, 
     shot = ClusterState("t", members=tuple(members), members_known=True)
     (finding,) = drift(state, shot, {"etcd-2": why})
     remedy = f" ({finding.remedy})" if finding.remedy else ""
-    assert finding.message.startswith("etcd-2 ") and said in finding.message + remedy, finding
+    assert finding.message.startswith("etcd-2 ") and said in manual_of(finding.offering()) + remedy, finding
 
 
 def test_unschedulable_and_stuck_terminating_pods_are_reported() -> None:

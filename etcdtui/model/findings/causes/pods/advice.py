@@ -1,0 +1,185 @@
+"""Advice for the errors of etcd in a pod, where the commands of a host do not apply."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Sequence
+from dataclasses import replace
+
+from etcdtui.model.cluster import EndpointRow
+from etcdtui.model.findings import startup
+from etcdtui.model.findings.causes.incident import Cause, Incident, is_running
+from etcdtui.model.findings.causes.pods.common import of_pod, pods_of
+from etcdtui.model.findings.codes import Code
+from etcdtui.model.health import Finding, Instruction, Step
+from etcdtui.model.kubernetes.pods import Pod
+from etcdtui.model.text import name_list, plural, sanitize
+
+_PATH = re.compile(r"(?:open|mkdir|stat|rename|chmod) (/[^\s:]*)")
+_CLAIM = "persistentVolumeClaim"
+_MEMORY = (Code.OOM_KILLED, Code.MEMORY_NEAR_LIMIT)
+_VERSIONS = (Code.VERSION_INCOMPATIBLE, Code.BINARY_VERSION_WRONG)
+
+
+def _mount_of(pod: Pod, path: str) -> str:
+    above = (mount for mount in pod.mounts if f"{path}/".startswith(f"{mount.rstrip('/')}/"))
+    return max(above, key=len, default="")
+
+
+@of_pod
+def known_error(incident: Incident, row: EndpointRow, pod: Pod) -> Cause | None:
+    """Report an error of etcd or of a start script that a change of the manifest or the PVC repairs."""
+    node = incident.node(row)
+    error = incident.exit_error(row)
+    if not error and not is_running(row) and not node.starts:
+        error = "".join(node.log[-1:])
+    failure = startup.recognize(error) or startup.recognize(error.lower())
+    if failure is None or not (step := _repair(incident, row, pod, failure, error)):
+        return None
+    return Cause(
+        failure.code,
+        step,
+        (row,),
+        f"{row.name}: {failure.meaning} ({error[:240]})",
+        steps=(step,),
+        needs_restart=True,
+        proof="etcd has exited with this error at its last start",
+    )
+
+
+def _repair(incident: Incident, row: EndpointRow, pod: Pod, failure: startup.Failure, error: str) -> str:
+    manifest, code, data_dir = pod.manifest, failure.code, incident.settings(row).get("data-dir")
+    path = match[1] if (match := _PATH.search(error)) else data_dir
+    mount = _mount_of(pod, path)
+    kind, volume = (
+        pod.mounts.get(mount, ""),
+        next((at for at, own in pod.mounts.items() if own == _CLAIM), ""),
+    )
+    is_denied = code is Code.PERMISSION_DENIED
+    if code is Code.DISK_FULL and (kind == _CLAIM or (volume and not path)):
+        return _expand([pod])
+    if is_denied and kind in ("secret", "configMap", "projected"):
+        edit = f"set `securityContext.fsGroup`, and `defaultMode: 0440` for the volume at {mount}"
+        return manifest.change(edit, "podSecurityContext.fsGroup")
+    if (is_denied or "read-only file system" in error) and not mount:  # text of etcd
+        if _mount_of(pod, data_dir):
+            return manifest.change(f"mount an `emptyDir` for {path}", "extraVolumeMounts")
+        where = f"a directory below {volume}" if volume else "a volume of `volumeClaimTemplates`"
+        return manifest.change(f"set etcd's data-dir to {where}, because {path or 'it'} is on no volume")
+    if is_denied and "desired file permission" in error:  # text of etcd
+        return manifest.change(f"add an init container that runs `chmod 700 {data_dir}`", "initContainers")
+    if is_denied and pod.fs_group is None and kind == _CLAIM:
+        edit = f"set the pod's `securityContext.fsGroup: {pod.user or 1001}`. If the volume ignores that, as "
+        return manifest.change(
+            f"{edit}hostPath and NFS do, {_chown(pod, mount)}", "volumePermissions.enabled=true"
+        )
+    if is_denied:
+        return manifest.change(
+            f"{_chown(pod, mount)}, because the volume ignores `fsGroup`", "volumePermissions.enabled=true"
+        )
+    return manifest.change(failure.in_pod) if failure.in_pod and code is not Code.OPEN_FILES_EXHAUSTED else ""
+
+
+def _chown(pod: Pod, mount: str) -> str:
+    return (
+        "add to `initContainers` a container with a shell, the same `volumeMounts` and "
+        f"`securityContext.runAsUser: 0` that runs `chown -R {pod.user or 'UID'} {mount}`"
+    )
+
+
+def _expand(pods: Sequence[Pod]) -> str:
+    edit = pods[0].manifest.kubectl("edit", "pvc", *(claim for pod in pods for claim in pod.claims))
+    return f"raise `spec.resources.requests.storage` ({edit}), if the StorageClass allows an expansion"
+
+
+@of_pod
+def exiting_container(incident: Incident, row: EndpointRow, pod: Pod) -> Cause | None:
+    """Report a container that keeps exiting without an error of etcd, as after a fault in its script."""
+    container, node = pod.etcd, incident.node(row)
+    if container is None or is_running(row) or container.exit_code is None or not container.restarts:
+        return None
+    has_remedy = any(own.remedies and own.row in (row.key, row.name) for own in incident.problems("drift"))
+    if has_remedy or incident.killing_probe(row) or (node.starts and node.starts[-1].ready_at is not None):
+        return None
+    line = "".join(node.log[-1:])
+    edit, value = f"correct the `command`, `args` or `env` of container {container.name}", "command"
+    if "exec format error" in line.lower():  # text of the container runtime
+        edit, value = "use an `image` for the node's CPU architecture, or set a `nodeSelector`", "image"
+    elif not container.exit_code:
+        edit = f"make the `command` of container {container.name} run etcd in the foreground"
+    return Cause(
+        Code.POD_CONTAINER_FAILS,
+        "exit",
+        (row,),
+        f"the container of {pod.name} exits with code {container.exit_code} "
+        f"({plural(container.restarts, 'restart')}){line and f': {line[:300]}'}",
+        "etcd has logged no error of its own, and the kubelet has already retried.",
+        (pod.manifest.change(edit, value),),
+        needs_restart=True,
+        verify=incident.read_log(row),
+    )
+
+
+def for_pods(incident: Incident, finding: Finding) -> Finding:
+    """Return a finding with the advice for a host replaced, if it is about pods."""
+    rows = [row for row in incident.rows if finding.row == row.key or row.name in finding.members]
+    pods = pods_of(incident, rows)
+    if not pods or not finding.is_problem or finding.follows:
+        return finding
+    names = {row.name for row in rows}
+    steps = [_off_node(step, names) for step in finding.manual]
+    if step := _instead(finding, pods):
+        steps[:1] = [sanitize(step)]
+    if finding.code is Code.TCP_FAILS and (policies := pods[0].workload.policies):
+        steps.append(
+            f"add that rule for the pods {pods[0].workload.selector} to NetworkPolicy {name_list(policies)}"
+        )
+    is_on_host = isinstance(finding.verify, Instruction) and finding.verify.nodes
+    verify = incident.read_log(rows[0]) if is_on_host else finding.verify
+    return _with_rollout(incident, replace(finding, manual=tuple(steps), verify=verify), pods)
+
+
+def _off_node(step: Step, pods: set[str]) -> Step:
+    """Nothing is done inside a pod: its settings are in the objects that the step names."""
+    return step._replace(nodes=()) if isinstance(step, Instruction) and pods >= set(step.nodes) else step
+
+
+def _instead(finding: Finding, pods: Sequence[Pod]) -> str:
+    """Return the step that replaces the first one, or nothing."""
+    pod, manifest, code = pods[0], pods[0].manifest, finding.code
+    if code in _MEMORY:
+        return manifest.change("raise `resources.limits.memory`", "resources.limits.memory")
+    if code in _VERSIONS:
+        edit = "set `image` to the etcd version that it last ran; a minor version changes one step at a time"
+        return manifest.change(edit, "image.tag")
+    if code is Code.DISK_SPACE_LOW and pod.claims:
+        return _expand(pods)
+    if code is Code.DNS_FAILS:
+        policies = pod.workload.policies
+        egress = f"allow egress to port 53 in NetworkPolicy {name_list(policies)}, or " if policies else ""
+        return f"{egress}repair the cluster's DNS (`kubectl -n kube-system get pods -l k8s-app=kube-dns`)"
+    return ""
+
+
+def _with_rollout(incident: Incident, finding: Finding, pods: Sequence[Pod]) -> Finding:
+    """Point out a rollout that has broken these pods, or that cannot reach them."""
+    manifest, names = pods[0].manifest, [pod.name for pod in pods]
+    if any(pod.is_ready for pod in pods) or not finding.manual:
+        return finding
+    if all(pod.is_outdated for pod in pods):
+        change = (
+            f"{name_list(names)}: the template has changed since, but Kubernetes has not replaced the pod"
+        )
+        first = "skip the edit if the current template already has it"
+        return replace(finding, changes=(*finding.changes, change), manual=(first, *finding.manual))
+    older = [pod.name for pod in pods_of(incident) if pod.is_outdated and pod.is_ready]
+    if older and not any(pod.is_outdated for pod in pods):
+        undo = (
+            f"revert {manifest.owner}"
+            if manifest.owner
+            else manifest.kubectl("rollout", "undo", f"sts/{manifest.name}")
+        )
+        change = f"{name_list(names)}: a new template, while {name_list(older)} work with the old one"
+        change += f" (to go back: {undo})"
+        return replace(finding, changes=(*finding.changes, sanitize(change)))
+    return finding

@@ -1,0 +1,182 @@
+"""Kubernetes' own account of a StatefulSet's pods, which a diagnosis reads. All text is untrusted."""
+
+from __future__ import annotations
+
+import shlex
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import NamedTuple
+
+from etcdtui.model.unknown import Unknown
+
+NOT_READ = Unknown("it was not read")
+
+
+class Manifest(NamedTuple):
+    """A StatefulSet, and the place where a change of it belongs."""
+
+    namespace: str
+    name: str
+    container: str
+    owner: str = ""
+    """The source from which it is applied, such as ``the values of Helm release db``."""
+    chart_prefix: str | Unknown | None = None
+    """The prefix of its values in Bitnami's chart, such as ``etcd.``; None without that chart."""
+
+    def kubectl(self, *words: str) -> str:
+        return f"`{shlex.join(('kubectl', '-n', self.namespace, *words))}`"
+
+    def change(self, edit: str, value: str = "") -> str:
+        """Return the step that edits the manifest. `value` has the same effect in Bitnami's chart."""
+        place = self.owner or f"StatefulSet {self.name} ({self.kubectl('edit', 'sts', self.name)})"
+        return f"in {place}, {edit}{self.chart_value(value)}"
+
+    def recreate(self, edit: str, value: str = "") -> str:
+        """Like `change`, for a field that Kubernetes does not update."""
+        delete = self.kubectl("delete", "sts", self.name, "--cascade=orphan")
+        place = self.owner or f"the manifest of StatefulSet {self.name}"
+        return (
+            f"in {place}, {edit}{self.chart_value(value)}; that field is immutable, so run {delete}, "
+            "which keeps the pods and PVCs, and apply it again"
+        )
+
+    def chart_value(self, value: str) -> str:
+        if not value or self.chart_prefix is None:
+            return ""
+        if isinstance(self.chart_prefix, Unknown):
+            return f" (chart value `{value}`, with the prefix `etcd.` in a subchart)"
+        return f" (chart value `{self.chart_prefix}{value}`)"
+
+
+class PodEvent(NamedTuple):
+    reason: str
+    message: str
+    at: float
+
+
+class Container(NamedTuple):
+    name: str
+    image: str
+    is_init: bool
+    is_ready: bool
+    """For an init container: whether it no longer holds up the next one."""
+    restarts: int
+    waiting_reason: str
+    error: str
+    """The kubelet's explanation of `waiting_reason`, or else of the last exit."""
+    started_at: float | None
+    """None unless it runs."""
+    exit_reason: str
+    exit_code: int | None
+    exited_at: float
+    last_line: str = ""
+    """The end of its log. It is read only for a container that holds up its pod."""
+
+
+class KubeletProbe(NamedTuple):
+    port: int | str
+    scheme: str
+    """``HTTP`` or ``HTTPS``; empty unless it is an ``httpGet``."""
+    path: str
+    timeout: int
+    patience: int
+    """Seconds from the start of the container until the probe can have failed for good."""
+
+
+class PendingClaim(NamedTuple):
+    name: str
+    storage_class: str
+    last_event: str
+
+
+class Service(NamedTuple):
+    name: str
+    is_headless: bool
+    publishes_unready: bool
+    selector: str
+    selects_pods: bool
+    """Whether it selects the StatefulSet's pods."""
+    client_target: int | str | None
+    """The targetPort behind etcd's client port, if it has that port. A name is one that the pods lack."""
+    selects_nothing: bool = False
+
+
+@dataclass(frozen=True, slots=True)
+class Workload:
+    """The facts that the pods of one StatefulSet share."""
+
+    manifest: Manifest
+    service: str
+    """Its ``serviceName``."""
+    selector: str
+    is_ordered: bool
+    rolls_out: bool
+    """Whether Kubernetes replaces ready pods after a change of the template."""
+    password_secret: tuple[str, str] | None = None
+    """The name and key of the Secret from which the pods get a password."""
+    services: Sequence[Service] | Unknown = NOT_READ
+    """All Services of the namespace."""
+    policies: Sequence[str] = ()
+    """The NetworkPolicies that are known to select the pods."""
+    storage_classes: Sequence[str] = ()
+    cluster_domain: str | Unknown = NOT_READ
+    unread: str = ""
+    """The reason why the events or the Services are unknown."""
+
+
+@dataclass(frozen=True, slots=True)
+class Pod:
+    """A pod that the StatefulSet wants. If it does not exist, the fields of its spec are the template's."""
+
+    name: str
+    workload: Workload
+    created_at: float | None = None
+    """None if it does not exist."""
+    address: str = ""
+    is_ready: bool = False
+    is_outdated: bool = False
+    waits_for: Sequence[str] = ()
+    """The earlier pods that must be ready before Kubernetes creates it."""
+    not_created: str = ""
+    not_scheduled: str = ""
+    """The reasons that the controller and the scheduler give."""
+    containers: Sequence[Container] = ()
+    """The init containers come first."""
+    events: Sequence[PodEvent] = ()
+    """Oldest first. Only evictions are included from earlier pods of this name."""
+    claims: Sequence[str] = ()
+    pending_claims: Sequence[PendingClaim] = ()
+    probes: Mapping[str, KubeletProbe] = field(default_factory=dict)
+    """By field, such as ``livenessProbe``."""
+    requests: Mapping[str, str] = field(default_factory=dict)
+    mounts: Mapping[str, str] = field(default_factory=dict)
+    """The kind of volume at each mount path, such as ``secret``."""
+    user: int | None = None
+    fs_group: int | None = None
+    uses_host_network: bool = False
+    uses_cluster_dns: bool = True
+    keeps_data: bool = False
+    """Whether its data is known to outlast it."""
+    has_hooks: bool = False
+    """Whether its scripts may change the member list when it is deleted."""
+
+    @property
+    def manifest(self) -> Manifest:
+        return self.workload.manifest
+
+    @property
+    def is_healthy(self) -> bool:
+        return self.is_ready and not any(own.restarts for own in self.containers)
+
+    @property
+    def etcd(self) -> Container | None:
+        return next((own for own in self.containers if own.name == self.manifest.container), None)
+
+    @property
+    def blocker(self) -> Container | None:
+        """The init container that has not finished, or else etcd's container."""
+        return next((own for own in self.containers if own.is_init and not own.is_ready), self.etcd)
+
+    def last_event(self, *reasons: str, having: str = "") -> PodEvent | None:
+        events = (own for own in reversed(self.events) if own.reason in reasons)
+        return next((own for own in events if having in own.message), None)  # text of Kubernetes
