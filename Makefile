@@ -54,6 +54,7 @@ RESTARTS_API_SERVER := tests/labs/kube/test_undelete_whole.py
 test-labs: $(DEV) tools compiled lab-hosts lab-kube
 	$(MAKE) --no-print-directory test-without-go
 	$(BIN)/python -m pytest -n $(JOBS) --dist worksteal -m "(slow or long) and not hosts and not kube" --ignore=tests/soak
+	unshare --net sh -c 'ip link set lo up && exec $(BIN)/python -m pytest -k kerberos tests/providers/ssh/connection'
 	$(BIN)/python -m pytest -m long tests/soak # alone, because its SSH profile would find the etcd of other tests
 	$(MAKE) --no-print-directory test-discovery
 	$(BIN)/python -m pytest -m "hosts and not discovery"

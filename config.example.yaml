@@ -132,6 +132,8 @@ profiles:
     strict_host_keys: false
     # Replaces ~/.ssh/config; /dev/null for none.
     # ssh_config: ~/.ssh/config
+    # paramiko or openssh; auto uses your ssh for the connections that paramiko cannot make.
+    ssh_transport: auto
     # proxy_command: nc -X connect -x proxy:3128 %h %p
     # Timeout for each of connecting, key exchange and login, on every hop.
     connect_timeout: 10s

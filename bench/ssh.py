@@ -85,6 +85,9 @@ def run(root: Path, quick: bool) -> Iterator[Row]:
         def status() -> float:
             return seconds(command, *ETCDTUI, "status", *profile)
 
+        def openssh_status() -> float:
+            return seconds(command, *ETCDTUI, "status", *profile, "--ssh-transport", "openssh")
+
         def first_status() -> float:
             with mock.patch.dict(os.environ, XDG_STATE_HOME=tempfile.mkdtemp(dir=root)):
                 return status()
@@ -114,6 +117,8 @@ def run(root: Path, quick: bool) -> Iterator[Row]:
             yield Row(work, peer, "s", 1.2, *interleave(first_status, with_ssh, rounds))
             rounds = 1 if quick else 21  # with 7, these ratios vary by more than their distance to the goal
             yield Row("the same, later uses", "the same", "s", 1, *interleave(status, with_ssh, rounds))
+            figures = interleave(openssh_status, with_ssh, rounds, warm_up=not quick)
+            yield Row("the same with `--ssh-transport openssh`", "the same", "s", 1, *figures)
             figures = interleave(first_grid, with_ssh, rounds, warm_up=not quick)
             yield Row("the console's first full grid there, later uses", "the same", "s", 1, *figures)
 

@@ -39,7 +39,7 @@ if TYPE_CHECKING:
     from etcdtui.config.remote import KubeProfile, SshProfile
 
 TARGET_ARGUMENTS = (
-    "local", "dir", "this_host", "ssh", "jump", "endpoints",
+    "local", "dir", "this_host", "ssh", "jump", "ssh_transport", "endpoints",
     "context", "namespace", "statefulset", "static_pods", "password_secret",
     "tls_secret", "helper_image", "cacert", "cert", "key", "server_name", "user", "insecure_skip_tls_verify",
 )  # fmt: skip
@@ -75,6 +75,12 @@ def choose(args: argparse.Namespace, config: Config, environ: Mapping[str, str] 
     """Return the profile of the selected cluster. Raises UsageError."""
     profile = _selected(args, config, environ)
     remember_invocation(args)
+    if args.ssh_transport:
+        from etcdtui.config.remote import SshProfile
+
+        if not isinstance(profile, SshProfile):
+            raise UsageError("--ssh-transport requires --ssh or a profile of kind ssh")
+        profile = dataclasses.replace(profile, ssh_transport=args.ssh_transport)
     given = {name: value for name in ("helper_image", "password_secret") if (value := getattr(args, name))}
     if not given:
         return profile
@@ -386,7 +392,7 @@ class TerminalPrompter:
     def ask_secret(self, prompt: str) -> str | None:
         with self._lock, Prompts.guard():
             try:
-                return getpass.getpass(sanitize(prompt))
+                return getpass.getpass("\n".join(map(sanitize, prompt.split("\n"))))
             except (EOFError, OSError):
                 return None
 

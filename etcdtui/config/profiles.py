@@ -15,6 +15,7 @@ from etcdtui.model.cluster import DEFAULT_TIMEOUT
 
 DEMO = "demo"
 """Name of the built-in profile for the local cluster that ``etcdtui demo`` starts."""
+SSH_TRANSPORTS = ("auto", "paramiko", "openssh")
 SECRET_REFERENCE = r"[a-z0-9][a-z0-9.-]*(/[\w.-]+)?"  # noqa: S105
 """Matches ``NAME`` or ``NAME/KEY`` of a Kubernetes Secret."""
 NAME = r"\w[\w.@:-]*"

@@ -71,6 +71,8 @@ class SshProfile(Profile):
     """Whether to refuse an unknown host key without asking; None to follow the ssh configuration."""
     ssh_config: Path | None = None
     """None for ``~/.ssh/config``."""
+    ssh_transport: str = "auto"
+    """One of `profiles.SSH_TRANSPORTS`."""
     proxy_command: str = ""
     connect_timeout: float | None = None
     alive_interval: float | None = None

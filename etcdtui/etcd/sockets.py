@@ -35,18 +35,21 @@ _SOCKET_CHECK_INTERVAL = 3.0
 
 
 _OPEN_FILES = Path("/proc/self/fd")
-_MAX_PARENT_LENGTH = 60
+_MAX_PARENT_LENGTH = 55
 """A socket path has at most 103 bytes on macOS. On Linux, `address_of` shortens any path through /proc."""
 
 
-def make_directory() -> Path:
+def make_directory(*, is_for_others: bool = False) -> Path:
     """Create a socket directory with mode 0700, and delete directories left by consoles that have exited.
 
     XDG_RUNTIME_DIR is not used, because it is deleted at the last logout while a console in tmux keeps
     running.
+
+    Args:
+        is_for_others: whether another process creates a socket in it, so that the path itself must be short.
     """
     parent = Path(tempfile.gettempdir())
-    if len(bytes(parent)) > _MAX_PARENT_LENGTH and not _OPEN_FILES.is_dir():
+    if len(bytes(parent)) > _MAX_PARENT_LENGTH and (is_for_others or not _OPEN_FILES.is_dir()):
         parent = Path("/tmp")  # noqa: S108  # the directory inside it is private
     for old in parent.glob(f"{PREFIX}[0-9]*-*"):
         with suppress(OSError):

@@ -56,7 +56,7 @@ def keygen(file: Path, passphrase: str = "", kind: str = "ed25519") -> Path:
 def _end(process: psutil.Process) -> None:
     """Kill an sshd and its sshd descendants, but not the processes that a login started."""
     with contextlib.suppress(psutil.NoSuchProcess):
-        if not process.name().startswith("sshd"):
+        if not process.name().startswith(("sshd", "dropbear")):
             return
         # sshd forks per connection and again after login. Suspend it, so that no new child escapes the kill.
         process.suspend()
@@ -77,6 +77,10 @@ class Sshd:
     env: dict[str, str] = field(default_factory=dict)
     """The environment of remote commands. HOME defaults to the server's own directory."""
     process: subprocess.Popen[bytes] | None = None
+    first: str = ""
+    """Lines that override the usual ones."""
+    prefix: tuple[str, ...] = ()
+    """A command that prepares the server's surroundings and then executes it."""
 
     @property
     def authorized_keys(self) -> Path:
@@ -110,13 +114,13 @@ class Sshd:
         # Set HOME to avoid the user's .bashrc, which may block. sshd honors only one SetEnv line.
         env = " ".join(f"{name}={value}" for name, value in {"HOME": self.root, **self.env}.items())
         config.write_text(
-            f"Port {self.port}\nListenAddress 127.0.0.1\nHostKey {self.root / 'host_key'}\n"
+            f"{self.first}\nPort {self.port}\nListenAddress 127.0.0.1\nHostKey {self.root / 'host_key'}\n"
             f"AuthorizedKeysFile {self.authorized_keys}\nPidFile none\nUsePAM no\nStrictModes no\n"
             f"PasswordAuthentication no\nKbdInteractiveAuthentication no\nMaxStartups 100\n"
-            f"LogLevel VERBOSE\nSubsystem sftp internal-sftp\nSetEnv {env}\n{self.more}\n"
+            f"LogLevel VERBOSE\nSetEnv {env}\n{self.more}\n"
         )
         with (self.root / "log").open("ab") as log:
-            argv = [programs(), "-D", "-e", "-f", str(config)]
+            argv = [*self.prefix, programs(), "-D", "-e", "-f", str(config)]
             self.process = subprocess.Popen(argv, stdin=subprocess.DEVNULL, stderr=log, stdout=log)
         deadline = time.monotonic() + scaled_timeout(10)
         addresses = 1 + self.more.count("ListenAddress")

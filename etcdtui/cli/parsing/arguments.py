@@ -235,6 +235,12 @@ def add_target(command: Parser, *, timeout: bool = True, named: bool = True) -> 
         help="with --ssh, log in through these jump hosts",
     )
     group.add_argument(
+        "--ssh-transport",
+        choices=profiles.SSH_TRANSPORTS,
+        metavar="NAME",
+        help="connect with paramiko or openssh (default: auto, which uses openssh where it is needed)",
+    )
+    group.add_argument(
         "--endpoints",
         type=checked(profiles.endpoints),
         metavar="URL,URL",

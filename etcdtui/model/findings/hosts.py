@@ -102,6 +102,14 @@ def failed_login(host: str, reason: str) -> Finding:
     return critical(Code.LOGIN_FAILED, reason, check=host)
 
 
+def working_connection(host: str, facts: str) -> Finding:
+    return ok(host, facts)
+
+
+def failed_trial(host: str, purpose: str, reason: str) -> Finding:
+    return critical(Code.PERMISSION_MISSING, f"cannot {purpose}: {reason}", check=host)
+
+
 def missing_tool(host: str, tool: str, purposes: Sequence[str]) -> Finding:
     return warning(Code.TOOL_MISSING, f"{tool} is missing: needed to {', '.join(purposes)}", check=host)
 

@@ -64,6 +64,9 @@ class HostAccess(Protocol):
             former: the peer URLs of each member in a snapshot.
         """
 
+    def require_channels(self, node: str) -> None:
+        """Raise GuardRefused if a node responds, but allows too few commands at once. May prompt."""
+
     def missing_tools(self, node: str, work: Collection[Work]) -> tuple[str, ...]:
         """Return the programs that a node lacks for this work. May block and raise ProviderError."""
 

@@ -41,6 +41,7 @@ _OPTIONAL: dict[str, object] = {
     **dict.fromkeys(("end_plan", "revert_warnings", "tasks_to_keep", "former_nodes"), ()),
     **dict.fromkeys(("halt_doubt", "shared_api_endpoint"), ""),
     "plan_setup": HostSetup(),
+    "require_channels": None,
 }
 """The results of methods that a flat provider may lack, although it has the rest of their part."""
 

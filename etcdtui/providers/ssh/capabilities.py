@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING, Concatenate, ParamSpec, Protocol, TypeVar
 
 from etcdtui import paths
 from etcdtui.debug_log import suppress
-from etcdtui.errors import NodeError, NodesLocked, ProviderError
+from etcdtui.errors import GuardRefused, NodeError, NodesLocked, ProviderError
 from etcdtui.model.releases.versions import version_key
 from etcdtui.model.settings.setting import Changes, Setting
 from etcdtui.providers.capabilities import NewNode, Release
@@ -58,6 +58,7 @@ class Hosts(Protocol):
     def host_tls(self, host: EtcdHost) -> HostTls | None: ...
     def data_dirs(self) -> dict[EtcdHost, str]: ...
     def dial_as(self, url: str, cert: bytes, key: bytes) -> EtcdWriter: ...
+    def reserve_sessions(self, host: EtcdHost) -> None: ...
 
 
 class _Part:
@@ -294,6 +295,15 @@ class SshHostAccess(_Part):
         from etcdtui.providers.ssh.host.settings.addresses import host_addresses
 
         return host_addresses(self._host(node))
+
+    def require_channels(self, node: str) -> None:
+        from etcdtui.providers.ssh.connection.sessions import NoSession
+
+        with suppress(ProviderError):
+            try:
+                self._provider.reserve_sessions(self._host(node))
+            except NoSession as error:
+                raise GuardRefused(error.message, error.hint) from None
 
     def missing_tools(self, node: str, work: Collection[Work]) -> tuple[str, ...]:
         from etcdtui.providers.ssh.host.required_tools import missing_tools

@@ -303,10 +303,20 @@ class SshProvider(Provider, LoggedIn):
         return "add its host with --ssh, or use --this-host there" if self.profile.this_host else ""
 
     def check_permissions(self, read_only: bool) -> tuple[Finding, ...]:
+        from etcdtui.providers.ssh.doctor import check_connection
         from etcdtui.providers.ssh.host.detect.drift import check_host
 
         self.connect(CONNECT_TIMEOUT)
-        return tuple(each for host in self.hosts().values() for each in check_host(host, read_only=read_only))
+        findings: list[Finding] = []
+        for host in self.hosts().values():
+            findings += check_host(host, read_only=read_only)
+            findings += check_connection(self, host, self._urls(host)[0], read_only=read_only)
+        return tuple(findings)
+
+    def reserve_sessions(self, host: EtcdHost) -> None:
+        """Make room for a plan's lock, its step, and etcdctl if it is used. Raises ProviderError."""
+        if not host.connection.is_local:
+            host.connection.sessions.reserve(2 + self.uses_etcdctl(host))
 
     def connect_now(self) -> None:
         with self._lock:

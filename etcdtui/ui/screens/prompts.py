@@ -20,9 +20,8 @@ class SecretPanel(Panel[str]):
 
     def __init__(self, prompt: str) -> None:
         note = (Span("Kept in memory until the console exits.", "dim"),)
-        super().__init__(
-            "Password required", "Enter: submit · Esc: cancel", [(Span(sanitize(prompt)),), note]
-        )
+        lines = [(Span(sanitize(line)),) for line in prompt.split("\n")]
+        super().__init__("Password required", "Enter: submit · Esc: cancel", [*lines, note])
 
     def extra(self) -> ComposeResult:
         """Yield the password field. Its value is not displayed or stored."""

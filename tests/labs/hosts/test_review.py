@@ -8,6 +8,7 @@ import pytest
 
 from etcdtui.ops.arguments.members import RemoveMember
 from etcdtui.ops.arguments.nodes import StopNode
+from etcdtui.ops.arguments.recovery import StageRestore
 from etcdtui.ops.engine.plan import Outcome
 from etcdtui.ops.engine.runner import StepPhase
 from etcdtui.providers.offline.archive import MOVE
@@ -25,7 +26,7 @@ def test_reviewed_commands_reach_the_hosts_and_no_others_change_them(hosts, tmp_
     sent, running, run = defaultdict(list), [None], Shell.run
 
     def record(shell, argv, **options):
-        sent[running[0]].append(shlex.join(argv))
+        sent[running[0]].append((shell.name, shlex.join(argv)))
         return run(shell, argv, **options)
 
     def follow(progress):
@@ -39,14 +40,17 @@ def test_reviewed_commands_reach_the_hosts_and_no_others_change_them(hosts, tmp_
         assert result.outcome is Outcome.DONE, result.message
         for index, step in enumerate(plan.steps):
             reviewed = tuple(command.removeprefix("sudo ") for command in step.commands)
+            # All hosts prepare a restore at once, so only each host's own commands have an order.
+            calls = sorted(sent[index], key=lambda call: call[0]) if step.is_a(StageRestore) else sent[index]
+            lines = [line for _, line in calls]
             # The iterator is shared, so the commands must arrive in the reviewed order.
-            arriving = iter(sent[index])
+            arriving = iter(lines)
             has_arrived = all(any(line.endswith(own) for line in arriving) for own in reviewed)
             # The etcd of a removed member usually exits before its stop, which then sends nothing.
             assert has_arrived or (step.is_a(StopNode) and plan.steps[index - 1].is_a(RemoveMember)), (
                 step.title
             )
-            others = [line for line in sent[index] if not line.endswith(reviewed)]
+            others = [line for line in lines if not line.endswith(reviewed)]
             assert not [line for line in others if CHANGES.search(line.replace(MOVE, ""))], step.title
         return plan, result
 

@@ -34,13 +34,14 @@ def by_way(way, server, profile):
         "direct": {},
         "jump host": {"jump": (server.spot,)},
         "ProxyCommand": {"proxy_command": f"{ssh} -p {server.port} -W %h:%p {USER}@127.0.0.1"},
+        "OpenSSH": {"jump": (server.spot,), "ssh_transport": "openssh"},
         "this host": {"hosts": (), "this_host": True},
     }
     return replace(profile, **settings[way])
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("way", ["direct", "jump host", "ProxyCommand", "this host"])
+@pytest.mark.parametrize("way", ["direct", "jump host", "ProxyCommand", "OpenSSH", "this host"])
 def test_closing_at_random_moments_leaves_nothing(reachable, way, tmp_path, monkeypatch):
     monkeypatch.setenv("HOME", str(tmp_path))
     close_at_random_moments(lambda: SshProvider(by_way(way, *reachable)), seed=way)
@@ -58,7 +59,7 @@ def close_while_connecting(profile, is_waiting):
             call.result(0)
 
 
-@pytest.mark.parametrize("way", ["direct", "jump host", "ProxyCommand"])
+@pytest.mark.parametrize("way", ["direct", "jump host", "ProxyCommand", "OpenSSH"])
 @pytest.mark.parametrize("state", [psutil.CONN_SYN_SENT, psutil.CONN_ESTABLISHED])
 def test_closing_ends_the_wait_for_a_host_that_never_answers(reachable, way, state):
     with socket.create_server(("127.0.0.1", 0), backlog=0) as silent, ExitStack() as others:

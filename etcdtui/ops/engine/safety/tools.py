@@ -1,4 +1,4 @@
-"""Refuses a plan that would fail halfway because a node lacks a tool."""
+"""Refuses a plan that would fail halfway because a node lacks a tool or a channel."""
 
 from __future__ import annotations
 
@@ -25,7 +25,7 @@ from etcdtui.ops.arguments.settings import Reconfigure
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.providers.base import Provider
 from etcdtui.providers.tools import Work
-from etcdtui.tasks import run_all
+from etcdtui.tasks import parallel, run_all
 
 TIMEOUT = 10.0
 _DATA = (Work.FILES, Work.DATA)
@@ -57,6 +57,7 @@ def require_tools(plan: Plan, provider: Provider, state: ClusterState) -> None:
         with suppress(ProviderError):
             missing[name] = host_access.missing_tools(name, work[name])
 
+    parallel("channels", host_access.require_channels, work)
     run_all((partial(check, name) for name in work), "tools", state.scaled(TIMEOUT))
     if lacks := [f"{sanitize(name)} lacks {', '.join(missing[name])}" for name in work if missing.get(name)]:
         raise GuardRefused("; ".join(lacks), "install what is missing, and try again")

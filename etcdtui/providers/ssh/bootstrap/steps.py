@@ -76,8 +76,8 @@ def split(step: str) -> tuple[str, str, list[str]]:
 def release_source(release: ReleasePlan) -> str:
     """Describe how the tarball gets to the hosts."""
     how = {
-        Source.TARBALL: f"copy {release.where} over SFTP",
-        Source.URL: f"download {release.where} here and copy it over SFTP",
+        Source.TARBALL: f"copy {release.where} over SSH",
+        Source.URL: f"download {release.where} here and copy it over SSH",
         Source.HOST_URL: f"have every host download {release.where}",
     }.get(release.source, "")
     return how + (f", SHA-256 {release.sha256}" if release.sha256 else "")

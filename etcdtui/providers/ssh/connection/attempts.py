@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import contextlib
 import math
+import re
 import threading
 import time
 from collections.abc import Hashable, Iterator
@@ -17,6 +18,8 @@ from etcdtui.providers.ssh.connection.hop import CLOSE_CHECK_INTERVAL
 from etcdtui.providers.ssh.connection.secrets import Secrets
 
 RETRY_HINT = "not retried automatically: press Ctrl+R in the console, or run the command again"
+NOLOGIN = re.compile(rb"System is (booting up|going down)")
+"""The banners of pam_nologin under systemd."""
 _SUCCESS_TTL = 10.0
 """Seconds after a successful login during which further ones run in parallel."""
 
@@ -27,6 +30,10 @@ class LoginFailed(ProviderError):
 
 class LoginUnknown(ProviderError):
     """The host was not reached, possibly because of a rejected login. Only the operator may retry it."""
+
+
+class RetryLater(ProviderError):
+    """The server is reachable, and has rejected no credentials, but a quick retry will not help."""
 
 
 class SharedLogin:

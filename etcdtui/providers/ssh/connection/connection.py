@@ -6,12 +6,12 @@ import contextlib
 import errno
 import logging
 import math
-import re
 import socket
 import threading
 import time
 from collections.abc import Callable
 from concurrent.futures import CancelledError, Future
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from typing import Any
@@ -26,21 +26,29 @@ with deferred_imports("invoke"):
 from paramiko.ssh_exception import ChannelException as ChannelException
 from paramiko.ssh_exception import IncompatiblePeer, SSHException
 
-from etcdtui.errors import NodeError, NotYet, ProviderError
+from etcdtui.errors import NotYet, ProviderError
 from etcdtui.model.text import sanitize
-from etcdtui.providers.ssh.connection import proxy_login
-from etcdtui.providers.ssh.connection.attempts import RETRY_HINT, LoginFailed, LoginUnknown, shared_login
+from etcdtui.providers.ssh.connection import choice, openssh, proxy_login
+from etcdtui.providers.ssh.connection.attempts import (
+    NOLOGIN,
+    RETRY_HINT,
+    LoginFailed,
+    LoginUnknown,
+    RetryLater,
+    shared_login,
+)
 from etcdtui.providers.ssh.connection.hints import Hints
-from etcdtui.providers.ssh.connection.hop import Hop, Status
+from etcdtui.providers.ssh.connection.hop import CHANNEL_TIMEOUT, NO_BANNER_MESSAGE, Hop, Status, Use
 from etcdtui.providers.ssh.connection.host_keys import known_kinds, require_unrevoked, verify
 from etcdtui.providers.ssh.connection.login import login
+from etcdtui.providers.ssh.connection.master import Master
 from etcdtui.providers.ssh.connection.secrets import Secrets
+from etcdtui.providers.ssh.connection.sessions import Sessions
 from etcdtui.providers.ssh.connection.tcp import dial, is_loopback
 from etcdtui.providers.ssh.connection.transport import Transport, no_algorithm
 from etcdtui.providers.ssh.connection.tunnel import ProxyCommandSocket
+from etcdtui.providers.ssh.connection.upload import upload
 from etcdtui.tasks import close_when_done
-
-NO_BANNER_MESSAGE = "connected, but no SSH greeting: not an SSH server, or overloaded"
 
 
 def describe_channel_error(error: ChannelException, server: str) -> str:
@@ -73,8 +81,6 @@ def describe_error(error: BaseException) -> str:
     return text or type(error).__name__
 
 
-SESSION_BACKOFF = (0.01, 0.05, 0.2, 0.5)
-"""Pauses after a refused session. A closed session counts toward sshd's MaxSessions for a moment longer."""
 RECONNECT_BACKOFF = (0.3, 0.5, 1.0, 2.0, 4.0, 8.0)
 """Seconds to wait before each reconnection attempt. The last value repeats."""
 REFUSED_RETRY_DELAY = 60.0
@@ -83,10 +89,6 @@ SHARED_PROXY_TIMEOUT = 2.0
 """Seconds to wait for another host's login to the same jump host. It is short: that host may be down."""
 _BROKEN = (SSHException, EOFError, OSError, ValueError)
 """paramiko raises ValueError for data that it cannot parse."""
-_NOLOGIN = re.compile(rb"System is (booting up|going down)")
-"""The banners of pam_nologin under systemd."""
-CHANNEL_TIMEOUT = 5.0
-"""Timeout in seconds for opening a channel, which includes the server's own TCP connect."""
 EARLY_TUNNEL_LIFETIME = 3.0
 """Seconds after which a channel that was opened on a hint is closed unless it is used."""
 
@@ -115,7 +117,11 @@ class Connection:
         hints: Hints | None = None,
     ) -> None:
         self.hop = hop
-        self.via = via
+        self.via = self._jump = via
+        """None while the operator's master is used, which has its own route."""
+        self.openssh_reason = ""
+        """Why the latest attempt used OpenSSH; empty if it used paramiko."""
+        self.sessions = Sessions(self, self._another)
         self.status = Status.IDLE
         self.reason = f"connecting to {hop.label}"
         self.needs_operator = False
@@ -130,7 +136,9 @@ class Connection:
         self._times_up = 0
         self._secrets = secrets
         self._changed = changed
-        self._transport: Transport | None = None
+        self._transport: Transport | Master | None = None
+        self._handshake_need = ""
+        """The reason for OpenSSH that the server has shown."""
         self._cv = threading.Condition()
         self._hurry = False
         self._login = shared_login(tuple(link.hop for link in self.chain()))
@@ -149,7 +157,7 @@ class Connection:
             if self.status is not Status.IDLE:
                 return
             self.status = Status.CONNECTING
-        if self.via is not None:
+        if self.via is not None and not self.hop.control_path:
             self.via.open()
         self.tasks.spawn("connection", self._run)
 
@@ -157,6 +165,7 @@ class Connection:
         """Skip the backoff and retry now, even a failed login. Call this only at the operator's request."""
         self._login.allow_retry()
         self._proxy_login.allow_retry()
+        self.sessions.allow_retry()
         with self._cv:
             self._hurry = True
             self._cv.notify_all()
@@ -165,7 +174,7 @@ class Connection:
         """Wait up to `timeout` seconds for the connection. Raises like `transport`."""
         self.transport(timeout)
 
-    def transport(self, timeout: float) -> Transport:
+    def transport(self, timeout: float) -> Transport | Master:
         """Wait up to `timeout` seconds for the connection and return its transport.
 
         Raises ProviderError with the reason if it is not connected by then.
@@ -243,22 +252,30 @@ class Connection:
                 f"{host}:{port} cannot be reached from {self.hop.label}: {describe_error(error)}"
             ) from None
 
-    def session(self, timeout: float, *, must_finish: bool = False) -> paramiko.Channel:
+    def session(
+        self, timeout: float, *, must_finish: bool = False, use: Use = Use.COMMAND
+    ) -> paramiko.Channel:
         """Open a channel for a command. Raises ProviderError.
 
         Args:
             must_finish: protect the command from SIGPIPE if etcdtui exits. sshd cannot do that.
         """
         del must_finish
-        transport = self.transport(timeout)
         try:
-            for pause in SESSION_BACKOFF:
-                with suppress(ChannelException):
-                    return transport.open_session(timeout=timeout)
-                self.tasks.closed.wait(pause)
-            return transport.open_session(timeout=timeout)
+            return self.sessions.open(timeout, use)
         except (SSHException, EOFError, OSError) as error:
             raise ProviderError(f"{self.hop.label}: no session: {describe_error(error)}") from None
+
+    def _another(self) -> Connection:
+        """Return a further connection to the same server. Unless it is refused, it closes when it fails."""
+
+        def changed(connection: Connection, _old: Status, new: Status) -> None:
+            if new is Status.LOST and not connection.needs_operator:
+                connection.close()
+
+        other = Connection(replace(self.hop, control_path=""), self._jump, self._secrets, changed)
+        other.hints.keys, other._handshake_need = self.hints.keys, self._handshake_need
+        return other
 
     def answers(self, timeout: float) -> bool:
         """Return whether the server responds within `timeout` seconds. Concurrent callers share a ping."""
@@ -295,6 +312,7 @@ class Connection:
             self._transport = None
             self._cv.notify_all()
         self._abort()
+        self.sessions.close()
 
     def _abort_on_close(self, abort: Callable[[], None]) -> None:
         """Let `close` end the current attempt. Raises ProviderError if it has been called already."""
@@ -318,7 +336,7 @@ class Connection:
             except (LoginFailed, LoginUnknown) as error:
                 pause, status = math.inf, Status.REFUSED if isinstance(error, LoginFailed) else Status.LOST
                 self._set(status, f"{error}; {RETRY_HINT}", needs_operator=True)
-            except _Refused as error:
+            except RetryLater as error:
                 pause = REFUSED_RETRY_DELAY
                 self._set(Status.REFUSED, str(error))
             except ProviderError as error:
@@ -342,7 +360,12 @@ class Connection:
                     return
 
     def _set(
-        self, status: Status, reason: str, transport: Transport | None = None, *, needs_operator: bool = False
+        self,
+        status: Status,
+        reason: str,
+        transport: Transport | Master | None = None,
+        *,
+        needs_operator: bool = False,
     ) -> None:
         with self._cv:
             if self.status is Status.CLOSED:
@@ -355,7 +378,7 @@ class Connection:
             logger("ssh").debug("%s: %s, was %s", self.hop.label, status, old)
             self._changed(self, old, status)
 
-    def _monitor(self, transport: Transport) -> None:
+    def _monitor(self, transport: Transport | Master) -> None:
         """Monitor the connection with keepalive requests until it is lost."""
         self._last_received = time.monotonic()
         self._set(Status.UP, "", transport)
@@ -368,6 +391,9 @@ class Connection:
             # A paramiko Transport still reports `is_active()` after its thread has crashed.
             if not (transport.is_active() and transport.is_alive()):
                 break
+            if isinstance(transport, Master):
+                # ssh sends the keepalives. Each of our pings would add a line to the server's log.
+                continue
             missed = 0 if self.answers(self.hop.alive_interval) else missed + 1
             if missed >= self.hop.alive_count:
                 reason = f"no response for {missed * 2 * self.hop.alive_interval:g} s"
@@ -376,14 +402,12 @@ class Connection:
         transport.close()
         self._set(Status.LOST, f"connection to {self.hop.label} lost: {reason}; reconnecting")
 
-    def _ping(self, transport: Transport, asked: float) -> None:
+    def _ping(self, transport: Transport | Master, asked: float) -> None:
         with self._pinging:
             if self._last_received >= asked or not transport.is_active():
                 return
             sent = time.monotonic()
-            # Any reply, even a refusal, shows that the server is alive.
-            with suppress(SSHException, EOFError, OSError):
-                transport.global_request("keepalive@openssh.com", wait=True)
+            transport.ping()
         if transport.is_active():
             with self._cv:
                 self._last_received = max(self._last_received, sent)
@@ -392,32 +416,66 @@ class Connection:
     # -- files -----------------------------------------------------------------------------------
 
     def upload(self, local: Path, path: str, progress: Callable[[int, int], None]) -> None:
-        """Upload a file atomically over SFTP, readable only by the SSH user.
+        """Upload a file atomically, readable only by the SSH user.
 
         Raises:
             NodeError: if the server cannot write the file.
             ProviderError: if the server is unreachable or the connection is lost.
         """
-        # Include the host name in the temporary name, because several hosts may share the directory.
-        name, part = self.hop.name, f"{path}.{self.hop.name}"
-        try:
-            with self.hop.logged(f"upload {path}"), self.transport(10.0).open_sftp_client() as sftp:
-                sftp.get_channel().settimeout(60.0)
-                sftp.open(part, "w").close()
-                sftp.chmod(part, 0o600)
-                sftp.put(str(local), part, callback=progress)
-                sftp.posix_rename(part, path)
-        except (SSHException, EOFError) as error:
-            raise ProviderError(
-                f"{name}: the upload of {local.name} was interrupted: {describe_error(error)}"
-            ) from None
-        except OSError as error:
-            size = f"{local.stat().st_size} bytes are needed"
-            raise NodeError(f"{name}: {path} cannot be written: {describe_error(error)} ({size})") from None
+        with self.hop.logged(f"upload {path}"), contextlib.closing(self.session(10.0)) as channel:
+            try:
+                upload(channel, self.hop.name, local, path, progress)
+            except (SSHException, EOFError, OSError) as error:
+                problem = f"the upload of {local.name} was interrupted: {describe_error(error)}"
+                raise ProviderError(f"{self.hop.name}: {problem}") from None
 
     # -- connecting ----------------------------------------------------------------------------
 
-    def _connect(self) -> Transport:
+    def _connect(self) -> Transport | Master:
+        """Connect with one transport. The other is tried only if no credential has been rejected."""
+        hop = self.hop
+        if hop.transport != "paramiko" and (master := openssh.find_master(hop, self._abort_on_close)):
+            self.via, self.openssh_reason = None, f"a master is open at {sanitize(hop.control_path)}"
+            return master
+        self.via, self.openssh_reason = self._jump, self._handshake_need or choice.configured_need(hop)
+        if not self.openssh_reason:
+            try:
+                return self._connect_paramiko()
+            except choice.NeedsOpenSsh as need:
+                self.openssh_reason = self._handshake_need = str(need)
+        return self._connect_openssh()
+
+    def _connect_openssh(self) -> Master:
+        hop, closed = self.hop, self.tasks.closed
+        if not hop.ssh:
+            problem = "ssh is needed, but is not installed or cannot run as this user"
+            raise RetryLater(f"{hop.label}: {self.openssh_reason}: {problem}", hop.hint)
+        if self.via is not None:
+            self._wait_for_jump(self.via)
+        shared = self._proxy_login.attempt(self._secrets, SHARED_PROXY_TIMEOUT, closed)
+        try:
+            with (
+                contextlib.ExitStack() as on_failure,
+                self._login.attempt(self._secrets, hop.connect_timeout, closed),
+            ):
+                with shared if hop.proxy_command else contextlib.nullcontext():
+                    sock = self._socket() if self.via or hop.proxy_command else None
+                    ssh = on_failure.enter_context(
+                        contextlib.closing(openssh.Client(hop, self._secrets, sock))
+                    )
+                    self._abort_on_close(ssh.close)
+                    ssh.wait_for_greeting()
+                master = ssh.log_in()
+                on_failure.pop_all()
+        except EOFError as error:
+            self._note_interrupted_login(str(error))
+            raise ProviderError(f"{hop.label}: {error}") from None
+        except OSError as error:
+            raise ProviderError(f"{hop.label}: ssh cannot be used: {describe_error(error)}") from None
+        self._was_login_interrupted = False
+        return master
+
+    def _connect_paramiko(self) -> Transport:
         hop, closed = self.hop, self.tasks.closed
         shared = self._proxy_login.attempt(self._secrets, SHARED_PROXY_TIMEOUT, closed)
         sock = transport = None
@@ -432,15 +490,17 @@ class Connection:
                 if not (hop.trusts_loopback and is_loopback(sock)):
                     verify(hop, key, self._secrets)
             except ProviderError as error:
-                raise _Refused(error.message, self._hint(error)) from None
+                raise RetryLater(error.message, self._hint(error)) from None
             with self._login.attempt(self._secrets, hop.connect_timeout, closed):
                 self._log_in(transport)
-        except ProviderError:
+        except (ProviderError, choice.NeedsOpenSsh):
             _close_quietly(transport, sock)
             raise
         except _BROKEN as error:
             reason = _proxy_command_exit(sock) or describe_error(error)
             _close_quietly(transport, sock)
+            if isinstance(error, IncompatiblePeer) and choice.may_switch(hop):
+                raise choice.NeedsOpenSsh(describe_error(error)) from None
             raise ProviderError(f"{hop.label}: {reason}") from None
         return transport
 
@@ -450,6 +510,7 @@ class Connection:
         transport.banner_timeout = transport.handshake_timeout = hop.connect_timeout
         # This limits only the server's responses. Time spent typing a passphrase does not count.
         transport.auth_timeout = max(hop.connect_timeout, 15.0)
+        transport.restrict(hop.algorithms)
         transport.prefer(known_kinds(hop))
         if isinstance(sock, ProxyCommandSocket):
             proxy_login.start_client(transport, sock, hop, self._secrets)
@@ -464,29 +525,36 @@ class Connection:
         try:
             login(transport, self.hop, self._secrets, self.hints)
         except (ProviderError, *_BROKEN) as error:
-            if _NOLOGIN.search(getattr(transport.auth_handler, "banner", None) or transport.login_banner):
-                raise _Refused(f"{label}: the host is booting or shutting down") from None
+            if NOLOGIN.search(getattr(transport.auth_handler, "banner", None) or transport.login_banner):
+                raise RetryLater(f"{label}: the host is booting or shutting down") from None
             if isinstance(error, ProviderError):
                 raise LoginFailed(error.message, self._hint(error)) from None
             if transport.disconnect_reason:
                 raise LoginFailed(f"{label}: login refused: {transport.disconnect_reason}") from None
-            # A server may reject a login by hanging up. That looks like a broken link, unless it recurs.
-            if self._was_login_interrupted:
-                raise LoginUnknown(f"{label}: {describe_error(error)}") from None
-            self._was_login_interrupted = True
+            self._note_interrupted_login(describe_error(error))
             raise
         self._was_login_interrupted = False
+
+    def _note_interrupted_login(self, reason: str) -> None:
+        """A server may reject a login by hanging up. That looks like a broken link, unless it recurs."""
+        if self._was_login_interrupted:
+            raise LoginUnknown(f"{self.hop.label}: {reason}") from None
+        self._was_login_interrupted = True
 
     def _hint(self, error: ProviderError) -> str:
         return "; ".join(filter(None, (error.hint, self.hop.hint)))
 
+    @staticmethod
+    def _wait_for_jump(jump: Connection) -> None:
+        jump.open()
+        # The jump host has its own timeouts, and may be waiting at a prompt.
+        with jump._cv:
+            jump._cv.wait_for(lambda: jump.status is not Status.CONNECTING)
+
     def _socket(self) -> Any:
         hop = self.hop
         if self.via is not None:
-            self.via.open()
-            # The jump host has its own timeouts, and may be waiting at a prompt.
-            with self.via._cv:
-                self.via._cv.wait_for(lambda: self.via is None or self.via.status is not Status.CONNECTING)
+            self._wait_for_jump(self.via)
             try:
                 return self.via.channel(hop.host, hop.port, min(hop.connect_timeout, CHANNEL_TIMEOUT))
             except ChannelException as refusal:
@@ -510,12 +578,10 @@ class Connection:
             raise ProviderError(f"{hop.label}: {hop.host}:{hop.port}: {describe_error(error)}") from None
 
 
-class _Refused(ProviderError):
-    """The server is reachable, and has rejected no credentials, but a quick retry will not help."""
-
-
-def _disconnect_reason(transport: Transport) -> str:
-    """Return the reason for a lost connection, as far as paramiko knows it."""
+def _disconnect_reason(transport: Transport | Master) -> str:
+    """Return the reason for a lost connection, as far as its client knows it."""
+    if isinstance(transport, Master):
+        return transport.why_lost()
     error = transport.get_exception()
     if reason := _proxy_command_exit(transport.sock):
         return reason

@@ -5,7 +5,7 @@ from __future__ import annotations
 import os
 import re
 from dataclasses import dataclass
-from enum import StrEnum
+from enum import Enum, StrEnum, auto
 from typing import NewType
 
 from etcdtui.debug_log import logger, timed
@@ -27,13 +27,13 @@ METHODS = {
     "password": "passwordauthentication",
 }
 """The authentication methods, each with the ssh option that controls it."""
-UNSUPPORTED = {
-    "gssapi-with-mic": "GSSAPIAuthentication",
-    "hostbased": "HostbasedAuthentication",
-    "publickey": "PKCS11Provider",
-    "host key": "VerifyHostKeyDNS",
-}
-"""The ssh options that etcdtui does not support, by authentication method or ``host key``."""
+PASSWORD_ATTEMPTS = 3
+"""The number of attempts for a password or passphrase (ssh's NumberOfPasswordPrompts)."""
+INTERACTIVE_LOGIN_TIMEOUT = 120.0
+"""Timeout in seconds for a login that may wait for the user. Matches sshd's default LoginGraceTime."""
+CHANNEL_TIMEOUT = 5.0
+"""Timeout in seconds for opening a channel, which includes the server's own TCP connect."""
+NO_BANNER_MESSAGE = "connected, but no SSH greeting: not an SSH server, or overloaded"
 
 HostId = NewType("HostId", str)
 """Identifies a host within its provider: the name with which it was added, even after it is renamed."""
@@ -64,8 +64,19 @@ class Hop:
     identity_files: tuple[str, ...] = ()
     certificate_files: tuple[str, ...] = ()
     methods: tuple[str, ...] = tuple(METHODS)
-    unsupported: tuple[str, ...] = ()
-    """Configured ssh options that etcdtui does not support, so ssh may succeed where etcdtui fails."""
+    password_attempts: int = PASSWORD_ATTEMPTS
+    algorithms: tuple[tuple[str, str], ...] = ()
+    """ssh's Ciphers, MACs and KexAlgorithms, by lower-case keyword."""
+    transport: str = "auto"
+    """``paramiko`` or ``openssh`` to use only that one."""
+    ssh: tuple[str, ...] = ()
+    """The arguments that give ssh this hop's destination and settings. Empty if ssh cannot be used."""
+    ssh_only: str = ""
+    """A configured option that only ssh supports."""
+    uses_kerberos: bool = False
+    """ssh's GSSAPIAuthentication. Many systems enable it by default, so it does not show a need."""
+    control_path: str = ""
+    """The socket of a master connection that the operator may have open (ssh's ControlPath)."""
     identities_only: bool = False
     agent: str = ""
     """The agent's socket path; empty for SSH_AUTH_SOCK, ``none`` to disable the agent."""
@@ -114,11 +125,6 @@ class Hop:
         """Log a request to this server. `what` must hold no argument, input or output of a command."""
         return timed(_LOG, f"{self.label} {what}")
 
-    def missing(self, *purposes: str) -> str:
-        """Return an error message suffix that names the unsupported ssh options that might have helped."""
-        options = [option for purpose in purposes if (option := UNSUPPORTED.get(purpose)) in self.unsupported]
-        return f" (ssh's {' and '.join(options)} is not supported here)" if options else ""
-
     @property
     def key_name(self) -> str:
         """The name in known_hosts: ``host`` or ``[host]:port``."""
@@ -140,6 +146,16 @@ def parse_host(text: str) -> HostSpec:
     if match is None or (port is not None and not 0 < port < 65536):
         raise UsageError(f"{sanitize(text, 80)!r} is not a host", "write it as [user@]host[:port]")
     return HostSpec(match["host"].strip("[]"), match["user"] or "", port)
+
+
+class Use(Enum):
+    """What a session is for."""
+
+    COMMAND = auto()
+    LASTING = auto()
+    """Not worth waiting for: a lock, or a log that is followed."""
+    IDLE = auto()
+    """Kept only to save time, and closed if a command needs its place."""
 
 
 class Status(StrEnum):

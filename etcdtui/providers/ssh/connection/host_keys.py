@@ -30,6 +30,7 @@ from cryptography.hazmat.primitives.serialization import (
 from etcdtui.debug_log import suppress
 from etcdtui.errors import ProviderError
 from etcdtui.model.text import sanitize
+from etcdtui.providers.ssh.connection.attempts import RetryLater
 from etcdtui.providers.ssh.connection.hop import Hop
 from etcdtui.providers.ssh.connection.secrets import Secrets
 from etcdtui.providers.ssh.connection.ssh_config import SSH_CONFIG_TIMEOUT, replace_tokens
@@ -110,18 +111,20 @@ def verify(hop: Hop, key: Any, secrets: Secrets) -> None:
             f"has {_fingerprint_of(line)}",
             f"if you expected that: ssh-keygen -R {sanitize(hop.key_name)} -f {line.file}",
         )
+    confirm_unknown(hop, shown, secrets, f"; its host certificate {invalid}" if trusted else "")
+    _add_known_host(hop, kind, own)
+
+
+def confirm_unknown(hop: Hop, shown: str, secrets: Secrets, detail: str = "") -> None:
+    """Raise RetryLater unless the settings or the operator accept an unknown key with this fingerprint."""
     where = sanitize(hop.label if hop.host == hop.name else f"{hop.label} ({hop.host})")
-    detail = (f"; its host certificate {invalid}" if trusted else "") + hop.missing("host key")
     if hop.strict:
-        raise ProviderError(
-            f"{where}: its host key {shown} is unknown, and StrictHostKeyChecking is on{detail}"
-        )
+        raise RetryLater(f"{where}: its host key {shown} is unknown, and StrictHostKeyChecking is on{detail}")
     if not hop.accept_new and not secrets.accepts(where, shown):
-        raise ProviderError(
+        raise RetryLater(
             f"{where}: its host key {shown} is unknown and was not accepted{detail}",
             f"verify it, then run `ssh {sanitize(hop.name)}` once, or accept it in the console",
         )
-    _add_known_host(hop, kind, own)
 
 
 def _all_entries(hop: Hop, name: str, key: Any = None) -> list[Line]:

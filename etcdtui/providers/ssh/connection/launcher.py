@@ -29,6 +29,16 @@ _WORD = 200
 _SPECIAL = re.compile(rb"[^ -~]|[!'\\]")
 """What some shell interprets even in single quotes. fish leaves a backslash before a digit alone."""
 _MAX_BANNER = 1024 * 1024
+_MAX_LINE = 4000
+"""A longer line is sent on stdin. Dropbear drops a connection whose command has more than 9000 bytes."""
+_READ = Script('echo; IFS= read -r etcdtui_line && eval "$etcdtui_line"')
+READ_LINE = f"exec sh -c '{_READ}'"
+"""Runs the first line of stdin, unless it is incomplete, and leaves the rest to that command.
+
+Its empty line of output shows that it has started.
+"""
+SESSION_ATTEMPTS = 20
+"""Dropbear closes a session that has no command yet whenever another command exits."""
 
 
 def command_line(argv: Sequence[str]) -> str:
@@ -68,5 +78,16 @@ class Output:
 
 def launch(channel: paramiko.Channel, argv: Sequence[str]) -> tuple[Output, Output]:
     """Start a command, and return its stdout and stderr. Its stdin is that of the channel."""
-    channel.exec_command(command_line(argv))
+    line = command_line(argv)
+    # Some sessions run `READ_LINE` as soon as they are open.
+    if not (reads_line := getattr(channel, "reads_line", False)):
+        reads_line = len(line) > _MAX_LINE
+        channel.exec_command(READ_LINE if reads_line else line)
+    if reads_line:
+        try:
+            channel.sendall(f"{line}\n".encode())
+        except OSError:
+            # If the login shell has exited, its output gives the reason.
+            if not channel.closed:
+                raise
     return Output(channel.recv), Output(channel.recv_stderr)

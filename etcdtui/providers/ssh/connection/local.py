@@ -3,13 +3,10 @@
 from __future__ import annotations
 
 import os
-import select
 import shutil
 import socket
 import subprocess
 import tempfile
-import threading
-import time
 from collections.abc import Callable
 from functools import partial
 from pathlib import Path
@@ -17,10 +14,11 @@ from typing import IO
 
 from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, ProviderError, os_errors
-from etcdtui.providers.ssh.connection.connection import CHANNEL_TIMEOUT, ChannelException, Connection
-from etcdtui.providers.ssh.connection.hop import CLOSE_CHECK_INTERVAL, Hop, Status
+from etcdtui.providers.ssh.connection.connection import ChannelException, Connection
+from etcdtui.providers.ssh.connection.hop import CHANNEL_TIMEOUT, Hop, Status, Use
+from etcdtui.providers.ssh.connection.pipes import PipeChannel
+from etcdtui.providers.ssh.connection.result import MAX_OUTPUT
 from etcdtui.providers.ssh.connection.secrets import Secrets
-from etcdtui.providers.ssh.connection.shell import MAX_OUTPUT
 from etcdtui.providers.ssh.connection.ssh_config import account
 from etcdtui.tasks import Tasks
 
@@ -29,7 +27,6 @@ _CONNECT_FAILED = 2
 """SSH's code for a forwarded connection that could not be established."""
 _RELAY = f"cat 2>/dev/null || exec head -c {MAX_OUTPUT} >/dev/null"
 """Passes on a command's output. Once etcdtui stops reading, the rest is discarded to prevent SIGPIPE."""
-_CHUNK = 65536
 
 
 def login_environment() -> dict[str, str]:
@@ -62,8 +59,8 @@ def _pipe(stream: IO[bytes] | None) -> IO[bytes]:
     return stream
 
 
-class LocalChannel:
-    """A child process with the interface of a paramiko session. Other threads may only call `close`.
+class LocalChannel(PipeChannel):
+    """A child process.
 
     As with sshd, closing the channel closes the command's pipes and sends no signal.
 
@@ -72,17 +69,8 @@ class LocalChannel:
     """
 
     def __init__(self, *, must_finish: bool) -> None:
-        self.closed = False
-        self.status_event = threading.Event()
+        super().__init__()
         self._must_finish = must_finish
-        self._timeout = CHANNEL_TIMEOUT
-        self._pipes: list[IO[bytes]] = []
-        """stdin, stdout and stderr, once the command has started."""
-        self._received = {1: bytearray(), 2: bytearray()}
-        self._code = -1
-
-    def settimeout(self, timeout: float) -> None:
-        self._timeout = timeout
 
     def exec_command(self, command: str) -> None:
         """Start a shell command. Raises ProviderError."""
@@ -109,75 +97,6 @@ class LocalChannel:
         self.status_event.set()
         for relay in relays:
             relay.wait()
-
-    def sendall(self, data: bytes) -> None:
-        rest, deadline = memoryview(data), time.monotonic() + self._timeout
-        # If the command exits without reading its input, its exit code reports the reason.
-        with suppress(BrokenPipeError):
-            while rest:
-                rest = rest[self._transfer(deadline, rest[:_CHUNK]) :]
-
-    def shutdown_write(self) -> None:
-        self._pipes[0].close()
-
-    def recv(self, size: int) -> bytes:
-        return self._receive(1, size)
-
-    def recv_stderr(self, size: int) -> bytes:
-        return self._receive(2, size)
-
-    @property
-    def eof_received(self) -> bool:
-        return self.exit_status_ready()
-
-    def exit_status_ready(self) -> bool:
-        return self.status_event.is_set()
-
-    def recv_exit_status(self) -> int:
-        self.status_event.wait(self._timeout)
-        return self._code
-
-    def close(self) -> None:
-        self.closed = True
-        for pipe in self._pipes:
-            pipe.close()
-
-    def _receive(self, number: int, size: int) -> bytes:
-        buffer, deadline = self._received[number], time.monotonic() + self._timeout
-        while not buffer and not self._pipes[number].closed:
-            self._transfer(deadline)
-        if self.closed:
-            raise ConnectionAbortedError("closed")
-        data = bytes(buffer[:size])
-        del buffer[:size]
-        return data
-
-    def _transfer(self, deadline: float, data: memoryview | None = None) -> int:
-        """Serve all pipes once, so that no full pipe blocks the command. Return the number of bytes sent."""
-        poll, sent = select.poll(), 0
-        outputs = [n for n, buffer in self._received.items() if len(buffer) <= MAX_OUTPUT]
-        wanted = [*([0] if data else []), *(n for n in outputs if not self._pipes[n].closed)]
-        try:
-            numbers = {self._pipes[number].fileno(): number for number in wanted}
-            for descriptor, number in numbers.items():
-                poll.register(descriptor, select.POLLIN if number else select.POLLOUT)
-            while not (ready := poll.poll(CLOSE_CHECK_INTERVAL * 1000)):
-                if self.closed:
-                    raise ConnectionAbortedError("closed")
-                if time.monotonic() > deadline:
-                    raise TimeoutError
-            for number in (numbers[descriptor] for descriptor, _ in ready):
-                pipe = self._pipes[number]
-                if not number:
-                    sent = pipe.write(data or b"") or 0
-                elif chunk := pipe.read(_CHUNK):
-                    self._received[number] += chunk
-                else:
-                    pipe.close()
-        except ValueError:
-            # Another thread has closed the pipes.
-            raise ConnectionAbortedError("closed") from None
-        return sent
 
 
 class LocalConnection(Connection):
@@ -206,7 +125,8 @@ class LocalConnection(Connection):
         except (OSError, UnicodeError) as error:
             raise ChannelException(_CONNECT_FAILED, str(error)) from None
 
-    def session(self, timeout: float, *, must_finish: bool = False) -> LocalChannel:
+    def session(self, timeout: float, *, must_finish: bool = False, use: Use = Use.COMMAND) -> LocalChannel:
+        del use
         channel = LocalChannel(must_finish=must_finish)
         with self._cv:
             self.wait(timeout)

@@ -10,11 +10,10 @@ from paramiko.ssh_exception import AuthenticationException, BadAuthenticationTyp
 
 from etcdtui.errors import ProviderError
 from etcdtui.model.text import sanitize
-from etcdtui.providers.ssh.connection import public_keys
+from etcdtui.providers.ssh.connection import choice, public_keys
 from etcdtui.providers.ssh.connection.hints import Hints
-from etcdtui.providers.ssh.connection.hop import Hop
-from etcdtui.providers.ssh.connection.public_keys import PASSWORD_ATTEMPTS
-from etcdtui.providers.ssh.connection.secrets import Secrets
+from etcdtui.providers.ssh.connection.hop import INTERACTIVE_LOGIN_TIMEOUT, Hop
+from etcdtui.providers.ssh.connection.secrets import Secrets, prompt_text
 from etcdtui.providers.ssh.connection.transport import Transport
 
 
@@ -24,6 +23,7 @@ def login(transport: Transport, hop: Hop, secrets: Secrets, hints: Hints) -> Non
     Raises:
         ProviderError: if the server refuses all methods. The message lists the attempts.
         SSHException: if the connection breaks.
+        NeedsOpenSsh: if the server wants a method that only ssh has.
     """
     tried: list[str] = []
     # Clear the hint first, so that it is gone if the server disconnects because of it.
@@ -37,21 +37,23 @@ def login(transport: Transport, hop: Hop, secrets: Secrets, hints: Hints) -> Non
         hints.keys = hint
     if transport.is_authenticated():
         return
+    choice.check_methods(hop, allowed)
     for _ in range(4):  # a server may require several methods in sequence
         usable, remaining = set(hop.methods) & set(allowed), None
         if "publickey" in usable:
             remaining, keys = public_keys.log_in(transport, hop, secrets, tried, hint if is_first else "")
             hints.keys = keys if is_first else hints.keys
-        if remaining is None and usable - {"publickey"}:
+        if remaining is None and usable - {"publickey"} and hop.password_attempts:
             remaining = _password(transport, hop, secrets, usable, tried)
         if remaining is None:
             break
         if not remaining:
             return
         allowed, is_first = remaining, False
+        choice.check_methods(hop, allowed)
     raise ProviderError(
         f"{hop.label}: login refused: {', '.join(dict.fromkeys(tried)) or 'no key to try'}; "
-        f"the server accepts {sanitize(', '.join(allowed))}{hop.missing(*allowed)}",
+        f"the server accepts {sanitize(', '.join(allowed))}",
         "check user and key, or load the key into an agent",
     )
 
@@ -74,7 +76,7 @@ def _password(
     purpose, answer = f"login {hop.label}", None
     if "keyboard-interactive" in allowed:
         conversation = _Conversation(transport, hop, secrets)
-        for _ in range(PASSWORD_ATTEMPTS):
+        for _ in range(hop.password_attempts):
             if (remaining := conversation.hold()) is not None:
                 return remaining
             if not conversation.asked:
@@ -87,7 +89,7 @@ def _password(
             return None
     if "password" not in allowed:
         return None
-    for _ in range(PASSWORD_ATTEMPTS):
+    for _ in range(hop.password_attempts):
         again = "wrong password; " if answer is not None else ""
         answer = secrets.get(purpose, f"{again}password of {hop.label}: ", answer)
         if answer is None:
@@ -110,8 +112,6 @@ def _password(
     return None
 
 
-INTERACTIVE_LOGIN_TIMEOUT = 120.0
-"""Timeout in seconds for a login that prompts the user. Matches sshd's default LoginGraceTime."""
 _CODE = re.compile(r"code|token|otp|factor|one.time|\bpin\b|\bduo\b", re.IGNORECASE)
 """Matches prompts for one-time codes, whose answers must not be cached."""
 
@@ -130,6 +130,8 @@ class _Conversation:
         self._purpose = f"login {hop.label}"
         self._password: str | None = None
         """The password that was sent last."""
+        self._instructions = ""
+        """The server's text since the last prompt, such as a menu or a URL."""
         self._first = self._declined = self._late = False
         self._answered = threading.Event()
         self._answered.set()
@@ -162,12 +164,10 @@ class _Conversation:
             self._transport.auth_timeout = usual
 
     def _answer(self, title: str, text: str, questions: list[tuple[str, bool]]) -> list[str]:
-        del title, text
+        self._instructions += f"{title}\n{text}\n"
         self._answered.clear()
         try:
-            answers = [
-                self._answer_prompt(sanitize(question, 80).strip(), echo=echo) for question, echo in questions
-            ]
+            answers = [self._answer_prompt(question.strip(), echo=echo) for question, echo in questions]
             self._late = not self._transport.is_active()
             given = [answer for answer in answers if answer is not None]
             self._declined = len(given) < len(answers)
@@ -180,11 +180,13 @@ class _Conversation:
 
     def _answer_prompt(self, question: str, *, echo: bool) -> str | None:
         self.asked = True
+        above, self._instructions = self._instructions, ""
+        shown = f"{question} ({self._hop.label})"
         if echo or not self._first or _CODE.search(question):
-            return self._secrets.ask_once(f"{self._purpose} {question}", f"{question} ({self._hop.label}) ")
+            return self._secrets.ask_once(f"{self._purpose} {question}", prompt_text(above, shown))
         self._first = False
+        if question.lower() == "password:":  # text of PAM
+            shown = f"password of {self._hop.label}:"
         again = "wrong password; " if self._password is not None else ""
-        self._password = self._secrets.get(
-            self._purpose, f"{again}password of {self._hop.label}: ", self._password
-        )
+        self._password = self._secrets.get(self._purpose, prompt_text(above, again + shown), self._password)
         return self._password

@@ -6,19 +6,24 @@ import contextlib
 import re
 import threading
 import time
+from collections.abc import Callable
 
+from etcdtui.model.text import sanitize
 from etcdtui.providers.ssh.connection.attempts import LoginFailed, LoginUnknown
-from etcdtui.providers.ssh.connection.hop import Hop
-from etcdtui.providers.ssh.connection.secrets import Secrets
+from etcdtui.providers.ssh.connection.hop import INTERACTIVE_LOGIN_TIMEOUT, Hop
+from etcdtui.providers.ssh.connection.result import last_line
+from etcdtui.providers.ssh.connection.secrets import Secrets, prompt_text
 from etcdtui.providers.ssh.connection.transport import Transport
 from etcdtui.providers.ssh.connection.tunnel import ProxyCommandSocket
 
 _SSH = re.compile(r"""((?:\S*/)?ssh)(\s.*?)(\s['"]?(?:\S*/)?(?:nc|ncat|netcat|socat)\s.*)?""", re.DOTALL)
 """Splits a command into ssh, its arguments, and the relay that runs on the jump host."""
 _PASSPHRASE = "Enter passphrase for key"  # noqa: S105  # ssh's prompt
-_REUSABLE = re.compile(rf"(\S+'s password|\(\S+\) Password|{_PASSPHRASE} .*):")
+PIN = "Enter PIN for"
+HOST_KEY_QUESTION = "(yes/no"
+_REUSABLE = re.compile(rf"(\S+'s password|\(\S+\) Password|({_PASSPHRASE}|{PIN}) .*):")
 """ssh's prompts that name their account or key. Any other answer may be a one-time code."""
-_REJECTED = re.compile(
+REJECTED = re.compile(
     r"permission denied( \(|, )|access denied|authentication fail|unable to authenticate", re.IGNORECASE
 )
 _CLOSED_BY_SERVER = re.compile(r"^(Connection closed by|Received disconnect from) \S+ port", re.MULTILINE)
@@ -41,47 +46,74 @@ def without_target(command: str) -> str:
 
 
 def start_client(transport: Transport, proxy: ProxyCommandSocket, hop: Hop, secrets: Secrets) -> None:
-    """Run the key exchange, and pass the command's prompts to the operator meanwhile.
-
-    Raises LoginFailed or LoginUnknown. After any other failure, the key exchange is left incomplete.
-    """
-    finished, sent = threading.Event(), dict[str, str]()
-    # The deadline below replaces paramiko's, because time at a prompt must not count.
+    """Run the key exchange. Raises like `attend`. After any other failure, it is left incomplete."""
+    finished = threading.Event()
+    # The deadline of `attend` replaces paramiko's, because time at a prompt must not count.
     transport.banner_timeout = transport.handshake_timeout = 86400
     transport.start_client(finished)
+    attend(proxy, hop, secrets, finished, lambda: transport.active, lambda: bool(transport.remote_version))
+
+
+def attend(
+    proxy: ProxyCommandSocket,
+    hop: Hop,
+    secrets: Secrets,
+    finished: threading.Event,
+    is_running: Callable[[], bool],
+    has_greeting: Callable[[], bool],
+) -> None:
+    """Pass the command's prompts to the operator while its client is running and has not finished.
+
+    Raises LoginFailed or LoginUnknown, unless the host has sent its greeting or the command may be run again.
+    """
+    sent = dict[str, str]()
     deadline = time.monotonic() + hop.connect_timeout
     with contextlib.ExitStack() as turn:
-        while not finished.wait(_PROMPT_CHECK_INTERVAL) and transport.active and time.monotonic() < deadline:
+        while not finished.wait(_PROMPT_CHECK_INTERVAL) and is_running() and time.monotonic() < deadline:
             if not (prompt := proxy.prompt()):
                 continue
-            if "(yes/no" in prompt:  # text of ssh
+            if HOST_KEY_QUESTION in prompt:  # text of ssh
                 hint = "connect once with ssh to verify it"
                 raise LoginFailed("login refused: the ProxyCommand found an unknown host key", hint)
             if not sent:
                 # Otherwise, the commands of all hosts would send the same wrong password.
                 turn.enter_context(secrets.one_at_a_time("ProxyCommand"))
-            purpose = f"{without_target(hop.proxy_command)} {prompt}"
-            sent[purpose] = _answer(secrets, purpose, prompt, sent.get(purpose))
-            proxy.answer(sent[purpose])
-            deadline = time.monotonic() + hop.connect_timeout
-        if transport.remote_version:
+            answer(proxy, secrets, without_target(hop.proxy_command), prompt, sent)
+            # The next step may be an approval on a phone.
+            deadline = time.monotonic() + INTERACTIVE_LOGIN_TIMEOUT
+        if has_greeting():
             return
         has_sent_password = any(_PASSPHRASE not in purpose for purpose in sent)  # text of ssh
         if failure := _failure(proxy, hop, has_sent_password=has_sent_password):
-            for purpose, answer in sent.items():
-                secrets.refused(purpose, answer, often=isinstance(failure, LoginFailed))
+            for purpose, text in sent.items():
+                secrets.refused(purpose, text, often=isinstance(failure, LoginFailed))
             raise failure
 
 
-def _answer(secrets: Secrets, purpose: str, prompt: str, wrong: str | None) -> str:
+def answer(ssh: ProxyCommandSocket, secrets: Secrets, owner: str, prompt: str, sent: dict[str, str]) -> None:
+    """Answer a prompt of ssh. Raises LoginFailed if the operator does not.
+
+    Args:
+        owner: the login for which a password is cached.
+        sent: the answers so far, by purpose. A prompt that recurs has rejected its answer.
+    """
+    is_local = prompt.startswith((_PASSPHRASE, PIN))  # text of ssh
+    purpose = prompt if is_local else f"{owner} {prompt}"
     if _REUSABLE.fullmatch(prompt):
-        answer = secrets.get(purpose, f"{'' if wrong is None else 'wrong password; '}{prompt} ", wrong)
+        again = "wrong password; " if purpose in sent else ""
+        text = secrets.get(purpose, prompt_text(ssh.errors(), again + prompt), sent.get(purpose))
     else:
-        answer = secrets.ask_once(purpose, f"{prompt} ")
+        text = secrets.ask_once(purpose, prompt_text(ssh.errors(), prompt))
     # After an empty passphrase, ssh tries its next key. It would send an empty password to the server.
-    if answer is None and _PASSPHRASE not in prompt:  # text of ssh
-        raise LoginFailed(f'login refused: no answer to the ProxyCommand\'s prompt "{prompt}"')
-    return answer or ""
+    if text is None and not prompt.startswith(_PASSPHRASE):  # text of ssh
+        raise LoginFailed(f'login refused: no answer to the prompt "{sanitize(last_line(prompt), 200)}"')
+    sent[purpose] = text or ""
+    ssh.answer(sent[purpose])
+
+
+def is_cut_off(errors: str) -> bool:
+    """Return whether ssh's errors show that a server hung up after its greeting."""
+    return bool(_CLOSED_BY_SERVER.search(errors)) and "exchange_identification" not in errors  # text of ssh
 
 
 def _failure(
@@ -92,10 +124,9 @@ def _failure(
     if "open failed" in errors:  # text of ssh
         # The login has succeeded, and the host behind the jump host is down.
         return None
-    if _REJECTED.search(errors):
+    if REJECTED.search(errors):
         return LoginFailed(f"{hop.label}: login refused: {reason}")
-    is_cut_off = _CLOSED_BY_SERVER.search(errors) and "exchange_identification" not in errors  # text of ssh
-    is_unexplained = proxy.exit_code == _SSH_FAILED and (is_cut_off or not errors.strip())
+    is_unexplained = proxy.exit_code == _SSH_FAILED and (is_cut_off(errors) or not errors.strip())
     if is_unexplained or (has_sent_password and proxy.exit_code in (None, _SSH_FAILED)):
         return LoginUnknown(f"{hop.label}: {reason}, possibly after a failed login")
     return None

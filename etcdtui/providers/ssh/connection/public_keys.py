@@ -7,6 +7,7 @@ import binascii
 import contextlib
 import hashlib
 import os
+import re
 import socket
 import threading
 from collections.abc import Iterator
@@ -32,13 +33,13 @@ from paramiko.ssh_exception import AuthenticationException, PasswordRequiredExce
 from etcdtui.debug_log import suppress
 from etcdtui.errors import ProviderError
 from etcdtui.model.text import sanitize
-from etcdtui.providers.ssh.connection.hop import Hop
+from etcdtui.providers.ssh.connection.hop import PASSWORD_ATTEMPTS, Hop
 from etcdtui.providers.ssh.connection.secrets import Secrets
 
 AGENT_TIMEOUT = 5.0
 """Timeout in seconds for an agent to list its keys."""
-PASSWORD_ATTEMPTS = 3
-"""The number of attempts for a password or passphrase (ssh's NumberOfPasswordPrompts)."""
+_EXTENSION, _SUCCESS = 27, 6
+"""Message numbers of the agent protocol."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -70,7 +71,9 @@ def log_in(
     """
     with _agent_keys(hop) as keys:
         for offer, digest in _with_digests(offers(hop, keys)):
-            if digest != skip and (remaining := _try_key(transport, hop, secrets, tried, offer)) is not None:
+            if digest == skip:
+                continue
+            if (remaining := _try_key(transport, hop, secrets, tried, offer, asks_first=True)) is not None:
                 return remaining, digest
     return None, ""
 
@@ -85,7 +88,7 @@ def log_in_as_before(
     with _agent_keys(hop) as keys:
         for offer, digest in _with_digests(offers(hop, keys)):
             if digest == hint:
-                return _try_key(transport, hop, secrets, tried, offer)
+                return _try_key(transport, hop, secrets, tried, offer, asks_first=False)
     return None
 
 
@@ -97,7 +100,13 @@ def _with_digests(keys: list[Offer]) -> Iterator[tuple[Offer, str]]:
 
 
 def _try_key(
-    transport: paramiko.Transport, hop: Hop, secrets: Secrets, tried: list[str], offer: Offer
+    transport: paramiko.Transport,
+    hop: Hop,
+    secrets: Secrets,
+    tried: list[str],
+    offer: Offer,
+    *,
+    asks_first: bool,
 ) -> list[str] | None:
     try:
         key = offer.signer
@@ -106,6 +115,10 @@ def _try_key(
         key.public_blob = PublicBlob(offer.kind, offer.public) if "-cert-" in offer.kind else None
         tried.append(offer.name)
         with hop.logged(f"login with publickey {offer.name}"):
+            # An agent may want a touch or a confirmation for each signature.
+            is_query = asks_first and key is offer.signer
+            if is_query and not _KeyAcceptanceQuery(transport).would_do(hop.account, offer):
+                return None
             return list(transport.auth_publickey(hop.account, key) or [])
     except SSHException as error:
         # The server refused the key or does not support its algorithm.
@@ -154,6 +167,47 @@ def offers(hop: Hop, agent_keys: list[AgentKey]) -> list[Offer]:
     files = [Offer(file, public, Path(file)) for file, public in named if public not in agent]
     # Files without a readable public key come last, because trying them requires the passphrase.
     return candidates + sorted(files, key=lambda offer: not offer.public)
+
+
+def key_for_ssh(hop: Hop) -> str:
+    """Describe a key that ssh would offer and paramiko cannot use; empty if there is none."""
+    with _agent_keys(hop) as keys:
+        candidates = offers(hop, keys)
+        restricted = _restricted(keys)
+    for offer in candidates:
+        if offer.public in restricted:
+            return f"{offer.name} is restricted to destinations"
+        if not isinstance(offer.signer, Path):
+            if offer.signer.name.startswith("ssh-rsa-cert") and all(
+                key.blob != offer.signer.asbytes() for key in keys
+            ):
+                return f"{offer.name} is an RSA certificate without its key"
+        elif offer.kind.startswith("sk-"):
+            return f"{offer.name} is a security key"
+        else:
+            with suppress(OSError):
+                if re.search(rb"-----BEGIN (ENCRYPTED )?PRIVATE KEY", offer.signer.read_bytes()):
+                    return f"{offer.name} is a PKCS#8 key"
+    return ""
+
+
+def _restricted(keys: list[AgentKey]) -> set[bytes]:
+    """Return the keys of ``ssh-add -h``, with which an agent signs only for a client that names its server.
+
+    The agent does not mark them, but omits them once the connection is bound to another server. The
+    connection cannot be used for a login afterwards.
+    """
+    if not keys:
+        return set()
+    agent, server, session = keys[0].agent, paramiko.ECDSAKey.generate(), os.urandom(32)
+    request = Message().add_byte(bytes([_EXTENSION])).add_string("session-bind@openssh.com")
+    for field in (server.asbytes(), session, server.sign_ssh_data(session).asbytes()):
+        request.add_string(field)
+    with suppress(SSHException, OSError):
+        if agent._send_message(request.add_boolean(False))[0] == _SUCCESS:
+            agent._connect(agent._conn)
+            return {key.blob for key in keys} - {key.blob for key in agent.get_keys()}
+    return set()
 
 
 def _identities(file: str, hop: Hop) -> Iterator[bytes]:
@@ -239,7 +293,7 @@ def _load(
 
 
 class _KeyAcceptanceQuery(AuthHandler):  # type: ignore[misc]  # paramiko has no types
-    """Asks a server whether it would accept a key, to avoid passphrase prompts for keys that it refuses."""
+    """Asks a server whether it would accept a key, to avoid prompts and signatures for other keys."""
 
     _would_do = False
 

@@ -4,6 +4,9 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+MAX_OUTPUT = 16 * 1024 * 1024
+"""Maximum output of one command, in bytes."""
+
 
 @dataclass(frozen=True, slots=True)
 class CommandResult:

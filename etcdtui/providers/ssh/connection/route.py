@@ -18,7 +18,7 @@ from etcdtui.providers.ssh.connection.hop import (
     ALIVE_INTERVAL,
     CONNECT_TIMEOUT,
     METHODS,
-    UNSUPPORTED,
+    PASSWORD_ATTEMPTS,
     Hop,
     HostSpec,
     parse_host,
@@ -46,6 +46,7 @@ _LOGIN_OPTIONS = (
     "certificatefile",
     "hostkeyalias",
 )
+_SSH_ONLY = ("PKCS11Provider", "HostbasedAuthentication", "GSSAPIKeyExchange", "VerifyHostKeyDNS")
 MAX_HOPS = 8
 _SUDO_HINT = "under sudo, {home}/.ssh is used; to use your SSH agent, run etcdtui without sudo"
 
@@ -117,9 +118,16 @@ class Route:
             seed, name=spec.host, host=hop.host, user=user or seed.user, port=port or seed.port,
             identity_files=hop.identity_files if own.identity_file else seed.identity_files,
             certificate_files=hop.certificate_files if own.certificate_file else seed.certificate_files,
-            key_alias="", proxy_command="",
+            key_alias="", proxy_command="", control_path="",
             revoked_keys=tuple(dict.fromkeys((*seed.revoked_keys, *hop.revoked_keys))),
         )  # fmt: skip
+        if seed.ssh:
+            # ssh gets the seed's name, so that the same entries of its configuration apply.
+            options = self.config.ask(seed.name, login.user, login.port, login.host).result()
+            key = own.identity_file or seed_settings.identity_file or self._profile.identity_file
+            signed = own.certificate_file or seed_settings.certificate_file or self._profile.certificate_file
+            alias = [f"-oHostKeyAlias={login.key_name}"] if options.is_set("hostkeyalias") else []
+            login = replace(login, ssh=(*alias, *self._ssh_arguments(options, key, signed)))
         if own.jump is not None or own.proxy_command:
             return (*own_jumps, replace(login, proxy_command=hop.proxy_command, passes_socket=False))
         if not seed.proxy_command:
@@ -159,6 +167,7 @@ class Route:
         seen: tuple[str, ...],
         *,
         is_jump: bool,
+        is_inner: bool = False,
     ) -> tuple[Hop, ...]:
         if last.host in seen:
             raise UsageError(
@@ -178,6 +187,9 @@ class Route:
         hop, tokens = self._hop(last, own, shared, options)
         from_profile = jump is not None
         command = own.proxy_command or shared.proxy_command
+        if jump or command or is_inner:
+            # ControlPath ignores the route, and the same address can be another host on another route.
+            hop = replace(hop, control_path="")
         if not from_profile and not command:
             # ssh reports either ProxyCommand or ProxyJump, never both.
             command = options.text("proxycommand")
@@ -197,7 +209,14 @@ class Route:
             # In a profile, a host may be its own jump host (as another user). Only ssh_config is checked for
             # loops.
             above = seen if from_profile else (*seen, last.host)
-            before += self._hops(parse_host(word), jump_settings, jumps, above, is_jump=True)
+            before += self._hops(
+                parse_host(word),
+                jump_settings,
+                jumps,
+                above,
+                is_jump=True,
+                is_inner=number > 0 and from_profile,
+            )
         return (*before, hop)
 
     def _options(self, last: HostSpec, own: SshHost, shared: SshHost | SshProfile) -> Future[Options]:
@@ -218,7 +237,7 @@ class Route:
         host = options.text("hostname") or own.address.replace("%h", last.host) or last.host.lower()
         alias = options.text("hostkeyalias").lower()
         tokens = tokens_for(last.host, host, port, user) | {
-            "k": alias or last.host, "C": options.text("controlpath"), "j": options.text("proxyjump"),
+            "k": alias or last.host, "C": options.text("%C"), "j": options.text("proxyjump"),
             "u": self._account[0], "d": self._account[1],
         }  # fmt: skip
 
@@ -246,10 +265,15 @@ class Route:
             identity_files=paths(keys),
             certificate_files=paths([certificate] if certificate else options.all("certificatefile")),
             methods=_methods(options),
-            unsupported=tuple(
-                option for option in UNSUPPORTED.values()
-                if options.text(option.lower()).lower() not in ("", "no", "false", "none")
-            ),
+            password_attempts=0 if options.is_on("batchmode")
+            else int(options.text("numberofpasswordprompts") or PASSWORD_ATTEMPTS),
+            algorithms=tuple((name, options.text(name)) for name in ("ciphers", "macs", "kexalgorithms")),
+            transport=profile.ssh_transport,
+            ssh=self._ssh_arguments(options, key, certificate),
+            ssh_only=next((name for name in _SSH_ONLY if options.is_set(name.lower())), ""),
+            uses_kerberos=options.is_on("gssapiauthentication"),
+            # The same socket may belong to another host, or to one whose key the profile does not trust.
+            control_path="" if own.address or profile.known_hosts else options.text("controlpath"),
             identities_only=profile.identities_only or options.is_on("identitiesonly"),
             agent=_agent(options, tokens),
             # Every ssh version that supports tokens in these paths has already expanded them.
@@ -270,6 +294,27 @@ class Route:
             alive_count=options.number("serveralivecountmax") or ALIVE_COUNT,
             hint=self._hint,
         ), tokens  # fmt: skip
+
+    def _ssh_arguments(self, options: Options, key: Path | None, certificate: Path | None) -> tuple[str, ...]:
+        """Return `Hop.ssh`. Under sudo, ssh would read root's configuration instead of the caller's."""
+        if not options.arguments or self._caller:
+            return ()
+        known = self._profile.known_hosts
+        overrides = {
+            "IdentityFile": key and _quoted(key),
+            "CertificateFile": certificate and _quoted(certificate),
+            "IdentitiesOnly": self._profile.identities_only and "yes",
+            "UserKnownHostsFile": known and _quoted(known),
+            "GlobalKnownHostsFile": known and os.devnull,
+            # An older ssh rejects these names.
+            "KnownHostsCommand": known and options.is_set("knownhostscommand") and "none",
+            "ForkAfterAuthentication": options.is_on("forkafterauthentication") and "no",
+        }
+        return (*(f"-o{name}={value}" for name, value in overrides.items() if value), *options.arguments)
+
+
+def _quoted(path: Path) -> str:
+    return '"{}"'.format(re.sub(r'["\\]', r"\\\g<0>", str(path)))
 
 
 def _has_own_login(profile: SshProfile) -> bool:

@@ -6,7 +6,16 @@ import contextlib
 import threading
 from collections.abc import Iterator
 
+from etcdtui.model.text import sanitize
 from etcdtui.providers.base import Prompter
+
+_MAX_PROMPT_LINES = 60
+
+
+def prompt_text(instructions: str, question: str) -> str:
+    """Return a server's instructions and question as a sanitized prompt of several lines."""
+    lines = [line.rstrip() for line in f"{instructions}\n{question}".splitlines() if line.strip()]
+    return "\n".join(sanitize(line, 4000) for line in lines[-_MAX_PROMPT_LINES:]) + " "
 
 
 class Secrets:

@@ -20,8 +20,9 @@ from etcdtui.model.untrusted import LineReader
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.preludes import BECOME
 from etcdtui.providers.script import Script, script, script_file
+from etcdtui.providers.ssh.connection.hop import Use
 from etcdtui.providers.ssh.connection.launcher import Output, launch
-from etcdtui.providers.ssh.connection.result import CommandResult, last_line
+from etcdtui.providers.ssh.connection.result import MAX_OUTPUT, CommandResult, last_line
 from etcdtui.providers.ssh.connection.secrets import Secrets
 from etcdtui.providers.ssh.connection.sudo import Root, Sudo, logged_name, without_wrapper
 from etcdtui.tasks import close_when_done
@@ -35,8 +36,6 @@ if TYPE_CHECKING:
 TIMEOUT = 10.0
 MAX_DESCRIPTION = 4000
 """Maximum length of a command in a review. Users copy commands with a long `--initial-cluster`."""
-MAX_OUTPUT = 16 * 1024 * 1024
-"""Maximum output of one command, in bytes."""
 TAKE = Script(
     r"""
 take() {
@@ -194,10 +193,11 @@ class Shell:
         channel = (
             prepared.result() if prepared and not (prepared.cancelled() or prepared.exception()) else None
         )
-        if channel is None or channel.closed:
+        if channel is None or not connection.sessions.claim(channel):
             channel = connection.session(timeout, must_finish=True)
         if series.is_active and not connection.is_local:
-            series.next_session = connection.tasks.submit("session", partial(connection.session, timeout))
+            prepare = partial(connection.session, timeout, use=Use.IDLE)
+            series.next_session = connection.tasks.submit("session", prepare)
         return channel
 
     # -- as the login user -----------------------------------------------------------------------
@@ -224,8 +224,8 @@ class Shell:
 
     def _run(self, argv: Sequence[str], stdin: bytes, timeout: float, secret: bytes) -> CommandResult:
         timeout *= self.connection.time_factor
-        deadline = time.monotonic() + timeout
         channel = self._session(timeout)
+        deadline = time.monotonic() + timeout
         label = f"{self.name}: `{shown(argv)}`"
         try:
             stdout, stderr = self._sudo.launch(channel, argv, secret)
@@ -262,7 +262,7 @@ class Shell:
         """
         argv, secret = self._sudo.command(argv, ask=False) if root else (argv, b"")
         with self._logged("follow", argv) as entry:
-            channel = self.connection.session(TIMEOUT)
+            channel = self.connection.session(TIMEOUT, use=Use.LASTING)
             try:
                 stdout, _ = self._sudo.launch(channel, argv, secret)
                 channel.settimeout(0.3)
@@ -325,7 +325,7 @@ class Shell:
         """
         root = self.has_passwordless_root()
         argv, secret = self._sudo.command(argv, ask=False) if root else (argv, b"")
-        channel = self.connection.session(timeout)
+        channel = self.connection.session(timeout, use=Use.LASTING)
         try:
             with self._logged("start", argv):
                 stdout, stderr = self._sudo.launch(channel, argv, secret)
@@ -477,15 +477,15 @@ class Watch:
             raise ProviderError(f"{self._name}: the connection broke") from None
 
     def _ask(self, deadline: float) -> str:
-        if self._channel is None or self._channel.closed or self._channel.eof_received:
+        sessions, channel, data = self._connection.sessions, self._channel, b""
+        if channel is None or channel.eof_received or not sessions.claim(channel):
             self.close()
-            self._channel = self._connection.session(max(0.1, deadline - time.monotonic()))
-            self._channel.settimeout(max(0.1, deadline - time.monotonic()))
-            self._out, _ = launch(self._channel, self._argv)
+            channel = self._channel = self._connection.session(max(0.1, deadline - time.monotonic()))
+            channel.settimeout(max(0.1, deadline - time.monotonic()))
+            self._out, _ = launch(channel, self._argv)
         else:
-            self._channel.settimeout(max(0.1, deadline - time.monotonic()))
-            self._channel.sendall(b"\n")
-        channel, data = self._channel, b""
+            channel.settimeout(max(0.1, deadline - time.monotonic()))
+            channel.sendall(b"\n")
         while not data.endswith(_END):
             channel.settimeout(max(0.05, deadline - time.monotonic()))
             part = self._out(65536)
@@ -494,6 +494,7 @@ class Watch:
             data += part
             if len(data) > MAX_OUTPUT:
                 raise OSError
+        sessions.release(channel)
         return data.removesuffix(_END).decode("utf-8", "replace")
 
     def close(self) -> None:

@@ -54,7 +54,9 @@ def sudo_caller() -> pwd.struct_passwd | None:
 class Options:
     """The ssh options for one host, by lower-case keyword. Empty if ssh is unavailable."""
 
-    def __init__(self, text: str = "") -> None:
+    def __init__(self, text: str = "", arguments: Sequence[str] = ()) -> None:
+        self.arguments = tuple(arguments)
+        """The arguments for which ssh has printed them."""
         self._values: dict[str, list[str]] = {}
         for line in text.split("\n"):
             key, _, value = line.partition(" ")
@@ -79,6 +81,10 @@ class Options:
     def is_on(self, key: str) -> bool:
         """Return whether an option is enabled. ssh prints "yes" or "true", depending on its version."""
         return self.text(key).lower() in ("yes", "true")
+
+    def is_set(self, key: str) -> bool:
+        """Return whether an option has a value that does not disable it."""
+        return self.text(key).lower() not in ("", "no", "false", "none")
 
     def is_off(self, key: str) -> bool:
         """Return whether an option is explicitly disabled."""
@@ -141,8 +147,6 @@ class SshConfig:
             *(["-l", user] if user else []),
             *(["-p", str(port)] if port else []),
             *(["-o", f"HostName={address.replace('%', '%%')}"] if address else []),
-            # ControlPath is the only option that every ssh version prints expanded, so use it to get %C.
-            *("-o", "ControlPath=%C"),
             *("--", host),
         ]
         key = tuple(given)
@@ -179,7 +183,11 @@ class SshConfig:
             out += "".join(
                 f"\ncertificatefile {path}" for path in re.findall(_CERTIFICATE, err, re.MULTILINE)
             )
-        return Options(out)
+        if "%C" in out:  # text of ssh
+            # ControlPath is the only option that every ssh version prints expanded.
+            _, text, _ = _run([*self._ssh, "-G", "-o", "ControlPath=%C", *given], self._tasks.closed)
+            out += f"\n%C {Options(text).text('controlpath')}"
+        return Options(out, given)
 
 
 _PROFILE_ONLY_NOTE = ": connecting with the profile's settings only, without ssh's configuration"

@@ -3,18 +3,23 @@
 from __future__ import annotations
 
 import contextlib
+import math
 import socket
 import threading
+import time
+from collections.abc import Iterable
 from typing import Any
 
 import paramiko
 from paramiko.common import MSG_CHANNEL_CLOSE, MSG_CHANNEL_EOF, MSG_SERVICE_ACCEPT, MSG_SERVICE_REQUEST
 from paramiko.message import Message
+from paramiko.ssh_exception import ChannelException, SSHException
 from paramiko.transport import ChannelMap
 
-from etcdtui.debug_log import log_error
+from etcdtui.debug_log import log_error, suppress
 from etcdtui.model.text import sanitize
 from etcdtui.providers.ssh.connection.host_keys import CERTIFICATE
+from etcdtui.providers.ssh.connection.launcher import READ_LINE, SESSION_ATTEMPTS
 from etcdtui.tasks import Tasks
 
 
@@ -32,6 +37,7 @@ class Transport(paramiko.Transport):  # type: ignore[misc]  # paramiko has no ty
         self._tasks = tasks
         self._channels = _Channels(self)
         self._postponed: list[Any] = []
+        self._refusals: dict[int | None, ChannelException] = {}
         self._has_requested_service = False
         self.login_banner = b""
         self._handler_table[MSG_SERVICE_ACCEPT] = lambda _message: None
@@ -55,6 +61,22 @@ class Transport(paramiko.Transport):  # type: ignore[misc]  # paramiko has no ty
                 self.sock.shutdown(socket.SHUT_RDWR)
         self.packetizer.close()
 
+    def ping(self) -> None:
+        """Return when the server has replied, even with a refusal, or the connection has ended."""
+        with suppress(SSHException, EOFError, OSError):
+            self.global_request("keepalive@openssh.com", wait=True)
+
+    def restrict(self, algorithms: Iterable[tuple[str, str]]) -> None:
+        """Disable the algorithms that ssh is configured not to use. See `Hop.algorithms`."""
+        for keyword, listed in algorithms:
+            kind = keyword.removesuffix("algorithms")
+            # Curve25519 has two names.
+            allowed = listed.replace("@libssh.org", "").split(",")
+            known = getattr(self, f"_preferred_{kind}") if listed else ()
+            self.disabled_algorithms[kind] = [
+                n for n in known if n.removesuffix("@libssh.org") not in allowed
+            ]
+
     def prefer(self, kinds: list[str]) -> None:
         """Order host key algorithms like ssh: certificates first, and key types in known_hosts before the
         others.
@@ -77,9 +99,37 @@ class Transport(paramiko.Transport):  # type: ignore[misc]  # paramiko has no ty
 
     def open_channel(self, *args: Any, **more: Any) -> Any:
         """Open a channel that sends nothing after its close message."""
-        channel = super().open_channel(*args, **more)
+        self._channels.latest.id = None
+        try:
+            channel = super().open_channel(*args, **more)
+        except SSHException as error:
+            # paramiko keeps one error for all channels, so simultaneous refusals would get mixed up.
+            raise self._refusals.pop(self._channels.latest.id, error) from None
         channel._set_transport(_ChannelTransport(self))
         return channel
+
+    def open_session(self, timeout: float | None = None) -> Any:
+        """Open a session. With Dropbear it runs `READ_LINE` at once; see `SESSION_ATTEMPTS`."""
+        if "dropbear" not in self.remote_version:  # text of the server
+            return super().open_session(timeout=timeout)
+        deadline = time.monotonic() + (timeout or math.inf)
+        for _ in range(SESSION_ATTEMPTS):
+            try:
+                channel = super().open_session(timeout=timeout)
+                channel.exec_command(READ_LINE)
+            except SSHException as error:
+                if isinstance(error, ChannelException) or time.monotonic() > deadline or not self.active:
+                    raise
+            else:
+                channel.reads_line = True
+                return channel
+        raise SSHException("the server closes each session")
+
+    def _parse_channel_open_failure(self, message: Any) -> None:
+        fields = Message(message.get_remainder())
+        number, code = fields.get_int(), fields.get_int()
+        self._refusals[number] = ChannelException(code, paramiko.common.CONNECTION_FAILED_CODE.get(code, ""))
+        super()._parse_channel_open_failure(message)
 
     def _send_user_message(self, data: Any) -> None:
         # paramiko renews the keys after every 512 MiB, and makes senders wait meanwhile. If its own thread
@@ -154,8 +204,11 @@ class _Channels(ChannelMap):  # type: ignore[misc]  # paramiko has no types
     def __init__(self, transport: Transport) -> None:
         super().__init__()
         self._transport = transport
+        self.latest = threading.local()
+        """The `id` of the channel that the current thread has opened last."""
 
     def put(self, chanid: int, chan: Any) -> None:
+        self.latest.id = chanid
         chan._set_transport(self._transport)
         super().put(chanid, chan)
 
@@ -181,17 +234,12 @@ class _ChannelTransport:
         return allowed
 
 
-_ALGORITHMS = {
-    "kex": ("KexAlgorithms", "curve25519-sha256@libssh.org or ecdh-sha2-nistp256"),
-    "host key": ("HostKeyAlgorithms", "ssh-ed25519 or rsa-sha2-512"),
-    "ciphers": ("Ciphers", "aes256-ctr or aes256-gcm@openssh.com"),
-    "macs": ("MACs", "hmac-sha2-256 or hmac-sha2-256-etm@openssh.com"),
-}
+_ALGORITHMS = {"kex": "KexAlgorithms", "host key": "HostKeyAlgorithms", "ciphers": "Ciphers", "macs": "MACs"}
 
 
 def no_algorithm(message: str) -> str:
-    """Translate paramiko's "no acceptable ..." error into a message that names the sshd option to change."""
-    for word, (option, examples) in _ALGORITHMS.items():
+    """Translate paramiko's "no acceptable ..." error into a message that names the sshd option."""
+    for word, option in _ALGORITHMS.items():
         if f"no acceptable {word}" in message:  # text of paramiko
-            return f"none of the server's {option} is supported here; allow {examples} there"
+            return f"none of the server's {option} is supported by paramiko"
     return sanitize(message, 160)

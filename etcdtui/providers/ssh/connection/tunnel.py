@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import os
+import re
 import select
 import signal
 import socket
@@ -89,6 +90,8 @@ def _close_quietly(end: Any) -> None:
         end.close()
 
 
+_SERVER_PROMPT = re.compile(rb"\(\S+@\S+\) ")
+"""The start of a question that ssh passes on from a server."""
 _EXIT_TIMEOUT = 0.5
 """Timeout in seconds for a ProxyCommand to exit after it has closed its output, or after SIGTERM."""
 
@@ -103,9 +106,9 @@ class ProxyCommandSocket:
     Raises OSError if the shell cannot be started.
     """
 
-    def __init__(self, command: str) -> None:
+    def __init__(self, command: str, shell: str = "") -> None:
         self._stderr = tempfile.TemporaryFile()  # noqa: SIM115 - lives as long as the command
-        self._closed = self._stopped_by_us = False
+        self._closed = self._stopped_by_us = self._has_answered = False
         self._closing = threading.Lock()
         self._terminal, self._their_terminal = (os.fdopen(end, "r+b", 0) for end in os.openpty())
         os.set_blocking(self._terminal.fileno(), False)
@@ -120,8 +123,9 @@ class ProxyCommandSocket:
             # In a new session, our Ctrl+C does not reach the command, and the first terminal that it opens
             # becomes its /dev/tty.
             attach = ["/bin/sh", "-c", ': <>"$0"; exec "$@"', os.ttyname(self._their_terminal.fileno())]
+            shell = shell or os.environ.get("SHELL") or "/bin/sh"
             self._process = subprocess.Popen(
-                [*attach, os.environ.get("SHELL") or "/bin/sh", "-c", f"exec {command}"], env=environ,
+                [*attach, shell, "-c", f"exec {command}"], env=environ,
                 stdin=theirs.fileno(), stdout=theirs.fileno(), stderr=self._stderr, start_new_session=True,
             )  # fmt: skip
         # Reap the process whenever it exits, so that it does not become a zombie.
@@ -137,18 +141,22 @@ class ProxyCommandSocket:
             self._process.wait()
 
     def prompt(self) -> str:
-        """Return the sanitized prompt at which the command is waiting, or an empty string."""
+        """Return the prompt at which the command is waiting, or an empty string. The text is untrusted."""
         with suppress(OSError, ValueError, termios.error):
             if text := self._terminal.read(_CHUNK):
                 # The rest of the prompt may follow.
-                self._shown = (self._shown + text).rpartition(b"\n")[2][-_CHUNK:]
+                self._shown = (self._shown + text)[-_CHUNK:]
                 return ""
+            text = self._shown.replace(b"\r", b"")
+            # The first line after an answer is its echo.
+            text = text.split(b"\n", 1)[-1] if self._has_answered else text
             is_hidden = not termios.tcgetattr(self._their_terminal)[3] & termios.ECHO
-            if is_hidden or self._shown.rstrip().endswith((b":", b"?")):
-                return sanitize(self._shown.decode("utf-8", "replace").strip(), 200)
+            if is_hidden or text.rstrip(b" ").endswith((b":", b"?")) or _SERVER_PROMPT.match(text):
+                return text.decode("utf-8", "replace").strip()
         return ""
 
     def answer(self, text: str) -> None:
+        self._has_answered = True
         self._shown, self._errors_from = b"", os.fstat(self._stderr.fileno()).st_size
         with suppress(OSError, ValueError):
             self._terminal.write(f"{text}\n".encode())

@@ -44,8 +44,8 @@ def servers(tmp_path, monkeypatch):
         yield started
 
 
-@pytest.fixture
-def opened(servers, tmp_path):
+@pytest.fixture(params=["auto", pytest.param("openssh", marks=pytest.mark.long)])
+def opened(servers, tmp_path, request):
     def open_profile(route="", hosts=("a",), person=None, name="prod", gate=""):
         config = tmp_path / "config"
         config.write_text(
@@ -53,7 +53,9 @@ def opened(servers, tmp_path):
             f"Host *\nHostName 127.0.0.1\nPort {servers[1].port}\nIdentityFile {tmp_path}/id\n"
             f"IdentityAgent none\nUserKnownHostsFile {tmp_path}/known\nKexAlgorithms curve25519-sha256\n"
         )
-        profile = SshProfile(name=name, hosts=hosts, ssh_config=config, discover=False)
+        profile = SshProfile(
+            name=name, hosts=hosts, ssh_config=config, discover=False, ssh_transport=request.param
+        )
         provider = stack.enter_context(closing(SshProvider(profile, prompter=person)))
         return provider, [host.connection for host in provider.hosts().values()]
 

@@ -50,13 +50,15 @@ def server(tmp_path: Path) -> Iterator[Sshd]:
         yield started
 
 
-def connect(server: Sshd, root: Path, *lines: str, person: NoPrompter | None = None) -> str:
+def connect(
+    server: Sshd, root: Path, *lines: str, person: NoPrompter | None = None, transport: str = "auto"
+) -> str:
     """Connect with these ssh_config lines before the default ones. Return the error, or an empty string."""
     usual = (f"IdentityFile {root}/id", f"UserKnownHostsFile {root}/known", "StrictHostKeyChecking yes",
              "IdentityAgent none", "HostName 127.0.0.1", f"Port {server.port}")  # fmt: skip
     config = root / "config"
     config.write_text("\n".join((*lines, *usual)))
-    (hop,) = Route(SshProfile(name="x", ssh_config=config)).hops("db")
+    (hop,) = Route(SshProfile(name="x", ssh_config=config, ssh_transport=transport)).hops("db")
     link = Connection(hop, None, Secrets(person or NoPrompter()))
     try:
         link.transport(WAIT)
@@ -119,19 +121,12 @@ def test_bind_address_and_bind_interface_are_honored(server: Sshd, tmp_path: Pat
     assert "no address for AddressFamily inet6" in connect(server, tmp_path, "AddressFamily inet6")
 
 
-def test_unsupported_ssh_feature_error_names_the_option(server: Sshd, tmp_path: Path) -> None:
+def test_error_of_forced_paramiko_names_the_option(server: Sshd, tmp_path: Path) -> None:
     server.stop()
     server.more = "Ciphers chacha20-poly1305@openssh.com"
     server.start()
-    assert "none of the server's Ciphers is supported" in connect(server, tmp_path)
-    server.stop()
-    server.more = ""
-    server.start()
-    token = "PKCS11Provider /lib/none.so"
-    server.authorized_keys.write_text("")
-    assert "ssh's PKCS11Provider is not supported here" in connect(server, tmp_path, token)
-    (tmp_path / "known").write_text("")
-    assert "ssh's VerifyHostKeyDNS is not supported here" in connect(server, tmp_path, "VerifyHostKeyDNS yes")
+    assert "none of the server's Ciphers is supported" in connect(server, tmp_path, transport="paramiko")
+    assert connect(server, tmp_path) == ""
 
 
 def test_unusable_identity_file_does_not_block_the_others(server: Sshd, tmp_path: Path) -> None:
@@ -142,8 +137,11 @@ def test_unusable_identity_file_does_not_block_the_others(server: Sshd, tmp_path
     )
     options = [f"IdentityFile {tmp_path}/{name}" for name in ("id_sk", "known", "none")]
     assert connect(server, tmp_path, *options) == ""
+    assert connect(server, tmp_path, *options, transport="paramiko") == ""
     server.authorized_keys.write_text("")
-    assert "id_sk (cannot be used: a security key" in connect(server, tmp_path, *options)
+    assert "id_sk (cannot be used: a security key" in connect(
+        server, tmp_path, *options, transport="paramiko"
+    )
 
 
 def test_invalid_known_hosts_entries_are_not_reported_as_a_changed_key(server: Sshd, tmp_path: Path) -> None:

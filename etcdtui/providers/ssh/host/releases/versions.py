@@ -384,7 +384,7 @@ def plan_install(hosts: Sequence[Releases], release: ReleasePlan, cache: Path) -
     what = f"look for etcd {release.version}"
     if release.where:
         checksum = f", SHA-256 {release.sha256}" if release.sha256 else ""
-        what = f"copy {release.where}{checksum} over SFTP, and unpack it"
+        what = f"copy {release.where}{checksum} over SSH, and unpack it"
     summary = f"{', '.join(releases.host.name for releases in hosts)}: {what} next to the current version"
     return Operation(summary, partial(_install_everywhere, hosts, release, cache))
 

@@ -1,0 +1,203 @@
+"""Logs in with the operator's ssh, as a master connection that lives no longer than etcdtui."""
+
+from __future__ import annotations
+
+import contextlib
+import math
+import os
+import re
+import shlex
+import threading
+import time
+from collections.abc import Callable
+from functools import partial
+from pathlib import Path
+from typing import Any
+
+from etcdtui.debug_log import suppress
+from etcdtui.errors import ProviderError
+from etcdtui.etcd.sockets import delete_directory, make_directory
+from etcdtui.model.text import sanitize
+from etcdtui.providers.ssh.connection import proxy_login
+from etcdtui.providers.ssh.connection.attempts import NOLOGIN, LoginFailed, LoginUnknown, RetryLater
+from etcdtui.providers.ssh.connection.hop import INTERACTIVE_LOGIN_TIMEOUT, NO_BANNER_MESSAGE, Hop
+from etcdtui.providers.ssh.connection.host_keys import confirm_unknown
+from etcdtui.providers.ssh.connection.master import Master
+from etcdtui.providers.ssh.connection.secrets import Secrets
+from etcdtui.providers.ssh.connection.ssh_config import sudo_caller
+from etcdtui.providers.ssh.connection.tunnel import ProxyCommandSocket
+from etcdtui.tasks import Tasks
+
+_OPTIONS = (
+    "ControlMaster=yes", "ControlPersist=no", "ClearAllForwardings=yes", "PermitLocalCommand=no", "Tunnel=no",
+    "UpdateHostKeys=no", "LogLevel=INFO", "ProxyUseFdpass=no",
+)  # fmt: skip
+"""They override the operator's configuration, which is meant for interactive logins."""
+_FINGERPRINT = re.compile(r"^(\S+) key fingerprint is:? (\S+?)\.?$", re.MULTILINE)
+_HOST_KEY_REFUSED = re.compile(r"Host key verification failed|revoked by file|in revoked keys file")
+_WRONG_PIN = re.compile(r"login failed|PIN incorrect", re.IGNORECASE)
+_CHECK_INTERVAL = 0.01
+_CHUNK = 65536
+_RELAY = 'cat <"$1" & exec cat >"$2"'
+
+
+def find_master(hop: Hop, abort_on_close: Callable[[Callable[[], None]], None]) -> Master | None:
+    """Return the operator's master for a hop, if one is open and its server responds."""
+    with suppress(OSError, EOFError):
+        # Another account could have made the socket, and would receive the sudo password.
+        if hop.control_path and Path(hop.control_path).stat().st_uid in _own_accounts():
+            master = Master(hop, hop.control_path)
+            abort_on_close(master.close)
+            master.ping(hop.connect_timeout)
+            return master if master.is_active() else None
+    return None
+
+
+def _own_accounts() -> tuple[int, ...]:
+    return (os.getuid(), caller.pw_uid) if (caller := sudo_caller()) else (os.getuid(),)
+
+
+class Client:
+    """One ssh process. It gets SIGHUP from its terminal if etcdtui is killed.
+
+    Args:
+        sock: the stream to the server, from a jump host or a ProxyCommand. None if ssh connects itself.
+
+    Raises OSError.
+    """
+
+    def __init__(self, hop: Hop, secrets: Secrets, sock: Any) -> None:
+        self._hop, self._secrets, self._sock = hop, secrets, sock
+        self._tasks = Tasks("ssh")
+        self._has_greeting, self._relay_ended = False, threading.Event()
+        self._greeting_or_end = threading.Event()
+        self._resources = contextlib.ExitStack()
+        self._closing = threading.Lock()
+        with self._resources as resources:
+            if sock is not None:
+                resources.callback(sock.close)
+            directory = make_directory(is_for_others=True)
+            resources.callback(delete_directory, directory)
+            self._path = directory / "m"
+            proxy = "none" if sock is None else self._relay(directory)
+            options = [
+                *_OPTIONS, f"ProxyCommand={proxy.replace('%', '%%')}",
+                # With `no`, ssh would continue after a changed key, and we would send passwords next.
+                f"StrictHostKeyChecking={'yes' if hop.strict else 'ask'}",
+                # As with paramiko, each keepalive has one more interval for its reply.
+                f"ServerAliveInterval={math.ceil(hop.alive_interval)}",
+                f"ServerAliveCountMax={2 * hop.alive_count - 1}",
+                *([] if hop.proxy_command else [f"ConnectTimeout={math.ceil(hop.connect_timeout)}"]),
+            ]  # fmt: skip
+            control = str(self._path).replace("%", "%%")
+            argv = ["ssh", "-NTax", "-S", control, *(f"-o{option}" for option in options), *hop.ssh]
+            self._process = ProxyCommandSocket(shlex.join(argv), "/bin/sh")
+            resources.callback(self._process.close)
+            self._resources = resources.pop_all()
+
+    def close(self) -> None:
+        self._tasks.close()
+        with self._closing:
+            resources = self._resources.pop_all()
+        with suppress(OSError, EOFError):
+            resources.close()
+
+    def wait_for_greeting(self) -> None:
+        """Let the hop's ProxyCommand log in, if it has one. Raises ProviderError."""
+        if not isinstance(proxy := self._sock, ProxyCommandSocket):
+            return
+        has_greeting = lambda: self._has_greeting  # noqa: E731
+        proxy_login.attend(proxy, self._hop, self._secrets, self._greeting_or_end, self._runs, has_greeting)
+        if not self._has_greeting and (self._relay_ended.is_set() or self._runs()):
+            raise ProviderError(f"{self._hop.label}: {proxy.ended() or NO_BANNER_MESSAGE}")
+
+    def log_in(self) -> Master:
+        """Pass ssh's prompts to the operator until it has logged in.
+
+        Raises:
+            ProviderError: its type decides whether the login is retried automatically.
+            EOFError: the server hung up during the login.
+        """
+        ssh, secrets, sent, pins = self._process, self._secrets, dict[str, str](), set[str]()
+        deadline = time.monotonic() + INTERACTIVE_LOGIN_TIMEOUT
+        with contextlib.ExitStack() as turn:
+            while self._runs() and time.monotonic() < deadline:
+                is_logged_in = self._path.exists()
+                if not (prompt := "" if is_logged_in else ssh.prompt()) and not is_logged_in:
+                    self._tasks.closed.wait(_CHECK_INTERVAL)
+                    continue
+                self._forget_wrong_pins(pins, sent)
+                if is_logged_in:
+                    return Master(self._hop, str(self._path), ssh.errors, self.close)
+                if proxy_login.HOST_KEY_QUESTION in prompt and (
+                    key := _FINGERPRINT.search(prompt)
+                ):  # text of ssh
+                    confirm_unknown(self._hop, f"{key[1]} {key[2]}", secrets)
+                    ssh.answer("yes")
+                else:
+                    if prompt.startswith(proxy_login.PIN):  # text of ssh
+                        # A token locks after three wrong PINs, so other hosts wait for the verdict.
+                        if not pins:
+                            turn.enter_context(secrets.one_at_a_time("PIN"))
+                        pins.add(prompt)
+                    proxy_login.answer(ssh, secrets, f"login {self._hop.label}", prompt, sent)
+                deadline = time.monotonic() + INTERACTIVE_LOGIN_TIMEOUT
+            failure = self._failure()
+            for purpose, text in sent.items():
+                secrets.refused(purpose, text, often=isinstance(failure, LoginFailed))
+            raise failure
+
+    def _runs(self) -> bool:
+        return self._process.exit_code is None and not self._tasks.closed.is_set()
+
+    def _forget_wrong_pins(self, pins: set[str], sent: dict[str, str]) -> None:
+        """ssh does not ask for a PIN again, and may then log in with another method."""
+        for purpose in pins if _WRONG_PIN.search(self._process.errors()) else ():
+            self._secrets.refused(purpose, sent[purpose], often=True)
+
+    def _failure(self) -> Exception:
+        label, errors = self._hop.label, self._process.errors()
+        lines = [line.strip() for line in errors.splitlines() if line.strip()]
+        reason = sanitize(" ".join(lines[-2:]), 300) or "ssh has exited"
+        if self._tasks.closed.is_set():
+            return ProviderError(f"{label}: closed")
+        if self._runs():
+            return LoginUnknown(f"{label}: the login has timed out")
+        if NOLOGIN.search(errors.encode()):
+            return RetryLater(f"{label}: the host is booting or shutting down")
+        if _HOST_KEY_REFUSED.search(errors):
+            return RetryLater(f"{label}: {reason}", f"`ssh {sanitize(self._hop.name)}` shows the details")
+        if proxy_login.REJECTED.search(errors) or "Received disconnect" in errors:  # text of ssh
+            return LoginFailed(f"{label}: login refused: {reason}", "check user, key and Kerberos ticket")
+        return EOFError(reason) if proxy_login.is_cut_off(errors) else ProviderError(f"{label}: {reason}")
+
+    def _relay(self, directory: Path) -> str:
+        """Start copying between the stream and two named pipes. Return the ProxyCommand that uses them."""
+        up, down = directory / "up", directory / "down"
+        for pipe, copy in ((up, self._send), (down, self._receive)):
+            os.mkfifo(pipe, 0o600)
+            self._resources.callback(_remove_pipe, pipe)
+            self._tasks.spawn("relay", partial(copy, pipe))
+        self._sock.settimeout(None)
+        return shlex.join(["sh", "-c", _RELAY, "sh", str(down), str(up)])
+
+    def _send(self, path: Path) -> None:
+        with suppress(OSError, EOFError), path.open("rb", 0) as pipe:
+            while data := pipe.read(_CHUNK):
+                self._sock.sendall(data)
+
+    def _receive(self, path: Path) -> None:
+        with suppress(OSError, EOFError), os.fdopen(os.open(path, os.O_WRONLY), "wb") as pipe:
+            while data := self._sock.recv(_CHUNK):
+                self._has_greeting = True
+                self._greeting_or_end.set()
+                pipe.write(data)
+                pipe.flush()
+            self._relay_ended.set()
+        self._greeting_or_end.set()
+
+
+def _remove_pipe(path: Path) -> None:
+    """Delete a named pipe, and wake a task that waits for its other end to be opened."""
+    with suppress(OSError), os.fdopen(os.open(path, os.O_RDWR | os.O_NONBLOCK), "rb"):
+        path.unlink()
