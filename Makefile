@@ -9,7 +9,7 @@ INSTALL := $(BIN)/python -m pip install --quiet --disable-pip-version-check --us
 .PHONY: demo test test-slow test-without-go test-busy test-disturbed test-labs test-discovery test-kube test-kubeadm check lint bench bench-kubeadm mutants chaos faults soak test-matrix lab-hosts lab-kube lab-kubeadm tools compiled docs pictures pictures-hosts pictures-kube pictures-bootstrap lock wheel standalone man clean
 
 demo: $(DEMO)
-	$(BIN)/etcdtui demo
+	$(BIN)/etcdtui demo --sample-data
 
 # Most tests wait for elections, so it takes eight workers to keep two cores busy. Another etcd version: make test ETCD=3.7
 JOBS ?= 8

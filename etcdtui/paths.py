@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import contextlib
 import errno
 import os
 import sys
@@ -15,6 +16,17 @@ from urllib.parse import quote
 _PACKAGE = Path(__file__).resolve().parent
 CHECKOUT = _PACKAGE.parent if (_PACKAGE.parent / "Makefile").is_file() else None
 """The source checkout that etcdtui runs from, or None if it is installed as a package."""
+_RELOCATED: list[Path] = []
+
+
+@contextlib.contextmanager
+def relocated(root: Path) -> Iterator[None]:
+    """Keep the data and the state of all threads below `root`, apart from those of the user's clusters."""
+    _RELOCATED.append(root)
+    try:
+        yield
+    finally:
+        _RELOCATED.pop()
 
 
 def _xdg(variable: str, default: str) -> Path:
@@ -36,7 +48,7 @@ def config_file() -> Path:
 
 def data_dir() -> Path:
     """Return the directory for persistent data, such as the demo cluster. It may not exist."""
-    return _xdg("XDG_DATA_HOME", ".local/share")
+    return _RELOCATED[-1] / "data" if _RELOCATED else _xdg("XDG_DATA_HOME", ".local/share")
 
 
 def cache_dir() -> Path:
@@ -46,7 +58,7 @@ def cache_dir() -> Path:
 
 def state_dir() -> Path:
     """Return the directory for the audit log and stored plans. It may not exist."""
-    return _xdg("XDG_STATE_HOME", ".local/state")
+    return _RELOCATED[-1] / "state" if _RELOCATED else _xdg("XDG_STATE_HOME", ".local/state")
 
 
 def find_binaries(name: str, search_path: str | None = None) -> Iterator[Path]:

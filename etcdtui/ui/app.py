@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from functools import cache
+from functools import cache, partial
 from pathlib import Path
 from typing import TYPE_CHECKING, ClassVar
 
@@ -34,6 +34,7 @@ if TYPE_CHECKING:
     from etcdtui.ops.engine.action import Action
     from etcdtui.ops.engine.resume import InterruptedPlan
     from etcdtui.ops.shortcuts import Shortcut
+    from etcdtui.runtime.demo.drills import Attempt, Drill
     from etcdtui.runtime.fleet import Fleet
     from etcdtui.ui.screens.charts import ChartStrip
 
@@ -56,6 +57,7 @@ class EtcdtuiApp(AppActions):
         begin: ID of an action to start immediately, as if its key had been pressed.
         fleet: returns all clusters, including this one.
         from_list: start with the cluster list. `session` is then a placeholder.
+        drill: the incident that the cluster has. The console tells its story and confirms the repair.
     """
 
     CSS_PATH = Path(__file__).with_name("console.tcss")
@@ -76,6 +78,7 @@ class EtcdtuiApp(AppActions):
         fleet: Callable[[], Fleet] | None = None,
         from_list: bool = False,
         demo: bool = False,
+        drill: Attempt | None = None,
     ) -> None:
         keymap = settings.keymap
         if problems := keymap_problems(keymap):
@@ -94,6 +97,7 @@ class EtcdtuiApp(AppActions):
         self._prepare = prepare
         self._prompter = prompter
         self._demo = demo
+        self._drill = drill
         self._first_action = begin
         self._reported_themes: set[str] = set()
         """Theme file errors that have already been shown."""
@@ -203,10 +207,24 @@ class EtcdtuiApp(AppActions):
             self.action_clusters()
             return
         self._subscribe()
+        if self._drill is not None:
+            show = partial(self._show_drill, self._drill.drill)
+            show("checking")
+            watch = partial(self._drill.watch, self.session, lambda text: post(self, partial(show, text)))
+            self.session.tasks.spawn("drill", watch)
         if self._prepare is not None:
             run(self, self.session.tasks, self._prepare, self._prepared, self._failed, "prepare")
         elif self._first_action:
             self.action_perform(self._first_action)
+
+    def _show_drill(self, drill: Drill, problem: str) -> None:
+        intact = f"all members are healthy, writes work, and all {len(drill.keys)} keys are intact."
+        status: Line = (Span("✔ Repaired: ", "ok"), Span(intact))
+        if problem:
+            steps = ", then ".join(self._offers.wording(step, True) for step in drill.remedy)
+            status = (Span(f"Not repaired: {sanitize(problem)}. ", "warn"), Span(f"Hint: {steps}"))
+        if self.screen_stack:
+            self.main.show_notice([(Span("Drill: ", "title"), Span(drill.story)), status])
 
     def _subscribe(self) -> None:
         """Start the session and display its states and events."""

@@ -146,6 +146,10 @@ class Console:
             os.close(terminal)
             os.waitpid(pid, 0)
 
+    def press(self, *keys: str) -> None:
+        """Send keys by their tmux names. Any other word is typed."""
+        self._tmux("send-keys", *keys)
+
     def quit(self) -> float:
         """Press ``q`` and return the seconds until the exit. Raises AssertionError after a minute."""
         began = time.monotonic()

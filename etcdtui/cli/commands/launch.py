@@ -10,6 +10,7 @@ import sys
 import termios
 from collections.abc import Callable, Sequence
 from concurrent.futures import wait
+from functools import partial
 from typing import TYPE_CHECKING
 
 from etcdtui import exit_codes
@@ -52,6 +53,10 @@ def launch(args: argparse.Namespace) -> int:
 
 
 def demo(args: argparse.Namespace) -> int:
+    if args.drill:
+        from etcdtui.cli.commands.drill import drill
+
+        return drill(args)
     config = read_config(args, check_keymap=not args.stop)
     profile = local(args.dir)
     if args.dir is None and isinstance(named := by_name(profile.name, config), LocalProfile):
@@ -120,7 +125,7 @@ def _open(
     prompter = ConsolePrompter()
     ask = ask_password(new=begin == "bootstrap")
     cluster = open_for_console(profile, ask=ask, prompter=prompter, chooser=prompter)
-    with _Cleanup() as cleanup:
+    with Cleanup() as cleanup:
         cleanup.finish(cluster.finish)
         session = Session.of(cluster.provider, profile, settings)
         cleanup.close(session.close)
@@ -133,7 +138,12 @@ def _open(
 
         def prepare() -> str:
             try:
-                return startup.prepare(cluster)
+                line = startup.prepare(cluster)
+                if getattr(args, "sample_data", False):
+                    from etcdtui.runtime.demo.samples import run_client
+
+                    session.tasks.spawn("sample client", partial(run_client, session))
+                return line
             finally:
                 launched()
 
@@ -172,7 +182,7 @@ def _list(args: argparse.Namespace, config: Config, profiles: Sequence[Profile])
     from etcdtui.ui.app import EtcdtuiApp, run_console
 
     prompter = ConsolePrompter()
-    with _Cleanup() as cleanup:
+    with Cleanup() as cleanup:
         # A placeholder session behind the list, until a cluster is opened.
         placeholder = Session(NoCluster(), profile="")
         cleanup.close(placeholder.close)
@@ -193,7 +203,7 @@ def _fleet(
     config: Config,
     profiles: Sequence[Profile],
     prompter: ConsolePrompter,
-    cleanup: _Cleanup,
+    cleanup: Cleanup,
 ) -> Fleet:
     from etcdtui.runtime.fleet import Fleet
 
@@ -208,7 +218,7 @@ def _fleet(
     return fleet
 
 
-class _Cleanup:
+class Cleanup:
     """Closes the sessions when a console exits, then stops local clusters."""
 
     def __init__(self) -> None:
@@ -227,7 +237,7 @@ class _Cleanup:
         self._finishes.append(finish)
         console_signals.on_forced_exit(finish)
 
-    def __enter__(self) -> _Cleanup:
+    def __enter__(self) -> Cleanup:
         return self
 
     def __exit__(self, *_: object) -> None:

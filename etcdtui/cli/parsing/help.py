@@ -30,7 +30,8 @@ ACTION_SUBJECTS = {
     "bootstrap": "new clusters",
 }
 EXAMPLES = (
-    ("demo", "try it on a local cluster"),
+    ("demo --sample-data", "try it on a local cluster"),
+    ("demo --drill lost-quorum", "practice a repair"),
     ("launch prod", "open the console on a profile"),
     ("launch --ssh etcd-a -J bastion", "or on hosts; --context for Kubernetes"),
     ("diagnose prod", "find what is wrong, and how to fix it"),

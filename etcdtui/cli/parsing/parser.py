@@ -34,6 +34,8 @@ Exit codes: 0 healthy or done, 1 unhealthy or failed, 2 invalid usage or configu
 `default` in the configuration file, then to ETCDCTL_ENDPOINTS. The profile `demo` always exists.
 Every command writes a debug log with --log-file FILE.
 """
+DRILLS = ("full-database", "lost-disk", "lost-quorum", "deleted-prefix", "restore")
+"""The keys of `etcdtui.runtime.demo.drills.DRILLS`, which is too slow to import here."""
 
 
 def build_parser(asked: str = "") -> Parser:
@@ -84,7 +86,23 @@ def _launch(commands: Subparsers) -> None:
 
 def _demo(commands: Subparsers) -> None:
     command = add_command(commands, "demo", "start a local cluster and open the console")
-    command.examples = ("demo --nodes 5 --dir lab", "demo --stop")
+    command.examples = (
+        "demo --sample-data",
+        "demo --drill lost-quorum",
+        "demo --nodes 5 --dir lab",
+        "demo --stop",
+    )
+    command.add_argument(
+        "--sample-data",
+        action="store_true",
+        help="add sample keys below /demo/ and a snapshot; hold a lock and write until the console exits",
+    )
+    command.add_argument(
+        "--drill",
+        choices=DRILLS,
+        metavar="NAME",
+        help=f"break a new, temporary cluster for you to repair. NAME is one of {', '.join(DRILLS)}",
+    )
     command.add_argument(
         "--nodes",
         type=number(1, profiles.MAX_NODES),

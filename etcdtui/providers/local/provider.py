@@ -88,7 +88,9 @@ class LocalProvider(Provider, Observer):
         self._launched = False
         self.name = self._cluster.spec.name
         self.observer = self
-        self.lifecycle = LocalLifecycle(self._cluster, partial(self._start, settle=STARTUP_FAILURE_WINDOW))
+        self.lifecycle: LocalLifecycle = LocalLifecycle(
+            self._cluster, partial(self._start, settle=STARTUP_FAILURE_WINDOW)
+        )
         self.locking = LocalLocking(self.directory)
         self.data = data = LocalArchive(self._cluster)
         self.provisioning = LocalProvisioning(self._cluster, self._forget)

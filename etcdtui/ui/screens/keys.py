@@ -94,6 +94,8 @@ class KeysScreen(ListSheet[None]):
         self._order = ORDERS[0]
         self._more = False
         """Whether there may be entries after the last one that was read."""
+        self._is_complete = False
+        """Whether the last read has ended without an error."""
         self._searched: Found | None = None
         """Progress of the search."""
         self._search = ""
@@ -169,7 +171,7 @@ class KeysScreen(ListSheet[None]):
             self._more = len(self._entries) - before >= ROWS and len(self._entries) < MAX_ROWS
             self._ended(error)
 
-        self._more = False
+        self._more = self._is_complete = False
         self._feed = Feed(self, lambda _: islice(reader.entries(prefix, start), ROWS), self._add, ended)
         self._draw()
 
@@ -194,6 +196,7 @@ class KeysScreen(ListSheet[None]):
         if error is not None and was_compacted(error) and self._reader.revision:
             self._reload(f"revision {self._reader.revision} has been compacted: showing the latest")
             return
+        self._is_complete = error is None
         self._came_from = self._came_from if error else b""
         self._unread = str(error) if isinstance(error, Unreachable) and not self._entries else ""
         if error is not None and not self._unread:
@@ -339,7 +342,11 @@ class KeysScreen(ListSheet[None]):
             if not keys and (reading or self._unread):
                 parts = ["not read yet"]
         warning = self._stale_warning = self._reader.stale_warning()
-        self.about([(Span(warning, "warn"),)] if warning else [])
+        notes = [(Span(warning, "warn"),)] if warning else []
+        if self._is_complete and not reading and not self._entries and not self._search:
+            hint = "" if self._session.read_only else ". n creates one, and u lists deleted keys"
+            notes.append((Span(f"No keys{hint}", "dim"),))
+        self.about(notes)
         if (revision := self._reader.revision) and not self._search:
             at = "" if self._is_file else f" at {clock(self._reader.created_at)}"
             parts.append(f"revision {revision}{at}")

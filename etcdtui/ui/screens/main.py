@@ -23,7 +23,7 @@ from etcdtui.ui.keymap import KEYS, format_key
 from etcdtui.ui.rendering import cluster as render
 from etcdtui.ui.rendering.columns import Slot, all_column_slots, fit
 from etcdtui.ui.rendering.headline import Headline, headline, tour
-from etcdtui.ui.rendering.spans import Line, Span, rule, width_of
+from etcdtui.ui.rendering.spans import Line, Span, folded, rule, width_of
 from etcdtui.ui.widgets.filter import FilterField
 from etcdtui.ui.widgets.tables import Grid, Lines
 from etcdtui.ui.widgets.timeline import Timeline
@@ -92,6 +92,8 @@ class MainScreen(Screen[None]):
         """Column layout cache: for each pane, the inputs of the layout and the resulting columns."""
         self._area = Size(0, 0)
         self._header = Lines(id="header")
+        self._notice = Lines(id="notice")
+        self._paragraphs: Sequence[Line] = ()
         self.endpoints = TitledGrid(id="endpoints")
         self._detail = Lines(id="detail")
         self._members_rule = Lines(id="members-rule", classes="rule")
@@ -111,6 +113,7 @@ class MainScreen(Screen[None]):
         """Yield all panes, already populated for the first frame."""
         self._lay_out(self.app.size)
         yield self._header
+        yield self._notice
         yield self.endpoints
         yield self._detail
         yield self._members_rule
@@ -203,6 +206,7 @@ class MainScreen(Screen[None]):
         self.timeline.replace(events)
 
     def show_header(self) -> None:
+        hint = () if self._paragraphs else tour(self.state, self.selected, self._key_of)
         lines = render.header_lines(
             self.state,
             self._read_only,
@@ -210,7 +214,7 @@ class MainScreen(Screen[None]):
             self._outdated,
             self._key_of,
             self._past,
-            tour(self.state, self.selected, self._key_of) if self._demo else None,
+            hint if self._demo else None,
             self._unfinished,
         )
         self._header.show(lines)
@@ -252,6 +256,11 @@ class MainScreen(Screen[None]):
         if rearrange:
             self._arrange()
 
+    def show_notice(self, paragraphs: Sequence[Line]) -> None:
+        """Show text below the header. The panes give up the lines that it needs."""
+        self._paragraphs = paragraphs
+        self._arrange()
+
     def show_findings(self, lines: Sequence[Line]) -> None:
         title = self._pane_title("health", "Findings")
         self._findings.show([rule(title, self._area.width), *lines])
@@ -288,6 +297,10 @@ class MainScreen(Screen[None]):
         Hide the member list or the timeline if there is no space for both.
         """
         width, height = self._area
+        notice = [(Span(" "), *line) for text in self._paragraphs for line in folded(text, width - 2)]
+        self._notice.show(notice)
+        self._set(self._notice, len(notice))
+        height -= len(notice)
         grid, members = self.endpoints, self._members
         grid.display = self._detail.display = not self._zoomed or self.pane == "endpoints"
         self._members_rule.display = not self._zoomed or self.pane != "endpoints"

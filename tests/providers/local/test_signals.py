@@ -22,12 +22,12 @@ from tests.support.timeouts import scaled_timeout
 SCRIPT = """
 import sys, time
 from pathlib import Path
-from etcdtui.cli.commands.launch import _Cleanup
+from etcdtui.cli.commands.launch import Cleanup
 from etcdtui.providers.local.demo import open_demo
 from etcdtui.runtime import console_signals
 
 print("opening", flush=True)
-with console_signals.handle_signals(), _Cleanup() as cleanup:
+with console_signals.handle_signals(), Cleanup() as cleanup:
     provider = open_demo(Path(sys.argv[1]), options=sys.argv[3:], launch=False)
     cleanup.finish(lambda: provider.close(stop=sys.argv[2] != "keep") or "")
     provider.launch()

@@ -83,8 +83,8 @@ def footer(state: ClusterState, width: int = 80, row: int = 0) -> str:
 
 
 def test_footer_shows_only_the_keys_that_apply() -> None:
-    assert footer(healthy()).startswith(" c health  x stop  b keys  v logs  f clusters")
-    assert "S scale" in footer(SCENES["nospace"](), 120)
+    assert footer(healthy()).startswith(" c health  x stop  S scale  b keys  v logs")
+    assert "S scale" in footer(SCENES["nospace"]())
     for label in ("s start", "start all", "promote", "free space", "bootstrap", "move leader"):
         assert label not in footer(healthy(), 500)
     assert "P promote" in footer(SCENES["learner"](), row=3)

@@ -253,7 +253,8 @@ async def test_keys_load_once_a_member_responds(
     try:
         async with app.run_test(size=(100, 30)) as pilot:
             await pilot.press("b")
-            assert "0 keys" not in await shows(app, pilot, "not read yet", "no member answers")
+            unread = await shows(app, pilot, "not read yet", "no member answers")
+            assert "0 keys" not in unread and "No keys" not in unread
             member.start()
             await shows(app, pilot, "/registry/", "6 keys")
     finally:
@@ -491,3 +492,15 @@ async def test_purge_of_a_prefix_deletes_exactly_its_keys(
             await shows(app, pilot, "bring back 1 key", "Run (y)")
         await escape_until(pilot, lambda: isinstance(app.screen, KeysScreen))
         await shows(app, pilot, f"all  {7 + len(similar)} keys")
+
+
+async def test_empty_store_names_the_key_that_fills_it(tmp_path: Path) -> None:
+    with running(tmp_path / "empty", 1) as empty:
+        session = Session(EndpointsProvider("keys", empty.urls), profile="keys")
+        app = EtcdtuiApp(session)
+        try:
+            async with app.run_test(size=(80, 24)) as pilot:
+                await pilot.press("b")
+                await shows(app, pilot, "No keys. n creates one")
+        finally:
+            session.close()

@@ -56,7 +56,7 @@ def check_service(
     quorum = _quorum(state)
     if quorum.works is False:
         return {QUORUM: quorum}
-    writes = _writes(context, state, timeout)
+    writes = check_writes(context, state, timeout)
     conditions = [Condition(QUORUM, works=True) if writes.works else quorum, writes]
     if with_dependents:
         conditions += _dependents(context.provider, state)
@@ -80,7 +80,7 @@ def _quorum(state: ClusterState) -> Condition:
     return Condition(QUORUM, False, f"the cluster has no quorum: {figures}", fix if state.nodes else DIAGNOSE)
 
 
-def _writes(context: Context, state: ClusterState, timeout: float) -> Condition:
+def check_writes(context: Context, state: ClusterState, timeout: float) -> Condition:
     """Send a put whose condition is false. etcd checks and commits it like any write, but no key changes."""
     if (member := next(candidates(state), None)) is None:
         return Condition(WRITES, None, "writes could not be checked: no voter responds", DIAGNOSE)

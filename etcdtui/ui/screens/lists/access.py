@@ -67,7 +67,7 @@ class _NamesScreen(_AccountsScreen[str]):
 class UsersScreen(_NamesScreen):
     """Lists all users, or those with a role."""
 
-    EMPTY_TEXT = "No users"
+    EMPTY_TEXT = "No users. `etcdtui user add NAME` creates one"
 
     def __init__(self, session: Session, accounts: Accounts | None = None, role: str | None = None) -> None:
         super().__init__(session, accounts)
@@ -105,7 +105,7 @@ class UsersScreen(_NamesScreen):
 
 class RolesScreen(_NamesScreen):
     TITLE_TEXT = "Roles"
-    EMPTY_TEXT = "No roles"
+    EMPTY_TEXT = "No roles. `etcdtui role add NAME` creates one"
 
     def listed(self) -> Sequence[str]:
         # A user can have the role root although it was never created.

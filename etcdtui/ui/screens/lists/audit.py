@@ -170,7 +170,7 @@ class AuditScreen(ListScreen[Change, None]):
     """Lists changes, newest first."""
 
     TITLE_TEXT = "Audit log"
-    EMPTY_TEXT = "No changes"
+    EMPTY_TEXT = "No changes yet. Every action that you run is recorded here"
 
     def columns(self) -> Sequence[ListColumn[Change]]:
         return _COLUMNS

@@ -125,7 +125,7 @@ class LeasesScreen(_CountdownScreen[int]):
     """Lists the IDs of all leases. The other columns are read for the visible rows."""
 
     TITLE_TEXT = "Leases"
-    EMPTY_TEXT = "No leases"
+    EMPTY_TEXT = "No leases. Clients create them, for example for locks"
 
     def __init__(self, session: Session) -> None:
         super().__init__(session)

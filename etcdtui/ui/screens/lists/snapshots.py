@@ -47,7 +47,7 @@ class SnapshotsScreen(ListScreen[Backup, None]):
     """Lists the snapshots in the profile's location and in the default directory, newest first."""
 
     TITLE_TEXT = "Snapshots"
-    EMPTY_TEXT = "No snapshots"
+    EMPTY_TEXT = "No snapshots. T saves one, and a adds a directory or bucket that has some"
 
     def __init__(self, session: Session) -> None:
         super().__init__(session)

@@ -293,14 +293,14 @@ class UndeleteScreen(ListScreen[_Row, bool]):
                 applies=lambda row: is_old(row) or bool(self._marked),
                 changes=True,
             ),
+            ListAction("a", "mark all", lambda _: self._toggle(self.shown), changes=True),
             ListAction("v", "diff", self._show_diff),
             ListAction("d", "mark this deletion", self._mark_deletion, applies=is_old, changes=True),
-            ListAction("a", "mark all", lambda _: self._toggle(self.shown), changes=True),
         )
         return (
             marking
             if self._snapshot or self._saved
-            else (ListAction("t", "time", on_list=self._ask_for_time), *marking)
+            else (*marking[:3], ListAction("t", "time", on_list=self._ask_for_time), *marking[3:])
         )
 
     def _mark(self, row: _Row) -> None:

@@ -1,0 +1,1 @@
+"""Gives a local cluster something to show: sample data, and incidents to practice on."""
