@@ -6,7 +6,7 @@ DEV := $(VENV)/.dev-installed
 DEMO := $(VENV)/.demo-installed
 INSTALL := $(BIN)/python -m pip install --quiet --disable-pip-version-check --use-pep517
 
-.PHONY: demo test test-slow test-without-go test-busy test-disturbed test-labs test-discovery test-kube test-kubeadm check lint bench bench-kubeadm mutants chaos faults soak test-matrix lab-hosts lab-kube lab-kubeadm tools compiled docs pictures pictures-hosts pictures-kube pictures-bootstrap lock wheel standalone man clean
+.PHONY: demo test test-slow test-without-go test-busy test-disturbed test-labs test-discovery test-kube test-kubeadm check lint bench bench-kubeadm mutants chaos faults soak test-matrix lab-hosts lab-kube lab-kubeadm tools compiled docs runbooks pictures pictures-hosts pictures-kube pictures-bootstrap lock wheel standalone man clean
 
 demo: $(DEMO)
 	$(BIN)/etcdtui demo --sample-data
@@ -135,6 +135,10 @@ lab-kubeadm: $(DEV) tools lab-hosts
 # Write the manual's tables of commands, keys and exit codes from the code.
 docs: $(DEV)
 	$(BIN)/python -m docs.reference
+
+# Record the output in the runbooks on the drills' clusters.
+runbooks: $(DEV)
+	$(BIN)/python -m docs.runbooks.record
 
 # Record the README's screenshots on a real cluster.
 pictures: $(DEV)

@@ -1,0 +1,67 @@
+"""Records the output in the runbooks on the drills' real clusters: `make runbooks`.
+
+A page has the name of its drill. Its console blocks run in order, and their output is replaced.
+"""
+
+from __future__ import annotations
+
+import contextlib
+import os
+import re
+import shlex
+import shutil
+import subprocess
+import sys
+from pathlib import Path
+
+from etcdtui.ops.backups.snapshots import directory_for
+from etcdtui.providers.local.demo import attach_demo
+from etcdtui.runtime.demo.drills import DRILLS, stage
+
+BLOCK = re.compile(r"^```console\n\$ (etcdtui .*)\n(?:.*\n)*?```$", re.M)
+CHANGES = ("free-space", "replace-member", "recover-quorum", "scale", "undelete", "restore")
+MAX_WIDTH, MAX_LINES = 170, 32
+
+
+def output(line: str) -> str:
+    """Run a command. Of a plan that runs, only the summary is kept; a plan that fails ends the recording."""
+    words = shlex.split(line)
+    runs_plan = words[1] in CHANGES and "--dry-run" not in words
+    argv = [sys.executable, "-m", *words, *(["--yes"] if runs_plan else [])]
+    done = subprocess.run(argv, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
+    lines = done.stdout.replace(f"{Path.home()}/", "~/").splitlines()
+    if runs_plan:
+        if done.returncode:
+            raise SystemExit(f"{line}:\n{done.stdout}")
+        lines = ["...", *(text for text in lines if text.startswith(("summary:", "warning:", "next:")))]
+    if len(lines) > MAX_LINES:
+        lines[MAX_LINES - 4 : -3] = ["..."]
+    cut = (text if len(text) <= MAX_WIDTH else f"{text[: MAX_WIDTH - 3]}..." for text in lines)
+    return "".join(f"{text.rstrip()}\n" for text in cut)
+
+
+def record(name: str) -> None:
+    page, root = Path(__file__).resolve().with_name(f"{name}.md"), Path("/tmp") / name  # noqa: S108  # it is shown
+    root.mkdir(mode=0o700)
+    os.environ.update({f"XDG_{kind.upper()}_HOME": str(root / kind) for kind in ("data", "state")})
+    os.environ["ETCDTUI_CONFIG"] = str(config := root / "config.yaml")
+    config.write_text(f"profiles: {{prod: {{kind: local, directory: {root}/prod}}}}\n")
+    config.chmod(0o600)
+    try:
+        stage(DRILLS[name], root / "prod", "prod")
+        shutil.copy(next(directory_for("prod").glob("*.db")), root / "snapshot.db")
+        with contextlib.chdir(root):
+            text = BLOCK.sub(lambda block: f"```console\n$ {block[1]}\n{output(block[1])}```", page.read_text())
+        page.write_text(text)
+    finally:
+        attach_demo(root / "prod").shutdown(everything=True)
+        shutil.rmtree(root)
+
+
+if __name__ == "__main__":
+    if len(sys.argv) == 2:
+        record(sys.argv[1])
+    else:
+        # The environment must not change once gRPC has started its threads.
+        for drill in DRILLS:
+            subprocess.run([sys.executable, "-m", "docs.runbooks.record", drill], check=True)
