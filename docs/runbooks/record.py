@@ -51,7 +51,9 @@ def record(name: str) -> None:
         stage(DRILLS[name], root / "prod", "prod")
         shutil.copy(next(directory_for("prod").glob("*.db")), root / "snapshot.db")
         with contextlib.chdir(root):
-            text = BLOCK.sub(lambda block: f"```console\n$ {block[1]}\n{output(block[1])}```", page.read_text())
+            text = BLOCK.sub(
+                lambda block: f"```console\n$ {block[1]}\n{output(block[1])}```", page.read_text()
+            )
         page.write_text(text)
     finally:
         attach_demo(root / "prod").shutdown(everything=True)

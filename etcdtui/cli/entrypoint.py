@@ -158,7 +158,8 @@ def _report_exit(args: Sequence[str], code: int, text: str, steps: Sequence[str]
 
 def _run(args: argparse.Namespace) -> int:
     Output.action = getattr(args, "action", args.command)
-    module, name = COMMANDS.get(args.command, ACTING).split(":")
+    target = "drill:drill" if getattr(args, "drill", None) else COMMANDS.get(args.command, ACTING)
+    module, name = target.split(":")
     package = "etcdtui.cli" if "." in module else "etcdtui.cli.commands"
     run: Callable[[argparse.Namespace], int] = getattr(import_module(f"{package}.{module}"), name)
     if args.command in ("launch", "demo", "browse"):

@@ -53,10 +53,6 @@ def launch(args: argparse.Namespace) -> int:
 
 
 def demo(args: argparse.Namespace) -> int:
-    if args.drill:
-        from etcdtui.cli.commands.drill import drill
-
-        return drill(args)
     config = read_config(args, check_keymap=not args.stop)
     profile = local(args.dir)
     if args.dir is None and isinstance(named := by_name(profile.name, config), LocalProfile):

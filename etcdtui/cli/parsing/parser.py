@@ -107,7 +107,7 @@ def _demo(commands: Subparsers) -> None:
         "--nodes",
         type=number(1, profiles.MAX_NODES),
         metavar="N",
-        help=f"create a new cluster with N members, 1 to {profiles.MAX_NODES} (default: 3)",
+        help=f"give a new cluster N members, 1 to {profiles.MAX_NODES} (default: 3)",
     )
     command.add_argument("--keep-running", action="store_true", help="keep the members running on exit")
     command.add_argument(

@@ -93,9 +93,9 @@ def test_footer_shows_only_the_keys_that_apply() -> None:
 
 async def test_footer_follows_the_selected_member() -> None:
     async with console(ScriptedSession(leader_killed())) as (app, pilot):
-        await shows(app, pilot, "s start  c health  b keys  S scale")
+        await shows(app, pilot, "s start  c health  S scale  b keys")
         await pilot.press("j")
-        await shows(app, pilot, "s start  c health  x stop  b keys  S scale")
+        await shows(app, pilot, "s start  c health  x stop  S scale  b keys")
 
 
 def test_footer_starts_with_the_key_that_fixes_the_problem() -> None:
