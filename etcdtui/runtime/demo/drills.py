@@ -152,7 +152,7 @@ def unrepaired(session: Session, keys: Mapping[bytes, bytes]) -> str:
         if wrong := sum(values[key] != value for key, value in keys.items()):
             return f"{count_are(wrong, 'value')} wrong"
     writes = check_writes(session, state, TIMEOUT)
-    return "" if writes.works else "a test write failed"
+    return "" if writes.works else writes.problem
 
 
 class Attempt:
