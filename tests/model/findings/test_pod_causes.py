@@ -10,8 +10,9 @@ from etcdtui.model.findings.causes.incident import Incident
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.rules import manual_of
 from etcdtui.model.kubernetes.pods import Service
-from etcdtui.model.observed.evidence import NodeEvidence, Start
+from etcdtui.model.observed.evidence import NodeEvidence, Probe, Start
 from etcdtui.model.observed.facts import ClusterFacts
+from etcdtui.model.observed.network import Layer
 from etcdtui.model.settings.effective import resolve
 from etcdtui.model.settings.setting import Setting
 from etcdtui.model.state.topology import join_rows
@@ -242,3 +243,19 @@ def test_polled_findings_do_not_send_the_operator_to_a_machine():
     rows = join_rows((), nodes, {nodes[0].client_urls[0]: down()})
     (own,) = (x for x in findings(ClusterState("t", rows, nodes=nodes)) if x.code is Code.MEMBER_DOWN)
     assert "no nodes" in own.cause and "`kubectl -n shop describe pod etcd-0`" in manual_of(own)
+
+
+def test_rejected_setting_of_all_pods_is_one_finding():
+    error = "failed to verify flags: expected IP in URL for binding (http://etcd-0.etcd:2380)"
+    statuses = dict.fromkeys(NAMES, waiting("CrashLoopBackOff", code=1))
+    _, manual = only_cause(diagnosed(statuses, node={"exit_error": error}))
+    assert "listen-peer-urls" in manual and "delete pod etcd-0 etcd-1 etcd-2`" in manual
+
+
+@pytest.mark.parametrize(("listed", "is_of_pod"), [("10.0.3.7", True), ("10.96.0.7", False)])
+def test_address_of_an_earlier_pod_is_told_from_that_of_a_service(listed, is_of_pod):
+    url = f"http://{listed}:2380"
+    probes = {url: Probe(failed=Layer.TCP, members=(replace(member(2), peer_urls=(url,)),))}
+    statuses = {name: {"container": RUNS | {"ready": False}} for name in NAMES}
+    results = diagnosed(statuses, node={"probes": probes})
+    assert any(own.code is Code.PEER_URL_MISMATCH for own in results) == is_of_pod

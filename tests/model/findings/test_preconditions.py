@@ -43,6 +43,8 @@ DELETING_COMMAND = re.compile(
 REVIEWED = {
     "ops/distributions/review.py",
     "etcd/errors.py", "model/findings/availability.py", "model/findings/consistency.py",
+    "model/findings/causes/pods/advice.py", "model/findings/causes/pods/services.py",
+    "model/findings/causes/pods/starting.py",
     "model/findings/statefulset.py", "providers/kube/bootstrap/preflight.py",
     "providers/kube/bootstrap/steps.py", "providers/kube/statefulset/pods/scaling.py",
     "providers/ssh/host/kubeadm/control_plane.py", "providers/ssh/host/detect/supervision.py",

@@ -25,6 +25,7 @@ _KUBERNETES: tuple[_Check, ...] = (
     starting.not_scheduled,
     starting.not_started,
     probes.wrong_probe,
+    services.earlier_address,
 )
 """Checks of the reasons for which Kubernetes does not let etcd run."""
 _SURROUNDINGS: tuple[_Check, ...] = (
@@ -107,7 +108,7 @@ def explain(incident: Incident, links: Sequence[Link]) -> tuple[Finding, ...]:
     run(_SURROUNDINGS)
     run([advice.known_error])
     run(_PROVEN)
-    run([starting.deadlock, services.unresolved_peers])
+    run([advice.rejected_setting, starting.deadlock, services.unresolved_peers])
     run([lambda _, row: network.blocked_join(incident, row, links)])
     proxy = partial(variables.proxy, links=links)
     run([_if_confirmed(proxy), _if_confirmed(limits.throttled)], running)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+import shlex
 from collections.abc import Sequence
 from dataclasses import replace
 
@@ -13,6 +14,7 @@ from etcdtui.model.findings.causes.pods.common import of_pod, pods_of
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding, Instruction, Step
 from etcdtui.model.kubernetes.pods import Pod
+from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import name_list, plural, sanitize
 
 _PATH = re.compile(r"(?:open|mkdir|stat|rename|chmod) (/[^\s:]*)")
@@ -80,6 +82,45 @@ def _repair(incident: Incident, row: EndpointRow, pod: Pod, failure: startup.Fai
     return manifest.change(failure.in_pod) if failure.in_pod and code is not Code.OPEN_FILES_EXHAUSTED else ""
 
 
+@of_pod
+def rejected_setting(incident: Incident, row: EndpointRow, pod: Pod) -> Cause | None:
+    """Report a setting that etcd rejects. All pods have it, so no other member shows the right value."""
+    error = incident.exit_error(row)
+    failure = startup.recognize(error)
+    if failure is None or failure.code is not Code.SETTING_BLOCKS_START:
+        return None
+    settings = incident.settings(row)
+    edit = "correct the flag or variable that the error names"
+    if "expected IP in URL" in error:  # text of etcd
+        edit = "make 0.0.0.0 the host of listen-peer-urls and listen-client-urls"
+    return Cause(
+        failure.code,
+        edit,
+        (row,),
+        f"{row.name} does not start: {'; '.join(own.text for own in settings.problems) or error[:300]}",
+        steps=(pod.manifest.change(edit, "extraEnvVars"),),
+        needs_restart=True,
+        proof=f"etcd has exited with this error: {error[:240]}",
+    )
+
+
+def _rejoin(incident: Incident, row: EndpointRow, pod: Pod) -> list[Step]:
+    """Return the steps that bring back a member without a volume, which `replace-member` refuses."""
+    if row.member is None or not incident.with_code(Code.EPHEMERAL_DATA) or len(row.member.peer_urls) != 1:
+        return []
+    if not quorum_status(incident.state).has_quorum:
+        return []
+    edit = "set `updateStrategy: {type: OnDelete}`, so that the other pods keep their data, and etcd's "
+    edit += "initial-cluster-state to `existing`"
+    add = shlex.join(("etcdctl", "member", "add", pod.name, f"--peer-urls={row.member.peer_urls[0]}"))
+    return [
+        "save a snapshot, because no pod has a persistent volume",
+        pod.manifest.change(edit, "updateStrategy.type=OnDelete"),
+        f"in a healthy pod, run `etcdctl member remove {row.member.hex_id}` and `{sanitize(add)}`",
+        f"then run {pod.manifest.kubectl('delete', 'pod', pod.name)}",
+    ]
+
+
 def _chown(pod: Pod, mount: str) -> str:
     return (
         "add to `initContainers` a container with a shell, the same `volumeMounts` and "
@@ -126,6 +167,10 @@ def for_pods(incident: Incident, finding: Finding) -> Finding:
     pods = pods_of(incident, rows)
     if not pods or not finding.is_problem or finding.follows:
         return finding
+    # The remedy is a candidate only if the loss is confirmed and the others have a quorum.
+    is_lost = finding.check == "lost data" or finding.code is Code.JOINS_WITHOUT_DATA
+    if is_lost and finding.remedy == "replace-member" and (rejoin := _rejoin(incident, rows[0], pods[0])):
+        return replace(finding.offering(), manual=tuple(rejoin))
     names = {row.name for row in rows}
     steps = [_off_node(step, names) for step in finding.manual]
     if step := _instead(finding, pods):

@@ -5,8 +5,10 @@ from __future__ import annotations
 import re
 from collections.abc import Iterator
 from dataclasses import replace
+from ipaddress import ip_network
 
 from etcdtui.model.cluster import EndpointRow
+from etcdtui.model.findings.base import run
 from etcdtui.model.findings.causes.incident import (
     Cause,
     Incident,
@@ -17,12 +19,15 @@ from etcdtui.model.findings.causes.incident import (
 )
 from etcdtui.model.findings.causes.pods.common import of_pod, pods_of
 from etcdtui.model.findings.codes import Code
+from etcdtui.model.health import Manual, Step
 from etcdtui.model.kubernetes.pods import Pod
 from etcdtui.model.observed.evidence import parse_address
 from etcdtui.model.observed.network import Layer
 from etcdtui.model.settings.effective import split_urls
+from etcdtui.model.state.advertised import parse_ip
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.unknown import Unknown
+from etcdtui.suggestions import Command
 
 _LOOKUP = re.compile(r"lookup ([\w.-]*\w)\.?(?: on \S+)?: ")
 _USUAL_DOMAIN = "cluster.local"
@@ -32,7 +37,7 @@ _RECENT_LINES = 300
 def _failed_names(incident: Incident, row: EndpointRow) -> set[str]:
     """Return the names for which a probe or etcd itself got no address."""
     node = incident.node(row)
-    peers = (url for other in incident.rows for url in peer_urls(other, incident.members))
+    peers = (url for member in incident.members for url in member.peer_urls)
     urls = (url for url in peers if url in node.probes and node.probes[url].failed is Layer.DNS)
     names = {address.host for address in map(parse_address, urls) if address}
     return names | {
@@ -144,6 +149,42 @@ def _rename(incident: Incident, pod: Pod, host: str, right: str, *, is_domain: b
         delete = f"{manifest.kubectl('delete', 'pvc', *claims, '--wait=false')} and {delete}"
     yield f"if the cluster has never stored data: {edit}"
     yield f"then run {delete}, because the volumes have recorded the old URLs. If it has stored data: {keep}"
+
+
+@of_pod
+def earlier_address(incident: Incident, row: EndpointRow, pod: Pod) -> Cause | None:
+    """Report a member that is listed with the IP address of an earlier pod."""
+    member = row.member or next((own for own in incident.members if own.name == pod.name), None)
+    listed = parse_address(member.peer_urls[0]) if member and len(member.peer_urls) == 1 else None
+    old, own = parse_ip(listed.host) if listed else None, parse_ip(pod.address)
+    if not member or not listed or not old or not own or old == own or pod.uses_host_network:
+        return None
+    # The address of a Service is in another network, and does not change.
+    is_of_pod = old in ip_network(f"{own}/{own.max_prefixlen // 2}", strict=False)
+    probes = list(filter(None, (node.probes.get(listed.url) for node in incident.evidence.values())))
+    if not is_of_pod or (probes and not any(probe.failed for probe in probes)):
+        return None
+    zone = f"{pod.workload.service}.{pod.manifest.namespace}.svc"
+    edit = f"put the names `POD.{zone}` into etcd's initial-advertise-peer-urls and initial-cluster"
+    url = listed._replace(host=f"{pod.name}.{zone}").url
+    update: Step = f"run `etcdctl member update {member.hex_id} --peer-urls={url}`"
+    steps: Manual = (update, pod.manifest.change(edit))
+    if not quorum_status(incident.state).has_quorum:
+        # Without an answer it needs a node to start from. Its guards compare the volumes.
+        node = () if incident.state.answers else (f"--node={pods_of(incident)[0].name}",)
+        recover = Command("recover-quorum", flags=(*node, f"--override={incident.state.name}"), options=())
+        steps = (steps[1], run("the member list cannot change without a quorum, so then run", recover))
+    return Cause(
+        Code.PEER_URL_MISMATCH,
+        "pod address",
+        (row,),
+        f"the member list has {listed.url} for {row.name}, but its pod now has the address {pod.address}",
+        "Each new pod gets another address. The data on the volumes is intact.",
+        steps if pod.keeps_data else (update,),
+        explains=tuple(incident.problems("peer URLs")),
+        is_warning=incident.serves(row),
+        proof="the pod's address was compared with the member list",
+    )
 
 
 @of_pod

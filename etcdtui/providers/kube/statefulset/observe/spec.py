@@ -285,7 +285,7 @@ def _urls(data: Json, container: Json, flag: str, port: int) -> str:
     """Return the URL set by a flag, with ``{pod}`` for the pod name; empty if the flag is not set."""
     namespace = data["metadata"]["namespace"]
     url = next((text for text in options(container, flag) if "://" in text), "")
-    if url and ("$" in url or POD not in url):
+    if url and ("$" in url or "`" in url or POD not in url):
         # A script builds the URL from its own variables, so only the scheme is usable.
         service = data["spec"].get("serviceName") or data["metadata"]["name"]
         return f"{url.partition('://')[0]}://{POD}.{service}.{namespace}.svc.cluster.local:{port}"
