@@ -1,4 +1,4 @@
-"""Tries on a host what a plan will do with its connection."""
+"""Tries a host's connection in the ways that a plan uses it."""
 
 from __future__ import annotations
 

@@ -120,7 +120,7 @@ class Connection:
         self.via = self._jump = via
         """None while the operator's master is used, which has its own route."""
         self.openssh_reason = ""
-        """Why the latest attempt used OpenSSH; empty if it used paramiko."""
+        """The reason for OpenSSH in the latest attempt; empty if it used paramiko."""
         self.sessions = Sessions(self, self._another)
         self.status = Status.IDLE
         self.reason = f"connecting to {hop.label}"

@@ -68,7 +68,7 @@ class Hop:
     algorithms: tuple[tuple[str, str], ...] = ()
     """ssh's Ciphers, MACs and KexAlgorithms, by lower-case keyword."""
     transport: str = "auto"
-    """``paramiko`` or ``openssh`` to use only that one."""
+    """``paramiko`` or ``openssh`` to force a transport."""
     ssh: tuple[str, ...] = ()
     """The arguments that give ssh this hop's destination and settings. Empty if ssh cannot be used."""
     ssh_only: str = ""
@@ -149,7 +149,7 @@ def parse_host(text: str) -> HostSpec:
 
 
 class Use(Enum):
-    """What a session is for."""
+    """The purpose of a session."""
 
     COMMAND = auto()
     LASTING = auto()

@@ -127,7 +127,7 @@ class Master:
             reason = self._errors().rpartition("open failed: ")[2]  # text of ssh
             return reason.startswith("administratively prohibited")  # text of ssh
         if self._may_forward is None and not self._reached:
-            # The only port that is known to be open is that of the server itself.
+            # Only the server's own port is known to be open.
             with (
                 suppress(SSHException, ValueError),
                 contextlib.closing(self.open_session(timeout)) as session,

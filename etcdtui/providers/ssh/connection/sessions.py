@@ -83,7 +83,7 @@ class Sessions:
         return sum(link.connection.status is Status.UP for link in self._links)
 
     def open(self, timeout: float, use: Use) -> Any:
-        """Return a new session. Raises ProviderError, or what the transport raises."""
+        """Return a new session. Raises ProviderError, or the transport's errors."""
         first, began, has_added = self._first.connection, time.monotonic(), False
         while True:
             first.wait(timeout)

@@ -33,7 +33,7 @@ mv -f -- "$part" "$1"
 def upload(
     channel: paramiko.Channel, host: str, local: Path, path: str, progress: Callable[[int, int], None]
 ) -> None:
-    """Raises NodeError if the host cannot write the file, and otherwise what the channel raises."""
+    """Raises NodeError if the host cannot write the file, and otherwise the channel's errors."""
     size, sent = local.stat().st_size, 0
     channel.settimeout(IDLE_TIMEOUT)
     _, stderr = launch(channel, script(_RECEIVE, path, host, str(size)))

@@ -130,7 +130,7 @@ class Site:
         return True
 
     def costs(self) -> dict[str, int]:
-        """Return what the servers, the operator and the agent have seen so far."""
+        """Return the counts of the servers, the operator and the agent so far."""
         return {
             "failed logins": sum(server.log.count("Failed ") for server in self.servers),
             "prompts": (self.root / "prompts").read_text().count("\n"),

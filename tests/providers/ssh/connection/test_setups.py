@@ -1,4 +1,4 @@
-"""Where `ssh HOST` gets in, etcdtui works. Where it is refused, so is etcdtui."""
+"""etcdtui works if `ssh HOST` gets in, and is refused if ssh is."""
 
 from __future__ import annotations
 
@@ -17,7 +17,7 @@ import pytest
 
 from etcdtui.cli import session
 from etcdtui.cli.commands import status
-from etcdtui.cli.etcdctl import cluster as etcdctl_cluster
+from etcdtui.config.remote import SshHost
 from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError
 from etcdtui.exit_codes import REFUSED
 from etcdtui.providers.ssh.connection.connection import ChannelException
@@ -87,7 +87,7 @@ def test_login_ends_as_with_ssh_and_costs_no_more(site, name, transport):
 @pytest.fixture
 def cli(site, monkeypatch):
     """The command, with a profile for an etcd on `db`."""
-    for module in (session, status, etcdctl_cluster):
+    for module in (session, status):
         monkeypatch.setattr(module, "terminal_prompter", lambda: site)
     with running(site.root / "etcd", 1) as cluster:
         (member,), pid_file = cluster.procs, site.root / "pid"
@@ -97,6 +97,7 @@ def cli(site, monkeypatch):
                    "pid_file": str(pid_file), "log_file": str(member.log)}  # fmt: skip
         cli = Cli(site.root / "cli", {"HOME": str(site.root)}, apart=False)
         cli.config(json.dumps({"default": "site", "profiles": {"site": profile}}))
+        cli.etcdctl = cluster.etcdctl
         cli.pid = lambda: int(pid_file.read_text())
         try:
             yield cli
@@ -119,13 +120,13 @@ def test_status_doctor_restart_and_restore_work(site, cli, name):
     report = succeed(cli("doctor"))
     assert f"db:{site.host.port} uses {SETUPS[name].transport}, " in report
     assert "files can be copied" in report and "failed" not in report
-    succeed(cli("put", "key", "saved"))
+    cli.etcdctl("put", "key", "saved")
     succeed(cli("snapshot", "save", snapshot))
-    succeed(cli("put", "key", "later"))
+    cli.etcdctl("put", "key", "later")
     succeed(cli("restart", "n1", *FORCED))
     assert cli.pid() != pid
     succeed(cli("restore", snapshot, *FORCED))
-    assert succeed(cli("get", "key")) == "key\nsaved\n"
+    assert cli.etcdctl("get", "key") == "key\nsaved\n"
 
 
 @pytest.mark.parametrize("name", cases(lambda name: name != "pkcs8_key_with_passphrase", working=True))
@@ -299,6 +300,18 @@ def test_master_is_not_used_for_another_route(site):
         pytest.raises(ProviderError, match="login refused"),
     ):
         provider.host("db").connection.wait(scaled_timeout(WAIT))
+
+
+def test_host_like_the_seed_gets_its_options_but_not_its_master(site):
+    setups.open_master(site)
+    site.gate.authorize(site.key)
+    site.server("Ciphers chacha20-poly1305@openssh.com", on=site.gate)
+    settings = {"other": SshHost(like="db", address="127.0.0.1", port=site.gate.port)}
+    with contextlib.closing(SshProvider(site.profile(("db", "other"), host_settings=settings))) as provider:
+        homes = [
+            host.shell.run(["printenv", "HOME"], timeout=WAIT).text for host in provider.hosts().values()
+        ]
+    assert homes == [f"{server.root}\n" for server in site.servers]
 
 
 def test_own_master_ends_if_etcdtui_is_killed(site, cli):
