@@ -192,6 +192,10 @@ class Reading:
     """Whether any poll of this endpoint has failed."""
     tls_error: str | None = None
     """The verbatim error of a failed TLS handshake. Empty if the provider has inferred that it is refused."""
+    timed_out: bool = False
+    """Whether the last poll got no response within the timeout."""
+    is_slow: bool = False
+    """Whether the member's metrics show that it serves other clients, although the poll has timed out."""
 
     @property
     def shown_rtt(self) -> float | None:
@@ -377,7 +381,7 @@ class EndpointRow:
         """The glyph and name of the state. A member that has never run is ``unstarted``, as in etcdctl."""
         if self.activity is not None:
             return f"{ACTIVITY_GLYPH} {self.activity_text}"
-        word = "pending" if self.is_pending else self.state.value
+        word = "pending" if self.is_pending else "slow" if self.reading.is_slow else self.state.value
         waits = self.member is not None and not self.member.started and self.state is State.UNKNOWN
         return f"{GLYPHS[self.state]} {'unstarted' if waits else word}"
 

@@ -13,6 +13,7 @@ from etcdtui.model.views.tables import Json
 from etcdtui.suggestions import Command
 
 if TYPE_CHECKING:
+    from etcdtui.model.monitoring.measures import Measures
     from etcdtui.model.observed.facts import Problem
 
 
@@ -162,6 +163,8 @@ class HealthReport:
     """The matrix of the members. Only a diagnosis has it."""
     changed_at: float = 0.0
     """Unix time of the last reboot or edit of a binary, settings or TLS file. Only a diagnosis has it."""
+    measures: tuple[Measures, ...] = ()
+    """The metrics that were judged. Only a diagnosis has them."""
 
     @property
     def healthy(self) -> bool:

@@ -56,7 +56,7 @@ def _diagnose(args: argparse.Namespace, session: Session, show: Callable[[str], 
     if args.clients:
         show("reading slow requests")
         findings += find_slow_clients(session)
-    return summarize(report, findings, state, network=args.network)
+    return summarize(report, findings, state, network=args.network, has_logs=session.logs is not None)
 
 
 def _reply(args: argparse.Namespace, session: Session) -> Reply:

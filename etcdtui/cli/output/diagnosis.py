@@ -25,7 +25,7 @@ from etcdtui.model.findings.rules import (
 from etcdtui.model.health import Finding, HealthReport
 from etcdtui.model.observed.network import Link, legend, matrix
 from etcdtui.model.state.events import Severity
-from etcdtui.model.text import plural, sanitize
+from etcdtui.model.text import duration, plural, sanitize
 
 
 class Diagnosis(NamedTuple):
@@ -39,10 +39,17 @@ class Diagnosis(NamedTuple):
     state: ClusterState
     links: tuple[Link, ...]
     """The matrix, with ``--network``."""
+    scope: tuple[str, ...] = ()
+    """The lines below `summary`: what was checked, for how long, and what was not."""
 
 
 def summarize(
-    report: HealthReport, more: Sequence[Finding], state: ClusterState, *, network: bool
+    report: HealthReport,
+    more: Sequence[Finding],
+    state: ClusterState,
+    *,
+    network: bool,
+    has_logs: bool = True,
 ) -> Diagnosis:
     """Rank the findings of a report and of the requested checks, and choose the exit code."""
     findings = [*report.findings, *more]
@@ -57,7 +64,26 @@ def summarize(
     checked = plural(sum(endpoint.health is not None for endpoint in report.endpoints), "endpoint")
     summary = f"nothing is wrong{' in the checks that ran' if skipped else ''}: {checked} checked"
     listed = (*problems, *passed, *advice(findings), *skipped)
-    return Diagnosis(listed, exit_code, "" if problems or passed else summary, state, links)
+    return Diagnosis(
+        listed, exit_code, "" if problems or passed else summary, state, links, _scope(report, has_logs)
+    )
+
+
+def _scope(report: HealthReport, has_logs: bool) -> tuple[str, ...]:
+    passed = dict.fromkeys(finding.check for finding in report.findings if finding.severity is Severity.OK)
+    lines = [f"checked: {sanitize(', '.join(passed))}" + "; the last hour of the logs" * has_logs]
+    unseen = ["requests that do not reach etcd", "hashes of the data (--data)"]
+    if periods := [own.traffic for own in report.measures if len(own.traffic) > 1]:
+        watched, longest, uptime = (min(own[n].seconds for own in periods) for n in (0, -2, -1))
+        earlier = f", compared with {duration(longest)} ago" if longest > watched + 1 else ""
+        lines.append(
+            f"requests: watched for {duration(max(1.0, watched))}{earlier}, "
+            f"and counted since the last start of a member, {duration(uptime)} ago"
+        )
+    else:
+        unseen[0] = "requests"
+    unseen += ["logs and disks (--ssh, --this-host or --context)"] * (not has_logs)
+    return (*lines, f"not covered: {', '.join(unseen)}")
 
 
 def print_diagnosis(result: Diagnosis, target: list[str], *, as_json: bool) -> None:
@@ -65,7 +91,7 @@ def print_diagnosis(result: Diagnosis, target: list[str], *, as_json: bool) -> N
         print_json(objects_of(result, target))
         return
     if result.summary:
-        print(result.summary)
+        print(result.summary, *result.scope, sep="\n  ")
     for finding in condensed(result.findings):
         print(*_lines(finding, result.state, target), sep="\n")
     if result.links:

@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from functools import partial
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Route, RunState, State
 from etcdtui.model.findings.base import critical, names, not_checked, observing, ok, problem, run, warning
 from etcdtui.model.findings.codes import DATA_IS_GONE, Code
 from etcdtui.model.findings.metrics import peers_see
+from etcdtui.model.findings.rules import ranked
 from etcdtui.model.health import Finding, HealthReport, Remedy, Step
 from etcdtui.model.state.advertised import advertises_loopback, peer_hosts
 from etcdtui.model.state.events import Severity
@@ -16,6 +17,8 @@ from etcdtui.model.state.membership import predict_promote
 from etcdtui.model.state.quorum import may_return, quorum_of, quorum_status, runs, views, waits_for_peers
 from etcdtui.model.text import as_sentence, plural, sanitize
 from etcdtui.suggestions import Command
+
+_SLOWING = ("request load", "limits", "memory", "disk latency", "slow requests", "held by clients")
 
 
 @observing
@@ -206,6 +209,8 @@ def _not_responding(state: ClusterState, row: EndpointRow) -> Finding:
             cause="Its process was suspended by a signal.",
             manual=f"kill -CONT {node.pid}" if node.pid else "send SIGCONT to its process",
         )  # fmt: skip
+    if row.reading.is_slow:
+        return slow_member(row, state.timeout, severity)
     if waits_for_peers(state, row):
         text = f"{name} is running and waits for its peers"
         return problem(severity, Code.MEMBER_WAITING, text, row=row, follows="members")
@@ -235,6 +240,32 @@ def _not_responding(state: ClusterState, row: EndpointRow) -> Finding:
     manual = _inspect(row) if row.state is State.DOWN else ""
     code = Code.MEMBER_NOT_PERMITTED if row.state is State.NOT_PERMITTED else Code.MEMBER_DOWN
     return problem(severity, code, text, *candidates, row=row, cause=cause, manual=manual)
+
+
+@observing
+def slow_member(row: EndpointRow, timeout: float, severity: Severity = Severity.WARNING) -> Finding:
+    """Report a member that serves clients, but has not responded to a poll in time."""
+    return problem(
+        severity, Code.MEMBER_SLOW,
+        f"{names([row])} is slow, not down: it serves clients, but did not respond within {timeout:g} s",
+        row=row,
+        cause="It is overloaded, or short of CPU time. A restart moves its load to the other members.",
+        manual="check the load of its clients and of its host; raise --timeout to keep watching it",
+    )  # fmt: skip
+
+
+def with_slow_members(
+    findings: Sequence[Finding], rows: Iterable[EndpointRow], timeout: float
+) -> tuple[Finding, ...]:
+    """Add the members that were examined with a longer timeout, each after the load or limit that slows it."""
+    slow = []
+    for row in rows:
+        own = [finding for finding in ranked(findings) if row.name in finding.members]
+        if all(finding.code is not Code.MEMBER_SLOW for finding in own):
+            roots = (root.check for root in own if root.check in _SLOWING and not root.follows)
+            finding, cause = slow_member(row, timeout), next(roots, "")
+            slow.append(finding.caused_by(cause) if cause else finding)
+    return (*findings, *slow)
 
 
 def _inspect(row: EndpointRow) -> str:

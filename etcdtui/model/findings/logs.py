@@ -8,13 +8,15 @@ from typing import NamedTuple
 
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.findings import startup
-from etcdtui.model.findings.base import names, observed, problem
+from etcdtui.model.findings.base import names, observed, problem, warning
 from etcdtui.model.findings.codes import Code
+from etcdtui.model.findings.requests import EXPECTED_IF_ONGOING, MIN_CALLS
 from etcdtui.model.health import Finding
 from etcdtui.model.monitoring.log_line import read_line
+from etcdtui.model.monitoring.measures import TREND_WINDOW
 from etcdtui.model.observed.facts import ClusterFacts
 from etcdtui.model.state.events import Severity
-from etcdtui.model.text import plural, sanitize
+from etcdtui.model.text import duration, plural, sanitize
 
 LINES = 2000
 """The number of lines to read from each log."""
@@ -53,6 +55,10 @@ _LOGGED_REQUESTS = (
     "etcd logs only slow requests: from 100 ms without the client's address, and from 300 ms also with it. "
     "etcd 3.4 logs no address."
 )
+_REFUSED_HANDSHAKE = re.compile(
+    r"rejected connection(?! on peer).*(didn't provide a certificate|bad certificate|unknown authority"
+    r"|unknown certificate|incompatible key usage|unsupported versions|no cipher suite)"
+)
 _RESPONSE_SIZE = re.compile(r"\bsize:(\d+)")
 _REMOTE_ADDRESS = re.compile(r'(?:"remote-addr":|rejected connection from )"([^"]+):\d+"')
 
@@ -77,6 +83,7 @@ def log_findings(state: ClusterState, row: EndpointRow, log: Log) -> Iterator[Fi
             yield from startup.explain(state, row, failure, error)
         else:
             yield startup.unknown_failure(state, row, error)
+    yield from _refused_handshakes(state, row, log)
     matches: dict[_Symptom, list[str]] = {}
     for logged_at, line in log.recent:
         symptom = next((symptom for symptom in _SYMPTOMS if re.search(symptom.pattern, line)), None)
@@ -91,6 +98,33 @@ def log_findings(state: ClusterState, row: EndpointRow, log: Log) -> Iterator[Fi
             if symptom.code is Code.SLOW_APPLIES:
                 text = "; ".join((text, *log.slow_clients, "see diagnose --clients"))
             yield observed(problem(symptom.severity, symptom.code, text, about=[row]))
+
+
+def _refused_handshakes(state: ClusterState, row: EndpointRow, log: Log) -> Iterator[Finding]:
+    """Report clients that keep failing at TLS, which no metric counts, while the members work together."""
+    now, certificates = state.wall_time, state.facts.certificates if state.facts else ()
+    if not all(own.reading.answer and own.reading.answer.leader for own in state.rows) or any(
+        defect.is_fatal for fact in certificates for defect in fact.problems_at(now)
+    ):
+        return
+    recent = (entry for entry in log.recent if now - entry[0] < TREND_WINDOW)
+    refusals = [(at, line) for at, line in recent if _REFUSED_HANDSHAKE.search(line)]
+    if len(refusals) < MIN_CALLS:
+        return
+    (first, _), (last, line) = refusals[0], refusals[-1]
+    if (now - last) * len(refusals) >= EXPECTED_IF_ONGOING * max(1.0, last - first):
+        return
+    hosts = dict.fromkeys(host for _, own in refusals for host in _REMOTE_ADDRESS.findall(own))
+    error = re.findall(r'(?:tls|x509): [^"]*', line)[-1:]
+    finding = warning(
+        Code.HANDSHAKES_REFUSED,
+        f"{names([row])} refused {len(refusals):,} TLS handshakes of {sanitize(', '.join(hosts), 120)} "
+        f"in the last {duration(max(1.0, now - first))}: {sanitize(''.join(error), 200)}",
+        about=[row],
+        cause="A client lacks a certificate that etcd trusts, does not trust etcd's CA, or its TLS is too old.",
+        manual="give that client etcd's CA file, and a certificate of that CA with the usage clientAuth",
+    )
+    yield observed(finding)
 
 
 def slow_requests(groups: Sequence[str]) -> Finding:

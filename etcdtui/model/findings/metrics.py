@@ -11,6 +11,7 @@ from collections.abc import Iterator, Sequence
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.findings.base import critical, names, not_checked, observing, ok, warning
 from etcdtui.model.findings.codes import Code
+from etcdtui.model.findings.requests import judge_requests, merge_members
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.monitoring.measures import (
     SLOW_COMMIT_THRESHOLD,
@@ -18,7 +19,7 @@ from etcdtui.model.monitoring.measures import (
     TREND_WINDOW,
     Measures,
 )
-from etcdtui.model.text import duration, plural, sanitize, si_bytes
+from etcdtui.model.text import count_are, duration, plural, sanitize, si_bytes
 
 MAX_AGE = 30.0
 """Seconds after which measurements are ignored."""
@@ -30,7 +31,6 @@ MAX_ROUND_TRIP = 0.15
 MAX_LOST_MESSAGES = 1.0
 """Messages per second that fail to reach a peer."""
 MAX_ELECTIONS = 4
-MIN_REQUESTS, FAILED_SHARE = 100, 0.05
 FILES_SHARE = 0.8
 SLOW_WATCHERS = 100
 MEMORY_SHARE = 0.9
@@ -51,7 +51,7 @@ def performance(state: ClusterState) -> Iterator[Finding]:
     results = [
         finding for row, stats in measured for check in _CHECKS for finding in check(state, row, stats)
     ]
-    results += _clocks(measured)
+    results = [*merge_members(results), *_clocks(measured)]
     # Several members may report the same problem with a peer.
     yield from dict.fromkeys(results)
     if measured and not results:
@@ -78,7 +78,7 @@ def _measured(state: ClusterState) -> Iterator[tuple[EndpointRow, Measures]]:
         stats = state.measures.get(row.endpoint)
         if (
             stats is not None
-            and row.reading.answered
+            and (row.reading.answered or row.reading.is_slow)
             and state.taken_at - stats.at < MAX_AGE
             and _is_own(row, stats)
         ):
@@ -196,14 +196,6 @@ def _elections(state: ClusterState, row: EndpointRow, stats: Measures) -> Iterat
         yield warning(Code.FREQUENT_ELECTIONS, text)
 
 
-def _requests(_: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Finding]:
-    if stats.calls >= MIN_REQUESTS and stats.failed_calls > stats.calls * FAILED_SHARE:
-        text = (
-            f"{_name(row)}: {stats.failed_calls:.0f} of {stats.calls:.0f} requests failed in the last minute"
-        )
-        yield warning(Code.REQUESTS_FAILING, text, about=[row])
-
-
 def _files(_: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Finding]:
     if stats.files and stats.max_files and stats.files > stats.max_files * FILES_SHARE:
         text = f"{_name(row)} has {stats.files:.0f} of {stats.max_files:.0f} files open"
@@ -233,13 +225,26 @@ def _restarts(state: ClusterState, row: EndpointRow, stats: Measures) -> Iterato
 
 
 def _watchers(_: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Finding]:
-    if stats.slow_watchers and stats.slow_watchers >= SLOW_WATCHERS:
-        text = f"{_name(row)}: {stats.slow_watchers:.0f} watchers are behind: their clients read too slowly"
-        yield warning(Code.WATCHERS_BEHIND, text, about=[row])
+    count = stats.slow_watchers if (stats.slow_watchers or 0) >= SLOW_WATCHERS else stats.lagging_watchers
+    if count:
+        text = f"{_name(row)}: {count_are(round(count), 'watcher')} behind: their clients read too slowly"
+        manual = "restart the client that has stopped reading its watch, or let it watch fewer keys"
+        yield warning(Code.WATCHERS_BEHIND, text, about=[row], manual=manual)
 
 
 def _name(row: EndpointRow) -> str:
     return sanitize(row.name, 60)
 
 
-_CHECKS = (_memory, _disk, _links, _network, _elections, _restarts, _requests, _files, _watchers, _growth)
+_CHECKS = (
+    _memory,
+    _disk,
+    _links,
+    _network,
+    _elections,
+    _restarts,
+    judge_requests,
+    _files,
+    _watchers,
+    _growth,
+)

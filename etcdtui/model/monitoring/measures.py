@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
+from etcdtui.model.monitoring.traffic import Traffic
+
 RATE_WINDOW = 60.0
 """Window in seconds for latencies and rates. A shorter window has too few samples for a p99."""
 TREND_WINDOW = 900.0
@@ -68,3 +70,11 @@ class Measures:
     """The revision of the last compaction. Zero or negative if the store was never compacted."""
     clock: tuple[float, float] | None = None
     """Lower and upper bound in seconds of how far the member's clock is ahead of the local clock."""
+    traffic: tuple[Traffic, ...] = ()
+    """The requests of ever longer periods. The last period began with the start of the process."""
+    has_users: bool = False
+    """Whether users or roles were ever created, so that authentication may be enabled."""
+    lagging_watchers: float = 0.0
+    """The lowest `slow_watchers` in the scrapes of the last minute, if events are waiting for them."""
+    served_since: float | None = None
+    """Time of the previous scrape, if the member has a leader and has served clients since then."""

@@ -19,6 +19,7 @@ from etcdtui.model.monitoring.measures import (
     TREND_WINDOW,
     Measures,
 )
+from etcdtui.model.monitoring.traffic import DATA_METHODS, SERVER_FAILURES, STREAMS, Calls, Held, Traffic
 
 Series = Mapping[tuple[str, ...], float]
 """The values of one metric family. The key is the suffix of the sample name, followed by the label values."""
@@ -32,12 +33,31 @@ LEADER_CHANGES = "etcd_server_leader_changes_seen_total"
 HANDLED = "grpc_server_handled_total"
 STARTED = "process_start_time_seconds"
 SERVER_ID = "etcd_server_id"
+BEGUN = "grpc_server_started_total"
+APPLIED = "etcd_server_proposals_applied_total"
+_LATENCIES = {
+    "etcd_server_apply_duration_seconds": (1, True),
+    "etcd_server_range_duration_seconds": (0, True),
+    "etcd_server_request_duration_seconds": (2, False),
+    "grpc_server_handling_seconds": (1, False),
+}
+"""The best last: those of etcd 3.5, 3.6, 3.7 and ``--metrics=extensive``. Each has the position of the method
+in the key of a series, or 0 for Range, and `Calls.is_apply_time`."""
 
 _WANTED = tuple(
     sorted(
         (
             *(FSYNC, COMMIT, ROUND_TRIP, ACTIVE_PEERS, SEND_FAILURES, LEADER_CHANGES, HANDLED, STARTED),
-            SERVER_ID,
+            *(SERVER_ID, BEGUN, APPLIED, *_LATENCIES),
+            "etcd_debugging_auth_revision",
+            "etcd_debugging_lease_granted_total",
+            "etcd_debugging_lease_revoked_total",
+            "etcd_debugging_mvcc_events_total",
+            "etcd_debugging_mvcc_pending_events_total",
+            "etcd_network_client_grpc_sent_bytes_total",
+            "etcd_server_has_leader",
+            "etcd_server_proposals_pending",
+            "process_cpu_seconds_total",
             "etcd_debugging_mvcc_compact_revision",
             "etcd_debugging_mvcc_keys_total",
             "etcd_debugging_mvcc_slow_watcher_total",
@@ -55,6 +75,8 @@ _WANTED = tuple(
         )
     )
 )
+MIN_WAITING_EVENTS = 100
+"""With fewer, a slow watcher is only catching up."""
 MAX_SAMPLES = 5000
 """Limit of non-zero series per member. A real member has a few hundred in the wanted families."""
 _LABEL = re.compile(rb'\w+="((?:[^"\\]|\\.)*)"')
@@ -84,7 +106,10 @@ def parse(text: bytes, at: float) -> Scrape:
             continue
         end = text.find(b"\n# HELP ", start)
         position = end if end >= 0 else len(text)
-        families[name] = dict(_series(name, text[start:position].split(b"\n")[2:]))
+        lines = text[start:position].split(b"\n")[2:]
+        if name in _LATENCIES:
+            lines = [line for line in lines if b"_bucket{" not in line]
+        families[name] = dict(_series(name, lines))
         if sum(map(len, families.values())) > MAX_SAMPLES:
             raise ValueError("too many series")
     return Scrape(at, families)
@@ -188,11 +213,60 @@ class Period:
         return out
 
 
-_FAILURES = frozenset(
-    ("Unknown", "FailedPrecondition", "ResourceExhausted", "Internal", "Unavailable", "DataLoss",
-     "DeadlineExceeded")
-)  # fmt: skip
-"""The gRPC codes that etcd's own alerts treat as failures. Other codes are normal responses."""
+def _traffic(scrape: Scrape) -> Traffic:
+    """Return the counters since the start of the process. The length of that period is left at 0."""
+
+    def value(family: str) -> float:
+        return scrape.value(family) or 0.0
+
+    codes: dict[str, dict[str, int]] = {}
+    for key, count in scrape.families.get(HANDLED, {}).items():
+        if len(key) > 3 and not key[3].startswith("grpc."):
+            codes.setdefault(key[2], {})[key[1]] = round(count)
+    methods = {method: Calls(own) for method, own in codes.items()}
+    for key, count in scrape.families.get(BEGUN, {}).items():
+        if len(key) > 2 and not key[2].startswith("grpc."):
+            calls = methods.get(key[1], Calls())
+            methods[key[1]] = replace(calls, open=max(0, round(count) - calls.count))
+    for family, (position, is_apply_time) in _LATENCIES.items():
+        sums: dict[str, dict[str, float]] = {}
+        for key, amount in scrape.families.get(family, {}).items():
+            own = sums.setdefault("".join(key[position : position + 1]) if position else "Range", {})
+            own[key[0]] = own.get(key[0], 0.0) + amount
+        for method in sums.keys() & methods.keys() - STREAMS:
+            timed, spent = round(sums[method].get("_count", 0)), sums[method].get("_sum", 0.0)
+            methods[method] = replace(methods[method], timed=timed, spent=spent, is_apply_time=is_apply_time)
+    held = {
+        Held.WATCHERS: value("etcd_debugging_mvcc_watcher_total"),
+        Held.STREAMS: sum(calls.open for method, calls in methods.items() if method in STREAMS),
+        Held.LEASES: value("etcd_debugging_lease_granted_total")
+        - value("etcd_debugging_lease_revoked_total"),
+        Held.CONNECTIONS: value("process_open_fds"),
+    }
+    return Traffic(
+        methods=methods,
+        held={kind: round(count) for kind, count in held.items()},
+        received=value("etcd_network_client_grpc_received_bytes_total"),
+        sent=value("etcd_network_client_grpc_sent_bytes_total"),
+        events=value("etcd_debugging_mvcc_events_total"),
+        cpu=value("process_cpu_seconds_total"),
+    )
+
+
+def _has_served(period: Period) -> bool:
+    """Return whether requests of applications have succeeded, while the raft log was not blocked."""
+    succeeded = any(period.increase(HANDLED, "OK", method) > 0 for method in DATA_METHODS)
+    is_blocked = period.after.value("etcd_server_proposals_pending") and period.increase(APPLIED) <= 0
+    return succeeded and bool(period.after.value("etcd_server_has_leader")) and not is_blocked
+
+
+def _lagging_watchers(scrapes: Sequence[Scrape]) -> float:
+    are_waiting = all(
+        (scrape.value("etcd_debugging_mvcc_pending_events_total") or 0) >= MIN_WAITING_EVENTS
+        for scrape in scrapes
+    )
+    slow = (scrape.value("etcd_debugging_mvcc_slow_watcher_total") or 0.0 for scrape in scrapes)
+    return min(slow) if are_waiting and len(scrapes) > 2 else 0.0
 
 
 def measure(scrapes: Sequence[Scrape]) -> Measures:
@@ -201,8 +275,11 @@ def measure(scrapes: Sequence[Scrape]) -> Measures:
     run = [s for s in scrapes if s.value(STARTED) == last.value(STARTED) and _member(s) == _member(last)]
     minute = Period(_since(run, last.at - RATE_WINDOW), last)
     quarter = Period(run[0], last)
+    total = _traffic(last)
     levels = Measures(
         last.at,
+        traffic=(total,),
+        has_users=(last.value("etcd_debugging_auth_revision") or 0) > 1,
         member=_member(last),
         started=last.value(STARTED),
         size=last.value("etcd_mvcc_db_total_size_in_bytes"),
@@ -220,6 +297,7 @@ def measure(scrapes: Sequence[Scrape]) -> Measures:
     )
     if minute.seconds <= 0:
         return levels
+    periods = (minute, quarter) if quarter.seconds > 2 * minute.seconds else (minute,)
     handled = {code: minute.increase(HANDLED, code) for code in _first_labels(last, HANDLED)}
     return replace(
         levels,
@@ -236,7 +314,10 @@ def measure(scrapes: Sequence[Scrape]) -> Measures:
         },
         proposals=minute.rate("etcd_server_proposals_committed_total"),
         calls=sum(handled.values()),
-        failed_calls=sum(count for code, count in handled.items() if code in _FAILURES),
+        failed_calls=sum(count for code, count in handled.items() if code in SERVER_FAILURES),
+        traffic=(*(total.since(_traffic(period.before), period.seconds) for period in periods), total),
+        lagging_watchers=_lagging_watchers([scrape for scrape in run if scrape.at >= minute.before.at]),
+        served_since=run[-2].at if _has_served(Period(run[-2], last)) else None,
         leader_changes=quarter.increase(LEADER_CHANGES),
         growth=_growth(quarter),
         received=minute.rate("etcd_network_client_grpc_received_bytes_total"),

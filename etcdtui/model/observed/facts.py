@@ -15,7 +15,13 @@ DAY = 86_400.0
 LEAF_WARNING_PERIOD, CA_WARNING_PERIOD = 30 * DAY, 180 * DAY
 COMPARED_SETTINGS = {"heartbeat-interval": "100", "election-timeout": "1000"}
 """Settings that must be equal on all members, with etcd's defaults."""
-_WATCHED_SETTINGS = (*COMPARED_SETTINGS, "auto-compaction-mode", "auto-compaction-retention")
+_WATCHED_SETTINGS = (
+    *COMPARED_SETTINGS,
+    "auto-compaction-mode",
+    "auto-compaction-retention",
+    "max-request-bytes",
+    "max-txn-ops",
+)
 
 
 class Role(StrEnum):

@@ -7,6 +7,7 @@ import re
 import stat
 import struct
 import time
+from collections import Counter
 from collections.abc import Iterable
 
 from etcdtui.errors import NodeError
@@ -31,6 +32,17 @@ ip route 2>/dev/null | grep -E '^(blackhole|unreachable|prohibit) ' | head -n 50
 """,
     needs="grep head",
     optional="ip iptables nft",
+)
+_CONNECTIONS = Script(
+    r"""
+PATH=$PATH:/sbin:/usr/sbin
+ss -tanp 2>/dev/null | awk -v ports=":($1)\$" '$1 == "LISTEN" { next }
+    $4 ~ ports { sub(/:[0-9]+$/, "", $5); seen["from " $5]++; next }
+    $5 ~ ports && $6 != "" { sub(/,fd=.*/, "", $6); seen["process " $6]++ }
+    END { for (client in seen) print seen[client], client }' | sort -rn | head -n 100
+""",
+    needs="awk head sort",
+    optional="ss",
 )
 _DEFAULTS = ("/etc/systemd/system.conf",)
 """Its ``DefaultEnvironment`` and ``DefaultLimit*`` apply to every unit."""
@@ -93,6 +105,19 @@ def parse_node(output: str, evidence: NodeEvidence, before: float, after: float)
 def read_firewall(access: NodeAccess) -> list[str]:
     """Return the rules and the routes that drop or reject packets. The rules need root."""
     return [line.strip() for line in access.run(script(_FIREWALL), TIMEOUT).splitlines()]
+
+
+def read_connections(access: NodeAccess, ports: Iterable[int]) -> tuple[Counter[str], Counter[str]]:
+    """Count the connections to these ports: by remote address, and by the client's process on the node."""
+    output = access.run(script(_CONNECTIONS, "|".join(map(str, sorted(ports)))), TIMEOUT)
+    hosts, processes = Counter[str](), Counter[str]()
+    for count, host in re.findall(r"(?m)^(\d{1,9}) from \[?(?:::ffff:)?([\w.:]+)", output):
+        hosts[host] += int(count)
+    for count, name, pid in re.findall(r'(?m)^(\d{1,9}) process users:\(\("(.*?)",(?:pid=)?(\d+)', output):
+        # etcd's JSON gateway and etcdtui's tunnel are clients too.
+        if name != "etcd" and not name.startswith("sshd"):
+            processes[f"{name} (pid {pid})"] += int(count)
+    return hosts, processes
 
 
 def _name(name: str, number: str) -> str:

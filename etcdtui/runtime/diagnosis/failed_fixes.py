@@ -1,4 +1,4 @@
-"""Finds the plans that have just failed, and would fail again because nothing has changed since."""
+"""Reads what the stored plans mean for a diagnosis: fixes that have just failed, and killed members."""
 
 from __future__ import annotations
 
@@ -8,9 +8,10 @@ from pathlib import Path
 from typing import NamedTuple
 
 from etcdtui.model.cluster import ClusterState
+from etcdtui.ops.arguments.nodes import KillNode
 from etcdtui.ops.engine.executors import only_reads
 from etcdtui.ops.engine.guards import is_elsewhere
-from etcdtui.ops.engine.plan import Outcome
+from etcdtui.ops.engine.plan import Outcome, Plan
 from etcdtui.ops.engine.records.store import PlanStore, StoredPlan
 
 MAX_AGE = 900.0
@@ -41,8 +42,7 @@ def failed_fixes(plans: Iterable[StoredPlan], state: ClusterState, changed_at: f
     responding = {row.key for row, _ in state.answering}
     for stored in sorted(plans, key=lambda stored: stored.saved, reverse=True):
         plan, ended = stored.plan, _end_time(stored)
-        is_other = None not in (plan.cluster_id, state.cluster_id) and plan.cluster_id != state.cluster_id
-        if plan.cluster_name != state.name or is_elsewhere(plan.place, state) or is_other:
+        if not _is_for(plan, state):
             continue
         if stored.outcome is Outcome.DONE and not only_reads(plan.steps):
             return
@@ -50,6 +50,24 @@ def failed_fixes(plans: Iterable[StoredPlan], state: ClusterState, changed_at: f
         is_same = stored.responding is not None and set(stored.responding) == responding
         if stored.outcome is Outcome.FAILED and not plan.undoes and is_recent and is_same:
             yield FailedFix(plan.action, plan.target, max(0.0, state.wall_time - ended), stored.message)
+
+
+def killed_members(directory: Path, state: ClusterState) -> dict[str, float]:
+    """Return the Unix time at which a plan last killed each node, if any member does not respond."""
+    if all(row.reading.answered for row in state.rows):
+        return {}
+    return {
+        step.node: _end_time(stored)
+        for stored in PlanStore(directory).finished()
+        if stored.outcome is Outcome.DONE and _is_for(stored.plan, state)
+        for step in stored.plan.steps
+        if step.is_a(KillNode)
+    }
+
+
+def _is_for(plan: Plan, state: ClusterState) -> bool:
+    is_other = None not in (plan.cluster_id, state.cluster_id) and plan.cluster_id != state.cluster_id
+    return plan.cluster_name == state.name and not is_elsewhere(plan.place, state) and not is_other
 
 
 def _end_time(stored: StoredPlan) -> float:

@@ -20,6 +20,7 @@ if TYPE_CHECKING:
     from etcdtui.model.observed.evidence import Evidence
     from etcdtui.model.observed.facts import ClusterFacts
     from etcdtui.runtime.diagnosis.remedies import RemedyPlanner
+    from etcdtui.runtime.diagnosis.watching import EarlyResults
     from etcdtui.runtime.open_cluster import OpenCluster
 
 
@@ -84,13 +85,30 @@ class DiagnosisService:
             compare_data: whether to compare the hashes of the voters' data. A CORRUPT alarm implies it.
             watch_until: the monotonic time until which the members are polled before they are judged.
         """
-        from etcdtui.model.findings.causes.folding import without_conflicts
-        from etcdtui.runtime.diagnosis.sources import investigate, with_crashes
-        from etcdtui.runtime.diagnosis.watching import outline, read_while_watching
+        from etcdtui.model.findings.availability import with_slow_members
+        from etcdtui.runtime.diagnosis.watching import PATIENCE, read_while_watching, slow_members
 
-        self._session.settled()
+        timeout = self._session.settled().timeout
         early = read_while_watching(self._session, self._read_facts, watch_until)
-        self._session.settled()
+        if not (slow := slow_members(self._session)):
+            return self._examine(on_result, early, compare_data=compare_data)
+        self._poller.configure(timeout=PATIENCE * timeout)
+        try:
+            report = self._examine(on_result, None, compare_data=compare_data)
+        finally:
+            self._poller.configure(timeout=timeout)
+        return replace(report, findings=with_slow_members(report.findings, slow, timeout))
+
+    def _examine(
+        self, on_result: Callable[[EndpointHealth], object], early: EarlyResults | None, *, compare_data: bool
+    ) -> HealthReport:
+        from etcdtui.model.findings.causes.folding import without_conflicts
+        from etcdtui.runtime.diagnosis.earlier_traffic import with_earlier_traffic
+        from etcdtui.runtime.diagnosis.failed_fixes import killed_members
+        from etcdtui.runtime.diagnosis.request_clients import with_clients
+        from etcdtui.runtime.diagnosis.sources import investigate, with_crashes
+        from etcdtui.runtime.diagnosis.watching import outline
+
         self._session.fresh(compare_all=True)
         state = self._session.settled()
         if early is not None and early.outline == outline(state):
@@ -98,19 +116,24 @@ class DiagnosisService:
         else:
             state = self._session.check_data(state, "thorough")
             facts, evidence = self._read_facts(state), None
-        state = replace(state, facts=facts.condensed(time.time()))
+        state = with_earlier_traffic(
+            replace(state, facts=facts.condensed(time.time())), self._session.profile
+        )
 
         def examine(state: ClusterState, evidence: Evidence | None = None) -> HealthReport:
             check = partial(self.check_health, state, on_result=on_result)
+            killed = killed_members(self._plans_dir(), state)
             return investigate(
-                self._session, state, facts, check, with_hashes=compare_data, evidence=evidence
+                self._session, state, facts, check, with_hashes=compare_data, evidence=evidence, killed=killed
             )
 
         report = examine(state, evidence)
         if corrected := with_crashes(self._session, state):
             state, report = corrected, examine(corrected)
-        planned = self.plan_remedies(report.findings, state, report.changed_at)
-        return replace(report, findings=without_conflicts(planned))
+        planned = self.plan_remedies(
+            with_clients(self._session, state, report.findings), state, report.changed_at
+        )
+        return replace(report, findings=without_conflicts(planned), measures=tuple(state.measures.values()))
 
     def _read_facts(self, state: ClusterState) -> ClusterFacts:
         from etcdtui.model.findings.causes.incident import distinct_rows

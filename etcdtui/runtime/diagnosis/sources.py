@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 import time
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Mapping
 from concurrent import futures
 from dataclasses import replace
 from functools import partial
@@ -85,11 +85,13 @@ def investigate(
     *,
     with_hashes: bool = False,
     evidence: Evidence | None = None,
+    killed: Mapping[str, float] | None = None,
 ) -> HealthReport:
     """Check the health and probe the nodes at the same time, then find the root causes.
 
     Args:
         evidence: the result of the probes, if they have already run.
+        killed: see `Incident.killed`.
     """
     probing = session.tasks.submit("evidence", lambda: evidence or collect(session, state, facts))
     report = check_health()
@@ -104,7 +106,7 @@ def investigate(
         for name, node in nodes.items()
         for check, unknown in node.unread.items()
     )
-    incident = Incident(state, facts, nodes, findings)
+    incident = Incident(state, facts, nodes, findings, killed or {})
     links = peer_links(incident)
     return replace(report, findings=explain(incident, links), links=links, changed_at=incident.changed_at)
 

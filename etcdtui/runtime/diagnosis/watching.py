@@ -9,7 +9,7 @@ from dataclasses import replace
 from functools import partial
 from typing import NamedTuple
 
-from etcdtui.model.cluster import ClusterState
+from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.findings.settings import uncompacted_history
 from etcdtui.model.observed.evidence import Evidence
 from etcdtui.model.observed.facts import ClusterFacts
@@ -18,6 +18,9 @@ from etcdtui.runtime.open_cluster import OpenCluster
 
 MAX_LEAD = 5.0
 """Seconds before the end of a long watch at which the probes start, so that their results are recent."""
+PATIENCE = 6
+"""The factor by which a diagnosis raises the timeout for members that are only slow."""
+SECOND_SCRAPE_TIMEOUT = 6.0
 
 
 class EarlyResults(NamedTuple):
@@ -62,6 +65,17 @@ def read_while_watching(
         results = EarlyResults(outline(state), facts, evidence)
     _sleep_until(session, until)
     return results
+
+
+def slow_members(session: OpenCluster) -> list[EndpointRow]:
+    """Return the members that time out although they serve clients. It takes two scrapes to see that."""
+    deadline = time.monotonic() + session.state().scaled(SECOND_SCRAPE_TIMEOUT)
+    while True:
+        state = session.settled()
+        scraped = (state.measures.get(row.endpoint) for row in state.rows if row.reading.timed_out)
+        is_known = all(own is None or own.seconds for own in scraped)
+        if is_known or time.monotonic() > deadline or session.tasks.closed.wait(0.1):
+            return [row for row in state.rows if row.reading.is_slow]
 
 
 def _sleep_until(session: OpenCluster, when: float) -> None:

@@ -29,8 +29,12 @@ class MetricsReader:
     def measures(self) -> Mapping[str, Measures]:
         return dict(self._measures)
 
-    def read(self, url: str, reader: EtcdReader, timeout: float) -> None:
-        """Scrape an endpoint unless it has failed recently. A failure is recorded in `errors`."""
+    def read(self, url: str, reader: EtcdReader, timeout: float, *, is_silent: bool = False) -> None:
+        """Scrape an endpoint unless it has failed recently. A failure is recorded in `errors`.
+
+        Args:
+            is_silent: whether its status has timed out. A failure then says nothing about its metrics.
+        """
         now, asked = time.monotonic(), time.time()
         if now < self._due.get(url, 0):
             return
@@ -39,7 +43,8 @@ class MetricsReader:
             answered = time.time()
             scrape = parse(published.metrics, now)
         except (EtcdtuiError, ValueError) as error:
-            self._due[url], self.errors[url] = now + RETRY_INTERVAL, str(error)
+            if not is_silent:
+                self._due[url], self.errors[url] = now + RETRY_INTERVAL, str(error)
             return
         if scrape.families:
             self.errors.pop(url, None)
@@ -49,7 +54,10 @@ class MetricsReader:
         before, measures = self._measures.get(url), measure(scrapes)
         clock = _clock(published.date, asked, answered, before.clock if before is not None else None)
         uptime = asked + clock[0] - measures.started if clock and measures.started else None
-        self._measures[url] = replace(measures, clock=clock, uptime=uptime)
+        *periods, total = measures.traffic
+        age = max(uptime or asked - (measures.started or asked), *(own.seconds for own in periods), 1.0)
+        traffic = (*periods, replace(total, seconds=age))
+        self._measures[url] = replace(measures, clock=clock, uptime=uptime, traffic=traffic)
 
 
 def _clock(

@@ -104,13 +104,13 @@ class ClusterReader:
                 compare_all = known.cross.all_compared_at < state.compare_all_after
                 return cross_checks.run(known, self.api, timeout, compare_all=compare_all)
             case MetricsOf():
-                return self._scrape(source.url, timeout)
+                return self._scrape(source.url, timeout, is_silent=known.readings[source.url].timed_out)
 
-    def _scrape(self, url: str, timeout: float) -> Metrics:
+    def _scrape(self, url: str, timeout: float, *, is_silent: bool) -> Metrics:
         from etcdtui.runtime.monitoring.metrics import MetricsReader
 
         scraper = self._scrapers.setdefault(url, MetricsReader())
-        scraper.read(url, self.api(url), timeout)
+        scraper.read(url, self.api(url), 2 * timeout if is_silent else timeout, is_silent=is_silent)
         return Metrics(scraper.measures().get(url), scraper.errors.get(url, ""))
 
     def _ask(self, known: Observed, call: Callable[[str, EtcdReader], _T]) -> _T:

@@ -126,6 +126,7 @@ class Settings(NamedTuple):
 
 class SettingChanges(TypedDict, total=False):
     refresh: float
+    timeout: float
     paused: bool
     metrics_interval: float
     facts: ClusterFacts

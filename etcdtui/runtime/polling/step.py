@@ -108,8 +108,9 @@ def older_than(state: PollerState, not_before: float) -> set[Source]:
 def is_answered(state: PollerState, asked: Asked) -> bool:
     """Return whether a caller has nothing left to wait for."""
     is_scraping = any(
-        isinstance(source, MetricsOf) and reads.is_busy and reads.started_at < asked.not_before
+        reads.is_busy and reads.started_at < asked.not_before
         for source, reads in state.reads.items()
+        if isinstance(source, MetricsOf) and not state.known.readings[source.url].timed_out
     )
     return not (older_than(state, asked.not_before) or is_scraping or _needs_cross_checks(state, asked))
 
@@ -366,7 +367,7 @@ def _store_status(state: PollerState, url: str, new: Reading, now: float) -> Pol
             state = _match_endpoints(state, now)
         if outnumbered_clusters(state.known.readings.values()):
             state = _read(state, [Topic.MEMBERS], now)
-    if new.answered and (interval := state.settings.metrics_interval) is not None:
+    if (new.answered or new.timed_out) and (interval := state.settings.metrics_interval) is not None:
         # A tick may come a little early.
         state = _read_if_idle(state, [MetricsOf(url)], now, 0.9 * interval)
     return _refresh_members(state, new, now)

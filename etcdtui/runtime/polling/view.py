@@ -4,15 +4,22 @@ from __future__ import annotations
 
 from collections.abc import Container
 from dataclasses import replace
+from typing import TYPE_CHECKING
 
 from etcdtui.errors import NotYet, ProviderError
-from etcdtui.model.cluster import NODES_TIMEOUT, ClusterState, Reading, Route, with_revision
+from etcdtui.model.cluster import NODES_TIMEOUT, ClusterState, Reading, Route, State, with_revision
 from etcdtui.model.state.topology import join_rows, mark_unreachable
 from etcdtui.runtime.polling.cross_checks import quorum_in_doubt
 from etcdtui.runtime.polling.pending import mark_pending
 from etcdtui.runtime.polling.readings import SLOW_HINT, alarms_in, current_revision, lost
 from etcdtui.runtime.polling.state import NEVER, Observed, PollerState, Source, Topic
 from etcdtui.runtime.polling.step import older_than
+
+if TYPE_CHECKING:
+    from etcdtui.model.monitoring.measures import Measures
+
+MAX_METRICS_AGE = 12.0
+"""Seconds for which a scrape shows that a member is only slow. A console scrapes every 5 seconds."""
 
 
 def view(
@@ -69,6 +76,13 @@ def view(
     return state._replace(seq=cluster.seq, revisions=cluster.history, pending=pending), cluster
 
 
+def _serves(measures: Measures | None, reading: Reading, now: float) -> bool:
+    """Return whether a member has recently served other clients, after it last responded to a poll."""
+    if measures is None or measures.served_since is None:
+        return False
+    return measures.served_since > (reading.answered_at or NEVER) and now - measures.at < MAX_METRICS_AGE
+
+
 def _readings(known: Observed, late: Container[Source], waited: float, now: float) -> dict[str, Reading]:
     readings = dict(known.readings)
     for url, reading in known.readings.items():
@@ -76,6 +90,10 @@ def _readings(known: Observed, late: Container[Source], waited: float, now: floa
             has_failed = reading.read_at and not (reading.answered or reading.pending)
             error = (ProviderError if has_failed else NotYet)(f"no new status within {waited:g} s", SLOW_HINT)
             readings[url] = lost(reading, error, now)
+        elif (
+            reading.timed_out and url in known.metrics and _serves(known.metrics[url].measures, reading, now)
+        ):
+            readings[url] = replace(reading, outcome=State.UNKNOWN, is_slow=True)
     for urls, route in ((known.proxies, Route.PROXY), (known.cross.clones, Route.CLONE)):
         readings |= {url: replace(readings[url], route=route) for url in urls & readings.keys()}
     return readings

@@ -34,7 +34,9 @@ def test_healthy_cluster_under_load_has_no_findings(cli: Cli, tmp_path: Path) ->
         cluster.wait_healthy()
         with Writer(cluster.urls, pause=0):
             done = cli.process("diagnose", *urls(cluster))
-    assert (done.returncode, done.stdout) == (0, "nothing is wrong: 3 endpoints checked\n")
+    verdict, checked, requests, unseen = done.stdout.splitlines()
+    assert (done.returncode, verdict) == (0, "nothing is wrong: 3 endpoints checked")
+    assert "quorum" in checked and requests.startswith("  requests: watched for ") and "logs" in unseen
 
 
 @pytest.mark.slow

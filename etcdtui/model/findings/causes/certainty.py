@@ -14,8 +14,9 @@ from etcdtui.model.findings.mounts import read_error
 from etcdtui.model.findings.preconditions import PRECONDITIONS
 from etcdtui.model.health import Finding
 from etcdtui.model.observed.evidence import DataSummary
-from etcdtui.model.text import sanitize
+from etcdtui.model.text import duration, sanitize
 
+_CLOCK_MARGIN = 2.0
 _EXITED = "etcd has exited with this error at its last start"
 _READ_ON_NODE = {
     "mounts": "the declared mounts were compared with the real ones",
@@ -105,6 +106,9 @@ def _proof(incident: Incident, finding: Finding, row: EndpointRow) -> str:
     leader = state.leader_row.reading.answer if state.leader_row else None
     if finding.code is Code.MEMBER_DOWN and node.was_shut_down and not is_running(row):
         return "its log ends with a normal shutdown"
+    killed_at = incident.killed.get(row.node.name) if row.node and row.node.run_state.has_ended else None
+    if finding.code is Code.MEMBER_DOWN and killed_at and 0 < node.last_logged < killed_at + _CLOCK_MARGIN:
+        return f"etcdtui killed it {duration(max(0, state.wall_time - killed_at))} ago"
     if finding.check == "lost data" and data and data.member_id and leader:
         return (
             f"its data ends at raft index {data.raft_index} and revision {data.revision}, "

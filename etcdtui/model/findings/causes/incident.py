@@ -4,8 +4,8 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Iterable, Sequence
-from dataclasses import dataclass, replace
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field, replace
 from functools import cached_property
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Route, RunState
@@ -110,6 +110,8 @@ class Incident:
     evidence: Evidence
     findings: Sequence[Finding]
     """The results of the other checks."""
+    killed: Mapping[str, float] = field(default_factory=dict)
+    """The Unix time at which etcdtui on this machine last killed a member, by its node."""
 
     @cached_property
     def rows(self) -> list[EndpointRow]:

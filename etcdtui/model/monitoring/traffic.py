@@ -1,0 +1,111 @@
+"""The gRPC requests of one member in a period, and the things that its clients hold."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field, replace
+from enum import StrEnum
+
+SERVER_FAILURES = frozenset(
+    ("Unknown", "FailedPrecondition", "ResourceExhausted", "Internal", "Unavailable", "DataLoss",
+     "DeadlineExceeded")
+)  # fmt: skip
+"""The gRPC codes that etcd's own alerts treat as failures."""
+STREAMS = frozenset({"Watch", "LeaseKeepAlive", "Snapshot", "Observe", "RangeStream"})
+DATA_METHODS = frozenset(
+    ("Range", "Put", "DeleteRange", "Txn", "Compact", "LeaseGrant", "LeaseRevoke", "LeaseTimeToLive",
+     "Authenticate")
+)  # fmt: skip
+"""The methods of applications that return at once. Monitoring tools, like etcdtui, mostly call others."""
+_LOGIN_CODES = ("Unauthenticated", "PermissionDenied", "InvalidArgument")
+_HARMLESS = {
+    ("Authenticate", "FailedPrecondition"),  # a client with a password, while authentication is off
+    ("Compact", "OutOfRange"),  # another client has compacted first
+    ("LeaseRevoke", "NotFound"),  # the lease has expired first
+}
+
+
+class Held(StrEnum):
+    """The values are used in messages, and stored in the history."""
+
+    WATCHERS = "watchers"
+    STREAMS = "streams"
+    LEASES = "leases"
+    """Only those granted since the member's start: etcd does not count the others."""
+    CONNECTIONS = "connections"
+    """All open files of the process. All but about 30 are connections."""
+
+
+@dataclass(frozen=True, slots=True)
+class Calls:
+    """The calls of one gRPC method."""
+
+    codes: Mapping[str, int] = field(default_factory=dict)
+    """The number of finished calls, by their gRPC code."""
+    open: int = 0
+    """The calls that were unfinished at the end of the period."""
+    timed: int = 0
+    spent: float = 0.0
+    """The seconds that the `timed` calls took together."""
+    is_apply_time: bool = False
+    """Whether `spent` leaves out the wait for raft, because etcd measures no more."""
+
+    @property
+    def count(self) -> int:
+        return sum(self.codes.values())
+
+    @property
+    def latency(self) -> float | None:
+        """The mean in seconds; None if etcd does not measure it."""
+        return self.spent / self.timed if self.timed > 0 else None
+
+    def since(self, earlier: Calls) -> Calls:
+        added = {code: count - earlier.codes.get(code, 0) for code, count in self.codes.items()}
+        codes = {code: count for code, count in added.items() if count > 0}
+        return replace(self, codes=codes, timed=self.timed - earlier.timed, spent=self.spent - earlier.spent)
+
+
+@dataclass(frozen=True, slots=True)
+class Traffic:
+    """The increase of a member's counters in a period that ends with a scrape."""
+
+    seconds: float = 0.0
+    methods: Mapping[str, Calls] = field(default_factory=dict)
+    held: Mapping[Held, int] = field(default_factory=dict)
+    """The growth in the period. Since the member's start, that is the current number."""
+    received: float = 0.0
+    sent: float = 0.0
+    """Bytes from and to clients."""
+    events: float = 0.0
+    """Events that were sent to watchers."""
+    cpu: float = 0.0
+    """Seconds of CPU time."""
+
+    def calls(self, method: str) -> Calls:
+        return self.methods.get(method) or Calls()
+
+    def errors(self, method: str) -> dict[str, int]:
+        """Return a method's error codes with their counts, without those that healthy clients cause."""
+        return {
+            code: count
+            for code, count in self.calls(method).codes.items()
+            if code != "OK" and (method, code) not in _HARMLESS
+            # A stream ends with Canceled or Unavailable when its client leaves.
+            if method not in STREAMS or code in _LOGIN_CODES
+        }
+
+    def rate(self, amount: float) -> float:
+        return amount / self.seconds if self.seconds > 0 else 0.0
+
+    def since(self, earlier: Traffic, seconds: float) -> Traffic:
+        """Subtract the counters that the same process had `seconds` before."""
+        methods = {name: calls.since(earlier.calls(name)) for name, calls in self.methods.items()}
+        return Traffic(
+            seconds,
+            {name: calls for name, calls in methods.items() if calls.codes or calls.open},
+            {kind: count - earlier.held.get(kind, 0) for kind, count in self.held.items()},
+            self.received - earlier.received,
+            self.sent - earlier.sent,
+            self.events - earlier.events,
+            self.cpu - earlier.cpu,
+        )
