@@ -150,7 +150,33 @@ def _selected(args: argparse.Namespace, config: Config, environ: Mapping[str, st
         return local(args.dir)
     if not args.endpoints and not any(getattr(args, name) for name in _PLAIN) and config.default:
         return by_name(config.default, config)
+    is_user_only = not any(getattr(args, name) for name in _PLAIN if name != "user")
+    if config.default and is_user_only and not (args.endpoints or etcdctl_environment(environ).endpoints):
+        return _as_user(by_name(config.default, config), args.user, environ)
     return _plain(args, config, environ)
+
+
+def _as_user(profile: Profile, given: str, environ: Mapping[str, str]) -> Profile:
+    """Return a profile with the etcd user of ``--user``. Another user does not get the stored password."""
+    from etcdtui.config.remote import KubeProfile, SshProfile
+
+    user, password = split_user(given, environ.get("ETCDCTL_PASSWORD", ""))
+    if isinstance(profile, SshProfile):
+        if split_user(given)[1]:
+            raise UsageError(
+                "--user with hosts must not contain a password", "use ETCDCTL_PASSWORD or the prompt"
+            )
+        own = dataclasses.replace(profile, etcd_user=user, etcd_password_file=None, etcd_password_command=())
+        return profile if user == profile.etcd_user else own
+    if not isinstance(profile, EndpointsProfile | KubeProfile):
+        raise UsageError(
+            f"--user cannot be combined with the default profile {profile.name}", "add --endpoints"
+        )
+    if user == profile.user and password is None:
+        return profile
+    if isinstance(profile, KubeProfile):
+        profile = dataclasses.replace(profile, password_secret="")
+    return dataclasses.replace(profile, user=user, password=password, password_file=None, password_command=())
 
 
 def _named(args: argparse.Namespace, config: Config) -> Profile:

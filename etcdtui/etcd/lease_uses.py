@@ -112,7 +112,15 @@ class UseFinder:
             self._crowded.add(prefix)
             return {}
         queue = sorted(page.keys, key=lambda kv: kv.create_revision)
+        # etcd 3.7 leaves the leases out of a range without values.
+        oldest = (
+            api.get(queue[0].key, self._timeout, serializable=True)
+            if queue[1:] and not queue[0].lease
+            else None
+        )
         return {
-            kv.key: Use(Purpose.LOCK_WAITER, place, queue[0].lease) if place else Use(Purpose.LOCK_HOLDER)
+            kv.key: Use(Purpose.LOCK_WAITER, place, (oldest or queue[0]).lease)
+            if place
+            else Use(Purpose.LOCK_HOLDER)
             for place, kv in enumerate(queue)
         }

@@ -20,6 +20,7 @@ from etcdtui.model.views.column_choice import ColumnChoice
 from etcdtui.model.views.tables import status_columns
 from etcdtui.paths import replace_file, state_dir
 from etcdtui.runtime.session import Session
+from etcdtui.suggestions import is_plain_word
 from etcdtui.ui.console import AboutMember, Console
 from etcdtui.ui.flow import ActionFlow
 from etcdtui.ui.history import Past
@@ -389,6 +390,21 @@ class AppActions(Console):
         rows = {row.name: row.key for row in self.main.state.rows}
         screen = CommandScreen(self.commands(), rows, self._suggested_entries(), self._other_entries)
         self.push_screen(screen, run_it)
+
+    def action_all_logs(self) -> None:
+        """Show the logs of all nodes, merged by time."""
+        from etcdtui.ui.screens.log import LogScreen
+        from etcdtui.ui.widgets.logfeed import LogFeed, MergedFeed
+
+        source, state = self.session.logs, self.session.state()
+        nodes = {row.name: row.node.name for row in state.rows if row.node is not None}
+        if source is None or not nodes:
+            self.say("No logs: they need access to the nodes", "warning")
+            return
+        # A name is inserted into lines of JSON.
+        names = {member.hex_id: member.name for member in state.members if is_plain_word(member.name)}
+        feeds = {name: LogFeed(self.session.tasks, source, node) for name, node in nodes.items()}
+        self.push_screen(LogScreen("all members", MergedFeed(feeds, names)))
 
     def action_metrics(self) -> None:
         from etcdtui.ui.screens.charts import ChartsScreen

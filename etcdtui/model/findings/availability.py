@@ -257,7 +257,7 @@ def slow_member(row: EndpointRow, timeout: float, severity: Severity = Severity.
 def with_slow_members(
     findings: Sequence[Finding], rows: Iterable[EndpointRow], timeout: float
 ) -> tuple[Finding, ...]:
-    """Add the members that were examined with a longer timeout, each after the load or limit that slows it."""
+    """Add the members that were examined with a longer timeout, each after its cause."""
     slow = []
     for row in rows:
         own = [finding for finding in ranked(findings) if row.name in finding.members]

@@ -121,7 +121,7 @@ def _refused_handshakes(state: ClusterState, row: EndpointRow, log: Log) -> Iter
         f"{names([row])} refused {len(refusals):,} TLS handshakes of {sanitize(', '.join(hosts), 120)} "
         f"in the last {duration(max(1.0, now - first))}: {sanitize(''.join(error), 200)}",
         about=[row],
-        cause="A client lacks a certificate that etcd trusts, does not trust etcd's CA, or its TLS is too old.",
+        cause="A client lacks a certificate that etcd trusts, distrusts etcd's CA, or has too old a TLS.",
         manual="give that client etcd's CA file, and a certificate of that CA with the usage clientAuth",
     )
     yield observed(finding)

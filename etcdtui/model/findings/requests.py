@@ -303,10 +303,13 @@ def _slow_methods(member: _Member) -> Iterator[Finding]:
 
         if (calls.latency or 0) >= SLOW_LATENCY and (period := member.evidence(is_slow)):
             own = period.calls(method)
-            text = f"took {own.latency:.1f} s on average for {own.timed:,} {method} calls {member.during(period)}"
+            text = (
+                f"took {own.latency:.1f} s for each of {own.timed:,} {method} calls {member.during(period)}"
+            )
         elif calls.open >= max(MIN_QUEUE, recent.rate(calls.count) * SLOW_LATENCY):
             # A call waits for as long as the member needs for the calls before it.
-            text = f"has {calls.open:,} {method} calls waiting, and finished {calls.count:,} {member.during(recent)}"
+            text = f"has {calls.open:,} {method} calls waiting, and finished {calls.count:,}"
+            text += f" {member.during(recent)}"
         else:
             continue
         manual = run("reduce the load. To find the clients, run", Command("diagnose", flags=("--clients",)))

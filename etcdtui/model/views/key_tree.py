@@ -25,6 +25,8 @@ class Size(NamedTuple):
     bytes: int
     exact: bool = True
     """False if the size is estimated from a sample of the keys."""
+    lease: int = 0
+    """The lease of a single key. etcd 3.7 returns it only together with the value."""
 
 
 class Usage(NamedTuple):

@@ -33,7 +33,7 @@ _RLIMITS = {
 _DIRECTIVES = {
     **{resource: (f"Limit{names[0].upper()}",) for resource, names in _RLIMITS.items()},
     Resource.TASKS: ("TasksMax",),
-    Resource.MEMORY: ("MemoryMax", "MemoryLimit", "MemoryHigh"),
+    Resource.MEMORY: ("MemoryMax", "MemoryLimit"),
     Resource.CPU: ("CPUQuota",),
     Resource.DISK_IO: ("IOWriteIOPSMax", "IOWriteBandwidthMax"),
 }
@@ -94,7 +94,8 @@ def _number(text: str) -> int | None:
 
 def _placed(own: Surroundings, limit: Limit) -> Limit:
     """Name the unit's directive instead of the cgroup or the process, if a file has one."""
-    for name in _DIRECTIVES[limit.resource]:
+    is_soft = limit.where.endswith("/memory.high")  # text of the kernel
+    for name in ("MemoryHigh",) if is_soft else _DIRECTIVES[limit.resource]:
         if name in own.defined_in:
             return limit._replace(where=f"{name} in {own.defined_in[name]}")
     return limit

@@ -17,6 +17,7 @@ from etcdtui.model.cluster import ClusterState
 from etcdtui.model.monitoring.measures import RATE_WINDOW, TREND_WINDOW, Measures
 from etcdtui.model.monitoring.traffic import Traffic
 from etcdtui.model.unknown import Unknown
+from etcdtui.runtime.monitoring.history import History, history_file
 
 
 class _Sample(NamedTuple):
@@ -66,8 +67,6 @@ def _samples(state: ClusterState) -> Iterator[_Sample]:
 
 def _recorded(profile: str, now: float) -> list[_Sample]:
     """Return the samples of a minute and of 15 minutes ago, or the last ones before."""
-    from etcdtui.runtime.monitoring.history import History, history_file
-
     with suppress(OSError, ProviderError):
         if (file := history_file(profile)).exists():
             with contextlib.closing(History(file, lambda _: None)) as history:

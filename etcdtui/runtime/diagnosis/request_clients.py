@@ -28,6 +28,8 @@ from etcdtui.runtime.open_cluster import OpenCluster
 from etcdtui.tasks import run_all
 
 MAX_NAMED = 4
+_OWN_CONNECTIONS = 10
+"""The probes of a diagnosis connect from the hosts of the members."""
 _REFUSALS = ("failed to apply request", "invalid authentication was requested")
 _FIELDS = {
     "user": r'username:"([^"]*)"|user-name=(\S+)',
@@ -93,6 +95,7 @@ def _describe(state: ClusterState, row: EndpointRow, hosts: Counter[str], proces
     listed = [
         f"{count:,} from {host}" + (f" ({names[host]})" if host in names else "")
         for host, count in hosts.most_common(MAX_NAMED)
+        if host not in names or count > _OWN_CONNECTIONS
     ]
     local = ", ".join(process for process, _ in processes.most_common(MAX_NAMED))
     text = f"The open and recent connections of {row.name}: {', '.join(listed)}." if listed else ""

@@ -280,7 +280,7 @@ class KeyReader:
             leaves, at, limit = [entry.key for entry in group], 0, _SAMPLE
             while at < len(leaves):
                 page = self._fitting(leaves[at], leaves[-1] + b"\0", limit)
-                yield from ((kv.key, Size(size_of(kv))) for kv in page.keys)
+                yield from ((kv.key, Size(size_of(kv), lease=kv.lease)) for kv in page.keys)
                 at, limit = at + max(1, len(page.keys)), _next_limit(page, limit)
 
     def _size_of(self, entry: Entry) -> Size:

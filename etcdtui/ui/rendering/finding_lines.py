@@ -34,6 +34,7 @@ def finding_lines(
     fold: bool = False,
     is_final: bool = True,
     target: str = "",
+    opener: str = "Enter",
 ) -> Iterator[Line]:
     """Yield the problems by urgency, then advice, checks that could not run, and checks that passed.
 
@@ -43,6 +44,7 @@ def finding_lines(
         fold: whether to count the passed checks in one line instead of listing them.
         is_final: False while the check is running. Passed checks are left out, because they may still fail.
         target: see `Session.target`.
+        opener: the key that lists the folded checks; empty if there is none.
     """
     findings, previous = tuple(findings), ""
     passed = [finding for finding in findings if finding.severity is Severity.OK and is_final]
@@ -74,7 +76,10 @@ def finding_lines(
             )
     if count := len(passed) - len(listed):
         glyph, tone = SIGN[Severity.OK]
-        yield (Span(f"{glyph} {plural(count, 'check')} passed", tone), Span("  Enter lists them", "dim"))
+        yield (
+            Span(f"{glyph} {plural(count, 'check')} passed", tone),
+            Span(opener and f"  {opener} lists them", "dim"),
+        )
 
 
 def first_lines(
@@ -85,9 +90,8 @@ def first_lines(
     Args:
         key: the key of the health check.
     """
-    lines = [
-        (Span(" "), *fitted(line, width - 2)) for line in finding_lines(findings, remedies, target=target)
-    ]
+    folded = finding_lines(findings, remedies, fold=True, target=target, opener=key and f"{key}, then Enter")
+    lines = [(Span(" "), *fitted(line, width - 2)) for line in folded]
     if len(lines) <= height:
         return lines
     missing = plural(len(lines) - height + 1, "more line")

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 import math
 import time
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import partial
 from itertools import groupby
+from statistics import median
 from typing import TYPE_CHECKING
 
 from textual.binding import Binding
@@ -70,13 +71,14 @@ def compact_chart(values: Values) -> str:
     return "".join(" " if value is None else "─" for value in values)
 
 
-def plot(values: Values, height: int, limit: float = 0.0) -> list[str]:
+def plot(values: Values, height: int, limit: float = 0.0, *, highest: float = 0.0) -> list[str]:
     """Return a line chart that is `height` lines tall, with two values per character.
 
     Args:
         limit: value to draw as a dotted line, or 0 for none.
+        highest: the value that the scale must reach, to share it with other charts.
     """
-    highest = max((v for v in values if v is not None), default=0.0)
+    highest = max((highest, *(v for v in values if v is not None)))
     marked = bool(limit) and highest * _LIMIT_VISIBLE_RATIO >= limit
     top = max(highest * _HEADROOM, limit * 1.1 if marked else 0.0) or 1.0
     dots = height * 4
@@ -296,8 +298,56 @@ def chart_lines(
     return [*lines, (Span(f"{scale}  {scale}", "dim"),)]
 
 
+def _odd_ones(chart: Chart, values: Sequence[float | None]) -> set[int]:
+    """Return the positions of the values that are more than twice the median of the other members."""
+    odd = set()
+    for place, value in enumerate(values):
+        others = [other for n, other in enumerate(values) if n != place and other is not None]
+        if value is not None and others and value > 2 * median(others) + chart.trifle:
+            odd.add(place)
+    return odd
+
+
+def comparison_lines(
+    members: Sequence[tuple[str, Mapping[str, Values]]], width: int, height: int, seconds: float
+) -> list[Line]:
+    """Return a row for each metric and a column for each member. The charts of a row have the same scale.
+
+    Args:
+        members: the name and the charts of each member.
+        height: the lines of one chart.
+    """
+    column = _column_width(width, len(members))
+
+    def row(title: str, cells: Iterable[Span]) -> Line:
+        padded = (span for cell in cells for span in spread(fitted((cell,), column - 1), (), column))
+        return (Span(f"{title:<{_TITLE_WIDTH}}", "dim"), *padded)
+
+    lines = [row("", (Span(sanitize(name, 40), "title") for name, _ in members))]
+    for chart in CHARTS:
+        series = [charts.get(chart.key, ()) for _, charts in members]
+        is_stale = [age_of(values, seconds) > max(_STALE_AGE, seconds / 50) for values in series]
+        now = [None if stale else latest(values) for values, stale in zip(series, is_stale, strict=True)]
+        odd = _odd_ones(chart, now)
+        tones = ["warn" if n in odd else "dim" if value is None else "ok" for n, value in enumerate(now)]
+        texts = (("▲" if n in odd else "") + _text(chart, value) for n, value in enumerate(now))
+        # A narrow column has no room for the space before a unit.
+        texts = (text if len(text) < column else text.replace(" ", "") for text in texts)
+        lines.append(
+            row(chart.title, (Span(t, "warn" if n in odd else "strong") for n, t in enumerate(texts)))
+        )
+        top = max((value for values in series for value in values if value is not None), default=0.0)
+        plots = (plot(values, height, highest=top) for values in series)
+        lines += (row("", map(Span, drawings, tones)) for drawings in zip(*plots, strict=True))
+    return lines
+
+
+def _column_width(width: int, count: int) -> int:
+    return max(4, (width - _TITLE_WIDTH) // count)
+
+
 class ChartsScreen(Panel[None], AboutMember):
-    """Shows a member's charts.
+    """Shows a member's charts, or those of all members side by side.
 
     Args:
         at: end of the time range as Unix time, or None for now.
@@ -309,13 +359,14 @@ class ChartsScreen(Panel[None], AboutMember):
         Binding("minus", "period(1)", show=False),
         Binding("right,l,n", "member(1)", show=False),
         Binding("left,h,N", "member(-1)", show=False),
+        Binding("a", "all", show=False),
         Binding("m", "close", show=False),
     ]
 
     def __init__(
         self, session: Session, rows: Sequence[EndpointRow], row: EndpointRow, at: float | None
     ) -> None:
-        super().__init__("Metrics", "+ -: period · ← →: member · Esc: close")
+        super().__init__("Metrics", "+ -: period · a: all members or one · ← →: member · Esc: close")
         self.add_class("-tall")
         self._session = session
         self._periods = PERIODS | (PROMETHEUS_PERIODS if session.prometheus else {})
@@ -324,6 +375,7 @@ class ChartsScreen(Panel[None], AboutMember):
         self.row_key = row.key
         self._at = at
         self._period = 0
+        self._shows_all = False
         self._read_at = 0.0
 
     def on_mount(self) -> None:
@@ -341,15 +393,47 @@ class ChartsScreen(Panel[None], AboutMember):
     def action_member(self, by: int) -> None:
         keys = [row.key for row in self._rows]
         self._row = self._rows[(keys.index(self.row_key) + by) % len(keys)]
-        self.row_key = self._row.key
+        self.row_key, self._shows_all = self._row.key, False
         self._read()
+
+    def action_all(self) -> None:
+        self._shows_all = not self._shows_all
+        self._read()
+
+    def _read_all(self, width: int, until: float, seconds: float) -> None:
+        rows, count = self._rows, 2 * (_column_width(width, len(self._rows)) - 1)
+
+        def read(period: float, buckets: int) -> dict[str, Values]:
+            charts = ((n, self._session.charts(row, until, period, buckets)) for n, row in enumerate(rows))
+            return {f"{n} {key}": values for n, own in charts for key, values in own.items()}
+
+        def show(data: tuple[Mapping[str, Values], float]) -> None:
+            if not self._shows_all:
+                return
+            charts, covered = data
+            members = [
+                (row.name, {chart.key: charts.get(f"{n} {chart.key}", ()) for chart in CHARTS})
+                for n, row in enumerate(rows)
+            ]
+            period = _period_label(self._periods[seconds], seconds, covered, until)
+            self.heading((Span("Metrics of all members  ", "title"), Span(f"{period} · ▲ stands out", "dim")))
+            height = max(1, (self.size.height * 4 // 5 - 4) // len(CHARTS) - 1)
+            self.show(comparison_lines(members, width, height, covered))
+
+        load(self, self._session.tasks, lambda: fit_to_data(read, seconds, count), show,
+             lambda error: self.heading((Span(str(error), "bad"),)))  # fmt: skip
 
     def _read(self) -> None:
         self._read_at = time.monotonic()
         width, row, seconds = self.size.width - 4, self._row, list(self._periods)[self._period]
         until = time.time() if self._at is None else self._at
+        if self._shows_all:
+            self._read_all(width, until, seconds)
+            return
 
         def show(data: tuple[Mapping[str, Values], float]) -> None:
+            if self._shows_all:
+                return
             (charts, covered), label = data, self._periods[seconds]
             period = _period_label(label, seconds, covered, until)
             period = period if label in period else f"last {label}, with data {period}"

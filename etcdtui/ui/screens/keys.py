@@ -206,11 +206,16 @@ class KeysScreen(ListSheet[None]):
         unknown = [entry for key, entry in self._entries.items() if key not in self._sizes]
 
         def arrived(sizes: list[tuple[bytes, Size]]) -> None:
+            for key, size in sizes:
+                if size.lease and key not in self._sizes and (entry := self._entries.get(key)):
+                    self._entries[key] = entry._replace(lease=size.lease)
             self._sizes = {**dict(sizes), **self._sizes}
             self._draw()
 
         if error is None and not self._search:
-            self._size_feed = Feed(self, lambda _: reader.sizes(unknown), arrived, lambda _: None)
+            self._size_feed = Feed(
+                self, lambda _: reader.sizes(unknown), arrived, lambda _: self._read_ttls()
+            )
         if error is None:
             self._read_ttls()
         self._draw()
@@ -223,6 +228,8 @@ class KeysScreen(ListSheet[None]):
         reader = self._reader
         leases = dict.fromkeys(entry.lease for entry in self._entries.values() if entry.lease)
         if unknown := [lease for lease in leases if lease not in self._ttls][:MAX_LEASES]:
+            if self._ttl_feed is not None:
+                self._ttl_feed.stop()
             ttls = ((lease, reader.lease_ttl(lease)) for lease in unknown)
             self._ttl_feed = Feed(self, lambda _: ttls, arrived, lambda _: None)
 

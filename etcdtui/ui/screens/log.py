@@ -26,7 +26,7 @@ from etcdtui.model.text import has_words, sanitize
 from etcdtui.ui.console import AboutMember
 from etcdtui.ui.rendering.spans import Line, Span, prose
 from etcdtui.ui.screens.text import chopped
-from etcdtui.ui.widgets.logfeed import MAX_LOG_LINES, LogFeed
+from etcdtui.ui.widgets.logfeed import MAX_LOG_LINES, LogFeed, MergedFeed, NodeLine
 from etcdtui.ui.widgets.tables import strip_of
 
 EXAMPLES = "14:05, 2026-11-25 14:05 or -30m"
@@ -100,7 +100,9 @@ class LogView(ScrollView, can_focus=True, inherit_bindings=False):
         if not lines:
             return
         self._all += lines
-        self._shown += [line for line in lines if has_words(line, self._words)]
+        self._shown += filter(self._matches, lines)
+        if isinstance(lines[0], NodeLine):
+            self._sort()
         rows, dropped = self._ends, _trim(self._shown)
         _trim(self._all)
         if self._marked is not None:
@@ -112,6 +114,16 @@ class LogView(ScrollView, can_focus=True, inherit_bindings=False):
             gone = rows[min(dropped, len(rows)) - 1] if rows else dropped
             self.scroll_to(y=max(0, self.scroll_y - gone), animate=False, force=True)
         self.refresh()
+
+    def _matches(self, line: str) -> bool:
+        return has_words(_node_of(line) + line, self._words)
+
+    def _sort(self) -> None:
+        """Order the lines of several nodes by time. They arrive with different delays."""
+        marked = None if self._marked is None else self._shown[self._marked]
+        for lines in (self._all, self._shown):
+            lines.sort(key=lambda line: line.at if isinstance(line, NodeLine) else 0.0)
+        self._marked = next((n for n, line in enumerate(self._shown) if line is marked), None)
 
     def clear(self, *, following: bool) -> None:
         self._all, self._shown, self._marked = [], [], None
@@ -128,7 +140,7 @@ class LogView(ScrollView, can_focus=True, inherit_bindings=False):
     def filter(self, words: str) -> None:
         """Show only lines that contain all of these words."""
         self._words = words
-        self._shown = [line for line in self._all if has_words(line, self._words)]
+        self._shown = list(filter(self._matches, self._all))
         self._marked = None
         self._resize()
         if self.following:
@@ -181,7 +193,9 @@ class LogView(ScrollView, can_focus=True, inherit_bindings=False):
         rows = len(self._shown)
         if self.wraps:
             # Always reserve space for the scroll bar, which appears only when there are enough lines.
-            self._room = max(20, self.outer_size.width - 3 - _PREFIX_WIDTH)
+            self._room = max(
+                20, self.outer_size.width - 3 - _PREFIX_WIDTH - len(_node_of((self._all or [""])[0]))
+            )
             self._ends = list(accumulate(len(_wrap_line(line, self._room)) for line in self._shown))
             rows = self._ends[-1] if self._ends else 0
         else:
@@ -220,12 +234,22 @@ class LogView(ScrollView, can_focus=True, inherit_bindings=False):
     def _line(self, index: int, piece: int) -> Line:
         entry = read_line(self._shown[index])
         style = "badge" if index == self._marked else _STYLES.get(entry.level, "")
+        node = _node_of(self._shown[index])
         if piece:
-            return (Span(" " * _PREFIX_WIDTH), Span(_wrap_line(self._shown[index], self._room)[piece], style))
+            return (
+                Span(" " * (_PREFIX_WIDTH + len(node))),
+                Span(_wrap_line(self._shown[index], self._room)[piece], style),
+            )
         clock = f"{sanitize(entry.time, 12):<12} " if entry.time else ""
         text = sanitize(entry.text[self._shift : self._shift + 4 * self.size.width])
         text = _wrap_line(self._shown[index], self._room)[0] if self.wraps else text
-        return (Span(clock, "dim"), Span(f"{_MARKS.get(entry.level, ' ')} ", style), Span(text, style))
+        mark = Span(f"{_MARKS.get(entry.level, ' ')} ", style)
+        return (*[Span(node, "strong")] * bool(node), Span(clock, "dim"), mark, Span(text, style))
+
+
+def _node_of(line: str) -> str:
+    """Return the column with the node's name, which only a merged log has."""
+    return f"{line.node} " if isinstance(line, NodeLine) else ""
 
 
 @lru_cache(maxsize=2 * MAX_LOG_LINES)
@@ -275,6 +299,7 @@ class LogScreen(ModalScreen[None], AboutMember):
         Binding("slash", "ask('search')", "search", show=False),
         Binding("t", "ask('time')", "from a time", show=False),
         Binding("p", "other_run", "previous run", show=False),
+        Binding("a", "all", "all members", show=False),
         Binding("n", "find(True)", show=False),
         Binding("N", "find(False)", show=False),
         Binding("space", "follow", show=False),
@@ -292,7 +317,7 @@ class LogScreen(ModalScreen[None], AboutMember):
         Binding("q", "close", show=False),
     ]
 
-    def __init__(self, node: str, feed: LogFeed, row: str = "") -> None:
+    def __init__(self, node: str, feed: LogFeed | MergedFeed, row: str = "") -> None:
         super().__init__()
         self.row_key = row
         self._node = sanitize(node, 40)
@@ -314,9 +339,10 @@ class LogScreen(ModalScreen[None], AboutMember):
 
     @property
     def _keys(self) -> str:
+        keys = HINT if isinstance(self._feed, MergedFeed) else f"a: all · {HINT}"
         if not self._feed.has_previous:
-            return HINT
-        return f"p: {'current' if self._feed.previous else 'previous'} run · {HINT}"
+            return keys
+        return f"p: {'current' if self._feed.previous else 'previous'} run · {keys}"
 
     def on_mount(self) -> None:
         self.query_one(LogView).focus()
@@ -390,6 +416,13 @@ class LogScreen(ModalScreen[None], AboutMember):
             self.query_one(LogView).clear(following=True)
             self._hint(self._keys)
             self._title()
+
+    async def action_all(self) -> None:
+        """Replace this log with the merged logs of all members."""
+        if not isinstance(self._feed, MergedFeed):
+            app = self.app
+            self.dismiss(None)
+            await app.run_action("all_logs")
 
     def _close_field(self) -> None:
         self.set_focus(self.query_one(LogView))

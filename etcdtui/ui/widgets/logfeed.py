@@ -2,12 +2,16 @@
 
 from __future__ import annotations
 
+import re
 import threading
 from collections import Counter, deque
+from collections.abc import Mapping
 from typing import TYPE_CHECKING, Protocol, runtime_checkable
 
 from etcdtui.errors import EtcdtuiError
+from etcdtui.etcd.starts import parse_time
 from etcdtui.model.monitoring.log_line import stamp_of
+from etcdtui.model.text import sanitize
 from etcdtui.providers.parts.reading import Logs
 from etcdtui.tasks import Tasks
 
@@ -21,6 +25,8 @@ TAIL_LINES = 500
 GAP = "-- lines missing: the log grew faster than it was read --"
 MAX_HISTORY_LINES = MAX_LOG_LINES // 2
 """The number of lines loaded from a given time. Half the buffer, so new lines do not evict them at once."""
+_MEMBER_ID = re.compile(r"\b[\da-f]{10,16}\b")
+_MAX_NAME_WIDTH = 16
 
 
 @runtime_checkable
@@ -120,3 +126,54 @@ class LogFeed:
                 self._lines.extend([*gap, line])
             if self._is_closed():
                 return
+
+
+class NodeLine(str):
+    """A line of a merged log."""
+
+    __slots__ = ("at", "node")
+    node: str
+    """Padded to the width of the longest name."""
+    at: float
+    """Unix time. A line without a timestamp has that of the line before it."""
+
+
+class MergedFeed:
+    """Reads the logs of several nodes. It has the interface of `LogFeed`, and yields `NodeLine`s.
+
+    Args:
+        names: the names that replace hexadecimal member IDs, by ID.
+    """
+
+    has_previous = previous = False
+
+    def __init__(self, feeds: Mapping[str, LogFeed], names: Mapping[str, str], moment: str = "") -> None:
+        self._feeds, self._names, self.moment = feeds, names, moment
+        self._times = dict.fromkeys(feeds, 0.0)
+
+    @property
+    def error(self) -> str:
+        return "; ".join(f"{node}: {feed.error}" for node, feed in self._feeds.items() if feed.error)
+
+    def restart(self, moment: str) -> MergedFeed:
+        return MergedFeed(
+            {node: feed.restart(moment) for node, feed in self._feeds.items()}, self._names, moment
+        )
+
+    def other_run(self) -> MergedFeed:
+        return self
+
+    def take(self) -> list[str]:
+        width, lines = min(_MAX_NAME_WIDTH, max(map(len, self._feeds))), list[str]()
+        for node, feed in self._feeds.items():
+            for raw in feed.take():
+                line = NodeLine(_MEMBER_ID.sub(lambda match: self._names.get(match[0], match[0]), raw))
+                self._times[node] = parse_time(raw) or self._times[node]
+                # Names of hosts and pods usually differ at their end.
+                line.node, line.at = sanitize(node)[-width:].ljust(width), self._times[node]
+                lines.append(line)
+        return lines
+
+    def close(self) -> None:
+        for feed in self._feeds.values():
+            feed.close()

@@ -39,6 +39,7 @@ def test_metrics_of_a_real_member_are_measured(minor: str, tmp_path: Path) -> No
     assert its.slow_fsyncs[1] >= 50
     assert its.commit is not None
     assert its.calls > 0
+    assert its.traffic[0].methods and not any(map(its.traffic[0].errors, its.traffic[0].methods))
     assert (its.failed_calls, its.lost_messages) == (0, {})
     assert its.quota == 2 << 30
     assert 0 < (its.in_use or 0) <= (its.size or 0)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 import shlex
+from dataclasses import replace
 from functools import partial
 
 from etcdtui.model.cluster import EndpointRow
@@ -81,14 +82,30 @@ def unusable_disk(incident: Incident, row: EndpointRow) -> Cause | None:
                 reason="etcd cannot create files, even if the disk has free space.",
                 steps=(step,),
             )
+        if "emergency_ro" in disk.options or "shutdown" in disk.options:
+            # Since Linux 6.12, ext4 keeps the option rw after an error, and cannot be remounted.
+            if not incident.serves(row):
+                return _stopped_by_kernel(incident, row, disk.point, quoted, _PROOF)
+        elif (
+            "ro" not in disk.options
+            and "errors=remount-ro" in disk.options
+            and "read-only file system" in error
+        ):
+            # Linux 6.12 to 6.14 have no option for that state, so only the kernel's log can show it.
+            logged = [text for _, text in own.kernel if re.search("(?i)remounting.* read-only", text)]
+            if logged or not any(map(own.defined_in.get, _SANDBOX)):
+                return _stopped_by_kernel(incident, row, disk.point, quoted, "")
         is_sandboxed = "ro" not in disk.options and "read-only file system" in error
         if is_sandboxed and (name := next(filter(own.defined_in.get, _SANDBOX), "")):
             text = f"{row.name}: {name} in {own.defined_in[name]} makes {path} read-only for etcd{quoted}"
             step = on_node(
                 row.name, f"add `ReadWritePaths={path}` to the unit, and run `systemctl daemon-reload`"
             )
-            proof = "the file system is writable outside of the unit"
-            return cause(Code.DISK_FAILING, "sandbox", message=text, steps=(step,), proof=proof)
+            sandbox = cause(Code.DISK_FAILING, "sandbox", message=text, steps=(step,))
+            if any(_DISK_ERROR.search(text) for _, text in own.kernel) or "errors=remount-ro" in disk.options:
+                reason = "If the kernel has logged an error of this file system, that is the cause instead."
+                return replace(sandbox, reason=reason, verify=on_node(row.name, "run `dmesg -T`"))
+            return replace(sandbox, proof="the file system is mounted writable outside of the unit")
         # The data directory of a process that serves may be a path in a container, or hidden by a mount.
         if "ro" in disk.options and not incident.serves(row):
             logged = [text for _, text in own.kernel if _DISK_ERROR.search(text)][-1:]
@@ -110,6 +127,22 @@ def unusable_disk(incident: Incident, row: EndpointRow) -> Cause | None:
                 steps=(on_node(row.name, f"free space on {disk.point}, but delete none of etcd's files"),),
             )
     return None
+
+
+def _stopped_by_kernel(incident: Incident, row: EndpointRow, point: str, quoted: str, proof: str) -> Cause:
+    step = f"unmount {point}, repair it with fsck, and mount it again"
+    return Cause(
+        Code.DISK_FAILING,
+        "file system error",
+        (row,),
+        f"{row.name}: the kernel has stopped all writes to the file system {point} after an error{quoted}",
+        "The mount keeps the option rw, and a remount does not help. Its data may be intact.",
+        (on_node(row.name, f"stop etcd, {step}" if is_running(row) else step),),
+        needs_restart=True,
+        explains=tuple(own for own in incident.problems("disk space") if row.name in own.members),
+        proof=proof,
+        verify="" if proof else on_node(row.name, "run `dmesg -T`"),
+    )
 
 
 def denied_by_policy(incident: Incident, row: EndpointRow) -> Cause | None:

@@ -1,0 +1,136 @@
+"""The list of gRPC methods with their rate, errors and latency. It follows the cluster's state."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Mapping, Sequence
+from typing import NamedTuple
+
+from etcdtui.model.cluster import ClusterState
+from etcdtui.model.findings.requests import meaning_of
+from etcdtui.model.monitoring.traffic import Held, Traffic
+from etcdtui.model.text import duration, sanitize
+from etcdtui.model.views.charts import seconds
+from etcdtui.ui.rendering.spans import Line, Span
+from etcdtui.ui.screens.lists.base import ListColumn, ListScreen
+
+
+class Method(NamedTuple):
+    """One method on all members."""
+
+    name: str
+    periods: Mapping[str, Sequence[Traffic]]
+    """`Measures.traffic`, by the name of the member."""
+
+    def errors(self, period: int = 0) -> Counter[str]:
+        return sum((Counter(own[period].errors(self.name)) for own in self.periods.values()), Counter())
+
+    def calls(self, period: int = 0) -> int:
+        return sum(own[period].calls(self.name).count for own in self.periods.values())
+
+    @property
+    def rates(self) -> dict[str, float]:
+        return {name: own[0].rate(own[0].calls(self.name).count) for name, own in self.periods.items()}
+
+    @property
+    def rate(self) -> float:
+        return sum(self.rates.values())
+
+    @property
+    def failed_share(self) -> float:
+        return self.errors().total() / max(1, self.calls())
+
+    @property
+    def open(self) -> int:
+        return sum(own[0].calls(self.name).open for own in self.periods.values())
+
+    @property
+    def latency(self) -> tuple[float, bool]:
+        """The mean latency of the slowest member, or 0, and `Calls.is_apply_time`."""
+        calls = (own[0].calls(self.name) for own in self.periods.values())
+        return max(((own.latency or 0.0, own.is_apply_time) for own in calls), default=(0.0, False))
+
+
+def _rate(value: float) -> str:
+    return f"{value:,.0f}/s" if value >= 10 or not value else f"{value:.2g}/s"
+
+
+def _latency(method: Method) -> str:
+    mean, is_apply_time = method.latency
+    return f"{'≥ ' * is_apply_time}{seconds(mean)}" if mean else "-"
+
+
+def _codes(errors: Counter[str]) -> str:
+    return ", ".join(f"{count:,} {code}" for code, count in errors.most_common())
+
+
+def _tone(method: Method) -> str:
+    return "bad" if method.errors() else "" if method.calls() or method.open else "dim"
+
+
+_COLUMNS: tuple[ListColumn[Method], ...] = (
+    ListColumn("method", "method", 12, lambda m: m.name, tone=_tone),
+    ListColumn("rate", "rate", 7, lambda m: _rate(m.rate), order=lambda m: m.rate, right=True),
+    ListColumn("failed", "failed", 6, lambda m: f"{m.failed_share:.0%}" if m.errors() else "-",
+               order=lambda m: m.failed_share, tone=_tone, right=True),
+    ListColumn("latency", "latency", 8, _latency, order=lambda m: m.latency, right=True),
+    ListColumn("open", "open", 4, lambda m: f"{m.open:,}", order=lambda m: m.open, right=True),
+    ListColumn("total", "since start", 11, lambda m: f"{m.calls(-1):,}",
+               order=lambda m: m.calls(-1), right=True, rank=1),
+    ListColumn("errors", "errors", 12, lambda m: _codes(m.errors()), tone=_tone),
+)  # fmt: skip
+
+
+class RequestsScreen(ListScreen[Method, None]):
+    """Lists the methods that clients have called, first those that fail, then the most frequent."""
+
+    TITLE_TEXT = "Requests"
+    EMPTY_TEXT = "No requests were measured yet: the rates need two polls of the members' metrics"
+
+    def columns(self) -> Sequence[ListColumn[Method]]:
+        return _COLUMNS
+
+    def action_reload(self) -> None:
+        self._show(self.session.state())
+
+    def update_state(self, state: ClusterState) -> None:
+        if self.query("#sheet-hint"):
+            self._show(state)
+
+    def _show(self, state: ClusterState) -> None:
+        periods = {
+            row.name: own.traffic
+            for row in state.rows
+            if (row.reading.answered or row.reading.is_slow) and row.endpoint not in state.metrics_errors
+            if (own := state.measures.get(row.endpoint)) and len(own.traffic) > 1
+        }
+        notes: list[Line] = []
+        if periods:
+            length = duration(max(1.0, *(own[0].seconds for own in periods.values())))
+            held = {kind: [own[-1].held.get(kind, 0) for own in periods.values()] for kind in Held}
+            # Every member has all leases.
+            counts = (
+                f"{max(0, *own) if kind is Held.LEASES else sum(own):,} {kind}" for kind, own in held.items()
+            )
+            notes.append((Span(f"Last {length}. Clients hold {', '.join(counts)}", "dim"),))
+        if missing := [row.name for row in state.rows if row.name not in periods]:
+            notes.append(
+                (Span(f"Not included, without metrics: {sanitize(', '.join(missing), 200)}", "warn"),)
+            )
+        methods = [
+            Method(name, periods) for name in {name for own in periods.values() for name in own[-1].methods}
+        ]
+        self.notes = notes
+        self.show_items(sorted(methods, key=lambda method: (not method.errors(), -method.rate, method.name)))
+
+    def key_of(self, item: Method) -> str:
+        return item.name
+
+    def details(self, item: Method) -> Sequence[tuple[str, str]]:
+        latency = "The mean of the slowest member. With ≥, only the time to apply it."
+        return [
+            *((code, meaning_of(code)) for code, _ in item.errors().most_common(2)),
+            ("by member", ", ".join(f"{name} {_rate(rate)}" for name, rate in item.rates.items())),
+            ("errors since start", _codes(item.errors(-1)) or "none"),
+            ("latency", latency if item.latency[0] else "Measured only with --metrics=extensive, if at all."),
+        ]

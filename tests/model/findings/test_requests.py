@@ -1,0 +1,61 @@
+"""Findings from constructed counters. They do not prove what etcd counts."""
+
+from dataclasses import replace
+
+import pytest
+
+from etcdtui.model.findings.codes import Code
+from etcdtui.model.findings.metrics import performance
+from etcdtui.model.monitoring.measures import Measures
+from etcdtui.model.monitoring.traffic import Calls, Held, Traffic
+from tests.model.findings.states import snapshot
+
+
+def period(seconds, method="Put", waiting=0, **codes):
+    return Traffic(seconds, {method: Calls(codes, waiting)})
+
+
+def problems(*traffic, members=1):
+    measures = {f"http://h{n + 1}:2379": Measures(0, traffic=traffic) for n in range(members)}
+    return [finding for finding in performance(snapshot(measures=measures)) if finding.is_problem]
+
+
+def test_refusals_of_all_members_are_one_finding_with_its_period():
+    (finding,) = problems(period(2, NotFound=4), period(60, NotFound=46, OK=4), members=3)
+    assert (
+        finding.message
+        == "n1 refused 46 of 50 Put calls since its start 1m00s ago (NotFound); likewise n2, n3"
+    )
+
+
+@pytest.mark.parametrize(
+    ("recent", "certainties"), [(period(2), ["likely"]), (period(2, OK=20), []), (period(900), [])]
+)
+def test_refusals_are_over_once_more_were_to_be_expected(recent, certainties):
+    assert [own.certainty for own in problems(recent, period(9000, NotFound=46, OK=4))] == certainties
+
+
+@pytest.mark.parametrize(
+    ("method", "code"),
+    [("Watch", "Unavailable"), ("Authenticate", "FailedPrecondition"), ("Status", "PermissionDenied")],
+)
+def test_normal_errors_are_quiet(method, code):
+    assert not problems(period(2, method, **{code: 50}), period(60, method, **{code: 900}))
+
+
+def test_failures_of_a_past_outage_are_quiet():
+    assert not problems(period(2, Unavailable=1), period(60, Unavailable=500, OK=10))
+
+
+@pytest.mark.parametrize(("waiting", "codes"), [(12, [Code.FREQUENT_LOGINS]), (0, [])])
+def test_logins_are_reported_while_they_go_on(waiting, codes):
+    traffic = period(2, "Authenticate", waiting, OK=1), period(20, "Authenticate", waiting, OK=100)
+    assert [own.code for own in problems(*traffic)] == codes
+
+
+@pytest.mark.parametrize(("growth", "codes"), [(40, [Code.HELD_GROWING]), (0, [])])
+def test_watchers_are_a_leak_only_while_they_grow(growth, codes):
+    total = Traffic(600, held={Held.WATCHERS: 3000})
+    assert [
+        own.code for own in problems(replace(total, seconds=2, held={Held.WATCHERS: growth}), total)
+    ] == codes
