@@ -270,6 +270,7 @@ def _trim(lines: list[str]) -> int:
 REDRAW_INTERVAL = 0.2
 """Interval in seconds between screen updates, regardless of how fast the log grows."""
 HINT = "w: wrap · f: filter · / n N: search · t: time · Space: follow · Esc: close"
+_HINT_OF_ONE = "a: all · w: wrap · f: filter · /: find · t: time · Space: follow · Esc: close"
 _PLACEHOLDERS = {
     "filter": "show lines that contain these words",
     "search": "search backwards",
@@ -339,7 +340,7 @@ class LogScreen(ModalScreen[None], AboutMember):
 
     @property
     def _keys(self) -> str:
-        keys = HINT if isinstance(self._feed, MergedFeed) else f"a: all · {HINT}"
+        keys = HINT if isinstance(self._feed, MergedFeed) else _HINT_OF_ONE
         if not self._feed.has_previous:
             return keys
         return f"p: {'current' if self._feed.previous else 'previous'} run · {keys}"

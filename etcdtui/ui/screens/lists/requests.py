@@ -112,7 +112,7 @@ class RequestsScreen(ListScreen[Method, None]):
             counts = (
                 f"{max(0, *own) if kind is Held.LEASES else sum(own):,} {kind}" for kind, own in held.items()
             )
-            notes.append((Span(f"Last {length}. Clients hold {', '.join(counts)}", "dim"),))
+            notes.append((Span(f"Last {length}. Open: {', '.join(counts)} and files", "dim"),))
         if missing := [row.name for row in state.rows if row.name not in periods]:
             notes.append(
                 (Span(f"Not included, without metrics: {sanitize(', '.join(missing), 200)}", "warn"),)
