@@ -23,6 +23,8 @@ class MetricsReader:
         self._scrapes: dict[str, tuple[Scrape, ...]] = {}
         self._measures: dict[str, Measures] = {}
         self._due: dict[str, float] = {}
+        self._slow = set[str]()
+        """The endpoints whose scrape has timed out before."""
         self.errors: dict[str, str] = {}
         """The error of the last scrape, by endpoint."""
 
@@ -39,12 +41,15 @@ class MetricsReader:
         if now < self._due.get(url, 0):
             return
         try:
-            published = reader.metrics(timeout)
+            published = reader.metrics(timeout * (2 if url in self._slow or is_silent else 1))
             answered = time.time()
             scrape = parse(published.metrics, now)
         except (EtcdtuiError, ValueError) as error:
+            # A busy member needs longer, and its metrics matter most. It gets a second, longer attempt.
+            is_retried = time.monotonic() - now >= timeout and url not in self._slow
+            self._slow |= {url} if is_retried and not is_silent else set()
             if not is_silent:
-                self._due[url], self.errors[url] = now + RETRY_INTERVAL, str(error)
+                self._due[url], self.errors[url] = now + RETRY_INTERVAL * (not is_retried), str(error)
             return
         if scrape.families:
             self.errors.pop(url, None)

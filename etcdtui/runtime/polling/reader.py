@@ -110,7 +110,7 @@ class ClusterReader:
         from etcdtui.runtime.monitoring.metrics import MetricsReader
 
         scraper = self._scrapers.setdefault(url, MetricsReader())
-        scraper.read(url, self.api(url), 2 * timeout if is_silent else timeout, is_silent=is_silent)
+        scraper.read(url, self.api(url), timeout, is_silent=is_silent)
         return Metrics(scraper.measures().get(url), scraper.errors.get(url, ""))
 
     def _ask(self, known: Observed, call: Callable[[str, EtcdReader], _T]) -> _T:
