@@ -97,7 +97,9 @@ class DiagnosisService:
             report = self._examine(on_result, None, compare_data=compare_data)
         finally:
             self._poller.configure(timeout=timeout)
-        return replace(report, findings=with_slow_members(report.findings, slow, timeout))
+        late = {row.endpoint for row in slow} & {own.endpoint for own in report.endpoints if own.health}
+        rows = [row for row in self._session.state().rows if row.endpoint in late]
+        return replace(report, findings=with_slow_members(report.findings, rows, timeout))
 
     def _examine(
         self, on_result: Callable[[EndpointHealth], object], early: EarlyResults | None, *, compare_data: bool

@@ -9,7 +9,8 @@ from dataclasses import replace
 from functools import partial
 from typing import NamedTuple
 
-from etcdtui.model.cluster import ClusterState, EndpointRow
+from etcdtui.model.cluster import ClusterState, EndpointRow, State
+from etcdtui.model.findings.metrics import MAX_AGE
 from etcdtui.model.findings.settings import uncompacted_history
 from etcdtui.model.observed.evidence import Evidence
 from etcdtui.model.observed.facts import ClusterFacts
@@ -75,7 +76,14 @@ def slow_members(session: OpenCluster) -> list[EndpointRow]:
         scraped = (state.measures.get(row.endpoint) for row in state.rows if row.reading.timed_out)
         is_known = all(own is None or own.seconds for own in scraped)
         if is_known or time.monotonic() > deadline or session.tasks.closed.wait(0.1):
-            return [row for row in state.rows if row.reading.is_slow]
+            return [row for row in state.rows if row.reading.is_slow or _waits_for_token(state, row)]
+
+
+def _waits_for_token(state: ClusterState, row: EndpointRow) -> bool:
+    """Return whether only the login has timed out. It needs much more CPU time than the metrics."""
+    measures = state.measures.get(row.endpoint)
+    is_scraped = measures is not None and state.taken_at - measures.at < MAX_AGE
+    return is_scraped and row.reading.timed_out and row.state is State.UNKNOWN
 
 
 def _sleep_until(session: OpenCluster, when: float) -> None:
