@@ -78,7 +78,7 @@ async def test_demo_shows_the_tour_hints() -> None:
     session = ScriptedSession(snapshot(members))
     async with console(session, (200, 50), demo=True) as (app, pilot):
         await feed(pilot, session, snapshot(members))
-        assert "known issues" not in await shows(app, pilot, "✔ ok        version skew")
+        assert "known issues" not in await shows(app, pilot, "checks passed")
         await shows(app, pilot, "3 of 3 voters healthy · K kills the leader, s starts it again")
         assert app.main.selected is not None and app.main.selected.name == "n2"
         await pilot.press("j")
