@@ -259,3 +259,10 @@ def test_address_of_an_earlier_pod_is_told_from_that_of_a_service(listed, is_of_
     statuses = {name: {"container": RUNS | {"ready": False}} for name in NAMES}
     results = diagnosed(statuses, node={"probes": probes})
     assert any(own.code is Code.PEER_URL_MISMATCH for own in results) == is_of_pod
+
+
+def test_setting_that_etcd_rejects_after_a_failed_lookup_is_not_the_cause():
+    error = "but missing from --initial-advertise-peer-urls (lookup etcd-0.etcd on 10.0.0.1:53: no such host)"
+    statuses = dict.fromkeys(NAMES, waiting("CrashLoopBackOff", code=1))
+    first, _ = only_cause(diagnosed(statuses, node={"exit_error": error}, workload={"services": []}))
+    assert first.code is Code.POD_NAMES_UNRESOLVED

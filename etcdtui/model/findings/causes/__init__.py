@@ -108,7 +108,7 @@ def explain(incident: Incident, links: Sequence[Link]) -> tuple[Finding, ...]:
     run(_SURROUNDINGS)
     run([advice.known_error])
     run(_PROVEN)
-    run([advice.rejected_setting, starting.deadlock, services.unresolved_peers])
+    run([starting.deadlock, services.unresolved_peers, advice.rejected_setting])
     run([lambda _, row: network.blocked_join(incident, row, links)])
     proxy = partial(variables.proxy, links=links)
     run([_if_confirmed(proxy), _if_confirmed(limits.throttled)], running)

@@ -87,7 +87,7 @@ def rejected_setting(incident: Incident, row: EndpointRow, pod: Pod) -> Cause | 
     """Report a setting that etcd rejects. All pods have it, so no other member shows the right value."""
     error = incident.exit_error(row)
     failure = startup.recognize(error)
-    if failure is None or failure.code is not Code.SETTING_BLOCKS_START:
+    if failure is None or failure.code is not Code.SETTING_BLOCKS_START or incident.lacked_peers(row):
         return None
     settings = incident.settings(row)
     edit = "correct the flag or variable that the error names"
