@@ -47,7 +47,9 @@ def test_stale_add_member_plan_does_not_touch_a_newer_member(tmp_path: Path) -> 
     with lab(tmp_path, 1) as session:
         cut_off(session, prepare(session, "add-member"), 4)
         (left,) = session.interrupted()
-        session.provider.host_access = SimpleNamespace(missing_tools=lambda _node, _work: ("tar",))
+        session.provider.host_access = SimpleNamespace(
+            missing_tools=lambda _node, _work: ("tar",), require_channels=lambda _node: None
+        )
         for proceed in (session.resume, session.undo):
             with pytest.raises(GuardRefused, match="n2 lacks tar"):
                 proceed(left)

@@ -20,6 +20,9 @@ class WithoutDd:
     def __init__(self):
         self.asked, self.host_access, self.bootstrap = set(), self, None
 
+    def require_channels(self, node):
+        pass
+
     def missing_tools(self, node, work):
         self.asked.add(node)
         if node == "silent":
