@@ -147,6 +147,8 @@ profiles:
     unit: etcd.service
     # manifest: /etc/kubernetes/manifests/etcd.yaml
     # pid_file: /var/run/etcd.pid
+    # A container or Compose project, if a host has several clusters in containers.
+    # container: milvus-etcd
     # Command line and log file of a plain process.
     # command: [/opt/etcd/etcd, --config-file, /etc/etcd.yaml]
     # log_file: /var/log/etcd.log

@@ -39,7 +39,7 @@ if TYPE_CHECKING:
     from etcdtui.config.remote import KubeProfile, SshProfile
 
 TARGET_ARGUMENTS = (
-    "local", "dir", "this_host", "ssh", "jump", "ssh_transport", "endpoints",
+    "local", "dir", "this_host", "ssh", "jump", "ssh_transport", "container", "endpoints",
     "context", "namespace", "statefulset", "static_pods", "password_secret",
     "tls_secret", "helper_image", "cacert", "cert", "key", "server_name", "user", "insecure_skip_tls_verify",
 )  # fmt: skip
@@ -47,7 +47,7 @@ TARGET_ARGUMENTS = (
 PLUGIN = "kubectl-etcdtui"
 """The name of the executable when it is installed as a kubectl plugin."""
 _PLAIN = ("cacert", "cert", "key", "server_name", "user", "insecure_skip_tls_verify")
-_DESCRIBING = ("dir", "jump", "namespace", "statefulset", "static_pods", "tls_secret", *_PLAIN)
+_DESCRIBING = ("dir", "jump", "container", "namespace", "statefulset", "static_pods", "tls_secret", *_PLAIN)
 """Arguments that only add details to a cluster that is selected by other arguments."""
 
 
@@ -139,6 +139,7 @@ def _selected(args: argparse.Namespace, config: Config, environ: Mapping[str, st
         return _named(args, config)
     _only_with(args, ("dir",), "--local", args.local)
     _only_with(args, ("jump",), "--ssh", args.ssh)
+    _only_with(args, ("container",), "--this-host or --ssh", args.this_host or args.ssh)
     _only_with(args, ("namespace", "statefulset", "static_pods", "tls_secret"), "--context", args.context)
     managed = args.local or args.this_host or args.ssh or args.context
     _only_with(args, ("insecure_skip_tls_verify",), "--endpoints", not managed)
@@ -219,7 +220,7 @@ def _ssh(args: argparse.Namespace) -> SshProfile:
         jump=args.jump or (),
         tls=_given_tls(args),
         etcd_user=user,
-    )
+    ).with_container(*args.container or ())
 
 
 def _kube(args: argparse.Namespace) -> KubeProfile:

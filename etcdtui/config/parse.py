@@ -369,7 +369,7 @@ def _ssh_host(tree: Tree, *, single: bool = False) -> SshHost:
         tree.only(SSH_HOST_KEYS)
     empty = tree.has("jump") and isinstance(tree.items["jump"][1], yaml.SequenceNode)
     jump = () if empty and not tree.items["jump"][1].value else tree.names("jump", JUMP_EXPECTED)
-    tree.one_of("unit", "manifest", "pid_file")
+    tree.one_of("unit", "manifest", "pid_file", "container")
     return SshHost(
         address=tree.text("address", "a host name or address") if single else "",
         like=tree.text("like", "a host, as in hosts") if single else "",
@@ -382,6 +382,7 @@ def _ssh_host(tree: Tree, *, single: bool = False) -> SshHost:
         unit=tree.text("unit", "the name of a systemd unit"),
         manifest=tree.text("manifest", "a path on the host"),
         pid_file=tree.text("pid_file", "a path on the host"),
+        container=tree.names("container", "the name of a container or a Compose project, or a list of them"),
         command=tree.command("command", "a list of a command and its arguments", local=False),
         log_file=tree.text("log_file", "a path on the host"),
         host_tls=_host_tls(host_tls) if (host_tls := tree.child("host_tls")) else None,

@@ -5,7 +5,7 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import TYPE_CHECKING, ClassVar
 
@@ -44,6 +44,8 @@ class SshHost:
     """The manifest of the static pod that runs etcd."""
     pid_file: str = ""
     """The PID file of a manually started etcd."""
+    container: tuple[str, ...] = ()
+    """The names of containers or Compose projects. Each selects its whole cluster on the host."""
     command: tuple[str, ...] = ()
     """The command line of a manually started etcd."""
     log_file: str = ""
@@ -88,6 +90,7 @@ class SshProfile(Profile):
     """The systemd unit that runs etcd; empty to detect it."""
     manifest: str = ""
     pid_file: str = ""
+    container: tuple[str, ...] = ()
     command: tuple[str, ...] = ()
     log_file: str = ""
     tls: TlsPaths | None = None
@@ -96,6 +99,10 @@ class SshProfile(Profile):
     etcd_password_file: Path | None = None
     etcd_password_command: tuple[str, ...] = ()
     bootstrap: HostsBootstrap | None = None
+
+    def with_container(self, *names: str) -> SshProfile:
+        """Return the profile of one cluster. Its own name keeps its snapshots and history apart."""
+        return replace(self, name=f"{self.name}/{','.join(names)}", container=names) if names else self
 
 
 def this_host_name() -> str:

@@ -322,11 +322,18 @@ class Node:
     """Whether etcd's pod is running although RKE2's service is stopped."""
     describe_command: str = ""
     """The kubectl command that shows the state and the events of its pod; empty if it is no pod."""
+    container: str = ""
+    """The name of the container of Docker or Podman that runs etcd. Its settings cannot be changed."""
 
     @property
     def host(self) -> str:
         """The name that does not depend on whether etcd is running."""
         return self.discovered_at or self.alias or self.name
+
+    @property
+    def may_restart(self) -> bool:
+        """Whether a failed etcd needs a stop. Podman shows a container in a restart loop as exited."""
+        return self.is_restarting or (bool(self.container) and self.run_state is RunState.FAILED)
 
     def is_named(self, name: str) -> bool:
         return name in (self.name, self.host)

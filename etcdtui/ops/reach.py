@@ -13,6 +13,7 @@ from etcdtui.model.notes import warning
 from etcdtui.model.text import name_list, sanitize
 from etcdtui.ops.arguments.cluster import OnlyControlPlane
 from etcdtui.ops.arguments.recovery import CheckSnapshot
+from etcdtui.ops.containers import require_same_members
 from etcdtui.ops.distributions.review import with_distribution
 from etcdtui.ops.engine.action import Action, Request
 from etcdtui.ops.engine.guards import Answer, guard
@@ -29,11 +30,13 @@ _NEED_ALL_HOSTS = (
 def plan_within_reach(action: Action, request: Request) -> Plan:
     """Plan an action. Raises GuardRefused if it needs a host that the profile lacks."""
     try:
-        return with_distribution(_plan(action, request), request.state)
+        plan = with_distribution(_plan(action, request), request.state)
     except ManagedElsewhere as error:
         # The host knows only which step it refuses, such as the stop at the beginning of a restore.
         error.hint = error.procedures.get(action.id, error.hint)
         raise
+    require_same_members(request, plan)
+    return plan
 
 
 def _plan(action: Action, request: Request) -> Plan:

@@ -129,6 +129,8 @@ def open_for_console(
         return _kube_for_console(cast("KubeProfile", profile), pods, chooser)
     if not isinstance(profile, LocalProfile):
         other = open_provider(profile, environ=environ, ask=ask, prompter=prompter)
+        if profile.kind == "ssh":
+            return _ssh_for_console(cast("SshProfile", profile), other, chooser)
         connect = partial(other.observer.connect, ALL_HOSTS_CONNECT_TIMEOUT)
         return OpenCluster(other, None if isinstance(profile, EndpointsProfile) else connect)
     from etcdtui.providers.local.demo import open_demo
@@ -232,6 +234,26 @@ def _kube_for_console(profile: KubeProfile, provider: KubePods, chooser: Chooser
             chosen = candidates[at]
             named = replace(profile, namespace=chosen.namespace, statefulset=chosen.statefulset)
             other.append(replace(named, static_pods=chosen.static))
+            chooser.leave()
+            return ""
+
+    return OpenCluster(provider, prepare, lambda: other[0] if other else None)
+
+
+def _ssh_for_console(profile: SshProfile, provider: Provider, chooser: Chooser | None) -> OpenCluster:
+    """Return the provider with a `prepare` that lets the user choose if a host has several clusters."""
+    other: list[Profile] = []
+
+    def prepare() -> str:
+        from etcdtui.providers.ssh.host.detect.containers import SeveralClusters
+
+        try:
+            return provider.observer.connect(ALL_HOSTS_CONNECT_TIMEOUT)
+        except SeveralClusters as error:
+            options = [(sanitize(", ".join(own.names)), own.summary) for own in error.candidates]
+            if chooser is None or not options or (at := chooser.choose(error.question, options)) is None:
+                raise
+            other.append(profile.with_container(error.candidates[at].label))
             chooser.leave()
             return ""
 

@@ -8,7 +8,7 @@ from dataclasses import replace
 from typing import TYPE_CHECKING, cast
 
 from etcdtui.config.profiles import LocalProfile, Profile, UiSettings
-from etcdtui.config.remote import KubeProfile
+from etcdtui.config.remote import KubeProfile, SshProfile
 from etcdtui.debug_log import log_error, suppress
 from etcdtui.errors import EtcdtuiError, ProviderError, UsageError
 from etcdtui.etcd.api import EtcdWriter
@@ -266,11 +266,14 @@ class Fleet:
 
     def _split(self, cluster: _Cluster, candidates: Iterable[Candidate]) -> None:
         """Replace a profile that matches several clusters with one profile per cluster."""
-        profile = cast("KubeProfile", cluster.profile)
+        profile = cast("KubeProfile | SshProfile", cluster.profile)
         with self._lock:
             self._clusters.pop(profile.name, None)
         if cluster.session is not None:
             cluster.session.close()
+        if isinstance(profile, SshProfile):
+            self.add(profile.with_container(own.label) for own in candidates)
+            return
         self.add(
             replace(
                 profile,

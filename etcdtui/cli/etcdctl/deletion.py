@@ -33,7 +33,7 @@ _FIRST_PAGE_KEYS, _MAX_PAGE_KEYS, _PAGE_BYTES = 16, 4000, 2 << 20
 _SELECTORS = (
     "config", "local", "dir", "this_host", "ssh", "jump", "endpoints", "cacert", "cert", "key", "server_name",
     "insecure_skip_tls_verify", "user", "context", "namespace", "statefulset", "static_pods", "tls_secret",
-    "password_secret", "ssh_transport",
+    "password_secret", "ssh_transport", "container",
 )  # fmt: skip
 """The flags that select a cluster."""
 

@@ -241,6 +241,12 @@ def add_target(command: Parser, *, timeout: bool = True, named: bool = True) -> 
         help="connect with paramiko or openssh (default: auto, which uses openssh where it is needed)",
     )
     group.add_argument(
+        "--container",
+        type=_comma_list,
+        metavar="NAME",
+        help="with --ssh or --this-host, use the cluster of this container or Compose project",
+    )
+    group.add_argument(
         "--endpoints",
         type=checked(profiles.endpoints),
         metavar="URL,URL",

@@ -15,6 +15,7 @@ from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.ops.arguments.members import ArchiveOldData, HoldsNoVote, OfMember
 from etcdtui.ops.arguments.nodes import NodeRunState
 from etcdtui.ops.certs.options import ca_key_option
+from etcdtui.ops.containers import leave_replacement
 from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, make_plan, option
 from etcdtui.ops.engine.guards import node_detail
 from etcdtui.ops.engine.plan import Plan, Step
@@ -195,6 +196,7 @@ def _plan_replacement(request: Request) -> Plan:
             f"{name}: the state of {sanitize(node.name)} is unknown{node_detail(node)}",
             "make it reachable again; if it is lost, use remove-member",
         )
+    leave_replacement(request, row)
     new_node = NewNode(node.name, (node.peer_urls or member.peer_urls)[0], node.client_urls[0])
     if provider.orchestration is not None:
         url = (*member.peer_urls, new_node.peer_url)[0]
@@ -296,6 +298,7 @@ def _replace_former_member(request: Request, row: EndpointRow, node: Node) -> Pl
         schemes = tuple(url.partition("/")[0] for member in state.members for url in member.peer_urls)
         url = next((url for url in node.peer_urls if url.startswith(schemes)), node.peer_urls[0])
         return _replace_with_volume(request, row, NewNode(node.name, url, node.client_urls[0]))
+    leave_replacement(request, row)
     new_node = NewNode(node.name, node.peer_urls[0], node.client_urls[0])
     steps = (
         *members_steps.stop_steps(provider, row),

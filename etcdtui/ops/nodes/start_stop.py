@@ -302,12 +302,12 @@ START_NODE = Action(
 def plan_stop_node(request: Request) -> Plan:
     """Plan to stop a node, unless that would break the quorum."""
     row, node = target(request, "stop")
-    if node.run_state.has_ended and not node.is_restarting:
+    if node.run_state.has_ended and not node.may_restart:
         raise AlreadyDone(f"{sanitize(node.name)} is not running{node_detail(node)}")
     pods.require_stoppable(request.provider, node.name)
     guards = checks(
         # In a restart loop, the state changes between the review and the step.
-        *([] if node.is_restarting else [NodeRunning(node.name)]),
+        *([] if node.is_restarting or node.container else [NodeRunning(node.name)]),
         loss([(row, node)], "stopping"),
         *kept_data(request.provider, row, node, REPLACE),
     )
@@ -436,7 +436,7 @@ def plan_stop_all(request: Request) -> Plan:
     if not state.nodes:
         raise UsageError(f"{sanitize(state.name)}: no nodes are known", sanitize(state.provider_error))
     pairs = [
-        (state.row_of_node(n.name), n) for n in state.nodes if not n.run_state.has_ended or n.is_restarting
+        (state.row_of_node(n.name), n) for n in state.nodes if not n.run_state.has_ended or n.may_restart
     ]
     if not pairs:
         raise AlreadyDone(f"{sanitize(state.name)}: no node runs")

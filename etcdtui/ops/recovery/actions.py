@@ -1,7 +1,7 @@
 """Actions that restore a snapshot or recover from quorum loss.
 
 A quorum is recovered from the data of one node, which becomes the only member. In Kubernetes a pod cannot be
-started alone, so that node's data is restored on all nodes instead.
+started alone, and a container cannot join as a new member, so that node's data is restored on all nodes.
 """
 
 from __future__ import annotations
@@ -39,6 +39,7 @@ from etcdtui.ops.recovery import steps as recovery_steps
 from etcdtui.ops.recovery.alarms import CLEAR_ALARMS, alarm_notes
 from etcdtui.ops.recovery.restore_source import RestoreSource, restore_source
 from etcdtui.ops.recovery.steps import Pair
+from etcdtui.ops.recovery.stopped_node import save_database_step
 from etcdtui.ops.recovery.v2_keys import V2Transfer, directory_option, plan_transfer
 from etcdtui.ops.statefulset import recovery as statefulset
 from etcdtui.providers.base import Provider
@@ -337,7 +338,7 @@ def plan_recover_quorum(request: Request) -> Plan:
     row, node = chosen = find_survivor(pairs, held, wanted)
     name, gone = sanitize(node.name), _quorum_lost_guard(request, held)
     v2 = plan_transfer(request, [node.name], is_recovery=True)
-    if data_of(provider).tools is not None:
+    if data_of(provider).tools is not None and not any(own.container for _, own in pairs):
         recovery = force_new_cluster(request, pairs, chosen, held, v2)
         steps = (
             *recovery.stops,
@@ -348,7 +349,7 @@ def plan_recover_quorum(request: Request) -> Plan:
         dry_run = statefulset.dry_run_steps(provider)
         recovery = _rebuild_from(request, pairs, node.name, held, v2)
         # Check again before the stop. With a quorum, new writes could be committed that the saved data lacks.
-        steps = (*dry_run, *with_guard(recovery.stops, gone), *recovery.steps)
+        steps = (*dry_run, *with_guard((*recovery.stops, *recovery.steps), gone))
     for check in (gone, *disk_guards):
         steps = with_guard(steps, check)
     notes = v2.around(
@@ -399,7 +400,7 @@ def _rebuild_from(
     """Plan to restore the data of one node on all nodes. Raises UsageError or ProviderError."""
     known, directory = request.state.cluster_id, RecoverOptions.of(request).directory
     path = save_snapshot.file_for(request.state, known, node, directory).absolute()
-    save = statefulset.save_database_step(request, node, path)
+    save = save_database_step(request, node, path)
     rebuild = recovery_steps.rebuild(request, pairs, path, f"recovered-{request.plan_id}", REVISION_BUMP, v2)
     steps = (save, *rebuild.steps, compare_step(), maintenance_steps.verify_writes_step(request.plan_id))
     notes = (
@@ -408,7 +409,7 @@ def _rebuild_from(
         "the old data directories are archived, and undoing the plan brings them back",
         _MAY_BUMP,
     )
-    stops = recovery_steps.stop_steps(request.provider, pairs)
+    stops = recovery_steps.stop_steps(request.provider, pairs, healthy=False)
     return Recovery(stops, steps, notes, rebuild.founds, largest(held.values()))
 
 

@@ -198,13 +198,13 @@ def stop_steps(provider: Provider, pairs: Sequence[Pair], *, healthy: bool = Tru
     """
     if provider.orchestration is not None:
         return (statefulset.stop_step(provider, [node for _, node in pairs]),)
-    running = [pair for pair in pairs if not pair[1].run_state.has_ended or pair[1].is_restarting]
+    running = [pair for pair in pairs if not pair[1].run_state.has_ended or pair[1].may_restart]
     running.sort(key=lambda pair: pair[0] is not None and pair[0].state is State.LEADER)
     return tuple(
         replace(
             nodes.stop_step(provider, row, node, ()),
             # A node in a crash loop would fail to start again, and with it the whole undo.
-            undo=None if node.is_restarting else nodes.start_step(provider, row, node, wait=healthy),
+            undo=None if node.may_restart else nodes.start_step(provider, row, node, wait=healthy),
         )
         for row, node in running
     )

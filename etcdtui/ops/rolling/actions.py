@@ -35,6 +35,7 @@ from etcdtui.ops.arguments.rolling import (
     InstallVersion,
     SwitchVersion,
 )
+from etcdtui.ops.containers import leave_upgrade
 from etcdtui.ops.engine.action import Action, Field, Request, Scope, make_plan
 from etcdtui.ops.engine.plan import AnyCheck, Plan, Step, wait_step, with_guard
 from etcdtui.ops.nodes.restart_check import check_restart
@@ -299,6 +300,7 @@ def _require_gates(gates: Iterable[Gate]) -> None:
 
 def plan_upgrade(request: Request) -> Plan:
     """Plan a rolling upgrade with the leader last. If all nodes are stopped, switch them all at once."""
+    leave_upgrade(request, VersionOptions.of(request).version)
     text, target = _target_version(request, upgrade_choices(request))
     _require_gates(upgrade_gates(request.state, target))
     settings = check_settings(request, target)
@@ -362,6 +364,7 @@ def downgrade_choices(request: Request) -> tuple[str, ...]:
 
 def plan_downgrade(request: Request) -> Plan:
     """Plan to enable the downgrade if etcd requires it, then to switch one node at a time."""
+    leave_upgrade(request, VersionOptions.of(request).version)
     choices = downgrade_choices(request)
     if not choices and not VersionOptions.of(request).version:
         _require_switchable(request, "")

@@ -24,6 +24,7 @@ from etcdtui.model.settings.values import DEFAULT_QUOTA, MODE, QUOTA, RETENTION,
 from etcdtui.model.text import describe_v2_keys, name_list, sanitize, si_bytes
 from etcdtui.ops.access import lockout
 from etcdtui.ops.arguments.settings import ExpectedSettings, Restart, UpdateProfile
+from etcdtui.ops.containers import leave_settings
 from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, make_plan, option
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.plan import Args, Plan, Step
@@ -147,6 +148,7 @@ def _plan(request: Request, action: str, title: str, closing: str, changes: Chan
     edits: dict[str, tuple[FileEdit, ...]] = {}
     for row, node in rolling.pairs:
         _validate(state, row, current[node.name], changes)
+        leave_settings(request, changes)
         own = settings_of(provider).preview_settings(node.name, changes)
         is_written = all(is_same(n, current[node.name].get(n) or None, v) for n, v in changes.items())
         if not own and not is_written:

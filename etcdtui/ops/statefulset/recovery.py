@@ -4,19 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
-from pathlib import Path
 
 from etcdtui.errors import ProviderError
 from etcdtui.model.cluster import Node
 from etcdtui.model.notes import StepResult, warning
 from etcdtui.model.text import sanitize
-from etcdtui.ops.arguments.backups import SaveStoppedNode
 from etcdtui.ops.arguments.recovery import ArchiveFormerNode, DryRunRestore, NodesRunning, NodesStopped
-from etcdtui.ops.backups import snapshots
-from etcdtui.ops.backups.executors import progress_reporter
-from etcdtui.ops.backups.store import SnapshotStore
-from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.executors import Context, Done, executor
+from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.plan import Check, Step
 from etcdtui.ops.nodes import start_stop as nodes
 from etcdtui.providers.base import Provider
@@ -76,39 +70,3 @@ def _archive_former(args: ArchiveFormerNode, context: Context) -> StepResult:
         text = f"{sanitize(args.node)} may still have its old data"
         advice = "delete its PVC before you raise the replicas, or the old cluster can start again"
         return StepResult(text, (warning(f"{text} ({sanitize(error.message, 200)}): {advice}"),))
-
-
-def save_database_step(request: Request, node: str, path: Path) -> Step:
-    """Return the step that copies a node's database file.
-
-    The snapshot API may need a login, which needs a quorum.
-    """
-    known = request.state.cluster_id
-    return Step.of(
-        SaveStoppedNode(node, str(path), request.state.name, f"{known:x}" if known is not None else ""),
-        f"save the database of {sanitize(node)}",
-        orchestrated(request.provider).volumes.plan_read_database(node, lambda _size, _chunks: ""),
-    )
-
-
-@executor(SaveStoppedNode)
-def _save_database(args: SaveStoppedNode, context: Context) -> Done:
-    path = Path(args.path)
-
-    def saved(status: snapshots.SnapshotStatus) -> str:
-        return f"{path}: {status.sentence()}; from the data directory of {sanitize(args.node)}"
-
-    def save(size: int, chunks: Iterator[bytes]) -> str:
-        status, _ = SnapshotStore.at(path.parent).save(
-            path.name,
-            snapshots.with_checksum(chunks),
-            size,
-            lambda verified: verified.origin(args.cluster, args.cluster_id, args.node),
-            progress_reporter(size),
-        )
-        return saved(status)
-
-    if path.exists():
-        # An interrupted run of this step has written it.
-        return saved(snapshots.snapshot_status(path))
-    return orchestrated(context.provider).volumes.plan_read_database(args.node, save)

@@ -235,6 +235,10 @@ class NodeData(ABC):
         del snapshot
         restore()
 
+    def is_restored(self, restore: Restore) -> bool:
+        """Return whether the node's data is the result of this restore."""
+        return self.stored_token() == restore.token
+
     def move_in_arguments(self, restore: Restore) -> tuple[str, ...]:
         """Return the arguments of `move_in_script`. The first one, ``$3``, is the token."""
         return (restore.token,)
@@ -396,7 +400,7 @@ class NodeData(ABC):
         def perform() -> str:
             with self.stopped("restored"):
                 if self.holds_member():
-                    if self.stored_token() != restore.token:
+                    if not self.is_restored(restore):
                         raise self._occupied_error()
                     return f"{self.node}: was already restored"
                 # List only this member, so that it cannot start without its data. Set the token before the

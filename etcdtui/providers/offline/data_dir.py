@@ -292,13 +292,17 @@ def inspect(node: str, files: DataFiles, *, wal_members: bool = False) -> Stored
     )  # fmt: skip
 
 
-def stored_cluster_id(files: DataFiles) -> int:
-    """Return only the cluster ID, in two round trips; 0 if the WAL is missing or damaged."""
+def stored_ids(files: DataFiles) -> tuple[int, int]:
+    """Return only the cluster and member IDs, in two round trips; 0 if the WAL is missing or damaged."""
     listing = files.list()
     with suppress(*DAMAGED):
         last = max(name for name in listing if name.endswith(".wal"))
-        return read_ids(_open(files, last, listing[last][0]))[0]
-    return 0
+        return read_ids(_open(files, last, listing[last][0]))
+    return 0, 0
+
+
+def stored_cluster_id(files: DataFiles) -> int:
+    return stored_ids(files)[0]
 
 
 def _absent_members(database: File) -> tuple[int, ...]:

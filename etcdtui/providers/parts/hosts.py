@@ -8,6 +8,7 @@ from typing import TYPE_CHECKING, Protocol
 if TYPE_CHECKING:
     from etcdtui.etcd.api import EtcdWriter
     from etcdtui.model.cluster import ClusterState
+    from etcdtui.model.settings.setting import Changes
     from etcdtui.providers.certs.kubeadm import Kubeadm
     from etcdtui.providers.operation import Operation
     from etcdtui.providers.parts.nodes import NewNode
@@ -66,6 +67,19 @@ class HostAccess(Protocol):
 
     def require_channels(self, node: str) -> None:
         """Raise GuardRefused if a node responds, but allows too few commands at once. May prompt."""
+
+    def container_exec(self, node: str) -> Sequence[str]:
+        """Return the words that run a command in a node's container; empty if it has none."""
+
+    def container_steps(
+        self, node: str, changes: Changes, version: str, archive_id: str = ""
+    ) -> Sequence[str]:
+        """Return the lines to edit and the commands to run, to change a node's container. Untrusted text.
+
+        Args:
+            version: the new etcd version, or empty to keep the image.
+            archive_id: if given, the data is first moved to an archive with this ID.
+        """
 
     def missing_tools(self, node: str, work: Collection[Work]) -> tuple[str, ...]:
         """Return the programs that a node lacks for this work. May block and raise ProviderError."""

@@ -74,12 +74,20 @@ class _Part:
     def _configurable_host(self, node: str) -> EtcdHost:
         """Return a node's host.
 
-        Raises GuardRefused if etcdtui may not change etcd's settings or data there.
+        Raises GuardRefused if etcdtui may not change etcd's settings there.
         """
         from etcdtui.providers.ssh.host.detect.supervision import Action
 
         host = self._host(node)
         host.require(Action.CONFIGURE)
+        return host
+
+    def _data_host(self, node: str) -> EtcdHost:
+        """Return a node's host. Raises GuardRefused if etcdtui may not replace etcd's data there."""
+        from etcdtui.providers.ssh.host.detect.supervision import Action
+
+        host = self._host(node)
+        host.require(Action.REPLACE_DATA)
         return host
 
     def _control_plane(self, node: str) -> ControlPlane:
@@ -101,12 +109,12 @@ class _Part:
 
 
 def _delegate(
-    select: Callable[[EtcdHost], Callable[P, T]], *, configures: bool = False
+    select: Callable[[EtcdHost], Callable[P, T]], *, host_of: Callable[[_Part, str], EtcdHost] = _Part._host
 ) -> Callable[Concatenate[_Part, str, P], T]:
     """Return a method that passes its arguments, except for the node's name, to a part of that host."""
 
     def call(self: _Part, node: str, /, *args: P.args, **kwargs: P.kwargs) -> T:
-        return select(self._configurable_host(node) if configures else self._host(node))(*args, **kwargs)
+        return select(host_of(self, node))(*args, **kwargs)
 
     return call
 
@@ -187,7 +195,7 @@ class SshLocking(_Part):
 class SshProvisioning(_Part):
     plan_require_data = _delegate(lambda host: host.data_dir.plan_require_data)
     plan_archive_old_data = _delegate(
-        lambda host: host.data_dir.locate().plan_archive_old_data, configures=True
+        lambda host: host.data_dir.locate().plan_archive_old_data, host_of=_Part._configurable_host
     )
 
     def propose_nodes(self, count: int) -> tuple[NewNode, ...]:
@@ -218,11 +226,11 @@ class SshProvisioning(_Part):
 
 class SshData(_Part):
     data_files = _delegate(lambda host: host.data_dir.data_files)
-    write_data_file = _delegate(lambda host: host.data_dir.write_file, configures=True)
-    restore_disks = _delegate(lambda host: host.data_dir.restore_disks, configures=True)
-    plan_archive = _delegate(lambda host: host.data_dir.locate().plan_archive, configures=True)
-    plan_unarchive = _delegate(lambda host: host.data_dir.locate().plan_unarchive, configures=True)
-    plan_copy = _delegate(lambda host: host.data_dir.locate().plan_copy, configures=True)
+    write_data_file = _delegate(lambda host: host.data_dir.write_file, host_of=_Part._data_host)
+    restore_disks = _delegate(lambda host: host.data_dir.restore_disks, host_of=_Part._data_host)
+    plan_archive = _delegate(lambda host: host.data_dir.locate().plan_archive, host_of=_Part._data_host)
+    plan_unarchive = _delegate(lambda host: host.data_dir.locate().plan_unarchive, host_of=_Part._data_host)
+    plan_copy = _delegate(lambda host: host.data_dir.locate().plan_copy, host_of=_Part._configurable_host)
     plan_v2_check = _delegate(lambda host: host.releases.plan_v2_check)
 
     @property
@@ -239,7 +247,7 @@ class SshData(_Part):
         staged: bool = False,
     ) -> Operation:  # fmt: skip
         restore = self._restore(snapshot, initial_cluster, token, bump)
-        return self._configurable_host(node).data_dir.locate().plan_restore(restore, staged=staged)
+        return self._data_host(node).data_dir.locate().plan_restore(restore, staged=staged)
 
     def check_force_new(self, node: str, archive_id: str) -> SoleMember:
         host = self._configurable_host(node)
@@ -282,14 +290,27 @@ class SshSettings(_Part):
 class SshHostAccess(_Part):
     resolve_on = _delegate(lambda host: host.reconfiguration.resolve)
     plan_unstage_restore = _delegate(
-        lambda host: host.data_dir.locate().plan_unstage_restore, configures=True
+        lambda host: host.data_dir.locate().plan_unstage_restore, host_of=_Part._data_host
     )
 
     def plan_stage_restore(
         self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str, *, bump: int = 0
     ) -> Operation:
         restore = self._restore(snapshot, initial_cluster, token, bump)
-        return self._configurable_host(node).data_dir.locate().plan_stage_restore(restore)
+        return self._data_host(node).data_dir.locate().plan_stage_restore(restore)
+
+    def container_exec(self, node: str) -> tuple[str, ...]:
+        container = self._host(node).etcd.container
+        return (container.tool, "exec", container.name) if container else ()
+
+    def container_steps(
+        self, node: str, changes: Changes, version: str, archive_id: str = ""
+    ) -> tuple[str, ...]:
+        from etcdtui.providers.ssh.host.settings.recreate import recreate_steps
+
+        detected = self._host(node).etcd
+        container = detected.container
+        return tuple(recreate_steps(detected, container, changes, version, archive_id)) if container else ()
 
     def node_addresses(self, node: str) -> tuple[str, ...]:
         from etcdtui.providers.ssh.host.settings.addresses import host_addresses

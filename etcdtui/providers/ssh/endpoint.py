@@ -39,7 +39,7 @@ from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.connection.connection import ChannelException, describe_channel_error
 from etcdtui.providers.ssh.connection.shell import SAFELY
 from etcdtui.providers.ssh.connection.tunnel import Tunnel
-from etcdtui.providers.ssh.host.etcd_host import EtcdHost, host_tls_hint
+from etcdtui.providers.ssh.host.etcd_host import EtcdHost, host_tls_hint, with_address
 
 _NEEDS_TLS_FILES = re.compile(
     rf"certificate[_ ]required|CERTIFICATE_REQUIRED|BAD_CERTIFICATE|ALERT_UNKNOWN_CA|{CLOSED_AFTER_HANDSHAKE}"
@@ -171,6 +171,8 @@ class TunneledEndpoint:
         self._refusal: tuple[str, int | None, float] | None = None
         """A cached connection refusal: the message, etcd's PID at the time, and the expiry time."""
         self._pause = _PAUSE
+        self._dialed_container: tuple[str, str] | None = None
+        """The container and its run at that time. After a restart, its address may belong to another one."""
         self._dialed_before_probe = False
         """Whether we dialed with TLS before the host's probe had found its TLS files."""
         for name in READS:
@@ -257,6 +259,10 @@ class TunneledEndpoint:
         if isinstance(error, CertificateRefused):
             return error
         tunnel_error = self._tunnel.error if self._tunnel is not None else None
+        is_hidden = host.etcd.hides_address and host.latest.pid and not isinstance(tunnel_error, Forbidden)
+        if reading and is_hidden and isinstance(error, Unreachable):
+            problem = f"{host.name}: etcd runs in a container whose address only its engine knows"
+            return ProviderError(problem, "log in with an account that has sudo or may use the engine")
         if isinstance(error, Unreachable) and tunnel_error is not None:
             # The tunnel never connected, so nothing was sent.
             return tunnel_error
@@ -270,7 +276,7 @@ class TunneledEndpoint:
     def _ready(self, host: EtcdHost) -> EtcdWriter:
         self._host = host
         host.connection.wait(CONNECT_WAIT)
-        if self._dialed_before_probe and host.probed:
+        if (self._dialed_before_probe and host.probed) or self._dialed_container != _container_run(host):
             self._reconnect()
         if not self._closed and (inner := self._inner or self._dial(host)):
             return inner
@@ -279,11 +285,13 @@ class TunneledEndpoint:
     def _dial(self, host: EtcdHost) -> EtcdWriter | None:
         """Return a new connection, or the one of a thread that was faster. None if closed meanwhile."""
         is_before_probe = is_tls(self.target.url) and not host.probed
+        container = _container_run(host)
         inner, tunnel = self._make(host)
         with self._lock:
             if self._inner is None and not self._closed:
                 self._inner, self._tunnel = inner, tunnel
                 self._dialed_host, self._dialed_before_probe = host, is_before_probe
+                self._dialed_container = container
                 self.target = replace(self.target, tls=inner.target.tls)
             current, callbacks = self._inner, tuple(self._callbacks)
         if current is inner:
@@ -301,6 +309,8 @@ class TunneledEndpoint:
                     f"{host.name}: a temporary certificate needs port forwarding", "use a password"
                 )
             served, login = host.served_at(url), self._provider.login()
+            if _container_run(host):
+                served = with_address(served, *host.address_of(url))
             if self._provider.uses_auto_tls(host, url):
                 return etcdctl_endpoint(served, host, HostTls(), login, SKIP_VERIFY_FLAGS), None
             return etcdctl_endpoint(served, host, self._provider.host_tls(host), login), None
@@ -311,7 +321,7 @@ class TunneledEndpoint:
             tls = replace(endpoint.tls, cert=self._key_pair[0], key=self._key_pair[1])
             endpoint = replace(endpoint, tls=tls, login=None)
         endpoint = replace(endpoint, find_metrics=partial(self._metrics_target, host, endpoint))
-        if host.connection.is_local:
+        if host.connection.is_local and not _container_run(host):
             return dial(replace(endpoint, url=url)), None
         tunnel = self._listen(self._connect)
         try:
@@ -373,8 +383,7 @@ class TunneledEndpoint:
         pid, began = host.latest.pid, time.monotonic()
         if self._refusal is not None and self._refusal[1] == pid and began < self._refusal[2]:
             raise Unreachable(self._refusal[0])
-        parts = urlsplit(host.served_at(self.target.url))
-        name, port = parts.hostname or "", parts.port or 2379
+        name, port = host.address_of(self.target.url)
         try:
             channel = host.connection.channel(name, port, TUNNEL_TIMEOUT * host.connection.time_factor)
         except ChannelException as refusal:
@@ -393,6 +402,14 @@ class TunneledEndpoint:
         if self.target.url in host.own_urls():
             host.connection.expect_tunnel(name, port)
         return channel
+
+
+def _container_run(host: EtcdHost) -> tuple[str, str] | None:
+    """Identify the current run of the host's container. None if its etcd is not in one."""
+    detected = host.etcd
+    if detected.container is not None:
+        return detected.container.id, detected.container.started_at
+    return None if detected.clusters is None else ("", "")
 
 
 def _close(*parts: Tunnel | EtcdWriter | None) -> None:
@@ -477,11 +494,12 @@ def tls_files(host: EtcdHost, configured: HostTls | None) -> HostTls | None:
         return None
     if host.etcd.supervisor is not None and host.etcd.supervisor.tls:
         return HostTls(*host.etcd.supervisor.tls)
-    if host.etcd.settings.get("trusted-ca-file", "").startswith(KUBEADM):
+    trusted_ca = host.etcd.file_on_host(host.etcd.settings.get("trusted-ca-file", ""))
+    if trusted_ca.startswith(KUBEADM):
         return HostTls(
             f"{KUBEADM}/ca.crt", f"{KUBEADM}/healthcheck-client.crt", f"{KUBEADM}/healthcheck-client.key"
         )
-    variables, trusted_ca = host.etcdctl_variables(), host.etcd.settings.get("trusted-ca-file", "")
+    variables = host.etcdctl_variables()
 
     def path(name: str, v2_name: str) -> str:
         return variables.get(f"ETCDCTL_{name}") or variables.get(f"ETCDCTL_{v2_name}", "")
@@ -499,5 +517,5 @@ def with_member_certificate(host: EtcdHost, files: HostTls) -> HostTls:
         return files
     # A peer certificate is always valid for client authentication. A server certificate usually is.
     prefix = "peer-" if settings.get("peer-trusted-ca-file") == trusted else ""
-    cert, key = (settings.get(f"{prefix}{part}-file", "") for part in ("cert", "key"))
+    cert, key = (host.etcd.file_on_host(settings.get(f"{prefix}{part}-file", "")) for part in ("cert", "key"))
     return replace(files, cert=cert, key=key)

@@ -121,7 +121,7 @@ def require_hosts(
         peers += [peer for peer in forgotten if not is_exact or _try_port(peer) is _Port.OPEN]
     missing = []
     for peer in peers:
-        host = _host_of(peer, hosts)
+        host = _host_of(peer, [other for other in hosts if other is not local])
         if host is None:
             if not (unless_lost and state.members_known and _try_port(peer) is _Port.SILENT):
                 missing.append(peer)
@@ -141,10 +141,10 @@ def require_hosts(
 
 
 def _host_of(peer: Peer, hosts: Collection[EtcdHost]) -> EtcdHost | None:
-    remote = [host for host in hosts if not host.connection.is_local]
-    for host in remote:
+    for host in hosts:
         if set(peer.urls) & set(host.etcd.peer_urls) or peer.name == host.member_name:
             return host
+    remote = [host for host in hosts if not host.connection.is_local]
     addresses = {peer.address, *resolve(peer.address)} if remote else set()
     for host in remote:
         if addresses & {host.connection.hop.host, *resolve(host.connection.hop.host)}:

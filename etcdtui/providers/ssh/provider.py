@@ -162,6 +162,7 @@ class SshProvider(Provider, LoggedIn):
         discovered = dict(self._discovered_hosts)
         keys: dict[str, object] = {"hosts": [*self.profile.hosts, *discovered]}
         keys |= {"this_host": True} if self.profile.this_host else {}
+        keys |= {"container": list(self.profile.container)} if self.profile.container else {}
         inherited = {text: {"address": s.address, "like": s.like} for text, s in discovered.items() if s.like}
         return keys | ({"host_settings": inherited} if inherited else {})
 
@@ -224,7 +225,8 @@ class SshProvider(Provider, LoggedIn):
     def _service_settings(self, name: str, own: SshHost) -> ServiceSettings:
         """Return a host's service settings from its `host_settings`, or else from the profile."""
         del name
-        return own if any((own.unit, own.manifest, own.pid_file, own.command, own.log_file)) else self.profile
+        keys = own.unit, own.manifest, own.pid_file, own.command, own.log_file, own.container
+        return own if any(keys) else self.profile
 
     @cached_property
     def _route(self) -> Route:
@@ -276,23 +278,91 @@ class SshProvider(Provider, LoggedIn):
             first = next(iter(hosts.values()))
             raise ProviderError(f"{self.name}: no host can be reached: {first.connection.why()}")
         self._probe(began := time.monotonic())
+        for host in self._hosts.values():
+            # The probe of an only host may find several clusters to choose from.
+            if host.connection.is_local or len(hosts) == 1:
+                host.wait(timeout, began)
+            if host.etcd.hides_address and not host.shell.has_passwordless_root() and host.shell.unlock():
+                host.refresh()
         if self._local is not None:
-            self._local.wait(timeout, began)
             self._connect_locally(self._local)
+        self._require_cluster(timeout, began)
         down = [f"{h.name}: {h.connection.why()}" for h in hosts.values() if h not in up]
         jumps = dict.fromkeys(jump.hop.label for host in up for jump in host.connection.chain()[:-1])
         through = f" through {', '.join(jumps)}" if jumps else ""
         return "; ".join([f"{plural(len(up), 'host')} connected{through}", *down, *self.notes])
 
+    def _require_cluster(self, timeout: float, began: float) -> None:
+        """Raise ProviderError if the profile matches no cluster of containers, or several."""
+        self._add_containers()
+        for host in self._hosts.values():
+            if host.container:
+                host.wait(timeout, began)
+        if all(host.etcd.clusters is not None for host in self._hosts.values()):
+            from etcdtui.providers.ssh.host.detect.containers import SeveralClusters
+
+            first = next(iter(self._hosts.values()))
+            raise SeveralClusters(sanitize(f"{first.name}: {first.etcd.why}", 600), first.etcd.clusters or ())
+
+    def _add_containers(self) -> bool:
+        """Replace each host that has several containers with the nodes of our cluster. Return if any was."""
+        before = self._hosts
+        for machine in (host for host in before.values() if host.etcd.clusters):
+            from etcdtui.providers.ssh.host.detect.containers import initial_peers
+
+            known = {url for member in self._member_list for url in member.peer_urls}
+            known.update(*(initial_peers(host.etcd.settings) for host in before.values()))
+            found = machine.etcd.clusters or ()
+            ours = [cluster for cluster in found if len(found) == 1 or cluster.has_peer(known)]
+            if len(ours) == 1:
+                self._split(machine, ours[0].names)
+        return self._hosts is not before
+
+    def _split(self, machine: EtcdHost, containers: Sequence[str]) -> None:
+        from etcdtui.providers.ssh.connection.shell import Shell
+        from etcdtui.providers.ssh.host.etcd_host import EtcdHost
+
+        has_others = len(self.profile.hosts) + self.profile.this_host > 1 or bool(machine.address)
+        added: list[EtcdHost] = []
+        with self._lock:
+            if self._hosts.get(machine.id) is not machine:
+                return
+            self._require_open()
+            for container in containers:
+                name = f"{machine.given_name}-{container}" if has_others else container
+                name = name if len(containers) > 1 else machine.given_name
+                connection = machine.connection
+                if added and not connection.is_local:
+                    # Each node needs several sessions, and sshd allows ten for a connection.
+                    *jumps, last = (link.hop for link in connection.chain())
+                    connection = self._connection((*jumps, replace(last, node=name)))
+                shell = Shell(name, connection, self._secrets, may_sudo=self.profile.sudo)
+                added.append(
+                    EtcdHost(name, connection, shell, machine.configured, machine.address, None, container)
+                )
+                if machine.id in self._host_tls:
+                    self._host_tls[added[-1].id] = self._host_tls[machine.id]
+            hosts = (new for old in self._hosts.values() for new in (added if old is machine else [old]))
+            self._hosts = {host.id: host for host in hosts}
+            self._local = added[0] if self._local is machine else self._local
+        machine.stop_probing()
+        for host in added:
+            host.connection.open()
+            host.start_probe(time.monotonic())
+
     def _connect_locally(self, host: EtcdHost) -> None:
         """Check the access to this host's etcd. If it does not respond, look for the other members."""
         from etcdtui.providers.ssh import peers, this_host
 
+        if host.container:
+            return
         try:
             this_host.require_etcd(host, self.client_tls, may_be_free=len(self._hosts) > 1)
         except ProviderError:
             self._is_local_denied = True
             raise
+        if host.etcd.clusters is not None:
+            return
         with suppress(EtcdtuiError), contextlib.closing(self.dial(self._urls(host)[0])) as api:
             if host.latest.pid and api.member_list(DEFAULT_TIMEOUT * self._time_factor):
                 return
@@ -340,7 +410,8 @@ class SshProvider(Provider, LoggedIn):
 
     def seeds(self) -> tuple[str, ...]:
         """Return the client URLs that etcd advertises on each host, or the host's default URL."""
-        urls = [url for host in self._hosts.values() if not host.available for url in self._urls(host)]
+        hosts = (host for host in self._hosts.values() if not host.available)
+        urls = [url for host in hosts if host.probed or not host.container for url in self._urls(host)]
         return tuple(dict.fromkeys([*urls, *self._peer_seeds]))
 
     def dial(self, url: str) -> EtcdWriter:
@@ -416,6 +487,8 @@ class SshProvider(Provider, LoggedIn):
             host.start_probe(not_before)
         for host in hosts:
             host.wait(deadline - time.monotonic(), not_before)
+        if self._add_containers():
+            return self._probe(not_before)
         if self._local is not None:
             from etcdtui.providers.ssh.this_host import runs_same_etcd
 
@@ -482,6 +555,9 @@ class SshProvider(Provider, LoggedIn):
         if members == self._discovered_from or not (probed and all(probed)):
             return False
         self._discovered_from = members
+        if any(own.is_private(url) for h in hosts if (own := h.etcd.container) for url in h.etcd.peer_urls):
+            # The members' names belong to a network of containers. A host with such a name is a stranger.
+            return False
         for member in members:
             address = next(iter(_addresses(member)), "")
             if not address or is_loopback(f"//{address}") or self._has_host(member, address):
@@ -546,7 +622,8 @@ class SshProvider(Provider, LoggedIn):
         serving = [host for host in hosts.values() if url in (*host.own_urls(), *host.etcd.client_urls)]
         # Trust the hostname over a host's own claim. Hosts that share an address are distinguished by port.
         for host in [host for host in named if host in serving] or named or serving:
-            if self._local not in (None, host) and (host.probe_failed or url in self._peer_seeds):
+            is_remote = self._local is not None and not host.connection.is_local
+            if is_remote and (host.probe_failed or url in self._peer_seeds):
                 # etcd may still serve on a host whose sshd is down.
                 break
             if not host.probed and url in self._member_urls.get(host.id, ()):
@@ -554,6 +631,11 @@ class SshProvider(Provider, LoggedIn):
                 return next(iter(hosts.values()))
             if host not in serving and not host.probed and url == self._default_url(host) and not self._tls:
                 self._verify_default_url(host)
+            is_guess = url == self._default_url(host) and url not in self._urls(host) and host not in serving
+            is_listed = any(url in member.client_urls for member in self._member_list)
+            if (host.container or host.etcd.container) and is_guess and not is_listed:
+                # Another project may have published that port.
+                raise NotYet(f"etcd on {host.name} serves at {', '.join(self._urls(host))}")
             return host
         up = [host for host in hosts.values() if host.connection.status is Status.UP]
         return up[0] if up else next(iter(hosts.values()))

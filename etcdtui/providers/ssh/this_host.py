@@ -53,11 +53,13 @@ def require_etcd(host: EtcdHost, read_tls: Callable[[EtcdHost], object], *, may_
 
     if error := host.unprobed():
         raise error
+    if host.etcd.clusters:
+        return
     if is_hidden() and not shell.has_passwordless_root():
         if not shell.unlock():
             raise _needs_root(host, "find etcd on this host")
         host.refresh()
-    if host.etcd.manager is ServiceManager.UNKNOWN and not may_be_free:
+    if host.etcd.manager is ServiceManager.UNKNOWN and not may_be_free and host.etcd.clusters is None:
         why = host.etcd.why or "its member was removed"
         raise ProviderError(f"{host.name}: {why}", "use --ssh for an etcd on another host")
     try:

@@ -49,7 +49,7 @@ def refused(seen: Seen, action: str, node: str, **options: str) -> str:
     seen.until(lambda s: not node or state_of(seen, node) is not RunState.UNKNOWN)
     with pytest.raises(EtcdtuiError) as refusal:
         seen.session.prepare(action, seen.row(node) if node else None, options)
-    return f"{refusal.value} ({refusal.value.hint})"
+    return f"{refusal.value} ({refusal.value.hint}) {' '.join(refusal.value.steps)}".rstrip()
 
 
 def state_of(seen: Seen, node: str) -> RunState:

@@ -109,6 +109,8 @@ class Hop:
     alive_count: int = ALIVE_COUNT
     hint: str = ""
     """Advice that is shown if the login is refused."""
+    node: str = ""
+    """Gives a node a connection of its own, if it shares its machine with others."""
 
     @property
     def account(self) -> bytes:

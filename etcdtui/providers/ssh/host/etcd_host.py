@@ -11,11 +11,11 @@ from urllib.parse import urlsplit
 
 from etcdtui.config.remote import HostTls
 from etcdtui.debug_log import suppress
-from etcdtui.errors import NodeError, NotYet, OutcomeUnknown, ProviderError
+from etcdtui.errors import NodeError, NotYet, OutcomeUnknown, ProviderError, Unreachable
 from etcdtui.etcd.access import ClientTls
 from etcdtui.model.cluster import Node, RunState
 from etcdtui.model.settings.effective import split_urls
-from etcdtui.model.state.advertised import is_loopback
+from etcdtui.model.state.advertised import is_loopback, parse_ip
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.providers.ssh.connection.connection import Connection
 from etcdtui.providers.ssh.connection.hints import Hints
@@ -23,7 +23,7 @@ from etcdtui.providers.ssh.connection.shared_calls import SharedCalls
 from etcdtui.providers.ssh.connection.shell import Shell
 from etcdtui.providers.ssh.host.detect.detection import ServiceManager, ServiceSettings
 from etcdtui.providers.ssh.host.detect.probe import ProbeResult
-from etcdtui.providers.ssh.host.detect.status import describe, is_service_down, mismatches
+from etcdtui.providers.ssh.host.detect.status import describe, is_restarting, is_service_down, mismatches
 from etcdtui.providers.ssh.host.files import Files
 from etcdtui.providers.ssh.host.host import PROBE_TIMEOUT, Detection, Host
 from etcdtui.providers.ssh.host.service.log import Log
@@ -40,6 +40,14 @@ UNRESPONSIVE_GRACE = 5.0
 
 def host_tls_hint(name: str) -> str:
     return f"name the CA, client certificate and key on the host in host_tls or host_settings.{name}.host_tls"
+
+
+def with_address(url: str, name: str, port: int) -> str:
+    return urlsplit(url)._replace(netloc=f"[{name}]:{port}" if ":" in name else f"{name}:{port}").geturl()
+
+
+def _is_wildcard(url: str) -> bool:
+    return bool((address := parse_ip(urlsplit(url).hostname or "")) and address.is_unspecified)
 
 
 @dataclass(frozen=True, slots=True)
@@ -68,8 +76,9 @@ class EtcdHost(Host):
         configured: ServiceSettings,
         address: str = "",
         hints: Hints | None = None,
+        container: str = "",
     ) -> None:
-        super().__init__(name, connection, shell, configured, address, hints)
+        super().__init__(name, connection, shell, configured, address, hints, container)
         self.log = Log(self)
         self.files = Files(self)
         self._trouble = ("", 0.0)
@@ -190,8 +199,12 @@ class EtcdHost(Host):
         By default, etcd and k0s advertise the same loopback URL everywhere. etcdtui replaces a loopback
         address with the host's address, so that each host has a distinct URL.
         """
-        address, given = self.connection.hop.host, self.etcd.client_urls
-        if is_loopback(f"//{address}") or not all(map(is_loopback, given)):
+        address, given, container = self.connection.hop.host, self.etcd.client_urls, self.etcd.container
+        # Containers also advertise the address that they listen on.
+        is_shared = all(is_loopback(url) or (container and _is_wildcard(url)) for url in given)
+        if self.container:
+            address = self.given_name
+        if is_loopback(f"//{address}") or not is_shared:
             return {url: url for url in given}
         name = f"[{address}]" if ":" in address else address
         return {urlsplit(url)._replace(netloc=f"{name}:{urlsplit(url).port}").geturl(): url for url in given}
@@ -200,13 +213,38 @@ class EtcdHost(Host):
         """Translate a URL that etcdtui uses back to the URL that works on the host itself."""
         return self.own_urls().get(url, url)
 
+    def address_of(self, url: str) -> tuple[str, int]:
+        """Return the address on the host that leads to an endpoint.
+
+        A container is reached only at its current address: whatever it advertises may be another etcd here.
+
+        Raises Unreachable if the container is not running, or ProviderError if there is no such address.
+        """
+        detected, parts = self.etcd, urlsplit(self.served_at(url))
+        if detected.clusters is not None:
+            error = NotYet if len(detected.clusters) == 1 else ProviderError
+            raise error(sanitize(f"{self.name}: {detected.why}", 600))
+        is_own = not detected.client_urls or parts.geturl() in detected.client_urls
+        if detected.container is None or not is_own:
+            return parts.hostname or "", parts.port or 2379
+        if not ((probe := self.detection.probe) and probe.processes):
+            raise Unreachable(f"etcd is not running in the container {sanitize(detected.container.name)}")
+        default = "http://localhost:2379" if detected.settings else ""
+        listeners = split_urls(detected.settings.get("listen-client-urls") or default)
+        usable = [own for own in listeners if urlsplit(own).scheme == parts.scheme] or [parts.geturl()]
+        best = min(usable, key=lambda own: (is_loopback(own), urlsplit(own).port != parts.port))
+        return detected.container.address_of(best)
+
     def metrics_url(self, url: str) -> str:
         """Return the URL on the host that has the metrics of an endpoint whose port serves only gRPC."""
         settings = self.etcd.settings
         if url not in self.own_urls() or not (http_urls := settings.get("listen-client-http-urls")):
             return ""
         for listener in split_urls(f"{settings.get('listen-metrics-urls', '')},{http_urls}"):
-            if listener.startswith("http"):
+            if listener.startswith("http") and self.etcd.container is not None:
+                with suppress(ProviderError):
+                    return with_address(listener, *self.etcd.container.address_of(listener))
+            elif listener.startswith("http"):
                 return listener.replace("//0.0.0.0:", "//127.0.0.1:").replace("//[::]:", "//[::1]:")
         return ""
 
@@ -275,7 +313,8 @@ class EtcdHost(Host):
 
     def _why_failed(self, probe: ProbeResult) -> str:
         """Return the failure reason from the log. The log is read only once per failure."""
-        seen = probe.unit.get("StateChangeTimestamp", "")
+        container = self.etcd.container
+        seen = container.started_at if container else probe.unit.get("StateChangeTimestamp", "")
         if self._failure[0] != seen:
             with suppress(OutcomeUnknown):
                 self._failure = (seen, self.log.last_error())
@@ -286,8 +325,9 @@ class EtcdHost(Host):
         return Node(
             name=self.name, run_state=state, detail=detail, pid=pid, member_name=detected.member_name,
             peer_urls=detected.peer_urls, client_urls=detected.client_urls, data_dir=detected.data_dir,
-            is_restarting=state is RunState.FAILED and unit.get("SubState") == "auto-restart",
+            is_restarting=state is RunState.FAILED and is_restarting(known.probe or ProbeResult(), detected),
             run=str(pid or "") if detected.manager is ServiceManager.STATIC_POD else "",
             memory_limit=int(limit) if (limit := unit.get("MemoryMax", "")).isdecimal() else None,
-            server=detected.server,
+            server=detected.server, container=detected.container.name if detected.container else "",
+            was_oom_killed=bool(detected.container and detected.container.was_oom_killed),
         )  # fmt: skip

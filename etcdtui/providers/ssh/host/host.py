@@ -48,7 +48,7 @@ from etcdtui.providers.ssh.host.detect.manifest import (
     settings_in,
 )
 from etcdtui.providers.ssh.host.detect.probe import PROBE, ProbeResult, Process, parse_probe, probe_arguments
-from etcdtui.providers.ssh.host.detect.status import describe
+from etcdtui.providers.ssh.host.detect.status import describe, is_restarting
 from etcdtui.providers.ssh.host.detect.supervision import KNOWN_UNITS, Action, Supervisor, supervisor_named
 from etcdtui.providers.ssh.host.detect.survey import FULL_PROBE
 from etcdtui.providers.ssh.host.detect.unit import environment_files, unit_variables
@@ -98,9 +98,13 @@ MIN_FULL_PROBE_INTERVAL = 5.0
 
 Another console may be changing the host at that time. The interval doubles after each probe.
 """
+CONTAINER_INTERVAL = 10.0
+"""Interval in seconds between full probes while a container has no etcd. Only its engine knows why."""
 PROBE_TIMEOUT = 4.0
 FULL_PROBE_TIMEOUT = 15.0
 """Timeout in seconds for a full probe. It is long because the probe matters most on an overloaded host."""
+ENGINE_TIMEOUT = 60.0
+"""The same for a container. Its engine does not answer while it starts or stops one."""
 KUBESPRAY_ENVIRONMENT = "/etc/etcd.env"
 RETIRED = "retired"
 """Name of the record that stores a decommissioned host's former service, for setting the host up again."""
@@ -152,7 +156,9 @@ class Detection:
     def needs_full_probe(self, now: float) -> bool:
         """The interval between full probes is short after a change, and then doubles."""
         interval = max(MIN_FULL_PROBE_INTERVAL, self.full_probe_at - self.changed_at)
-        return not self.probed or now - self.full_probe_at > min(FULL_PROBE_INTERVAL, interval)
+        is_idle = self.etcd.container is not None and not (self.probe and self.probe.processes)
+        longest = CONTAINER_INTERVAL if is_idle else FULL_PROBE_INTERVAL
+        return not self.probed or now - self.full_probe_at > min(longest, interval)
 
 
 class Host:
@@ -163,6 +169,7 @@ class Host:
         configured: the profile's settings for the etcd service on this host.
         address: for a host that is named after its member, the address from the member list.
         hints: lists the files to read with the first probe.
+        container: the name of the node's container, on a machine that has several.
     """
 
     def __init__(
@@ -173,7 +180,9 @@ class Host:
         configured: ServiceSettings,
         address: str = "",
         hints: Hints | None = None,
+        container: str = "",
     ) -> None:
+        self.container: Final = container
         self.id: Final = HostId(name)
         self.given_name: Final = name
         """The name in the profile. It stays when the node is renamed after its member."""
@@ -183,7 +192,7 @@ class Host:
         self.configured: Final = configured
         self.usual_files: Final = UsualFiles(shell, hints or Hints())
         self._name = name
-        self._keeps_name = bool(address)
+        self._keeps_name = bool(address or container)
         self._detection = Detection()
         self._is_probing = False
         self._watch: Watch | None = None
@@ -318,10 +327,10 @@ class Host:
         """Run a full probe and return it. Raises NodeError if etcd is running, or may be."""
         probe = self.probe(full=True)
         state, detail, _ = describe(probe, self.etcd, self.configured, "")
-        waits = probe.unit.get("SubState") == "auto-restart"
-        if waits or state.has_process:
+        if is_restarting(probe, self.etcd) or state.has_process:
             raise NodeError(f"{self.name}: etcd is running ({detail}) and cannot be {what}", "stop it first")
-        if state is RunState.UNKNOWN and (probe.hides_pidfile or (self.etcd.unit and not probe.unit)):
+        is_hidden = probe.hides_pidfile or self.etcd.container or (self.etcd.unit and not probe.unit)
+        if state is RunState.UNKNOWN and is_hidden:
             raise NodeError(f"{self.name}: etcd may be running ({detail}) and cannot be {what}")
         return probe
 
@@ -370,6 +379,9 @@ class Host:
 
     def etcdctl_variables(self) -> dict[str, str]:
         """Return the ``ETCDCTL_*`` variables in the unit's environment, or else in kubespray's file."""
+        if (container := self.etcd.container) is not None:
+            own = {name: value for name, value in container.env.items() if name.startswith("ETCDCTL_")}
+            return {name: self.etcd.file_on_host(value) for name, value in own.items()}
         unit = probe.unit if (probe := self._detection.probe) else {}
         variables = unit_variables(unit)
         for path in environment_files(unit):
@@ -469,6 +481,11 @@ class _Detector:
 
     def _has_new_process(self, before: ProbeResult, probe: ProbeResult) -> bool:
         """Return whether etcd has started or changed its command line since its settings were read."""
+        if self.etcd.container is not None or self.etcd.clusters is not None:
+            # The engine must tell why a process has gone, and which container a new one is in.
+            if self.etcd.container is not None and before.processes:
+                return {p.pid for p in probe.processes} != {p.pid for p in before.processes}
+            return not probe.pids <= before.pids
         if self.etcd.contained:
             # Only a full probe can identify a container's runtime, so any new pid needs one.
             known = {process.pid for process in before.processes}
@@ -482,7 +499,11 @@ class _Detector:
         unit = detected.unit or self.configured.unit
         data, wal = detected.data_dir, detected.wal_dir
         pid_file = self.configured.pid_file
-        args = probe_arguments(unit, manifest, pid_file, data, wal, full=full, known_units=KNOWN_UNITS)
+        wants_container = bool(self._host.container or self.configured.container or detected.container)
+        args = probe_arguments(
+            unit, manifest, pid_file, data, wal, full=full, known_units=KNOWN_UNITS,
+            wants_container=wants_container,
+        )  # fmt: skip
         if full:
             result = self._run_survey(script(FULL_PROBE, *args), timeout)
             probe = parse_probe(checked(result, f"{self._host.name}: its probe has failed").text)
@@ -493,9 +514,10 @@ class _Detector:
                 probe = parse_probe(self.shell.run_privileged(script(PROBE, *args), timeout=timeout).text)
             if self._last_probe is not None:
                 probe.owner = self._last_probe.owner
-                runners = {process.pid: process.runner for process in self._last_probe.processes}
+                earlier = {process.pid: process for process in self._last_probe.processes}
                 for process in probe.processes:
-                    process.runner = runners.get(process.pid, "")
+                    if (same := earlier.get(process.pid)) is not None:
+                        process.runner, process.container = same.runner, same.container
         if not probe.has_searched:
             raise NodeError(
                 f"{self._host.name}: its processes cannot be listed", "check that grep works there"
@@ -509,6 +531,7 @@ class _Detector:
         for name in self._load_other_units() - {self.configured.unit}:
             probe.candidates.pop(name, None)
             probe.processes = [process for process in probe.processes if process.unit != name]
+        _keep_container(probe, detected)
         return probe
 
     def _run_survey(self, argv: Sequence[str], timeout: float) -> CommandResult:
@@ -527,13 +550,24 @@ class _Detector:
 
     def _probe_fully(self, timeout: float) -> ProbeResult:
         timeout, asked = max(timeout, FULL_PROBE_TIMEOUT), self.etcd.unit or self.configured.unit
+        if self.etcd.container is not None or self._host.container:
+            timeout = max(timeout, ENGINE_TIMEOUT)
         self._host.usual_files.forget()
         probe = self._run_probe(self.etcd, timeout, full=True)
         if self._known.available and self._known.probed and asked and (probe.processes or probe.strangers):
             # Someone has set up this spare host, and perhaps not with the unused unit that it had.
             self.etcd, asked = DetectedService(), self.configured.unit
             probe = self._run_probe(self.etcd, timeout, full=True)
-        detected = detect.detect(probe, self.configured, self.etcd, self._read)
+        detected = detect.detect(probe, self.configured, self.etcd, self._read, self._host.container)
+        if detected.container is not None or detected.clusters is not None:
+            _keep_container(probe, detected)
+            # A process that etcdtui has stopped goes before a container that it has never seen running.
+            is_guess = not (
+                probe.pids or self.etcd.container or self._host.container or self.configured.container
+            )
+            recorded = self._recorded(detected) if is_guess else detected
+            self.etcd = detected if recorded.contained else recorded
+            return probe
         if detected.manager is ServiceManager.SYSTEMD:
             if detected.unit != asked:
                 probe = self._run_probe(detected, timeout, full=True)
@@ -626,6 +660,14 @@ class _Detector:
                 contained=raw.get("contained") is True,
             )  # fmt: skip
         return detected
+
+
+def _keep_container(probe: ProbeResult, detected: DetectedService) -> None:
+    """The member is the process in the node's container, whichever account it has."""
+    if (container := detected.container) is not None:
+        every = [*probe.processes, *probe.strangers]
+        probe.processes = [process for process in every if process.runs_in(container)]
+        probe.strangers = [process for process in every if not process.runs_in(container)]
 
 
 _MANIFEST_EXISTS = ("present", "aside", "hidden")

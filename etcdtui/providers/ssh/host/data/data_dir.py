@@ -7,6 +7,7 @@ import hashlib
 import json
 import os
 import posixpath
+import re
 import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
@@ -20,17 +21,35 @@ from etcdtui.model.formats import newer
 from etcdtui.model.notes import StepResult, task
 from etcdtui.model.observed.facts import MemberSettings
 from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER
-from etcdtui.model.state.membership import hardening_changes
+from etcdtui.model.settings.setting import Changes
+from etcdtui.model.state.membership import cluster_id, hardening_changes, member_id
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import read_json
-from etcdtui.providers.offline.archive import NOTHING, Archive, Output, RestoreTool, moving_in
-from etcdtui.providers.offline.data_dir import Disk, ShellFiles, StoredData, inspect, measure
+from etcdtui.providers.offline.archive import (
+    NOTHING,
+    Archive,
+    Output,
+    Restore,
+    RestoreTool,
+    archiving,
+    moving_in,
+    unarchiving,
+)
+from etcdtui.providers.offline.data_dir import (
+    Disk,
+    ShellFiles,
+    StoredData,
+    inspect,
+    measure,
+    stored_cluster_id,
+)
 from etcdtui.providers.offline.sole_member import RecoverableData, RecoveryTools
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.preludes import EXISTS, LIKE
 from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.settings.node_config import settings_or_unknown
 from etcdtui.providers.ssh.connection.shell import checked
+from etcdtui.providers.ssh.host.detect.containers import Container
 from etcdtui.providers.ssh.host.detect.detection import ServiceManager
 from etcdtui.providers.ssh.host.detect.mounts import require_mounted
 from etcdtui.providers.ssh.host.detect.probe import ProbeResult
@@ -77,6 +96,30 @@ _MOVE_IN = moving_in(
         f"""\
 [ -d "$data" ] && [ -O "$other" ] || exit {NOTHING}
 own_like "$data" "$other/member"; label_like "$data" "$other/member\"""",
+    )
+)
+# The empty file has the owner of the old data, who may not be the owner of the data directory.
+_BLOCK_START = archiving(
+    Script(
+        LIKE,
+        """\
+if [ -d "$data" ] && ! exists "$data/member"; then
+    (set -C; : >"$data/member")
+    if holds "$other"; then own_like "$other/member" "$data/member"; else own_like "$data" "$data/member"; fi
+    synced -- "$data"
+fi""",
+    )
+)
+_ALLOW_START = unarchiving('holds "$data" || rm -f -- "$data/member"')
+_MOVE_INTO_CONTAINER = moving_in(
+    Script(
+        LIKE,
+        f"""\
+[ -d "$data" ] && [ -O "$other" ] || exit {NOTHING}
+model=$data; [ ! -f "$data/member" ] || model=$data/member
+own_like "$model" "$other/member"; label_like "$data" "$other/member"
+[ -z "$4" ] || [ "$(stat -c %u -- "$other/member")" != 0 ] ||
+    chown -hR -- "${{4:?}}" "${{other:?}}/member\"""",
     )
 )
 _WRITE_FILE = Script(
@@ -171,19 +214,22 @@ class HostData(RecoverableData):
         except (ValueError, KeyError, TypeError):
             raise NodeError(f"{self.node}: {path}: damaged", "move the data back manually") from None
 
+    def _change_settings(self, changes: Changes) -> None:
+        change_settings(self._files, self._source, changes)
+
     def block_bootstrap(self) -> None:
         changes = hardening_changes(self._source.settings)
         if changes or FORCE_NEW_CLUSTER in self._source.manifest_text:
-            change_settings(self._files, self._source, changes)
+            self._change_settings(changes)
 
     def revert_settings(self, settings: Mapping[str, Any], *, has_data: bool) -> None:
         del has_data
         if any(self._source.settings.get(key) != value for key, value in settings.items()):
-            change_settings(self._files, self._source, settings)
+            self._change_settings(settings)
 
     def configure_restored(self, initial_cluster: str, token: str) -> None:
         values = initial_cluster, "existing", token
-        change_settings(self._files, self._source, dict(zip(MEMBERSHIP_SETTINGS, values, strict=True)))
+        self._change_settings(dict(zip(MEMBERSHIP_SETTINGS, values, strict=True)))
 
     def stored_token(self) -> str:
         return self._source.settings.get("initial-cluster-token") or DEFAULT_TOKEN
@@ -200,7 +246,34 @@ class HostData(RecoverableData):
         return settings_or_unknown(lambda: read_config(self._host))
 
     def set_token(self, token: str) -> None:
-        change_settings(self._files, self._source, {"initial-cluster-token": token})
+        self._change_settings({"initial-cluster-token": token})
+
+
+class ContainerData(HostData):
+    """The data of a container, on a mount of the host. The container's settings cannot be changed.
+
+    So an empty file named ``member`` keeps it from bootstrapping, and only its data shows a restore.
+    """
+
+    archive_script, unarchive_script, move_in_script = _BLOCK_START, _ALLOW_START, _MOVE_INTO_CONTAINER
+
+    def __init__(
+        self, directory: DataDir, configured: str, location: Sequence[str], container: Container
+    ) -> None:
+        super().__init__(directory, configured, location)
+        # Archives stay on the volume, and out of the directory of the Compose file.
+        self.is_mount |= configured in container.mounts.values()
+        self._user = container.user if re.fullmatch(r"\d+(:\d+)?", container.user, re.ASCII) else ""
+
+    def move_in_arguments(self, restore: Restore) -> tuple[str, ...]:
+        return restore.token, self._user
+
+    def is_restored(self, restore: Restore) -> bool:
+        ids = (member_id(urls.split(","), restore.token) for urls in restore.members.values())
+        return stored_cluster_id(self.files_in(self.data_dir)) == cluster_id(ids)
+
+    def _change_settings(self, changes: Changes) -> None:
+        """etcd ignores the initial cluster once it has data."""
 
 
 class DataDir:
@@ -227,7 +300,8 @@ class DataDir:
                 raise NodeError(f"{self.host.name}: cannot resolve its data directory {sanitize(path)}")
             location[0] = posixpath.normpath(location[0])
             self._location = path, time.monotonic() + _LOCATION_TTL, location
-        return HostData(self, path, location)
+        container = self.host.etcd.container
+        return ContainerData(self, path, location, container) if container else HostData(self, path, location)
 
     @cached_property
     def home(self) -> str:
@@ -251,7 +325,7 @@ class DataDir:
         host = self.host
         if not host.probed:
             host.probe()
-        if host.etcd.contained and not host.etcd.data_dir:
+        if host.etcd.contained and not host.etcd.data_dir and host.etcd.clusters is None:
             raise NotOffered(f"{host.name}: its data is in a container")
         path = self._full_path()
         return ShellFiles(path, lambda argv: self.files.run(argv).out, host.etcd.wal_dir)
@@ -274,7 +348,9 @@ class DataDir:
 
     def restore_disks(self) -> tuple[Disk, ...]:
         """Return the file systems of the data directory and of the home directory, used for the upload."""
-        return measure(self.host.name, lambda argv: self.files.run(argv).out, self._full_path(), self.home)
+        # The containers of a machine share its disks.
+        machine = self.host.connection.hop.name if self.host.container else self.host.name
+        return measure(machine, lambda argv: self.files.run(argv).out, self._full_path(), self.home)
 
     def write_file(self, name: str, content: bytes) -> None:
         """Replace a file in the ``member`` directory."""

@@ -54,6 +54,8 @@ def host_access(host: EtcdHost) -> NodeAccess:
 
 
 def _log_command(service: DetectedService) -> str:
+    if service.supervisor is not None and service.supervisor.log and service.service:
+        return f"{service.supervisor.log} --tail 100 {shlex.quote(service.label or service.service)}"
     if service.log_file:
         return f"tail -n 100 {shlex.quote(service.log_file)}"
     if service.manager is ServiceManager.STATIC_POD:

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+import posixpath
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from enum import StrEnum
 
@@ -10,6 +11,7 @@ from etcdtui.config.remote import SshHost, SshProfile
 from etcdtui.model.distributions import Distribution, Server
 from etcdtui.model.settings.arguments import parse_flags, without_force_new
 from etcdtui.model.settings.effective import ReadFile, read_settings, split_urls
+from etcdtui.providers.ssh.host.detect.containers import REMOVED, UNLISTED, Container, ContainerCluster, group
 from etcdtui.providers.ssh.host.detect.manifest import (
     MANIFEST,
     USUAL_PORT,
@@ -21,13 +23,11 @@ from etcdtui.providers.ssh.host.detect.manifest import (
     pod_in,
     read_candidate,
     read_pod,
-    runs_member,
 )
 from etcdtui.providers.ssh.host.detect.pod_name import PodName
 from etcdtui.providers.ssh.host.detect.probe import (
     ProbeResult,
     Process,
-    StoppedContainer,
     host_path,
     with_host_paths,
 )
@@ -37,7 +37,7 @@ from etcdtui.providers.ssh.host.detect.servers import (
     find_server,
     server_of_etcd,
 )
-from etcdtui.providers.ssh.host.detect.shell_command import is_server
+from etcdtui.providers.ssh.host.detect.shell_command import is_server, runs_member, unwrap_command
 from etcdtui.providers.ssh.host.detect.supervision import (
     Action,
     Supervisor,
@@ -72,6 +72,14 @@ def is_configured(configured: ServiceSettings) -> bool:
 
 
 _IN_IMAGE = (Action.UPGRADE, Action.CONFIGURE)
+_DEFAULTS = {
+    "name": "default",
+    "advertise-client-urls": "http://localhost:2379",
+    "initial-advertise-peer-urls": "http://localhost:2380",
+}
+"""etcd's own defaults. Containers that run a single member often rely on them."""
+_BITNAMI = {"ETCD_DATA_DIR": "/bitnami/etcd/data"}
+"""What the entrypoint of Bitnami's image adds to the container's variables."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -120,11 +128,19 @@ class DetectedService:
     """The server of k3s, RKE2 or k0s that runs etcd. Its service starts and stops etcd."""
     respawns: bool = False
     """Whether OpenRC has started that service, so that a missing etcd comes back."""
+    container: Container | None = None
+    """The container that runs etcd, unless a unit or an orchestrator runs it, or it cannot be inspected."""
+    clusters: tuple[ContainerCluster, ...] | None = None
+    """The containers to choose from, if the member is not simply the only one. Empty if none matches."""
+    hides_address: bool = False
+    """Whether etcd runs in a container with its own network, which could not be inspected."""
 
     def refusal(self, action: Action) -> tuple[str, str]:
         """Return the reason why an action is unavailable and an alternative. Both are empty if available."""
         row = self.supervisor
         instead = row.instead.get(action, "") if row is not None else ""
+        if action is Action.REPLACE_DATA:
+            return self._data_refusal()
         if self.others and action is not Action.UPGRADE:
             stops = f"`systemctl stop {self.unit}` on the host stops all of them"
             return f"{self.unit} also runs {', '.join(self.others[:6])}", instead or stops
@@ -142,6 +158,14 @@ class DetectedService:
             return f"its etcd runs in a container of {self.unit or 'the host'}", "change its definition there"
         return "", ""
 
+    def _data_refusal(self) -> tuple[str, str]:
+        if self.container is None or self.container.tool == "nerdctl":
+            return self.refusal(Action.CONFIGURE)
+        if not self.data_dir:
+            why = f"the data of the container {self.label} is not on a bind mount or a plain local volume"
+            return why, "save a snapshot, and recreate the container with a volume for its data directory"
+        return self.refusal(Action.STOP)
+
     @property
     def member_name(self) -> str:
         return self.settings.get("name", "")
@@ -158,6 +182,13 @@ class DetectedService:
     def _on_host(self, setting: str) -> str:
         path = self.settings.get(setting, "")
         return host_path(path, self.mounts) or path
+
+    def file_on_host(self, path: str) -> str:
+        """Return the path at which root can read a file that etcd's settings name."""
+        if self.container is None or not path:
+            return path
+        path = posixpath.join(self.container.cwd, path)
+        return host_path(path, self.container.mounts) or f"/proc/{self.container.pid}/root{path}"
 
     @property
     def client_urls(self) -> tuple[str, ...]:
@@ -215,14 +246,23 @@ def _embedding(probe: ProbeResult, server: Server | None) -> list[Process]:
 
 
 def detect(
-    probe: ProbeResult, configured: ServiceSettings, known: DetectedService, read: ReadFile
+    probe: ProbeResult,
+    configured: ServiceSettings,
+    known: DetectedService,
+    read: ReadFile,
+    container: str = "",
 ) -> DetectedService:
     """Detect the etcd service of a host from a full probe.
 
     Args:
         known: the previous detection result.
+        container: the name of the node's container, on a host that has several.
     """
     read = _once(probe, read)
+    if name := container or (known.container.name if known.container else ""):
+        return _named_container(name, probe, known, read)
+    if configured.container:
+        return _one_container(configured.container, probe, read)
     server, has_files = find_server(probe, read, configured.unit)
     if server is None and known.server is not None and known.server.service in probe.services:
         server = known.server
@@ -327,11 +367,10 @@ def _detect(
             # stopped.
             return _one_of(at_boot)
         return _running(process, configured, known, probe, read)
-    if known.manager is not ServiceManager.UNKNOWN:
+    if known.manager is not ServiceManager.UNKNOWN and not (known.hides_address and probe.containers):
         return known
-    containers = [container for container in probe.stopped if _starts_etcd(container.argv)]
-    if containers and not at_boot:
-        return _stopped(containers, read)
+    if _etcd_containers(probe) and not at_boot:
+        return _one_container((), probe, read)
     if units := at_boot or list(probe.candidates):
         return _one_of(units)
     if probe.strangers:
@@ -352,35 +391,83 @@ def _one_of(units: Sequence[str]) -> DetectedService:
     return DetectedService(why=f"several units run etcd ({names}): name one as `unit` in the profile")
 
 
-def _starts_etcd(argv: Sequence[str]) -> bool:
-    """Return whether a container starts etcd, directly or through an entrypoint script like Bitnami's."""
-    return bool(argv) and (is_server(argv[0]) or "/etcd/" in argv[0])
+def _process_in(container: Container, probe: ProbeResult) -> Process | None:
+    return next((p for p in (*probe.processes, *probe.strangers) if p.runs_in(container)), None)
 
 
-def _stopped(containers: Sequence[StoppedContainer], read: ReadFile) -> DetectedService:
-    """Return the service for a stopped etcd container, so that it can be started again."""
-    if len(containers) > 1:
-        names = ", ".join(f"{candidate.tool} {candidate.name}" for candidate in containers)
-        return DetectedService(
-            why=f"several stopped containers run etcd: {names}; start the right one on the host"
-        )
-    (container,) = containers
+def _etcd_containers(probe: ProbeResult) -> list[Container]:
+    return [own for own in probe.containers if own.starts_etcd or _process_in(own, probe)]
 
-    def read_mounted(path: str) -> str:
-        return read(outside) if (outside := host_path(path, container.mounts)) else ""
 
-    # An entrypoint script may choose another data directory than etcd's default.
-    cwd = container.cwd if is_server(container.argv[0]) else ""
-    settings = read_settings(container.argv, container.env, read_mounted, cwd)
-    return DetectedService(
-        manager=ServiceManager.SUPERVISED,
-        supervisor=supervisor_of_tool(container.tool),
-        service=container.id[:12],
-        label=container.name,
-        argv=container.argv,
-        settings=with_host_paths(settings, container.mounts),
-        contained=True,
-    )
+def _one_container(names: Sequence[str], probe: ProbeResult, read: ReadFile) -> DetectedService:
+    """Return the service of the only container, or else the clusters to choose from.
+
+    Args:
+        names: the containers and Compose projects whose clusters count. All do without names.
+    """
+    services = {own.id: _in_container(own, probe, DetectedService(), read) for own in _etcd_containers(probe)}
+    found = group([(own.container, own.settings) for own in services.values() if own.container])
+    clusters = tuple(own for own in found if not names or own.is_named(names))
+    if len(clusters) == 1 and len(clusters[0].members) == 1:
+        return services[clusters[0].members[0][0].id]
+    listed = "; ".join(f"{', '.join(own.names)} ({own.summary})" for own in clusters or found)
+    if len(clusters) == 1:
+        why = f"inspecting the containers {listed}"
+    elif clusters:
+        why = f"several etcd clusters run in containers: {listed}. Choose one with --container NAME"
+    elif probe.unlisted:
+        why = f"{probe.unlisted} cannot list its containers: check that it runs, and that you have root"
+    else:
+        why = f"no etcd container or Compose project is named {', '.join(names)}; found: {listed or 'none'}"
+    return DetectedService(why=why, clusters=clusters, contained=True)
+
+
+def _named_container(
+    name: str, probe: ProbeResult, known: DetectedService, read: ReadFile
+) -> DetectedService:
+    """A node keeps its container for good. Otherwise another project's etcd would replace a removed one."""
+    if container := next((own for own in probe.containers if own.name == name), None):
+        return _in_container(container, probe, known, read)
+    if known.container is None:
+        return DetectedService(why=f"the container {name} was not found", clusters=(), contained=True)
+    status = UNLISTED if probe.unlisted else REMOVED
+    return replace(known, container=replace(known.container, status=status))
+
+
+def _in_container(
+    container: Container, probe: ProbeResult, known: DetectedService, read: ReadFile
+) -> DetectedService:
+    process = _process_in(container, probe)
+    argv, env, _ = unwrap_command(container.argv, container.env, lambda _: "")
+    cwd = container.cwd
+    if process is not None and process.argv:
+        # Only root can read the variables of a process.
+        argv, env, cwd = without_force_new(process.argv), process.env or env, process.cwd or cwd
+    elif not is_server(argv[0]) and known.container and known.container.id == container.id and known.uid >= 0:
+        argv, env, cwd = known.argv, dict(known.env), known.cwd
+    elif not is_server(argv[0]):
+        # An entrypoint script may choose another data directory than etcd's default.
+        env, cwd = (_BITNAMI if argv[0].startswith("/opt/bitnami/") else {}) | env, ""
+    active = {unit for unit in probe.candidates if unit in probe.active}
+    detected = DetectedService(
+        manager=ServiceManager.SUPERVISED, supervisor=supervisor_of_tool(container.tool), container=container,
+        service=container.id[:12], label=container.name, argv=argv, env=env, cwd=cwd, contained=True,
+        binary=process.exe if process else known.binary, uid=process.uid if process else known.uid,
+        tied=_tied(container.is_temporary, active - {p.unit for p in (*probe.processes, *probe.strangers)}),
+    )  # fmt: skip
+    settings = read_settings(argv, env, lambda path: read(detected.file_on_host(path)), cwd)
+    if not settings:
+        # A configuration file in the image can be read only while the container runs.
+        return replace(detected, settings=known.settings)
+    return replace(detected, settings=_DEFAULTS | with_host_paths(settings, container.mounts))
+
+
+def _tied(is_temporary: bool, units: Collection[str]) -> str:
+    """Return `DetectedService.tied` for a container, given the active units that may run it."""
+    if units:
+        # A unit that wraps `docker run` would restart the container after we stop it.
+        return f"its container is run by {min(units)}"
+    return "it was started with --rm: stopping it deletes its container" if is_temporary else ""
 
 
 def _running(
@@ -388,19 +475,20 @@ def _running(
 ) -> DetectedService:
     """Return the service for a running process: supervised, in a systemd unit, or started manually."""
     supervisor, service = supervisor_of(process)
+    if not process.runner and any(map(process.runs_in, probe.containers)):
+        return _one_container((), probe, read)
     detected = replace(_process(configured, process, known, read), supervisor=supervisor)
     if supervisor is not None and supervisor.commands and service:
         _, _, deleted, name, swarm, *_ = [*process.container.split(" "), "", "", "", "", ""]
-        tied = "it was started with --rm: stopping it deletes its container" if deleted == "true" else ""
-        tied = (
-            f"its container belongs to the Swarm service {swarm}, which would recreate it" if swarm else tied
+        tied = _tied(
+            deleted == "true", probe.active & probe.candidates.keys() if supervisor.container else ()
         )
-        # A unit that wraps `docker run` would restart the container after we stop it.
-        if supervisor.container and (units := [name for name in probe.candidates if name in probe.active]):
-            tied = f"its container is run by {units[0]}"
+        if swarm:
+            tied = f"its container belongs to the Swarm service {swarm}, which would recreate it"
         return replace(
-            detected, manager=ServiceManager.SUPERVISED, service=service, label=name.lstrip("/"), tied=tied
-        )
+            detected, manager=ServiceManager.SUPERVISED, service=service, label=name.lstrip("/"), tied=tied,
+            hides_address=process.isolated and not swarm,
+        )  # fmt: skip
     if unit := process.unit or process.runner:
         # The unit may only be the login session that started etcd. `is_etcd_unit` checks for that.
         return _unit(unit)
@@ -490,6 +578,8 @@ def member_process(
     """
     if known is not None and known.server is not None:
         return _own_process(probe, known.server)
+    if known is not None and known.container is not None:
+        return _process_in(known.container, probe)
     if configured.unit:
         return unit_process(probe) or next(
             (p for p in probe.processes if p.unit.startswith(configured.unit)), None

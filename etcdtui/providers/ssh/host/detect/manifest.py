@@ -14,20 +14,13 @@ from etcdtui.model.settings.config_file import load
 from etcdtui.model.settings.effective import ReadFile, read_settings
 from etcdtui.providers.ssh.host.detect.pod_name import PodName
 from etcdtui.providers.ssh.host.detect.probe import stopped_manifest
-from etcdtui.providers.ssh.host.detect.shell_command import Started, is_server, unwrap_command
+from etcdtui.providers.ssh.host.detect.shell_command import Started, is_server, runs_member, unwrap_command
 
 MANIFEST = "/etc/kubernetes/manifests/etcd.yaml"
 """kubeadm's default manifest path (``cmd/kubeadm/app/constants``)."""
 USUAL_PORT = f":{CLIENT_PORT}"
-_OTHER_MODES = ("grpc-proxy", "gateway")
-"""etcd subcommands that do not run a member. OpenShift, for example, runs one as a sidecar."""
 _load = lru_cache(maxsize=32)(load)
 """Each full probe parses the same manifest several times. Do not modify the result."""
-
-
-def runs_member(argv: Iterable[str]) -> bool:
-    """Return whether an etcd command line runs a member rather than a proxy or gateway."""
-    return not any(word in _OTHER_MODES for word in list(argv)[1:3])
 
 
 def command_of(container: Mapping[str, Any]) -> Started:

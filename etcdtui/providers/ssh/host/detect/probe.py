@@ -11,6 +11,7 @@ from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.model.settings.environment import parse_variables
 from etcdtui.providers.preludes import EXISTS
 from etcdtui.providers.script import Script, script_file
+from etcdtui.providers.ssh.host.detect.containers import Container, parse_container
 from etcdtui.providers.ssh.host.detect.shell_command import SHELLS, may_start_etcd
 from etcdtui.providers.ssh.host.detect.unit import shown_commands
 
@@ -99,6 +100,11 @@ class Process:
     """Maps mount points in the container to directories on the host."""
     runner: str = ""
     """The unit that runs the container."""
+    isolated: bool = False
+    """Whether its container has a network of its own."""
+
+    def runs_in(self, container: Container) -> bool:
+        return container.id in f"{self.cgroup} {self.container}"
 
     @property
     def unit(self) -> str:
@@ -132,20 +138,6 @@ class Process:
 
 
 @dataclass(slots=True)
-class StoppedContainer:
-    """A stopped container that may run etcd."""
-
-    tool: str
-    id: str
-    name: str
-    argv: tuple[str, ...] = ()
-    env: dict[str, str] = field(default_factory=dict)
-    cwd: str = "/"
-    mounts: dict[str, str] = field(default_factory=dict)
-    """As `Process.mounts`. The directory is empty for a volume that is mounted only while it is in use."""
-
-
-@dataclass(slots=True)
 class ProbeResult:
     processes: list[Process] = field(default_factory=list)
     has_searched: bool = False
@@ -154,7 +146,7 @@ class ProbeResult:
     """Whether /proc hides the processes of other accounts."""
     hides_pidfile: bool = False
     unlisted: str = ""
-    """The tool that has failed to list the units or the stopped containers, if any."""
+    """The tool that has failed to list the units or the containers, if any."""
     unit: dict[str, str] = field(default_factory=dict)
     manifest: str = ""
     """``present``, ``aside`` (moved away by etcdtui), ``absent`` or ``hidden`` (unreadable directory).
@@ -179,7 +171,10 @@ class ProbeResult:
     """The processes of the units that were probed."""
     pods: list[str] = field(default_factory=list)
     """The manifests in the kubelet's static pod directory that mention etcd."""
-    stopped: list[StoppedContainer] = field(default_factory=list)
+    containers: list[Container] = field(default_factory=list)
+    """The running and stopped containers that may run etcd."""
+    pids: frozenset[int] = frozenset()
+    """The IDs of all processes named etcd, including those of other members."""
     services: dict[str, dict[str, str]] = field(default_factory=dict)
     """The properties of the units that may run k3s, RKE2 or k0s."""
     init_scripts: dict[str, bool] = field(default_factory=dict)
@@ -221,18 +216,21 @@ def bus_path(unit: str) -> str:
 
 
 def probe_arguments(
-    unit: str, manifest: str, pidfile: str, data: str, wal: str, *, full: bool, known_units: str = ""
-) -> list[str]:
+    unit: str, manifest: str, pidfile: str, data: str, wal: str, *, full: bool, known_units: str = "",
+    wants_container: bool = False,
+) -> list[str]:  # fmt: skip
     """Return the arguments for `PROBE`. Empty values are not probed.
 
     Args:
         known_units: the usual units of distributions, which may start them through a wrapper.
+        wants_container: whether to list the containers even if an etcd runs outside of them.
     """
     # systemd 219 takes one property for each -p.
     properties = " ".join(f"-p{name}" for name in UNIT_PROPERTIES)
     aside = stopped_manifest(manifest) if manifest else ""
     arguments = [unit, manifest, pidfile, "1" if full else "0", properties, data, aside, wal]
-    return [*arguments, bus_path(unit) if unit else "", known_units] if full else arguments
+    survey = bus_path(unit) if unit else "", known_units, "1" * wants_container
+    return [*arguments, *survey] if full else arguments
 
 
 def stopped_manifest(path: str) -> str:
@@ -254,6 +252,7 @@ def parse_probe(text: str) -> ProbeResult:
     """Parse the output of a probe; unknown lines are skipped."""
     probe, init = ProbeResult(), ""
     units: dict[str, list[dict[str, str]]] = {"likely": [], "server": []}
+    engines: dict[str, list[tuple[str, str]]] = {"inspected": [], "volume": []}
     process: Process | None = None
     # Avoid splitlines(): an argument may contain other characters that it treats as line breaks.
     for line in text.split("\n"):
@@ -310,18 +309,9 @@ def parse_probe(text: str) -> ProbeResult:
             probe.beside.append(Neighbor(int(parts[0]), parts[1], parts[2]))
         elif word == "within" and probe.beside:
             probe.beside[-1].cgroup = _HIERARCHY.sub("", rest).removeprefix(init)
-        elif word == "stopped" and len(parts := rest.split(" ")) == 3:
-            probe.stopped.append(StoppedContainer(parts[0], parts[1], parts[2]))
-        elif word == "argument" and probe.stopped:
-            probe.stopped[-1].argv += (rest,)
-        elif word == "variable" and probe.stopped:
-            key, _, value = rest.partition("=")
-            probe.stopped[-1].env[key] = value
-        elif word == "workdir" and probe.stopped:
-            probe.stopped[-1].cwd = rest or "/"
-        elif word == "volume" and probe.stopped:
-            target, _, source = rest.partition("|")
-            probe.stopped[-1].mounts[target] = source
+        elif word in engines:
+            tool, _, value = rest.partition(" ")
+            engines[word].append((tool, value))
         elif word == "pod" and rest.startswith("/"):
             probe.pods.append(rest)
         elif process is not None:
@@ -339,6 +329,12 @@ def parse_probe(text: str) -> ProbeResult:
     for entry in probe.processes:
         entry.cgroup = entry.cgroup.removeprefix(init)
     probe.processes = [entry for entry in probe.processes if _is_alive(entry)]
+    probe.pids = frozenset(entry.pid for entry in probe.processes)
+    for tool, value in engines["inspected"]:
+        container = parse_container(tool, value, [name for own, name in engines["volume"] if own == tool])
+        # `docker` may be a wrapper for Podman.
+        if container is not None and all(container.id != other.id for other in probe.containers):
+            probe.containers.append(container)
     probe.embedded = [
         entry
         for entry in probe.processes
@@ -378,8 +374,8 @@ def _set_property(process: Process, word: str, rest: str) -> None:
         process.main = int(rest) if rest.isdecimal() else 0
     elif word in ("exe", "out", "cwd", "container", "runner"):
         setattr(process, word, rest)
-    elif word == "contained":
-        process.contained = True
+    elif word in ("contained", "isolated"):
+        setattr(process, word, True)
     elif word == "mount":
         source, _, target = rest.partition(" ")
         process.mounts[target] = source

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Container, Iterator, Mapping, Sequence
+from collections.abc import Container, Iterable, Iterator, Mapping, Sequence
 from pathlib import PurePosixPath
 from typing import NamedTuple
 
@@ -21,6 +21,8 @@ WRAPPERS = frozenset(
 )  # fmt: skip
 """Commands that run another command given in their arguments."""
 CONTAINER_TOOLS = frozenset({"docker", "podman", "nerdctl", "ctr"})
+_OTHER_MODES = ("grpc-proxy", "gateway")
+"""etcd subcommands that do not run a member. OpenShift, for example, runs one as a sidecar."""
 _KEYWORDS = frozenset(
     {"{", "}", "!", "if", "then", "else", "elif", "do", "while", "until", "time", "fi", "done"}
 )
@@ -61,6 +63,11 @@ class Started(NamedTuple):
 def is_server(program: str) -> bool:
     """Return whether a file name is the etcd server binary, optionally with a version suffix."""
     return bool(re.fullmatch(r"etcd([-_]?v?\d[\w.-]*)?", PurePosixPath(program).name))
+
+
+def runs_member(argv: Iterable[str]) -> bool:
+    """Return whether an etcd command line runs a member rather than a proxy or gateway."""
+    return not any(word in _OTHER_MODES for word in list(argv)[1:3])
 
 
 def may_start_etcd(words: Sequence[str]) -> bool:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from etcdtui.model.cluster import RunState
 from etcdtui.model.state.space import low_disks
 from etcdtui.model.text import plural, sanitize
+from etcdtui.providers.ssh.host.detect.containers import REMOVED, UNLISTED, Container
 from etcdtui.providers.ssh.host.detect.detection import (
     DetectedService,
     ServiceManager,
@@ -59,7 +60,10 @@ def _status(
 ) -> tuple[RunState, list[str], Process | None]:
     if detected.manager is ServiceManager.UNKNOWN:
         return RunState.UNKNOWN, [detected.why], None
-    state, parts, process = _DESCRIBE[detected.manager](probe, detected, configured)
+    if detected.container is not None:
+        state, parts, process = _container(detected.container, member_process(probe, configured, detected))
+    else:
+        state, parts, process = _DESCRIBE[detected.manager](probe, detected, configured)
     if process is not None and process.frozen:
         state = RunState.FROZEN
         stopped = f"pid {process.pid} is stopped by a signal; kill -CONT {process.pid} resumes it"
@@ -160,6 +164,12 @@ def is_service_down(probe: ProbeResult) -> bool:
     return has_ended or probe.unit.get("SubState") == "auto-restart"
 
 
+def is_restarting(probe: ProbeResult, detected: DetectedService) -> bool:
+    """Return whether etcd has failed, and systemd or its container's engine is about to start it again."""
+    container = detected.container
+    return container.is_restarting if container else probe.unit.get("SubState") == "auto-restart"
+
+
 def _rke2(
     probe: ProbeResult, unit: str, process: Process | None, parts: list[str]
 ) -> tuple[RunState, list[str], Process | None]:
@@ -173,6 +183,31 @@ def _rke2(
     if not is_service_down(probe):
         return RunState.STARTING, [*parts, "its kubelet has not started etcd"], None
     return (RunState.STOPPED if active == "inactive" else RunState.FAILED), parts, None
+
+
+def _container(container: Container, process: Process | None) -> tuple[RunState, list[str], Process | None]:
+    name = f"{container.tool.replace('nerdctl', 'containerd')} container {container.name}"
+    restarts = f"restarted {plural(container.restarts, 'time')}" if container.restarts else ""
+    ended = "OOM-killed" if container.was_oom_killed else f"exit status {container.exit_code}"
+    if container.is_restarting:
+        return RunState.FAILED, [f"{name} is in a restart loop", ended, restarts], None
+    if process is not None:
+        paused = f" is paused: `{container.tool} unpause` resumes it" if container.status == "paused" else ""
+        return RunState.RUNNING, [f"pid {process.pid}", name + paused, restarts], process
+    if container.status == UNLISTED:
+        return (
+            RunState.UNKNOWN,
+            [f"{container.tool} does not list its containers, and etcd is not running"],
+            None,
+        )
+    if container.status == REMOVED:
+        return RunState.STOPPED, [f"{name} has been removed"], None
+    if container.is_up:
+        return RunState.STARTING, [f"{name} is running, but etcd is not", restarts], None
+    # 137 and 143 stand for SIGKILL and SIGTERM, with which the engine stops a container.
+    if container.was_oom_killed or container.error or container.exit_code not in (0, 137, 143):
+        return RunState.FAILED, [f"{name} has exited", container.error or ended], None
+    return RunState.STOPPED, [f"{name} is stopped"], None
 
 
 def _process(

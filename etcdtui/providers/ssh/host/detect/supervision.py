@@ -24,7 +24,9 @@ class Action(StrEnum):
     KILL = "kill"
     UPGRADE = "upgrade"
     CONFIGURE = "configure"
-    """Change etcd's settings or data, as replace, remove and restore do."""
+    """Change etcd's settings, as replace and remove do."""
+    REPLACE_DATA = "replace data"
+    """Archive and restore the data. Only in a container does that work without `CONFIGURE`."""
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -1,6 +1,7 @@
+wants_container=${11}
 swarm='{{with index .Config.Labels "com.docker.swarm.service.name"}}{{.}}{{end}}'
 about="{{.HostConfig.AutoRemove}} {{.Name}} $swarm"
-units=$unit here=$(stat -c %d:%i /)
+units=$unit here=$(stat -c %d:%i /) network=$(stat -c %i /proc/self/net/dev 2>/dev/null) running=''
 # Sets $cgroup for a process, like the probe: to the one in the systemd hierarchy, or else the last one.
 group_of() {
     cgroup=''
@@ -89,7 +90,11 @@ for p in $processes; do
     id=$(printf '%s\n' "$group" | grep -oE '[0-9a-f]{64}' | head -n 1)
     # With ctr, the container ID can be any name.
     [ -n "$id" ] || id=$(printf '%s\n' "$group" | sed -n 's/.* -id \([^ ]*\) .*/\1/p')
+    running="$running $tool=$id"
+    # The engine is asked about all containers below.
+    [ -z "$wants_container" ] || { line container "$tool $id"; continue; }
     found=$("$tool" inspect --format "$about" "${id:--}" 2>/dev/null)
+    [ "$(stat -c %i "/proc/$p/net/dev" 2>/dev/null)" = "$network" ] || echo 'isolated yes'
     set -- $found
     [ -z "$found" ] || line container "$tool $id $found"
     name=${2#/} given=$(tr '\0=' '  ' 2>/dev/null < "/proc/$p/cmdline" | sed 's/^[^ ]* //')
@@ -174,33 +179,26 @@ done
 for file in /etc/rancher/*/*.d/*.yaml /etc/rancher/*/*.d/*.yml; do
     [ ! -f "$file" ] || line dropin "$file"
 done
-# Inspect stopped containers, because nothing else reveals their etcd.
-path='{{println .Path}}' arguments='{{range .Args}}{{println .}}{{end}}'
-variables='{{range .Config.Env}}{{println "variable" .}}{{end}}workdir {{.Config.WorkingDir}}'
-volumes='{{range .Mounts}}{{.Type}}|{{.Destination}}|{{.Source}}|'
-volumes=$volumes'{{if eq (print .Type) "volume"}}{{.Name}}{{end}}{{println}}{{end}}'
-[ -n "$processes" ] || for tool in docker podman nerdctl; do
+# Leave the engines alone if an etcd runs outside of them, because a request can start their daemons.
+described='{{json .}}{{println}}volumes {{range .Mounts}}{{if eq (print .Type) "volume"}}{{.Name}} {{end}}{{end}}'
+[ -n "$processes" ] && [ -z "$running$wants_container" ] || for tool in docker podman nerdctl; do
     command -v "$tool" >/dev/null || continue
     case $tool in podman) state=/var/lib/containers;; *) state=/var/lib/$tool;; esac
     # An engine without a state directory has never had a container.
-    listed=$("$tool" ps -a --no-trunc --format '{{.ID}} {{.Names}} {{.Command}}' 2>/dev/null) ||
-        is_absent "$state" || echo "unlisted $tool"
-    printf '%s\n' "$listed" |
-        grep -E '^[^ ]+ [^ ]+ .*etcd' | while read -r id name _; do
-            line stopped "$tool $id $name"
-            "$tool" inspect --format "$path$arguments" "$id" 2>/dev/null |
-                sed '/^$/d; s/^/argument /'
-            "$tool" inspect --format "$variables" "$id" 2>/dev/null |
-                sed -nE '/[Pp][Aa][Ss][Ss][Ww]/d; /^(variable ETCD_|workdir )/p'
-            "$tool" inspect --format "$volumes" "$id" 2>/dev/null |
-                while IFS='|' read -r kind target source volume; do
-                    # Volumes with a driver or with options look empty while no container uses them.
-                    [ "$kind" != volume ] ||
-                        kind=$("$tool" volume inspect --format '{{.Driver}}{{len .Options}}' "$volume")
-                    case $kind in '') continue;; bind | local0) ;; *) source='';; esac
-                    line volume "$target|$source"
-                done
-        done
+    listed=$("$tool" ps -a --no-trunc --format '{{.ID}} {{.Image}} {{.Command}}' 2>/dev/null) ||
+        { is_absent "$state" || echo "unlisted $tool"; continue; }
+    ids=$({ printf '%s\n' "$listed" | sed -nE 's/^([0-9a-f]{12,64}) .*etcd.*/\1/p'
+        printf '%s\n' $running | sed -n "s/^$tool=//p"; } | sort -u)
+    [ -n "$ids" ] || continue
+    found=$("$tool" container inspect --format "$described" $ids 2>/dev/null) || [ -n "$found" ] ||
+        echo "unlisted $tool"
+    printf '%s\n' "$found" |
+        sed -E '/^[{]/!d; s/"[^"=]*[Pp][Aa][Ss][Ss][Ww][^"=]*=([^"\\]|\\.)*"/""/g; s/^/inspected '"$tool /"
+    # Volumes with a driver or with options look empty while no container uses them.
+    names=$(printf '%s\n' "$found" | sed -n 's/^volumes //p')
+    set -- $names
+    [ $# = 0 ] || "$tool" volume inspect --format '{{.Driver}}{{len .Options}} {{.Name}}' "$@" 2>/dev/null |
+        sed -n "s/^local0 /volume $tool /p"
 done
 folders='' static='s/^[[:space:]]*"?staticPodPath"?:[[:space:]]*"?([^",]*[^",[:space:]]).*/\1/p'
 for p in $(grep -lx kubelet /proc/[0-9]*/comm 2>/dev/null); do

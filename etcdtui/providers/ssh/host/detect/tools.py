@@ -22,7 +22,7 @@ PROGRAM_FROM_IMAGE = Script(
     PROGRAM,
     FROM_IMAGE,
     needs="awk cat chmod cut df ls mkdir mktemp mv rm rmdir sha256sum sort sync touch tr",
-    optional="ctr docker find tar timeout",
+    optional="ctr docker find podman tar timeout",
 )
 # Since etcd 3.6, only etcdutl can restore snapshots.
 FIND_TOOL = Script(PROGRAM_FROM_IMAGE, script_file(__name__, "tools_find_tool.sh"))
@@ -36,7 +36,7 @@ _FIND_TOOLS_SCRIPT = Script(FIND_TOOL, script_file(__name__, "find_tools.sh"), n
 
 
 def tool_arguments(host: Host) -> tuple[str, str]:
-    """Return the host's etcd binary and, for a static pod, its image (else empty)."""
+    """Return the host's etcd binary and, for a static pod or a container, its image (else empty)."""
     argv = host.etcd.argv
     program = host.etcd.binary.removesuffix(" (deleted)") or (argv[0] if argv else "") or "etcd"
     return program, pod_image(host)

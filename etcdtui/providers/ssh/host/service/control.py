@@ -13,12 +13,14 @@ from typing import NamedTuple
 from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError
 from etcdtui.model.cluster import RunState
+from etcdtui.model.text import sanitize
 from etcdtui.polling import attempts
 from etcdtui.providers.base import STOP_TIMEOUT
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.ssh.connection.hop import Status
 from etcdtui.providers.ssh.connection.shell import HostCommand
+from etcdtui.providers.ssh.host.detect.containers import REMOVED
 from etcdtui.providers.ssh.host.detect.detection import DetectedService, ServiceManager, is_configured
 from etcdtui.providers.ssh.host.detect.probe import Process
 from etcdtui.providers.ssh.host.detect.shell_command import is_server
@@ -28,6 +30,7 @@ from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.service.log import Log
 from etcdtui.providers.ssh.host.service.server import ServerControl
 from etcdtui.providers.ssh.host.service.static_pod import StaticPod
+from etcdtui.providers.ssh.host.settings.recreate import compose_up
 
 PROBE_WAIT = 15.0
 """Timeout in seconds for a probe during a change. It is long so that a busy host does not abort it."""
@@ -95,7 +98,10 @@ def _supervisor_command(host: Host, verb: str) -> Control:
         raise NodeError(
             f"{host.name}: cannot determine what started etcd", "set `unit` or `pid_file` in the profile"
         )
-    argv = detected.supervisor.argv(Action(verb), detected.service)
+    if verb == "start" and detected.container is not None and detected.container.status == REMOVED:
+        problem = f"{host.name}: its container {sanitize(detected.label)} has been removed"
+        raise NodeError(problem, compose_up(detected.container) or "create it again")
+    argv = detected.supervisor.argv(Action(verb), detected.label if detected.container else detected.service)
     # These commands block until etcd has exited, which can take the whole stop timeout.
     return Control(HostCommand(host.shell, argv, timeout=SUPERVISOR_TIMEOUT))
 
@@ -261,7 +267,7 @@ class Service:
             return state is RunState.FAILED or (state is RunState.RUNNING and pid is not None)
 
         state = self._await(settled, waits or STARTUP_FAILURE_WINDOW)
-        if state is RunState.RUNNING and host.etcd.manager is ServiceManager.PROCESS:
+        if state is RunState.RUNNING and (host.etcd.manager is ServiceManager.PROCESS or host.etcd.container):
             # If etcd cannot use its data directory, it exits almost immediately.
             state = self._await(lambda s, _: s is not RunState.RUNNING, 0.4)
         host.probe(full=True)
@@ -315,10 +321,15 @@ class Service:
         )
         # A unit that runs a wrapper or a container is active before etcd has a process.
         is_starting = state is RunState.STARTING or (state is RunState.RUNNING and verb == "stop")
-        if pid is None and not restarts and not is_starting:
+        # An engine may restart a container at any moment, until it is told to stop it.
+        container = host.etcd.container
+        may_restart = container is not None and container.status != REMOVED
+        if pid is None and not (restarts or is_starting or may_restart):
             return f"{host.name}: not running"
         needs_record = host.etcd.manager in (ServiceManager.PROCESS, ServiceManager.SUPERVISED)
-        if needs_record and not (host.configured.command or host.etcd.server):
+        if needs_record and not (
+            host.configured.command or host.etcd.server or (container and container.starts_etcd)
+        ):
             host.record()
         try:
             control.command.run()
@@ -326,7 +337,8 @@ class Service:
             # `systemctl kill` fails if some of the unit's processes exit while it is killing them.
             if verb != "kill" or self._state()[2] == pid:
                 raise
-        if state is RunState.FROZEN and pid is not None and host.etcd.manager is not ServiceManager.SYSTEMD:
+        is_resumed = host.etcd.manager is ServiceManager.SYSTEMD or container is not None
+        if state is RunState.FROZEN and pid is not None and not is_resumed:
             # A frozen process handles SIGTERM only after SIGCONT. systemd sends SIGCONT automatically.
             HostCommand(host.shell, ["kill", "-CONT", str(pid)], control.command.root).run()
         with _unknown_if_disconnected(host, "the signal"):

@@ -1,4 +1,4 @@
-"""Copies etcd's binaries out of a static pod's image, because the host usually has none."""
+"""Copies etcd's binaries out of a static pod's or a container's image. The host usually has none."""
 
 from __future__ import annotations
 
@@ -79,6 +79,19 @@ open_docker() {
     close() { ask_docker rm -v "$container" >/dev/null; }
     fetch() { ask_docker cp -L "$container:$1" - 2>/dev/null | tar -xO >"$2" 2>/dev/null && [ -s "$2" ]; }
 }
+# A container's own engine has the image, which is given as ENGINE=ID.
+in_engine() {
+    case $image in docker=* | podman=*) engine=${image%%=*} id=${image#*=};; *) return 1;; esac
+    trusted "$engine"
+}
+ask_engine() { if [ "$engine" = docker ]; then timeout 30 docker "$@"; else timeout 30 podman "$@"; fi; }
+open_engine() {
+    container=$(ask_engine create --pull never --network none "$id" never-started) || return
+    close() { ask_engine rm -v "$container" >/dev/null; }
+    # Podman always follows symlinks, and has no option for it.
+    copy_out() { ask_engine cp -L "$container:$1" - || ask_engine cp "$container:$1" -; }
+    fetch() { copy_out "$1" 2>/dev/null | tar -xO >"$2" 2>/dev/null && [ -s "$2" ]; }
+}
 """
 _COPY = r"""
 close() { :; }
@@ -106,7 +119,7 @@ case $2 in /*) folders="$folders ${2%/*}";; esac
 # The later directories are for hosts whose /var is full or mounted with noexec.
 caches='/var/cache/etcdtui /opt/etcdtui-cache /run/etcdtui-cache /dev/shm/etcdtui-cache'
 [ "$me" = 0 ] || { echo 'that needs root' >&2; exit 1; }
-for runtime in containerd crio docker ''; do id=''; [ -z "$runtime" ] || ! "in_$runtime" || break; done
+for runtime in engine containerd crio docker ''; do id=''; [ -z "$runtime" ] || ! "in_$runtime" || break; done
 name=$(echo "$image" | sha256sum | cut -c 1-8)-$(echo "${id#*:}" | cut -c 1-16)
 for cache in $caches; do
     [ ! -L "$cache" ] && ours "$cache" 2>/dev/null || continue
@@ -155,7 +168,9 @@ Only the image that the manifest names is read: anyone who can start a pod can p
 
 
 def pod_image(host: Host) -> str:
-    """Return the full reference of the static pod's image. Empty for other services."""
+    """Return the full reference of the static pod's image, or a container's ``ENGINE=ID``. Else empty."""
+    if (container := host.etcd.container) is not None:
+        return f"{container.tool}={container.image_id}"
     if host.etcd.manager is not ServiceManager.STATIC_POD:
         return ""
     try:

@@ -164,7 +164,7 @@ def read_launch(host: Host, probe: ProbeResult, texts: dict[str, str]) -> Launch
         variables += of_environment(added, "start command")
     given, text = (*variables, *of_argv(argv, where)), ""
     if path := resolve(given).get("config-file"):
-        path = posixpath.join(cwd or "/", path)
+        path = service.file_on_host(posixpath.join(cwd or "/", path))
         with contextlib.nullcontext() if is_exact else suppress(NodeError):
             if process and process.contained and not read(path):
                 path = f"/proc/{process.pid}/root{path}"

@@ -83,7 +83,7 @@ def read(host: Host, probe: ProbeResult | None = None) -> Source:
     path = given.get("config-file") or env.get("ETCD_CONFIG_FILE", "")
     if not path:
         return source
-    path = posixpath.join(detected.cwd or "/", path)
+    path = detected.file_on_host(posixpath.join(detected.cwd or "/", path))
     return replace(source, config_file=path, config_text=host.text(path))
 
 

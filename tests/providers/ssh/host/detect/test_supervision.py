@@ -25,7 +25,7 @@ from etcdtui.providers.ssh.host.detect.tools import PROGRAM
 from etcdtui.providers.ssh.host.detect.unit import environment_files
 from etcdtui.providers.ssh.host.host import exclude_others
 from etcdtui.providers.ssh.host.service.control import Service
-from tests.providers.ssh.host.detect.canned import listed
+from tests.providers.ssh.host.detect.canned import inspected, listed
 from tests.support.tools import etcd
 
 ID = "4f8a1b2c3d4e" + "5" * 52
@@ -445,7 +445,7 @@ def test_container_is_detected_from_cgroup_v1() -> None:
 def test_stopped_container_is_detected_as_the_service() -> None:
     """The container has never been seen running, and its paths refer to its image."""
     words = "/usr/local/bin/etcd", "--name=a", "--data-dir=/d"
-    text = f"stopped podman {ID} kv\n" + "".join(f"argument {word}\n" for word in words)
+    text = inspected("kv", *words, tool="podman", Id=ID)
     package = listed("etcd", "disabled", "inactive")
     detected = detect(parse_probe(text + package), SshHost(), DetectedService(), lambda _: "")
     assert (detected.manager, detected.service, detected.member_name) == (
@@ -461,5 +461,5 @@ def test_stopped_container_is_detected_as_the_service() -> None:
     # An enabled unit takes precedence, because it may be the one that runs the container.
     unit = detect(parse_probe(f"{text}{listed('kv', 'enabled')}"), SshHost(), DetectedService(), lambda _: "")
     assert unit.unit == "kv.service"
-    two = detect(parse_probe(text + text), SshHost(), DetectedService(), lambda _: "")
-    assert "several stopped containers" in two.why
+    two = detect(parse_probe(text + inspected("other", *words)), SshHost(), DetectedService(), lambda _: "")
+    assert "several etcd clusters" in two.why

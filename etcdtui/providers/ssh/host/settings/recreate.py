@@ -1,0 +1,78 @@
+"""The manual steps that change a container's definition. That definition belongs to the operator."""
+
+from __future__ import annotations
+
+import posixpath
+import shlex
+from collections.abc import Iterator
+
+from etcdtui.model.settings.arguments import parse_flags
+from etcdtui.model.settings.environment import parse_variables
+from etcdtui.model.settings.setting import Changes, variable_of
+from etcdtui.providers.ssh.host.detect.containers import COMPOSE, Container
+from etcdtui.providers.ssh.host.detect.detection import DetectedService
+
+
+def compose_up(container: Container) -> str:
+    """Return the command that recreates only this container. Empty if Compose has not created it."""
+    labels = container.labels
+    if not (container.project and (service := labels.get(f"{COMPOSE}service"))):
+        return ""
+    if any(label.startswith("io.podman.compose.") for label in labels):
+        program = "podman-compose"
+    else:
+        program = (
+            "docker-compose" if labels.get(f"{COMPOSE}version", "").startswith("1.") else "docker compose"
+        )
+    words = ["-p", container.project, *(word for file in _files(container) for word in ("-f", file))]
+    if environment := labels.get(f"{COMPOSE}project.environment_file"):
+        words += ["--env-file", environment]
+    directory = labels.get(f"{COMPOSE}project.working_dir")
+    change = f"cd {shlex.quote(directory)} && " if directory else ""
+    return f"{change}{program} {shlex.join([*words, 'up', '-d', '--no-deps', service])}"
+
+
+def _files(container: Container) -> list[str]:
+    directory = container.labels.get(f"{COMPOSE}project.working_dir", "")
+    names = container.labels.get(f"{COMPOSE}project.config_files", "").split(",")
+    return [posixpath.normpath(posixpath.join(directory, name)) for name in names if name]
+
+
+def recreate_steps(
+    detected: DetectedService, container: Container, changes: Changes, version: str, archive_id: str
+) -> Iterator[str]:
+    """See `HostAccess.container_steps`."""
+    tool, name, data = container.tool, shlex.quote(container.name), detected.data_dir
+    config_file = (parse_variables(detected.env) | parse_flags(detected.argv)).get("config-file", "")
+    is_recreated = bool(version or not config_file or (archive_id and not data))
+    if archive_id:
+        yield f"run: {tool} stop {name}"
+        if data:
+            yield f"run: mv -T {shlex.quote(f'{data}/member')} {shlex.quote(f'{data}/before-{archive_id}')}"
+    elif is_recreated and not data:
+        yield "save a snapshot first: its data is not on a known mount, and may be deleted with the container"
+    if config_file and changes:
+        yield f"in {detected.file_on_host(config_file)}:"
+        yield from (f"  remove {key}" if own is None else f"  {key}: {own}" for key, own in changes.items())
+    if not is_recreated:
+        yield f"run: {tool} restart {name}"
+        return
+    up, service = compose_up(container), container.labels.get(f"{COMPOSE}service")
+    files = " or ".join(_files(container)) or "its Compose file"
+    yield f"in {files}, in the service {service}:" if up else f"in the `{tool} run` command of {name}:"
+    if version:
+        yield f"  image: {_image(container.image, version)}"
+    flags = parse_flags(detected.argv)
+    for key, value in () if config_file else changes.items():
+        # etcd refuses to start if a setting is both a flag and a variable.
+        is_flag = key in flags and key in parse_flags(" ".join(container.argv).split())
+        place, word = ("command", f"--{key}") if is_flag else ("environment", variable_of(key))
+        yield f"  {place}: remove {word}" if value is None else f"  {place}: {word}={value}"
+    yield f"run: {up}" if up else f"run: {tool} stop {name} && {tool} rm {name}, and then that command"
+
+
+def _image(image: str, version: str) -> str:
+    """Return the image with the tag of another version. Some publishers put a "v" before it."""
+    folder, slash, last = image.partition("@")[0].rpartition("/")
+    name, _, tag = last.partition(":")
+    return f"{folder}{slash}{name}:{'' if tag[:1].isdecimal() or 'bitnami' in folder else 'v'}{version}"
