@@ -6,7 +6,7 @@ DEV := $(VENV)/.dev-installed
 DEMO := $(VENV)/.demo-installed
 INSTALL := $(BIN)/python -m pip install --quiet --disable-pip-version-check --use-pep517
 
-.PHONY: demo test test-slow test-without-go test-busy test-disturbed test-labs test-discovery test-kube test-kubeadm check lint bench bench-kubeadm mutants chaos faults soak test-matrix lab-hosts lab-kube lab-kubeadm tools compiled docs runbooks pictures pictures-hosts pictures-kube pictures-bootstrap lock wheel standalone man clean
+.PHONY: demo test test-slow test-without-go test-busy test-disturbed test-labs test-discovery test-kube test-kubeadm test-containers check lint bench bench-kubeadm mutants chaos faults soak test-matrix lab-hosts lab-kube lab-kubeadm tools compiled docs runbooks pictures pictures-hosts pictures-kube pictures-bootstrap lock wheel standalone man clean
 
 demo: $(DEMO)
 	$(BIN)/etcdtui demo --sample-data
@@ -57,6 +57,7 @@ test-labs: $(DEV) tools compiled lab-hosts lab-kube
 	unshare --net sh -c 'ip link set lo up && exec $(BIN)/python -m pytest -k kerberos tests/providers/ssh/connection'
 	$(BIN)/python -m pytest -m long tests/soak # alone, because its SSH profile would find the etcd of other tests
 	$(MAKE) --no-print-directory test-discovery
+	$(BIN)/python -m tests.labs.containers.engine
 	$(BIN)/python -m pytest -m "hosts and not discovery"
 	$(MAKE) --no-print-directory test-kubeadm
 	$(MAKE) --no-print-directory test-kube TESTS=--ignore=$(RESTARTS_API_SERVER)
@@ -75,6 +76,11 @@ test-kube: lab-kube
 # The tests on control planes made by kubeadm, in such a namespace too. Needs root. One file: make test-kubeadm TESTS=FILE
 test-kubeadm: lab-kubeadm
 	HOSTS_LAB=kadm unshare --net sh -c 'ip link set lo up && exec $(BIN)/python -m pytest -m "hosts $(ONLY)" $(or $(TESTS),tests/labs/kubeadm)'
+
+# The tests on real Docker, Compose and Podman, which are unpacked into the cache. Needs root on Debian 12, and cgroup v1.
+test-containers: $(DEV) tools
+	$(BIN)/python -m tests.labs.containers.engine
+	$(BIN)/python -m pytest -m "hosts $(ONLY)" $(or $(TESTS),tests/labs/containers)
 
 # Bootstrap with every pair of size, discovery method, TLS mode, user and etcd version, in both labs. About 20 minutes.
 test-matrix: $(DEV) tools lab-hosts lab-kube

@@ -1,0 +1,110 @@
+"""Several projects on a host, failing containers, and the changes that are left to the operator."""
+
+from __future__ import annotations
+
+import re
+from dataclasses import replace
+
+import pytest
+
+from etcdtui import exit_codes
+from tests.labs.containers.lab import until
+from tests.labs.containers.layouts import BRIDGE, PODMAN, PUBLISHED, SINGLE, Cluster
+
+pytestmark = [pytest.mark.hosts, pytest.mark.timeout(1200)]
+
+
+def test_keys_and_actions_belong_to_the_chosen_project(start) -> None:
+    """Only the other project publishes the port that the chosen one advertises."""
+    vectors = start(SINGLE)
+    gateway = Cluster(vectors.lab, PUBLISHED)
+    vectors.put("vectors")
+    gateway.put("gateway")
+    assert re.search("gateway-etcd.*vectors-etcd.*--container", vectors.run("get", "kept", code=1))
+    assert "found: gateway-etcd" in vectors.run("get", "kept", "--container", "typo", code=1)
+    vectors.target, vectors.name = (*vectors.target, "--container", "vectors"), "h1/vectors"
+    assert vectors.run("get", "kept", "--print-value-only").strip() == "vectors"
+    vectors.act("stop", "h1")
+    assert [own.status(own.members[0]) for own in (vectors, gateway)] == ["exited", "running"]
+    assert "gateway" not in vectors.run("status", code=exit_codes.NO_QUORUM)
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("tool", ["docker", "podman"])
+def test_restart_loop_is_stopped(start, tool: str) -> None:
+    cluster = start(PUBLISHED if tool == "docker" else PODMAN)
+    member = cluster.members[0]
+    cluster.engine(member, "stop")
+    cluster.damage(member)
+    cluster.engine(member, "start")
+    until(lambda: int(cluster.engine(member, "inspect -f '{{.RestartCount}}'")) > 4, "it does not restart")
+    cluster.act("stop", member.node)
+    restarts = cluster.engine(member, "inspect -f '{{.RestartCount}}'")
+    assert "damaged" in cluster.run("diagnose", code=None)
+    assert cluster.engine(member, "inspect -f '{{.State.Status}} {{.RestartCount}}'") == f"exited {restarts}"
+
+
+@pytest.mark.long
+def test_printed_steps_replace_a_member_and_change_a_setting(start) -> None:
+    cluster = start(BRIDGE)
+    cluster.put("first")
+    member, text = cluster.members[1], BRIDGE.files[1]
+    old_members = cluster.etcdctl(cluster.members[0], "member list")
+    cluster.act("stop", member.node)
+    steps = cluster.act("replace-member", member.node, code=exit_codes.REFUSED)
+    assert cluster.compose(1, "cat docker-compose.yml") == text.strip()
+    assert "environment: ETCD_INITIAL_CLUSTER_STATE=existing" in steps
+    edited = text.replace(
+        "name: etcd2\n", "name: etcd2\n    environment: [ETCD_INITIAL_CLUSTER_STATE=existing]\n"
+    )
+    cluster.lab.sh(1, f"cat > {cluster.directory}/docker-compose.yml", edited)
+    for line in re.findall(r"run: (.*)", steps):
+        # etcd refuses a change of members until the others have been connected for some seconds.
+        until(lambda: cluster.lab.call(1, "sh", "-c", line).returncode == 0, line)  # noqa: B023
+    cluster.await_health(member)
+    assert cluster.etcdctl(cluster.members[0], "member list") != old_members
+    cluster.survives_down_and_up("first")
+
+    steps = cluster.act(
+        "settings", "set", "quota-backend-bytes=3GiB", "snapshot-count=500", code=exit_codes.REFUSED
+    )
+    assert f"command: --quota-backend-bytes={3 << 30}" in steps
+    assert "environment: ETCD_SNAPSHOT_COUNT=500" in steps
+    assert "image: localhost/etcd:v3.6.5" in cluster.act("upgrade", "3.6.5", code=exit_codes.REFUSED)
+
+
+@pytest.mark.long
+def test_action_is_refused_if_the_endpoint_is_not_the_member_in_the_data(start) -> None:
+    cluster = start(BRIDGE)
+    one, other, _ = cluster.members
+    cluster.lab.sh(1, f"mv {one.data}/member {one.data}/old; cp -a {other.data}/member {one.data}/")
+    assert "has the data of member" in cluster.act("stop", one.node, code=exit_codes.REFUSED)
+    assert cluster.status(one) == "running"
+
+
+@pytest.mark.long
+def test_data_that_is_not_on_a_mount_is_not_replaced(start) -> None:
+    cluster = start(replace(SINGLE, files={1: SINGLE.files[1].replace("./data:/etcd", "./data:/other")}))
+    cluster.run("snapshot", "save", "--file", "first.db")
+    assert "not on a bind mount" in cluster.act("restore", "first.db", code=exit_codes.REFUSED)
+    assert cluster.status(cluster.members[0]) == "running"
+
+
+@pytest.mark.long
+def test_failed_restore_cannot_found_an_empty_cluster_and_is_undone(start) -> None:
+    """The last member's data cannot be archived, because it is a mount point."""
+    cluster = start(BRIDGE)
+    cluster.run("snapshot", "save", "--file", "first.db")
+    cluster.put("later")
+    *archived, last = cluster.members
+    cluster.lab.sh(1, f"mount --bind {last.data}/member {last.data}/member")
+    cluster.act("restore", "first.db", code=exit_codes.FAILED)
+    cluster.lab.sh(1, f"umount {last.data}/member")
+    for member in archived:
+        cluster.engine(member, "start")
+    for member in archived:
+        assert cluster.engine(member, "wait") != "0"
+    cluster.act("undo")
+    for member in cluster.members:
+        cluster.await_health(member)
+    cluster.survives_down_and_up("later")
