@@ -23,7 +23,7 @@ OPERATOR = 0
 
 
 def why_not() -> str:
-    """Return what this machine lacks to run the lab, or an empty string."""
+    """Return the reason why the lab cannot run here, or an empty string."""
     if os.getuid() != 0 or not os.access(CGROUPS / "devices", os.W_OK):
         return "it needs root and cgroup v1"
     return "" if ENGINE.exists() and RELEASE.exists() else "run make test-containers"

@@ -79,7 +79,7 @@ _DEFAULTS = {
 }
 """etcd's own defaults. Containers that run a single member often rely on them."""
 _BITNAMI = {"ETCD_DATA_DIR": "/bitnami/etcd/data"}
-"""What the entrypoint of Bitnami's image adds to the container's variables."""
+"""The variables that the entrypoint of Bitnami's image adds."""
 
 
 @dataclass(frozen=True, slots=True)

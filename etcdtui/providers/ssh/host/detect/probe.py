@@ -174,7 +174,7 @@ class ProbeResult:
     containers: list[Container] = field(default_factory=list)
     """The running and stopped containers that may run etcd."""
     pids: frozenset[int] = frozenset()
-    """The IDs of all processes named etcd, including those of other members."""
+    """The IDs of all processes named etcd, including other members."""
     services: dict[str, dict[str, str]] = field(default_factory=dict)
     """The properties of the units that may run k3s, RKE2 or k0s."""
     init_scripts: dict[str, bool] = field(default_factory=dict)

@@ -321,7 +321,7 @@ class Service:
         )
         # A unit that runs a wrapper or a container is active before etcd has a process.
         is_starting = state is RunState.STARTING or (state is RunState.RUNNING and verb == "stop")
-        # An engine may restart a container at any moment, until it is told to stop it.
+        # An engine may restart a container at any moment, unless its stop command has run.
         container = host.etcd.container
         may_restart = container is not None and container.status != REMOVED
         if pid is None and not (restarts or is_starting or may_restart):
