@@ -27,7 +27,7 @@ KEYS: tuple[Key, ...] = (
     Key("health", "c", "app.health", "health check", "Cluster", footer="health"),
     Key("details", "enter", "app.open", "member details", "Cluster", footer="details"),
     Key("log", "v", "app.log", "node log", "Cluster", footer="logs"),
-    Key("logs", UNBOUND, "app.all_logs", "logs of all members", "Cluster"),
+    Key("merged-log", UNBOUND, "app.all_logs", "merged log of all members", "Cluster"),
     Key("refresh", "ctrl+r", "app.refresh_now", "refresh and connect now", "Cluster"),
     Key("pause", "p", "app.pause", "pause", "Cluster", footer="pause"),
     Key("faster", "plus", "app.faster", "refresh faster", "Cluster"),

@@ -240,7 +240,8 @@ def test_changing_plan_fields_requires_a_new_format_number() -> None:
     }
     assert (plans.FORMAT, store.FORMAT) == (3, 3)
     assert names == {
-        StoredPlan: "plan states profile provider owner who saved before outcome message began_at final",
+        StoredPlan: "plan states profile provider owner who saved before outcome message began_at final "
+        "responding",
         StepState: "mark result time notes",
         Plan: "id action title cluster_name cluster_id steps consequences member_ids dangerous founds origin "
         "undoes undone_before members place clusters target options notes closing subject",

@@ -69,6 +69,7 @@ _MEANINGS: dict[str, tuple[str, str]] = {
         "give the client only the endpoints of voters, and let etcd choose lease IDs"),
 }  # fmt: skip
 """The cause and the manual fix, by gRPC code. etcd's metrics have the code, but not the message."""
+_READ_CLIENT_LOG = "read etcd's exact error in the log of the application"
 _LEAKS = {
     Held.WATCHERS: "cancel each watch that it no longer needs, or watch a prefix instead of each key",
     Held.STREAMS: "close each watch or keep-alive stream that it no longer needs",
@@ -178,6 +179,11 @@ def _errors(member: _Member, method: str, code: str) -> Iterator[Finding]:
     finding = member.report(kind, f"{method} {code}", text, *_MEANINGS.get(code, ("", "")))
     if code == "InvalidArgument":
         finding = _explain_invalid(member, method, finding, failed)
+    elif code == "Unknown" and method in ("Lock", "Campaign"):
+        # These services do not translate etcd's errors into gRPC codes.
+        cause = "The client has no user, its roles lack the permission for the key, or its lease has expired."
+        manual = "give the client a user that may write the key, and a lease that it keeps alive"
+        finding = replace(finding, cause=cause, manual=(manual,), verify=_READ_CLIENT_LOG)
     if quiet is not None:
         watch = Command("diagnose", flags=("--watch=1m",))
         finding = replace(finding.offering(), verify=run("see whether it goes on with", watch))
@@ -224,7 +230,7 @@ def _explain_invalid(
         finding,
         cause=f"Possible causes: {texts}" if causes[1:] else texts,
         manual=tuple(step for _, step in causes),
-        verify="read etcd's exact error in the log of the application",
+        verify=_READ_CLIENT_LOG,
     )
 
 
