@@ -12,7 +12,8 @@ import yaml
 
 from etcdtui.model.untrusted import read_json
 from etcdtui.providers.kube.connection.api import Api, ApiError
-from etcdtui.providers.kube.statefulset.observe.resources import Json, container_of
+from etcdtui.providers.kube.statefulset.observe.resources import Json, container_of, environment
+from etcdtui.providers.kube.statefulset.pods.update_strategy import LAST_APPLIED
 
 MAX_RELEASE_BYTES = 32_000_000
 _GZIP = 16 + zlib.MAX_WBITS
@@ -47,6 +48,17 @@ def read_release(api: Api, meta: Json) -> HelmRelease | None:
     except ApiError:
         return None
     return parse_release(secrets[0], meta["name"]) if len(secrets) == 1 else None
+
+
+def last_applied(data: Json) -> HelmRelease | None:
+    """Return the manifest of the last ``kubectl apply`` as a release. None if kubectl has not recorded it."""
+    try:
+        applied = read_json(data["metadata"]["annotations"][LAST_APPLIED])
+        replicas, container = applied["spec"].get("replicas"), container_of(applied)
+        environment(container)  # fails if it is malformed
+        return HelmRelease("", {}, None if replicas is None else int(replicas), container, {})
+    except (ValueError, LookupError, TypeError, AttributeError):
+        return None
 
 
 def parse_release(secret: Json, statefulset: str) -> HelmRelease | None:

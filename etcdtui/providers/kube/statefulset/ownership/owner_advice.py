@@ -12,7 +12,7 @@ from etcdtui.model.text import plural
 from etcdtui.providers.kube.statefulset.observe.resources import referenced_objects
 from etcdtui.providers.kube.statefulset.observe.spec import read_set
 from etcdtui.providers.kube.statefulset.ownership.field_owners import is_bootstrapped, managers_of
-from etcdtui.providers.kube.statefulset.ownership.helm_release import read_release
+from etcdtui.providers.kube.statefulset.ownership.helm_release import last_applied, read_release
 from etcdtui.providers.kube.statefulset.ownership.helm_values import HIDDEN, values_to_keep
 from etcdtui.providers.kube.statefulset.pods.lifecycle import image_version
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
@@ -26,6 +26,8 @@ class OwnerAdvice:
         self._data = data = reader.api.get(reader.set_path)
         self._etcd = read_set(data)
         self._release = read_release(reader.api, data["metadata"])
+        if not self._etcd.owners:
+            self._release = self._release or last_applied(data)
         self._source = self._apply = ""
         if self._etcd.owners:
             owner = self._etcd.owners[0]

@@ -25,7 +25,7 @@ SAVED_STRATEGY = "etcdtui/update-strategy"
 ON_DELETE = {"type": "OnDelete", "rollingUpdate": None}
 JOIN_SETTINGS = ("initial-cluster", "initial-cluster-state", "initial-cluster-token")
 """The settings that etcd reads only when it starts without data."""
-_LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
+LAST_APPLIED = "kubectl.kubernetes.io/last-applied-configuration"
 
 
 def with_on_delete(data: Json, patch: Json) -> Json:
@@ -54,7 +54,7 @@ def suspended_strategy(data: Json) -> Json | None:
     try:
         if SAVED_STRATEGY in annotations:
             return dict(read_json(annotations[SAVED_STRATEGY]))
-        return {"type": "RollingUpdate", **read_json(annotations[_LAST_APPLIED])["spec"]["updateStrategy"]}
+        return {"type": "RollingUpdate", **read_json(annotations[LAST_APPLIED])["spec"]["updateStrategy"]}
     except (ValueError, KeyError, TypeError):
         return {"type": "RollingUpdate"}
 
