@@ -320,6 +320,9 @@ class Node:
     """The server of k3s, RKE2 or k0s that runs the node's etcd."""
     has_outlived_server: bool = False
     """Whether etcd's pod is running although RKE2's service is stopped."""
+    can_stop: bool = True
+    """False if a stop is known to be refused, so that it is not offered."""
+    can_start: bool = True
     describe_command: str = ""
     """The kubectl command that shows the state and the events of its pod; empty if it is no pod."""
     container: str = ""

@@ -18,7 +18,9 @@ from etcdtui.ops.distributions.review import with_distribution
 from etcdtui.ops.engine.action import Action, Request
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Plan, all_args, with_guard
+from etcdtui.ops.statefulset.lost_pods import LostOption, with_lost_pods
 from etcdtui.providers.base import Provider
+from etcdtui.providers.operation import for_review
 
 _NEED_OWN_HOST = ("start-node", "stop-node", "restart-node", "kill-node", "replace-member", "salvage")
 _NEED_ALL_HOSTS = (
@@ -29,8 +31,13 @@ _NEED_ALL_HOSTS = (
 
 def plan_within_reach(action: Action, request: Request) -> Plan:
     """Plan an action. Raises GuardRefused if it needs a host that the profile lacks."""
+    # A diagnosis has no reader.
+    is_reviewed, has_lost = request.reader is not None, set(LostOption.fields) <= set(action.fields)
     try:
-        plan = with_distribution(_plan(action, request), request.state)
+        with for_review(is_reviewed):
+            plan = with_distribution(_plan(action, request), request.state)
+            lost = LostOption.of(request).lost if has_lost else None
+            plan = with_lost_pods(plan, request.provider, request.state, lost, may_probe=is_reviewed)
     except ManagedElsewhere as error:
         # The host knows only which step it refuses, such as the stop at the beginning of a restore.
         error.hint = error.procedures.get(action.id, error.hint)

@@ -13,6 +13,7 @@ from etcdtui.providers.progress import LISTENER, slowest_only
 from etcdtui.tasks import parallel
 
 _observer: ContextVar[Callable[[Operation], None] | None] = ContextVar("observer", default=None)
+_is_reviewed: ContextVar[bool] = ContextVar("is_reviewed", default=False)
 
 
 @dataclass(frozen=True, slots=True)
@@ -87,3 +88,18 @@ def observed_by(observer: Callable[[Operation], None]) -> Iterator[None]:
         yield
     finally:
         _observer.reset(token)
+
+
+@contextmanager
+def for_review(is_reviewed: bool = True) -> Iterator[None]:
+    """Within the block, an operator waits for the plan, unlike for those that a diagnosis tries."""
+    token = _is_reviewed.set(is_reviewed)
+    try:
+        yield
+    finally:
+        _is_reviewed.reset(token)
+
+
+def is_for_review() -> bool:
+    """Return whether an `Operation.check` may send dry runs, which look like changes in an audit log."""
+    return _is_reviewed.get()

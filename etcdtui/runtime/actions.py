@@ -42,6 +42,7 @@ from etcdtui.ops.reach import plan_within_reach, require_nodes
 from etcdtui.ops.recovery.resume_guards import guard_resume, guard_undo
 from etcdtui.ops.recovery.successors import record_successor, was_replaced_by
 from etcdtui.ops.registry import actions_for
+from etcdtui.ops.statefulset.lost_pods import with_lost_pods
 from etcdtui.ops.statefulset.nodes import has_member_scripts
 from etcdtui.ops.statefulset.owner_plans import with_owner_warnings
 from etcdtui.ops.summary import summarize
@@ -412,6 +413,7 @@ class ActionService:
                 return self._prepare_again(interrupted)
         rest = resume.finish_plan(interrupted, state, uuid.uuid4().hex[:12])
         rest = nodes.stopped_first(rest, state, self._session.provider)
+        rest = with_lost_pods(rest, self._session.provider, state)
         rest = check_resumed(rest, self._session.provider, state)
         rest = guards.with_unreadable_records(rest, state, held_before.unreadable(state))
         rest = with_dependents(rest, self._session.provider, state, interrupted.executed)
@@ -433,6 +435,7 @@ class ActionService:
         key = (self._lock or ChangeLock()).key
         undo = resume.undo_plan(interrupted, state, uuid.uuid4().hex[:12])
         undo = nodes.stopped_first(undo, state, self._session.provider)
+        undo = with_lost_pods(undo, self._session.provider, state)
         undo = with_dependents(undo, self._session.provider, state)
         require_tools(undo, self._session.provider, state)
         undo = with_patroni(undo, state, self._session.reader)

@@ -262,6 +262,8 @@ def _absent_pods(workload: StatefulSet, state: ClusterState) -> Iterator[Finding
             why = f" ({workload.failures[name]})" if workload.failures.get(name) else ""
             text = f"{name} has no pod{why}: Kubernetes creates it once the cause is fixed"
             yield _of_pod(Code.POD_NOT_STARTING, name, text)
+        elif workload.pods[name].run_state is RunState.STOPPED:
+            yield _of_pod(Code.POD_STOPPED, name, f"{name} is stopped: start it", "start-node")
     for left, name in enumerate(() if workload.scaled_away else workload.stopped, len(workload.wanted)):
         if state.members_known and name not in workload.member_pods.values():
             text = f"{name} is stopped and its member was removed: scale to {left} to decommission it"

@@ -12,6 +12,8 @@ INVALID_IMAGE = "InvalidImageName"
 IMAGE_PULL_ERRORS = ("ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull", INVALID_IMAGE)
 HALTED_SUFFIX = "::halted-by-etcdtui"
 """Makes a pod's image name invalid, so that the kubelet cannot run its container."""
+STOPPED_SUFFIX = f"::stopped{HALTED_SUFFIX}"
+"""The same for a pod that stays a member, and is started again later."""
 HALTED = "Halted"
 """The `PodState.waiting_reason` of such a pod."""
 KUBELET_WAIT = 60.0

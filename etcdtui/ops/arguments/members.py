@@ -147,6 +147,14 @@ class ReplaceVolume(StepArgs, frozen=True):
     """Whether the pod adds its own member after this step."""
 
 
+class TryPlacement(StepArgs, frozen=True):
+    """Check that other machines can run these pods, without changing them."""
+
+    verb = "nodes.try-placement"
+    traits = Trait.NOTHING_TO_UNDO | Trait.AUXILIARY
+    nodes: tuple[str, ...]
+
+
 class SetMinAvailable(StepArgs, frozen=True):
     """Set ``minAvailable`` of the PodDisruptionBudget."""
 

@@ -28,6 +28,23 @@ class DryRunRestore(StepArgs, frozen=True):
     traits = Trait.NOTHING_TO_UNDO | Trait.AUXILIARY
 
 
+class ReleasePod(StepArgs, frozen=True):
+    """Force-delete a pod whose machine the operator has confirmed to be off."""
+
+    verb = "node.release"
+    traits = Trait.NOTHING_TO_UNDO
+    node: str
+
+
+class AbandonVolume(StepArgs, frozen=True):
+    """Delete the volumes with these UIDs, which are on a lost machine."""
+
+    verb = "data.abandon"
+    traits = Trait.NOTHING_TO_UNDO
+    node: str
+    uids: dict[str, str]
+
+
 class _Archive(StepArgs, frozen=True):
     node: str
     shelf: str

@@ -151,7 +151,10 @@ def _remove_member(args: RemoveMember, context: Context) -> str:
         _confirm_removal(args, context)
         return f"{name} is no longer a member"
     moved = ""
-    if state.leader_id == member.id:
+    leader = state.leader_row
+    # A leader on a lost machine cannot be asked to hand over. It steps down when it is removed.
+    is_out_of_reach = leader and leader.node and leader.node.unreachable and not leader.reading.answered
+    if state.leader_id == member.id and not is_out_of_reach:
         moved = f"leadership moved to {_transfer_leadership(state, member.id, context)}; "
         state = context.fresh()
     _send(

@@ -7,7 +7,7 @@ from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
 from etcdtui.errors import GuardRefused, UsageError
-from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Node, RunState
+from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Node
 from etcdtui.model.notes import Note, task, warning
 from etcdtui.model.state.quorum import transferee
 from etcdtui.model.text import plural, sanitize
@@ -132,7 +132,7 @@ def _removal_sentences(
     consequences.append("the node can rejoin only as a new member with an empty data directory")
     if row.node is None:
         consequences.append("its node is not managed by this profile: stop its etcd manually")
-    elif row.node.run_state is RunState.UNKNOWN:
+    elif pods.is_out_of_reach(provider, row.node):
         consequences.append(f"the state of {sanitize(row.node.name)} is unknown: its etcd is not stopped")
     elif provider.orchestration is not None:
         consequences += (
@@ -191,7 +191,7 @@ def _plan_replacement(request: Request) -> Plan:
         raise UsageError(
             f"{name}: its node is not managed by this profile", "remove it, and add another member"
         )
-    if node.run_state is RunState.UNKNOWN:
+    if pods.is_out_of_reach(provider, node):
         raise UsageError(
             f"{name}: the state of {sanitize(node.name)} is unknown{node_detail(node)}",
             "make it reachable again; if it is lost, use remove-member",
@@ -285,7 +285,7 @@ def _replace_former_member(request: Request, row: EndpointRow, node: Node) -> Pl
     """Plan adding a new member on a node that came back after a recovery had removed its member."""
     provider, state, name = request.provider, request.state, sanitize(node.name)
     members_steps.require_known_members(state)
-    if node.run_state is RunState.UNKNOWN:
+    if pods.is_out_of_reach(provider, node):
         raise UsageError(f"{name}: its state is unknown{node_detail(node)}", "make it reachable again")
     if not node.peer_urls or not node.client_urls:
         # This happens on a host that has just come back.
@@ -320,6 +320,11 @@ def _replace_with_volume(request: Request, row: EndpointRow, new_node: NewNode) 
         _replacement_sentence(state, row, member) if member else members_steps.size_note(remaining + 1),
         f"the PVC of {sanitize(new_node.name)} and its data will be deleted; the new member copies "
         "everything from the leader",
+        *(
+            [f"pod {sanitize(new_node.name)} is then force-deleted, and moves to another machine"]
+            if row.node is not None and row.node.unreachable
+            else []
+        ),
     )
     return _replacement_plan(request, row, replacement_steps(request, row, new_node, remaining), consequences)
 

@@ -433,7 +433,7 @@ def removal_steps(
 ) -> list[Step]:
     """Return the steps that remove a member, stop its node and decommission it."""
     steps = [*pods.with_halt(provider, remove_steps(state, row, member, exclude)), *stop_steps(provider, row)]
-    if row.node is not None and row.node.run_state is not RunState.UNKNOWN and is_managed(provider):
+    if row.node is not None and not pods.is_out_of_reach(provider, row.node) and is_managed(provider):
         steps.append(decommission_step(provider, row.node.name, member_ref(row, member)))
     return steps
 

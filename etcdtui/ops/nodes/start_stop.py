@@ -304,7 +304,7 @@ def plan_stop_node(request: Request) -> Plan:
     row, node = target(request, "stop")
     if node.run_state.has_ended and not node.may_restart:
         raise AlreadyDone(f"{sanitize(node.name)} is not running{node_detail(node)}")
-    pods.require_stoppable(request.provider, node.name)
+    in_place = pods.stop_notes(request.provider, node.name)
     guards = checks(
         # In a restart loop, the state changes between the review and the step.
         *([] if node.is_restarting or node.container else [NodeRunning(node.name)]),
@@ -314,7 +314,7 @@ def plan_stop_node(request: Request) -> Plan:
     consequences: Notes = (
         budget_note(request.state, row),
         leadership_sentence(row),
-        f"{sanitize(node.name)} stays stopped until it is started",
+        *(in_place or [f"{sanitize(node.name)} stays stopped until it is started"]),
         *pods.owner_remarks(request.provider),
         _start_again(request.state, [node]),
     )

@@ -28,7 +28,7 @@ from etcdtui.ops.backups import save_snapshot, snapshots
 from etcdtui.ops.backups.address import is_address
 from etcdtui.ops.backups.files import forget_steps, local_file
 from etcdtui.ops.distributions import procedures
-from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, make_plan, option
+from etcdtui.ops.engine.action import Action, Kind, Request, Scope, make_plan, option
 from etcdtui.ops.engine.plan import Plan, Step, wait_step, with_guard
 from etcdtui.ops.engine.safety.data_checks import quorum_to_elect, unmounted
 from etcdtui.ops.maintenance import steps as maintenance_steps
@@ -42,6 +42,7 @@ from etcdtui.ops.recovery.steps import Pair
 from etcdtui.ops.recovery.stopped_node import save_database_step
 from etcdtui.ops.recovery.v2_keys import V2Transfer, directory_option, plan_transfer
 from etcdtui.ops.statefulset import recovery as statefulset
+from etcdtui.ops.statefulset.lost_pods import LostOption
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import data_of, has_hosts, is_managed, offline_tools
 from etcdtui.providers.offline.data_dir import StoredData, find_gap, largest
@@ -214,7 +215,7 @@ _MAY_BUMP = effect(
 RESTART_WATCHERS = task("restart all clients with watches: revisions may repeat", topic=Topic.WATCHERS)
 
 
-class RestoreOptions(Options):
+class RestoreOptions(LostOption):
     snapshot = option(
         "Snapshot",
         Kind.PATH,
@@ -528,7 +529,7 @@ def scale_back_tasks(state: ClusterState) -> Iterator[Note]:
         )
 
 
-class RecoverOptions(Options):
+class RecoverOptions(LostOption):
     node = option(
         "Node",
         Kind.CHOICE,

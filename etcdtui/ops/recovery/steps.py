@@ -66,13 +66,16 @@ def pairs_of(request: Request) -> tuple[Pair, ...]:
     state = request.state
     if not state.nodes:
         raise UsageError(f"{sanitize(state.name)}: no nodes are known", sanitize(state.provider_error))
-    pairs = tuple((state.row_of_node(node.name), node) for node in state.nodes if not node.unreachable)
+    # A StatefulSet cannot leave out a pod. One on a lost machine moves, or the plan is refused.
+    has_pods = request.provider.orchestration is not None
+    pairs = tuple((state.row_of_node(n.name), n) for n in state.nodes if has_pods or not n.unreachable)
     # A pod's scripts may have removed its member. That pod starts with the others, so it needs the new data.
     if state.members_known and not has_member_scripts(request.provider):
         # So does a pod that serves another cluster, as after a split brain.
-        has_pods = request.provider.orchestration is not None
         pairs = tuple(
-            (row, node) for row, node in pairs if row and (row.member or (has_pods and row.reading.answered))
+            (row, node)
+            for row, node in pairs
+            if row and (row.member or (has_pods and (row.reading.answered or node.unreachable)))
         )
     if not pairs:
         raise UsageError(f"{sanitize(state.name)}: no host of a member can be reached")
@@ -95,7 +98,8 @@ def absent_notes(request: Request, survivor: str = "") -> Iterator[Note]:
         survivor: the node that keeps the cluster ID, or empty if a new cluster is created.
     """
     state = request.state
-    gone = [sanitize(node.name) for node in state.nodes if node.unreachable]
+    hosts = state.nodes if request.provider.orchestration is None else ()
+    gone = [sanitize(node.name) for node in hosts if node.unreachable]
     gone = list(dict.fromkeys((*gone, *unmanaged_members(request))))
     if not gone:
         return

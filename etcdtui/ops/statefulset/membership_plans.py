@@ -124,7 +124,7 @@ def _shrink(
     for name in going:
         size -= 1
         row, node = rows.get(name), nodes_by_name[name]
-        if numbered.replicas.registers_itself(name):
+        if numbered.replicas.registers_itself(name) and not node.unreachable:
             removal = _scripted_removal_steps(provider, state, row, node, size, exclude)
         elif row is not None and row.member is not None:
             removal = members_steps.removal_steps(provider, state, row, row.member, exclude)

@@ -22,10 +22,14 @@ def has_member_scripts(provider: Provider) -> bool:
     return provider.orchestration is not None and provider.orchestration.replicas.manages_members()
 
 
-def require_stoppable(provider: Provider, node: str) -> None:
-    """Raise UsageError if the node cannot be stopped alone."""
-    if provider.orchestration is not None and (why := provider.orchestration.pods.stop_blocked_reason(node)):
+def stop_notes(provider: Provider, node: str) -> tuple[Note, ...]:
+    """Return the notes on a pod that is stopped in place. Raises UsageError if it cannot be stopped alone."""
+    if provider.orchestration is None:
+        return ()
+    notes = provider.orchestration.pods.in_place_notes(node)
+    if not notes and (why := provider.orchestration.pods.stop_blocked_reason(node)):
         raise UsageError(why)
+    return notes
 
 
 def require_restartable(provider: Provider, node: str) -> None:

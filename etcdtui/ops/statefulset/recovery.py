@@ -34,7 +34,7 @@ def _dry_run(_args: DryRunRestore, context: Context) -> Operation:
 
 def stop_step(provider: Provider, pods: Sequence[Node]) -> Step:
     """Return the step that stops all pods, including failed ones, which would otherwise be restarted."""
-    undo = _start_all(provider, [pod for pod in pods if not pod.run_state.has_ended])
+    undo = _start_all(provider, [pod for pod in pods if not (pod.run_state.has_ended or pod.unreachable)])
     return nodes.stop_all_step(provider, NodesStopped(), undo)
 
 

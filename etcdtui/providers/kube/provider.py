@@ -43,7 +43,7 @@ from etcdtui.providers.kube.siblings import (
 )
 from etcdtui.providers.kube.statefulset.node_lock import Lease
 from etcdtui.providers.kube.statefulset.observe.facts import collect_facts, pod_readiness
-from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState, node_problem_of
+from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState
 from etcdtui.providers.kube.statefulset.pods.budgets import Budgets
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.settings.password_secret import (
@@ -134,7 +134,7 @@ class PodLogs(KubeProviderBase):
     ) -> Iterator[str]:
         owner = self._owner_of(node)
         reader = owner.reader()
-        if problem := node_problem_of(owner.state().pods.get(node, {})):
+        if problem := owner.node_problem(node):
             raise NodeError(f"{node}: {problem}")
         query = {"container": owner.state().etcd.container, **query}
         try:
@@ -179,7 +179,7 @@ class KubePods(PodLogs, Provider):
         reader = self.reader()
         state = self.refresh()
         self._read_password()
-        running = [name for name in state.node_names if name in state.pods]
+        running = [name for name in state.node_names if name in state.pods and not self.node_problem(name)]
         opening = [self.tasks.spawn("port-forward", self._forward_to(name).prepare) for name in running]
         # Import gRPC while they connect, because the first poll needs it.
         import etcdtui.etcd.rpc  # noqa: F401
@@ -318,6 +318,7 @@ class KubePods(PodLogs, Provider):
         self._login.tls_only = self._uses_tls()
         endpoint = target(url, self._client_tls() if is_tls(url) else None, self._login)
         forward = self._forward_to(pod, port)
+        forward.node_problem = lambda: self.node_problem(pod)
         inner = dial(replace(endpoint, address=f"unix:{forward.address}"))
         return tunneled(inner, forward, self._etcdctl_fallback(pod, url), self.api_server_error)
 
@@ -338,10 +339,19 @@ class KubePods(PodLogs, Provider):
             # Kubernetes events may explain why the pods are missing.
             self.events.read(reader, state)
         self.tasks.schedule("events", lambda: self.events.read(reader, self.state()), EVENTS_DELAY)
-        nodes = tuple(self._with_reason(node, state) for node in nodes)
+        nodes = tuple(self._with_offers(self._with_reason(node, state), state) for node in nodes)
         deleted = [name for name, pod in state.pods.items() if pod["metadata"].get("deletionTimestamp")]
         self._terminating = tuple(node for node in nodes if node.name in deleted)
         return nodes
+
+    def _with_offers(self, node: Node, state: StatefulSetState) -> Node:
+        """Mark the stops and starts that are known to be refused, without sending a request."""
+        etcd = state.etcd
+        leaves = (etcd.ordinal(node.name) or 0) >= first if (first := etcd.moves_from) else False
+        is_refused = etcd.deletes_pvcs if node.name in etcd.wanted[-1:] else self.rejects_halts
+        is_hooked = etcd.moves_from == 0 and not etcd.joins_itself
+        can_start = node.run_state is not RunState.FAILED and node.name not in etcd.stopped[1:]
+        return replace(node, can_stop=not (leaves or is_hooked or is_refused), can_start=can_start)
 
     def _with_reason(self, node: Node, state: StatefulSetState) -> Node:
         """Add to the node's detail why its pod is missing, was restarted after a stop, or is failing."""
@@ -415,7 +425,12 @@ class KubeProvider(KubePods):
         self.data = volumes = route(lambda kube: kube.own.data_dir)
         self.settings = settings = route(lambda kube: kube.own.reconfiguration)
         self.orchestration = Orchestration(
-            pods, replicas, volumes, route(Budgets), route(lambda kube: kube.own)
+            pods,
+            replicas,
+            volumes,
+            route(Budgets),
+            route(lambda kube: kube.own),
+            route(lambda kube: kube.own.machines),
         )
         self.inspector = self.inspector._replace(
             tls_layout=self.tls_layout,

@@ -11,6 +11,7 @@ from etcdtui.providers.kube.statefulset.data.data_dir import DataDir
 from etcdtui.providers.kube.statefulset.ownership.handover import hand_over
 from etcdtui.providers.kube.statefulset.ownership.owner_advice import OwnerAdvice
 from etcdtui.providers.kube.statefulset.pods.lifecycle import Lifecycle
+from etcdtui.providers.kube.statefulset.pods.machines import Machines
 from etcdtui.providers.kube.statefulset.pods.scaling import Scaling
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.settings.reconfigure import Reconfiguration
@@ -23,6 +24,7 @@ class SetParts:
     def __init__(self, client: KubeProviderBase, siblings: Siblings[Any]) -> None:
         self._client, self._siblings = client, siblings
         self.lifecycle = Lifecycle(client)
+        self.machines = Machines(client)
         self.scaling = Scaling(client, self.lifecycle)
         self.data_dir = DataDir(client, self.lifecycle, self.scaling)
         self.reconfiguration = Reconfiguration(client)

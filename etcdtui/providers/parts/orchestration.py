@@ -5,7 +5,8 @@ Operations are idempotent, and do not wait unless documented.
 
 from __future__ import annotations
 
-from collections.abc import Callable, Collection, Iterator, Mapping
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from enum import Enum, auto
 from typing import TYPE_CHECKING, NamedTuple, Protocol
 
 if TYPE_CHECKING:
@@ -16,7 +17,10 @@ if TYPE_CHECKING:
 
 class Pods(Protocol):
     def stop_blocked_reason(self, node: str) -> str:
-        """Return the reason a node cannot be stopped, with an alternative; empty if it can be stopped."""
+        """Return the reason a node cannot be scaled away, with an alternative; empty if it can."""
+
+    def in_place_notes(self, node: str) -> tuple[Note, ...]:
+        """Describe a stop that keeps the node: what ends it, and what it blocks. Empty for any other stop."""
 
     def plan_stop_all(self) -> Operation:
         """Stop all nodes and record their number."""
@@ -98,6 +102,41 @@ class Replicas(Protocol):
     def plan_replace_volume(self, node: str, uids: Mapping[str, str]) -> Operation:
         """Delete the volumes with these UIDs and wait until the node starts with new ones."""
 
+    def plan_abandon_volume(self, node: str, uids: Mapping[str, str]) -> Operation:
+        """Delete the volumes with these UIDs of a stopped node, and wait until they are gone."""
+
+
+class Stuck(Enum):
+    """The ways in which a node's machine can keep a step from finishing."""
+
+    LOST = auto()
+    """The machine is not Ready. Its etcd may still run."""
+    SILENT = auto()
+    """The machine does not respond, but the controller has not noticed that yet."""
+    PINNED = auto()
+    """No usable machine can mount the node's volume."""
+    PENDING = auto()
+    """The node has a volume, and the scheduler finds no machine for it."""
+
+
+class Obstacle(NamedTuple):
+    kind: Stuck
+    problem: str
+    """Names the node and its machine. Untrusted text."""
+
+
+class Machines(Protocol):
+    """The machines on which the controller runs the nodes."""
+
+    def obstacle(self, node: str, *, responds: bool) -> Obstacle | None:
+        """Return a problem with the node's machine, as far as it can be read. May block for some seconds."""
+
+    def plan_placement(self, node: str, leaving: Sequence[str]) -> Operation:
+        """Ask the scheduler whether other machines can run `node` and the other `leaving` nodes."""
+
+    def plan_release(self, node: str) -> Operation:
+        """Make the controller forget a node on a lost machine, although its etcd may still run."""
+
 
 class Volumes(Protocol):
     def former_nodes(self) -> tuple[str, ...]:
@@ -177,3 +216,4 @@ class Orchestration(NamedTuple):
     volumes: Volumes
     budget: Budget
     owner: Owner
+    machines: Machines

@@ -37,6 +37,8 @@ _PAIRS = {
 """For operations that were two methods: the acting method, and the arguments to describe and to act."""
 _OPTIONAL: dict[str, object] = {
     **dict.fromkeys(("plan_restart", "blank_node", "require_kubelet", "require_root", "require_hosts")),
+    "obstacle": None,
+    "in_place_notes": (),
     **dict.fromkeys(("missing_tools", "planned_nodes", "tasks_after_removal", "tasks_after_move"), ()),
     **dict.fromkeys(("end_plan", "revert_warnings", "tasks_to_keep", "former_nodes"), ()),
     **dict.fromkeys(("halt_doubt", "shared_api_endpoint"), ""),
@@ -106,7 +108,7 @@ class Adapted(Provider):
         self.control_planes = part.having("plan_restart_dependents") or part.having("require_kubelet")
         self.bootstrap = part.having("plan_step")
         pods = part.having("plan_size")
-        self.orchestration = pods and Orchestration(pods, pods, pods, pods, pods)
+        self.orchestration = pods and Orchestration(pods, pods, pods, pods, pods, pods)
 
     def __getattr__(self, name: str) -> Any:
         return getattr(vars(self).get("_flat"), name)  # `copy` asks before it has set `_flat`

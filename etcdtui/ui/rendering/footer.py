@@ -30,8 +30,8 @@ def useful_keys(state: ClusterState, row: EndpointRow | None) -> list[str]:
     node = row.node.run_state if row and row.node else RunState.UNKNOWN
     applies = {
         "health": True,
-        "stop-node": node.has_process,
-        "start-node": node.has_ended,
+        "stop-node": node.has_process and bool(row and row.node and row.node.can_stop),
+        "start-node": node.has_ended and bool(row and row.node and row.node.can_start),
         "promote": has_quorum and role is State.LEARNER,
         "free-space": any(alarm.kind == "NOSPACE" for alarm in state.alarms or ()),
         "bootstrap": not (state.answers or state.members_known or state.pending),

@@ -112,8 +112,8 @@ def test_set_with_flags_start_ordinal_ordered_ready_and_pvc_deletion(place: Plac
     with console_on(place, tmp_path) as console:
         assert [node.name for node in console.ready(3).nodes] == ["etcd-1", "etcd-2", "etcd-3"]
         with written(console):
-            for refused in (("stop-node", "etcd-3"), ("stop-node", "etcd-1"), ("stop-all", "")):
-                with pytest.raises(EtcdtuiError, match=r"set its whenScaled to Retain|the highest ordinal"):
+            for refused in (("stop-node", "etcd-3"), ("stop-all", "")):
+                with pytest.raises(EtcdtuiError, match="set its whenScaled to Retain"):
                     console.prepare(*refused)
             lose_data(place, console, "etcd-2")
             console.do("replace-member", "etcd-2")

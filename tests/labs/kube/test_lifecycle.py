@@ -36,12 +36,11 @@ def test_restarting_the_leader_recreates_its_pod_and_waits_for_the_member(
     assert {m["ID"] for m in three.members()} == {m.id for m in console.ready(3).members}
 
 
-def test_only_the_highest_ordinal_can_be_stopped_and_it_stays_a_member(
-    console: Console, three: Place
-) -> None:
-    first = "the highest ordinal first, and that is etcd-2"
-    with pytest.raises(EtcdtuiError, match=first):
-        console.session.prepare("stop-node", console.row("etcd-0"))
+def test_stopped_pods_stay_members(console: Console, three: Place) -> None:
+    console.do("stop-node", "etcd-1")
+    assert "etcd-1" in three.pods() and len(three.members()) == 3
+    assert not console.row("etcd-1").reading.answered
+    console.do("start-node", "etcd-1")
     console.do("stop-node", "etcd-2")
     assert sorted(three.pods()) == ["etcd-0", "etcd-1"] and len(three.members()) == 3
     row = console.row("etcd-2")

@@ -47,7 +47,7 @@ class Owned:
 
     @property
     def orchestration(self):
-        return Orchestration(None, None, None, None, owner=self)
+        return Orchestration(None, None, None, None, owner=self, machines=None)
 
     def end_plan(self):
         with self.call("end_plan"):

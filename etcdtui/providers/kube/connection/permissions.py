@@ -95,8 +95,9 @@ ACTING = (
     Permission("get", "", "secrets", "renew certificates"),
     Permission("patch", "", "secrets", "renew certificates"),
 )
+CREATE_POD = Permission("create", "", "pods", "restore snapshots and recover a quorum")
 RESTORING = (
-    Permission("create", "", "pods", "restore snapshots and recover a quorum"),
+    CREATE_POD,
     Permission("get", "", "pods/exec", "restore snapshots and recover a quorum"),
     Permission("create", "", "pods/exec", "restore snapshots and recover a quorum"),
     Permission("create", "", "persistentvolumeclaims", "recreate a deleted PVC for a restore"),

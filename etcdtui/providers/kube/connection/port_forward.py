@@ -35,6 +35,8 @@ from etcdtui.providers.kube.connection.websocket import open_websocket
 CHUNK = 64 * 1024
 PREPARED_CONNECTION_TTL = 5.0
 """Seconds to keep an unused prepared connection. A connection that has sent no data blocks etcd's exit."""
+LOST_NODE_INTERVAL = 30.0
+"""Seconds between attempts to reach a pod on a lost Kubernetes node. Each can delay a poll."""
 
 
 class PortForward:
@@ -52,6 +54,9 @@ class PortForward:
         """Whether `error` comes from the route to the pod (API server, permissions), not from the pod."""
         self.forbidden = False
         """Whether the API server denied the port-forward."""
+        self.node_problem: Callable[[], str] = lambda: ""
+        """Returns a reason if the pod's Kubernetes node is not Ready. Its kubelet may respond anyway."""
+        self.paused_until = float("-inf")
         self._last_loss: tuple[float, str] = (float("-inf"), "")
         self._access = access
         self._path = path
@@ -321,12 +326,17 @@ def _with_forward_errors(
 
     def wrapper(*args: Any, **kwargs: Any) -> Any:
         began = time.monotonic()
+        if began < forward.paused_until and (problem := forward.node_problem()):
+            raise ProviderError(problem)
         try:
             return call(*args, **kwargs)
         except (DeadlineExceeded, Unreachable) as error:
             if changes:
                 # The write may have been applied. The caller needs the original error to check for that.
                 raise
+            if problem := forward.node_problem():
+                forward.paused_until = time.monotonic() + LOST_NODE_INTERVAL
+                raise ProviderError(problem) from None
             lost = ""
             if not isinstance(error, DeadlineExceeded):
                 # A newer connection may already have reset `forward.error`.

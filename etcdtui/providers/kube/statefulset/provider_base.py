@@ -14,6 +14,7 @@ from etcdtui.errors import NodeError, ProviderError
 from etcdtui.etcd.access import ClientTls, Credentials, Login
 from etcdtui.etcd.sockets import IoTasks
 from etcdtui.model.cluster import Node
+from etcdtui.model.text import sanitize
 from etcdtui.polling import attempts
 from etcdtui.providers.base import LoggedIn
 from etcdtui.providers.kube.connection.api import MERGE_PATCH, STRATEGIC_PATCH, Api, ApiRequest, api_errors
@@ -24,9 +25,10 @@ from etcdtui.providers.kube.connection.websocket import Container
 from etcdtui.providers.kube.statefulset.observe.events import KubernetesEvents
 from etcdtui.providers.kube.statefulset.observe.reader import StatefulSetReader
 from etcdtui.providers.kube.statefulset.observe.resources import HELPER_POD_LABEL, Json
-from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState, run_of
+from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState, node_problem_of, run_of
 from etcdtui.providers.kube.statefulset.pods.update_strategy import ON_DELETE, with_on_delete
 from etcdtui.providers.kube.statefulset.selection import AmbiguousTarget
+from etcdtui.providers.operation import is_for_review
 
 POD_TERMINATION_GRACE = 90.0
 """Extra seconds allowed beyond a pod's grace period. A busy kubelet can take more than a minute."""
@@ -83,6 +85,8 @@ class KubeProviderBase(LoggedIn):
         self._started: dict[str, float] = {}
         self.stopped: frozenset[str] = frozenset()
         """The pods that etcdtui stopped most recently."""
+        self.rejects_halts = False
+        """Whether a review has found that a pod's image name may not be made invalid."""
         self.failures: dict[str, tuple[str, str]] = {}
         """Maps a node to its last failed run and the failure reason from its log."""
         self.unread_logs: dict[str, float] = {}
@@ -178,6 +182,19 @@ class KubeProviderBase(LoggedIn):
         if lacking := missing_permissions(reader.api, reader.namespace, unchecked, ACCESS_REVIEW_TIMEOUT):
             raise ProviderError(f"may not {'; may not '.join(lacking)}", "request that permission")
         self._granted |= dict.fromkeys(unchecked, now)
+
+    def require_allowed(self, *requests: ApiRequest, needs: Iterable[Permission] = ()) -> None:
+        """Check permissions and, for a review, ask admission with dry runs. Raises ProviderError."""
+        self.require_permissions(*needs)
+        api = self.reader().api
+        for request in requests if is_for_review() and not self._api_error else ():
+            what = sanitize("/".join(request.path.split("/")[-2:]))
+            # An earlier step may create or change the object.
+            with api_errors(f"dry run: cannot {request.method.lower()} {what}", ignore=[404, 409]):
+                if request.method == "DELETE":
+                    api.delete(request.path, dryRun=["All"], **request.body)
+                else:
+                    api.patch(request.path, request.body, {"dryRun": "All"}, STRATEGIC_PATCH)
 
     def state(self) -> StatefulSetState:
         """Return the cached state, reading it on first use. Raises ProviderError."""
@@ -282,6 +299,16 @@ class KubeProviderBase(LoggedIn):
         if pod is None:
             raise NodeError(f"{node}: no such pod")
         self.delete_object(node, request.path, pod["metadata"]["uid"], **request.body)
+
+    def delete_removed_pod(self, node: str) -> None:
+        """Delete a pod that has no voting member. On a lost Kubernetes node, do not wait for the kubelet."""
+        if (pod := self.refresh_all().pods.get(node)) is not None:
+            force = {"gracePeriodSeconds": 0} if node_problem_of(pod) else {}
+            self.delete_object(node, self.pod_path(node), pod["metadata"]["uid"], **force)
+
+    def node_problem(self, node: str) -> str:
+        """Return `PodState.node_problem` from the cached state."""
+        return node_problem_of(self.state().pods.get(node, {}))
 
     def delete_object(self, what: str, path: str, uid: str, **options: Any) -> None:
         """Delete an object by UID, so that a replacement with the same name is safe. Raises ApiError."""

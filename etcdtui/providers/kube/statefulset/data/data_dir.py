@@ -36,6 +36,7 @@ from etcdtui.providers.kube.statefulset.data.helper_pod import (
 )
 from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState, pod_state, run_of
 from etcdtui.providers.kube.statefulset.pods.lifecycle import Lifecycle
+from etcdtui.providers.kube.statefulset.pods.machines import Machines
 from etcdtui.providers.kube.statefulset.pods.scaling import Scaling, changed_file
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.offline.archive import (
@@ -311,7 +312,7 @@ class DataDir:
         Queries the kubelet first, then a shell in the pod. Returns no disks if neither is available.
         """
         data, pod = self._pods.place(node).data_dir, self._client.state().pods.get(node)
-        if pod is None:
+        if pod is None or self._client.node_problem(node):
             return ()
         if (free := self._free_by_kubelet(node, str(pod["spec"].get("nodeName")))) is not None:
             return (Disk(node, data, free),)
@@ -351,13 +352,19 @@ class DataDir:
             return StoredData(place.data_dir)
         self._pods.require_shell()
         state = self._client.refresh()
+        if problem := self._client.node_problem(node):
+            raise NodeError(f"{node}: {problem}")
         # The scripts of such a pod can delete its data, so it must be known before the pod restarts.
         is_in_use = state.etcd.joins_itself and node in state.etcd.wanted and node in state.pods
         container = state.etcd.container
         if is_in_use and pod_state(state.pods[node], container).run_state is RunState.RUNNING:
             return inspect(node, self._files(Helper(node, node, place, container)))
+        if node in state.pods and pod_state(state.pods[node], container).run_state is RunState.STOPPED:
+            raise NotOffered(f"{node}: its pod has kept its volume since the stop")
         if not may_create_pod:
             raise NotOffered(f"{node}: reading its data needs a helper pod")
+        if node not in state.pods and (obstacle := Machines(self._client).obstacle(node, responds=False)):
+            raise NodeError(obstacle.problem)
         return self._inspect_crashed(node, state) if is_in_use else inspect(node, self.data_files(node))
 
     def _inspect_crashed(self, node: str, state: StatefulSetState) -> StoredData:

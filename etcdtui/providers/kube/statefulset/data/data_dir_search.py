@@ -74,6 +74,8 @@ def with_data_dir(client: KubeProviderBase) -> StatefulSetState:
 
 def _dirs_from_pod(client: KubeProviderBase, pod: str) -> Dirs | Unknown | None:
     """Detect a pod's directories from the files etcd has open, or else from the start of its log."""
+    if problem := client.node_problem(pod):
+        return Unknown(problem)
     dirs = None
     with suppress(ProviderError):
         dirs = dirs_from_open_files(execute(client.container(pod), script(_OPEN_FILES), _TIMEOUT).out)

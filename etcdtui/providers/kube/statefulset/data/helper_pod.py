@@ -29,7 +29,12 @@ from etcdtui.providers.kube.connection.websocket import (
     run_until,
 )
 from etcdtui.providers.kube.statefulset.data.data_dir_search import with_data_dir
-from etcdtui.providers.kube.statefulset.observe.resources import HELPER_POD_LABEL, command_of, container_of
+from etcdtui.providers.kube.statefulset.observe.resources import (
+    HELPER_POD_LABEL,
+    command_of,
+    container_of,
+    matches,
+)
 from etcdtui.providers.kube.statefulset.observe.spec import EtcdSet, read_set
 from etcdtui.providers.kube.statefulset.observe.volumes import DataPlace, place_of
 from etcdtui.providers.kube.statefulset.provider_base import (
@@ -103,14 +108,14 @@ def helper_pod(
     """
     meta, template = data["metadata"], data["spec"]["template"]["spec"]
     spec: Json = {key: template[key] for key in _COPIED_FIELDS if template.get(key)}
-    affinity, names = (template.get("affinity") or {}).get("nodeAffinity"), sorted(set(hosts))
+    affinity, names = _affinity(data), sorted(set(hosts))
     spec |= {
         "restartPolicy": "Never",
         "activeDeadlineSeconds": HELPER_POD_TTL,
         "terminationGracePeriodSeconds": 2,
         "automountServiceAccountToken": False,
         "enableServiceLinks": False,
-        **({"affinity": {"nodeAffinity": affinity}} if affinity else {}),
+        **({"affinity": affinity} if affinity else {}),
         **({"hostAliases": [{"ip": "127.0.0.1", "hostnames": names}]} if names else {}),
         "containers": _containers(container_of(data), place, image),
         "volumes": [
@@ -133,6 +138,27 @@ def helper_pod(
         },
         "spec": spec,
     }
+
+
+def _affinity(data: JsonView) -> Json:
+    """Return the template's node affinity, and spread the helper pods like the pods.
+
+    A new volume is bound where its helper pod runs, and its own pod must then be able to run there.
+    """
+    template = data["spec"]["template"]
+    given, labels = (
+        template["spec"].get("affinity") or {},
+        (template.get("metadata") or {}).get("labels") or {},
+    )
+    helpers, spread = {"matchLabels": {HELPER_POD_LABEL: data["metadata"]["name"]}}, dict[str, list[Json]]()
+    for kind, rules in (given.get("podAntiAffinity") or {}).items():
+        for rule in rules or ():
+            term = rule.get("podAffinityTerm", rule)
+            if matches(term.get("labelSelector"), labels):
+                own = {"labelSelector": helpers, "topologyKey": term["topologyKey"]}
+                spread.setdefault(kind, []).append(own if term is rule else {**rule, "podAffinityTerm": own})
+    parts = {"nodeAffinity": given.get("nodeAffinity"), "podAntiAffinity": spread}
+    return {key: value for key, value in parts.items() if value}
 
 
 def _volume(name: str, node: str, trial: bool) -> Json:

@@ -11,7 +11,13 @@ from typing import ClassVar
 
 from etcdtui.errors import ProviderError
 from etcdtui.model.cluster import Node, RunState
-from etcdtui.model.kubernetes.statefulset import HALTED, HALTED_SUFFIX, IMAGE_PULL_ERRORS, PodState
+from etcdtui.model.kubernetes.statefulset import (
+    HALTED,
+    HALTED_SUFFIX,
+    IMAGE_PULL_ERRORS,
+    STOPPED_SUFFIX,
+    PodState,
+)
 from etcdtui.model.settings.config_file import settings_of
 from etcdtui.model.text import plural
 from etcdtui.model.unknown import Unknown
@@ -46,8 +52,13 @@ def pod_state(pod: Json, container: str) -> PodState:
     state, summary = _container_state(current, phase, status)
     if state is RunState.FAILED:
         phase = "exited" if "terminated" in current else f"{phase} {status.get('reason') or ''}".strip()
-    images = (str(entry.get("image")) for entry in pod["spec"].get("containers") or ())
-    is_halted = state is RunState.FAILED and any(image.endswith(HALTED_SUFFIX) for image in images)
+    image, is_deleted = image_of(pod, container), "deletionTimestamp" in pod["metadata"]
+    if image.endswith(STOPPED_SUFFIX) and state is not RunState.RUNNING and not is_deleted:
+        machine = pod["spec"].get("nodeName") or ""
+        return PodState(
+            RunState.STOPPED, "stopped by etcdtui", "stopped", False, restarts, last, "", machine, None
+        )
+    is_halted = state is RunState.FAILED and image.endswith(HALTED_SUFFIX)
     summary = "halted by etcdtui" if is_halted else summary
     if deleted_at := timestamp_of(pod["metadata"].get("deletionTimestamp")):
         summary = f"terminating ({summary})"
@@ -59,6 +70,11 @@ def pod_state(pod: Json, container: str) -> PodState:
     ended = current.get("terminated") or (container_status.get("lastState") or {}).get("terminated") or {}
     waiting, is_oom = HALTED if is_halted else waiting, ended.get("reason") == "OOMKilled"
     return PodState(state, summary, phase, ready, restarts, last, waiting, machine, deleted_at, is_oom)
+
+
+def image_of(pod: Json, container: str) -> str:
+    containers = pod["spec"].get("containers") or ()
+    return next((str(entry.get("image", "")) for entry in containers if entry.get("name") == container), "")
 
 
 def node_problem_of(pod: Json) -> str:
@@ -329,7 +345,7 @@ class StatefulSetState:
 
     def _details(self, name: str, pod: Json, state: PodState) -> tuple[tuple[str, str], ...]:
         last = f", last exit: {state.last_exit}" if state.last_exit else ""
-        image = next((c["image"] for c in pod["spec"]["containers"] if c["name"] == self.etcd.container), "")
+        image = image_of(pod, self.etcd.container)
         rows = (
             ("pod", state.summary),
             ("restarts", f"{state.restarts}{last}"),

@@ -52,7 +52,10 @@ class Budgets:
             return f"PodDisruptionBudget {name} keeps {nodes} pods instead of {now}"
 
         return Operation(
-            f"set minAvailable of PodDisruptionBudget {name} to {nodes}", perform, lines_of(request)
+            f"set minAvailable of PodDisruptionBudget {name} to {nodes}",
+            perform,
+            lines_of(request),
+            check=lambda: self._client.require_allowed(request),
         )
 
     @on_all_sets(lambda _: ())

@@ -19,6 +19,7 @@ from etcdtui.model.state.membership import initial_cluster_flag
 from etcdtui.model.text import sanitize
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.kube.connection import permissions
+from etcdtui.providers.kube.connection.api import ApiRequest
 from etcdtui.providers.kube.statefulset.bitnami.join_command import bypass_blocked_reason, join_command
 from etcdtui.providers.kube.statefulset.bitnami.scripts import Files
 from etcdtui.providers.kube.statefulset.observe.resources import (
@@ -217,8 +218,10 @@ class Joining:
         if value_of(data, files, FORCE_NEW_CLUSTER).lower() in ("1", "t", "true"):
             text = f"{etcd.name}: {FORCE_NEW_CLUSTER} is set, so a restarted pod would form its own cluster"
             raise NotOffered(text, "remove that setting first")
-        if self._changed_files(data, files):
-            self._client.require_permissions(permissions.PATCH_FILES)
+        for name, entries in self._changed_files(data, files).items():
+            request = ApiRequest("PATCH", self._path(name), {"data": dict(entries)})
+            self._client.require_allowed(request, needs=(permissions.PATCH_FILES,))
+        self._client.require_allowed(self._client.template_patch({}))
 
     def _changed_files(self, data: Json, files: Files) -> Files:
         """Return the files that a join changes. Raises NotOffered if the settings cannot be found."""

@@ -4,20 +4,20 @@ from __future__ import annotations
 
 import re
 from collections.abc import Mapping
+from dataclasses import replace
 from functools import partial
 
 from etcdtui.errors import NodeError, NotOffered, ProviderError
 from etcdtui.model.formats import read_annotations, with_format
-from etcdtui.model.kubernetes.statefulset import HALTED_SUFFIX, INVALID_IMAGE
-from etcdtui.model.notes import Note, StepResult, effect
+from etcdtui.model.kubernetes.statefulset import INVALID_IMAGE
+from etcdtui.model.notes import Note, StepResult, effect, warning
 from etcdtui.model.releases.versions import version_key
 from etcdtui.model.text import plural, sanitize
 from etcdtui.model.unknown import Unknown, attempt
-from etcdtui.polling import attempts
 from etcdtui.providers.base import STOP_TIMEOUT
 from etcdtui.providers.capabilities import Release
 from etcdtui.providers.kube.connection import permissions
-from etcdtui.providers.kube.connection.api import STRATEGIC_PATCH, ApiError, ApiRequest, api_errors, lines_of
+from etcdtui.providers.kube.connection.api import ApiError, ApiRequest, lines_of
 from etcdtui.providers.kube.siblings import concat_unique, join_texts, on_all_sets
 from etcdtui.providers.kube.statefulset.bitnami.disaster_recovery import DisasterRecovery
 from etcdtui.providers.kube.statefulset.bitnami.image_scripts import ImageScripts
@@ -25,11 +25,11 @@ from etcdtui.providers.kube.statefulset.bitnami.pre_stop import PreStop
 from etcdtui.providers.kube.statefulset.data.data_dir_search import with_data_dir
 from etcdtui.providers.kube.statefulset.observe.resources import Json, mentions_etcd
 from etcdtui.providers.kube.statefulset.observe.spec import DATA_DIR, FOREIGN_VOLUMES, STOPPED_FROM, EtcdSet
-from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState, waiting_reason
+from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState
+from etcdtui.providers.kube.statefulset.pods.halting import KUBELET_TIMEOUT, Halting
 from etcdtui.providers.kube.statefulset.pods.image_pull import plan_pull
 from etcdtui.providers.kube.statefulset.provider_base import (
     MAX_PATCH_ATTEMPTS,
-    OBJECT_POLL_INTERVAL,
     POD_TERMINATION_GRACE,
     KubeProviderBase,
 )
@@ -37,9 +37,6 @@ from etcdtui.providers.kube.statefulset.settings.tls_files import refresh_mounts
 from etcdtui.providers.operation import Operation, joined
 from etcdtui.providers.orchestrated import RECOVER_HINT
 
-KUBELET_TIMEOUT = 20.0
-"""Seconds beyond the grace period to wait until the kubelet reports that the container has stopped."""
-_UNCONFIRMED = "the kubelet has not confirmed that its container is stopped"
 _TAG = re.compile(r"(?P<before>.*:v?)(?P<version>\d+\.\d+\.\d+)(?P<after>[^/@]*)")
 
 
@@ -63,19 +60,6 @@ def _changed_meanwhile(etcd: EtcdSet) -> ProviderError:
     return ProviderError(text, "check the cluster, and retry if the change is still needed")
 
 
-def _has_halted_image(pod: Json) -> bool:
-    return any(container["image"].endswith(HALTED_SUFFIX) for container in pod["spec"]["containers"])
-
-
-def _is_halted(pod: Json, container: str) -> bool:
-    """Return whether the kubelet has rejected the image, or no kubelet has seen the pod with a valid one.
-
-    Any other status may be outdated: it stays as it is while the kubelet is busy or cut off.
-    """
-    is_rejected = waiting_reason(pod, container) == INVALID_IMAGE
-    return _has_halted_image(pod) and (is_rejected or not pod["spec"].get("nodeName"))
-
-
 class Lifecycle:
     """Starts, stops and upgrades the pods of a StatefulSet without changing the cluster membership."""
 
@@ -84,6 +68,7 @@ class Lifecycle:
     def __init__(self, client: KubeProviderBase) -> None:
         self._client = client
         scripts = ImageScripts(client)
+        self._halting = Halting(client)
         self.pre_stop = PreStop(client, scripts)
         self._disaster_recovery = DisasterRecovery(client, scripts)
 
@@ -99,6 +84,8 @@ class Lifecycle:
     def plan_start(self, node: str, version: str = "") -> Operation:
         """Increase the replicas to include the node. The version is ignored: the template sets the image."""
         del version
+        if self._halting.is_stopped(node) or self._stops_in_place(node):
+            return self._plan_resume(node)
         state, count = self._client.state(), self._client.count_with(node)
         request = self.scale_request(count)
 
@@ -122,6 +109,19 @@ class Lifecycle:
         summary = f"{self.scale_summary(count)} to start {node}{unless}{self._disaster_recovery.remark()}"
         return Operation(summary, perform, lines_of(request), check=check)
 
+    def _plan_resume(self, node: str) -> Operation:
+        """Start a pod that was stopped in place."""
+        if not self._client.state().etcd.joins_itself:
+            return self._halting.plan_resume(node)
+        # Only a new pod can have Bitnami's disaster recovery turned off.
+        restart = self.plan_restart(node)
+
+        def perform() -> StepResult | str:
+            self._client.refresh()
+            return restart.perform() if self._halting.is_stopped(node) else f"{node} is not stopped"
+
+        return replace(restart, perform=perform)
+
     def check_creation(self, node: str) -> None:
         """Raise ProviderError if the pod cannot be created, regardless of the contents of its volume."""
         state, count = self._client.state(), self._client.count_with(node)
@@ -139,8 +139,39 @@ class Lifecycle:
             return str(error)
         return ""
 
+    def _stops_in_place(self, node: str) -> bool:
+        return node in self._client.state().etcd.wanted[:-1]
+
+    def in_place_notes(self, node: str) -> tuple[Note, ...]:
+        if not self._stops_in_place(node):
+            return ()
+        blocked = "rollouts of the StatefulSet, and drains that its PodDisruptionBudget limits"
+        if self._client.state().etcd.in_order:
+            blocked += "; later pods are not recreated (OrderedReady)"
+        return (
+            effect(f"{node} stays stopped until it is started, or its pod is deleted or evicted"),
+            warning(f"meanwhile the pod shows {INVALID_IMAGE}, which blocks {blocked}"),
+        )
+
+    def _plan_stop_in_place(self, node: str) -> Operation:
+        stop = self._halting.plan_stop(node)
+
+        def check() -> None:
+            self.pre_stop.must_block(node)
+            stop.check()
+
+        def perform() -> StepResult | str:
+            self._disaster_recovery.suspend(node)
+            self.pre_stop.block(node)
+            return stop.perform()
+
+        summary = stop.summary + self._disaster_recovery.remark() + self.pre_stop.remark(node)
+        return Operation(summary, perform, stop.commands, check=check)
+
     def plan_stop(self, node: str, timeout: float = STOP_TIMEOUT) -> Operation:
-        """Decrease the replicas by one and wait until the pod is gone. The member stays in the cluster."""
+        """Scale the last pod away, or halt any other, and wait. The member stays in the cluster."""
+        if self._stops_in_place(node):
+            return self._plan_stop_in_place(node)
         count = self._client.count_with(node)
         request, deletions = self.scale_request(count - 1), self.deletions(node)
 
@@ -181,7 +212,8 @@ class Lifecycle:
     def _check_scale_down(self, replicas: int) -> None:
         self.check_scale(replicas)
         if self._client.state().etcd.in_order:
-            self._client.require_permissions(permissions.DELETE_POD)
+            deletions = self.deletions(*self._client.state().etcd.wanted[replicas:]).values()
+            self._client.require_allowed(*deletions, needs=(permissions.DELETE_POD,))
 
     def _require_stoppable(self, etcd: EtcdSet, node: str) -> None:
         if self._client.count_with(node) < etcd.replicas:
@@ -223,7 +255,7 @@ class Lifecycle:
             self._disaster_recovery.require_permission()
             self.pre_stop.must_block(node, doing)
             require_creation(self._client.state())
-            self._client.require_permissions(permissions.DELETE_POD)
+            self._client.require_allowed(request, needs=(permissions.DELETE_POD,))
 
         def perform() -> str:
             require_creation(self._client.refresh_all())
@@ -263,39 +295,10 @@ class Lifecycle:
         )
 
     def plan_halt(self, node: str) -> Operation:
-        """Stop a pod's etcd container until the pod is deleted, and wait for that.
-
-        A StatefulSet recreates deleted pods and scales down only from the end. But a pod's image can be
-        changed: with an invalid image name, the kubelet stops the container and does not start it again.
-        """
-        etcd, reader = self._client.state().etcd, self._client.reader()
-        containers = [{"name": etcd.container, "image": etcd.image + HALTED_SUFFIX}]
-        request = ApiRequest("PATCH", self._client.pod_path(node), {"spec": {"containers": containers}})
-
-        def perform() -> str:
-            patched = ""
-            for _ in attempts(etcd.grace + KUBELET_TIMEOUT, OBJECT_POLL_INTERVAL):
-                pod = reader.pods().get(node)
-                if pod is None or _is_halted(pod, etcd.container):
-                    return f"halted {node}"
-                # A pod that was terminating comes back with the template's image.
-                if patched != (uid := pod["metadata"]["uid"]):
-                    with api_errors(ignore=[404]):
-                        reader.api.patch(request.path, request.body, kind=STRATEGIC_PATCH)
-                    patched = uid
-            raise NodeError(_UNCONFIRMED)
-
-        summary = f"give pod {node} an invalid image name, so that its scripts do not run again"
-        return Operation(summary, perform, lines_of(request))
+        return self._halting.plan_halt(node)
 
     def halt_doubt(self, node: str) -> str:
-        state = self._client.state()
-        if (pod := state.pods.get(node)) is None or _is_halted(pod, state.etcd.container):
-            return ""
-        if _has_halted_image(pod):
-            return _UNCONFIRMED
-        refusal = attempt(lambda: self._client.require_permissions(permissions.PATCH_POD))
-        return refusal.reason if isinstance(refusal, Unknown) else ""
+        return self._halting.doubt(node)
 
     def quarantine_node(self, node: str) -> str:
         """Stop a pod that runs another cluster, and mark its PVCs. Raises ProviderError if it still runs."""
@@ -343,6 +346,8 @@ class Lifecycle:
         def perform() -> str:
             state = self._client.refresh()
             self._require_all_stoppable()
+            for node in filter(self._client.node_problem, state.pods):
+                raise NodeError(f"{node}: {self._client.node_problem(node)}", "make a new plan", final=True)
             # Someone else may start the pods again.
             self._disaster_recovery.suspend()
             etcd = self._client.reader().read_set()
@@ -411,7 +416,11 @@ class Lifecycle:
 
         empty = "; all PVCs are gone: etcd starts with an empty database" if state.all_lost else ""
         summary = self.scale_summary(size) + self._disaster_recovery.remark() + empty
-        return Operation(summary, perform, lines_of(request), check=lambda: self.check_scale(size))
+        scaling = Operation(summary, perform, lines_of(request), check=lambda: self.check_scale(size))
+        halted = (
+            n for n in state.etcd.wanted if self._halting.is_stopped(n) and not self._client.node_problem(n)
+        )
+        return joined([scaling, *map(self._plan_resume, halted)])
 
     # -- replica count ---------------------------------------------------------------------
 
@@ -461,7 +470,7 @@ class Lifecycle:
     def check_scale(self, replicas: int) -> None:
         """Raise ProviderError if the user may not set this replica count, or it would be reverted."""
         self.require_kept(replicas)
-        self._client.require_permissions(permissions.PATCH_SET)
+        self._client.require_allowed(self.scale_request(replicas), needs=(permissions.PATCH_SET,))
 
     def require_kept(self, replicas: int) -> None:
         """Raise ProviderError if an autoscaler would revert this replica count."""
@@ -529,7 +538,7 @@ class Lifecycle:
         etcd = self._client.state().etcd
         image = self._image(etcd, version)
         request = self._client.template_patch({"image": image})
-        check = partial(self._client.require_permissions, permissions.PATCH_SET)
+        check = partial(self._client.require_allowed, request, needs=(permissions.PATCH_SET,))
 
         def perform() -> str:
             now = self._client.reader().read_set()

@@ -90,6 +90,8 @@ class Scaling:
                 )
             if etcd.own_file:
                 self.require_changeable()
+                key = etcd.config_file.format(pod=node.name)
+                self._client.require_allowed(self._file_patch(key, self._client.state().config.get(key, "")))
             else:
                 before_join(self._client).check_prepare()
 
@@ -165,6 +167,8 @@ class Scaling:
                 self._lifecycle.scale(etcd, lower, stopped_from=left)
             self._client.remember(())
             self._lifecycle.end_pods(deletions)
+            if self._client.node_problem(node):
+                self._client.delete_removed_pod(node)
             self._client.wait_until_gone(node, etcd.grace + POD_TERMINATION_GRACE)
             now = self._client.refresh()
             if removals and key in now.config:
@@ -178,7 +182,13 @@ class Scaling:
             kept = f"; PVC {pvcs} is kept with the old member's data until the StatefulSet grows again"
             return f"{node}: decommissioned" + (kept if pvcs else "")
 
+        def check() -> None:
+            self._lifecycle.check_scale(left)
+            self._client.require_allowed(*deletions.values(), *removals)
+
         parts = [self._lifecycle.scale_summary(left)]
+        if self._client.node_problem(node):
+            parts.append(f"force-delete pod {node}")
         if etcd.own_file:
             parts.append(f"{'delete' if removals else 'keep'} {_file_name(etcd, node)}")
         elif settles:
@@ -186,9 +196,7 @@ class Scaling:
         pvcs = ", ".join(etcd.pvc_names(node)) or "none"
         parts.append(f"PVCs {'deleted by Kubernetes' if etcd.deletes_pvcs else 'kept'}: {pvcs}")
         commands = lines_of(request, *deletions.values(), *removals)
-        return Operation(
-            "; ".join(parts), perform, commands, check=partial(self._lifecycle.check_scale, left)
-        )
+        return Operation("; ".join(parts), perform, commands, check=check)
 
     def plan_archive_old_data(self, node: str, stamp: str = "") -> Operation:
         """Raise NotOffered: a PVC cannot be archived."""
@@ -336,7 +344,7 @@ class Scaling:
         def check() -> None:
             self._require_discardable(node)
             if self.has_old_data(node):
-                self._client.require_permissions(permissions.DELETE_PVC)
+                self._client.require_allowed(*deletions.values(), needs=(permissions.DELETE_PVC,))
 
         summary = f"delete the PVCs of {node}: {', '.join(deletions) or 'none'}"
         perform = partial(self._discard, node, deletions)
@@ -395,15 +403,15 @@ class Scaling:
 
         def check() -> None:
             self._require_replaceable(etcd, node)
-            self._client.require_permissions(
-                permissions.DELETE_PVC, permissions.DELETE_POD, permissions.PATCH_FILES
-            )
+            needs = (permissions.DELETE_PVC, permissions.DELETE_POD, permissions.PATCH_FILES)
+            self._client.require_allowed(*deletions.values(), self._client.pod_deletion(node), needs=needs)
             if node not in etcd.wanted:
                 self._lifecycle.check_creation(node)
 
         recreation = self._lifecycle.plan_start(node).summary
         if node in etcd.wanted:
-            recreation = f"delete pod {node}; the StatefulSet recreates it with an empty volume"
+            delete = "force-delete" if self._client.node_problem(node) else "delete"
+            recreation = f"{delete} pod {node}; the StatefulSet recreates it with an empty volume"
         summary = "; ".join((*(f"delete PVC {pvc}" for pvc in deletions), recreation))
         perform = partial(self._replace_volume, node, deletions, uids)
         return Operation(summary, perform, lines_of(*deletions.values()), check=check)
@@ -427,10 +435,27 @@ class Scaling:
             return f"{node}: volume was already replaced"
         self._delete_pvcs(node, deletions, old)
         if pod is not None:
-            self._client.delete_pod(node, self._client.pod_deletion(node))
+            self._client.delete_removed_pod(node)
         self._wait_for_new_pod(etcd, node, before, old)
         deleted = f"PVC {', '.join(old)} and pod" if old else "pod"
         return f"{node}: {deleted} deleted and recreated"
+
+    def plan_abandon_volume(self, node: str, uids: Mapping[str, str]) -> Operation:
+        """Delete the PVCs with these UIDs of a stopped pod. Its helper pod then gets new ones."""
+        deletions = self._pvc_deletions(node)
+
+        def perform() -> str:
+            if node in self._client.reader().read_set().wanted:
+                raise NodeError(f"{node}: its data is in use by the StatefulSet")
+            existing = self._client.pvc_uids()
+            old = {name: uid for name, uid in uids.items() if existing.get(name) == uid}
+            self._delete_pvcs(node, deletions, old)
+            self._wait_for_pvc_deletion(node, list(old))
+            return f"{node}: deleted PVC {', '.join(old)}" if old else f"{node}: no PVC to delete"
+
+        check = partial(self._client.require_allowed, *deletions.values(), needs=(permissions.DELETE_PVC,))
+        summary = f"delete PVC {', '.join(deletions)}"
+        return Operation(summary, perform, lines_of(*deletions.values()), check=check)
 
     def _require_replaceable(self, etcd: EtcdSet, node: str) -> None:
         count = self._client.count_with(node)

@@ -21,6 +21,7 @@ from etcdtui.model.settings.config_file import changed_file, load_or_empty
 from etcdtui.model.settings.scripts import changed_script, script_values
 from etcdtui.model.settings.setting import Changes, Setting, variable_of
 from etcdtui.model.settings.values import file_values
+from etcdtui.providers.kube.connection.api import ApiRequest
 from etcdtui.providers.kube.connection.permissions import Permission
 from etcdtui.providers.kube.statefulset.observe.resources import (
     POD,
@@ -66,6 +67,7 @@ class Reconfiguration:
             if data is None or data.get("immutable"):
                 raise NodeError(f"{node}: {kind} {name} {'is immutable' if data else 'does not exist'}")
             read_annotations(data)  # refuses a newer format
+            self._client.require_allowed(ApiRequest("PATCH", self._url(kind, name), {"metadata": {}}))
 
     def replace_files(self, node: str, files: Mapping[str, bytes], backup_id: str) -> str:
         del node

@@ -11,7 +11,7 @@ from etcdtui.errors import ProviderError
 from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.providers.kube.connection.api import ApiRequest
 from etcdtui.providers.kube.provider import KubeProvider
-from etcdtui.providers.kube.statefulset.pods import lifecycle
+from etcdtui.providers.kube.statefulset.pods import halting
 from etcdtui.providers.operation import Operation
 from tests.providers.kube.sets import SIZE, checked, shape_of
 from tests.providers.kube.statefulset.pods.offline import Json, Objects
@@ -114,7 +114,7 @@ def test_halt_does_not_trust_a_status_that_may_be_outdated(offline, monkeypatch,
             pod["status"]["containerStatuses"][0]["state"] = left.pop(0)
             yield
 
-    monkeypatch.setattr(lifecycle, "attempts", attempts)
+    monkeypatch.setattr(halting, "attempts", attempts)
     monkeypatch.setattr(api, "patch", lambda _path, body, **_: pod["spec"].update(body["spec"]))
     assert not provider.halt_doubt("etcd-1")
     result = attempt(provider.plan_halt("etcd-1").perform)

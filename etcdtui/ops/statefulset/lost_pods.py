@@ -1,0 +1,234 @@
+"""Adapts any plan to pods that their machines cannot stop or start, or refuses it before its first step.
+
+A pod is force-deleted only after its member was removed, or if the operator has named it in ``--lost``.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Mapping
+from dataclasses import replace
+
+from msgspec import structs
+
+from etcdtui.errors import GuardRefused, UsageError
+from etcdtui.model.cluster import ClusterState
+from etcdtui.model.notes import Note, warning
+from etcdtui.model.text import name_list, sanitize
+from etcdtui.ops.arguments.backups import SaveStoppedNode
+from etcdtui.ops.arguments.base import StepArgs
+from etcdtui.ops.arguments.cluster import ClusterHealthy, HasQuorum
+from etcdtui.ops.arguments.members import DecommissionNode, ReplaceVolume, SetSize, TryPlacement
+from etcdtui.ops.arguments.nodes import KillNode, RestartNode, StartAll, StartNode, StopAll, StopNode
+from etcdtui.ops.arguments.recovery import (
+    AbandonVolume,
+    ArchiveData,
+    ReleasePod,
+    RestoreNode,
+    SaveV2Keys,
+    UnarchiveData,
+)
+from etcdtui.ops.arguments.rolling import RestartWithVersion
+from etcdtui.ops.arguments.settings import Reconfigure
+from etcdtui.ops.engine.action import Kind, Options, option
+from etcdtui.ops.engine.executors import Context, executor
+from etcdtui.ops.engine.plan import Check, Plan, Step
+from etcdtui.providers.base import Provider
+from etcdtui.providers.operation import Operation
+from etcdtui.providers.orchestrated import orchestrated
+from etcdtui.providers.parts.orchestration import Obstacle, Stuck
+from etcdtui.suggestions import Command
+from etcdtui.tasks import parallel
+
+_NO_KUBELET = (Stuck.LOST, Stuck.SILENT)
+_FAILS_WITH: dict[type[StepArgs], Collection[Stuck]] = {
+    **dict.fromkeys((StopNode, StopAll, SetSize), _NO_KUBELET),
+    **dict.fromkeys(
+        (StartNode, RestartNode, KillNode, RestartWithVersion, Reconfigure), (*_NO_KUBELET, Stuck.PINNED)
+    ),
+    **dict.fromkeys((ArchiveData, UnarchiveData, RestoreNode, SaveStoppedNode), tuple(Stuck)),
+    **dict.fromkeys((ReplaceVolume, DecommissionNode), (Stuck.SILENT,)),
+    StartAll: (),
+}
+"""The steps that involve a pod's machine, and the obstacles with which they cannot finish."""
+
+
+class LostOption(Options):
+    lost = option(
+        "Lost pods",
+        Kind.TEXT,
+        "pods whose machines you know to be off, comma-separated; their PVCs are deleted",
+        flag_help="in Kubernetes, give up these pods, whose machines are off: delete them and their PVCs "
+        "(comma-separated)",
+        offered=lambda provider: provider.orchestration is not None,
+    )
+
+
+def with_lost_pods(
+    plan: Plan, provider: Provider, state: ClusterState, lost: str | None = None, *, may_probe: bool = True
+) -> Plan:
+    """Return the plan with the steps that move pods to other machines. Raises GuardRefused or UsageError.
+
+    Args:
+        lost: the value of `LostOption`; None if the action does not have it.
+        may_probe: whether to send requests. Without them, only the machines that are not Ready are found.
+    """
+    given = sorted({name.strip() for name in (lost or "").split(",")} - {""})
+    if provider.orchestration is None:
+        if given:
+            raise UsageError("--lost: this cluster does not run in a StatefulSet", "omit the flag")
+        return plan
+    names = list(dict.fromkeys(name for step in plan.steps for name, _ in _pods_of(step, state)))
+    obstacles = _find_obstacles(provider, state, names, may_probe=may_probe)
+    if given:
+        plan = _without_machines(plan, provider, state, given, obstacles)
+    _require_possible(plan, state, obstacles, has_option=lost is not None)
+    for step in plan.steps:
+        if step.is_a(ReplaceVolume) and step.node in obstacles and may_probe and not plan.origin:
+            plan = _insert(plan, 0, _placement_step(provider, [step.node]))
+    return _start_others(plan, state, obstacles)
+
+
+def _pods_of(step: Step, state: ClusterState) -> Iterator[tuple[str, Collection[Stuck]]]:
+    for kind, fails_with in _FAILS_WITH.items():
+        if step.is_a(kind):
+            yield from ((node.name, fails_with) for node in state.nodes if step.node in ("", node.name))
+
+
+def _responds(state: ClusterState, name: str) -> bool:
+    return (row := state.row_of_node(name)) is not None and row.reading.answered
+
+
+def _find_obstacles(
+    provider: Provider, state: ClusterState, names: list[str], *, may_probe: bool
+) -> dict[str, Obstacle]:
+    if not may_probe:
+        nodes = (node for node in state.nodes if node.unreachable)
+        return {node.name: Obstacle(Stuck.LOST, f"{node.name}: its machine is not Ready") for node in nodes}
+    machines = orchestrated(provider).machines
+    found = parallel("machines", lambda name: machines.obstacle(name, responds=_responds(state, name)), names)
+    return {name: obstacle for name, obstacle in zip(names, found, strict=True) if obstacle}
+
+
+def _require_possible(
+    plan: Plan, state: ClusterState, obstacles: Mapping[str, Obstacle], *, has_option: bool
+) -> None:
+    abandoned = {step.node for step in plan.steps if step.is_a(AbandonVolume)}
+    blocked = {
+        name: obstacles[name]
+        for step in plan.steps
+        for name, fails_with in _pods_of(step, state)
+        if name in obstacles and obstacles[name].kind in fails_with
+        if name not in abandoned or obstacles[name].kind is Stuck.SILENT
+    }
+    if blocked:
+        raise _refusal(state, blocked, has_option=has_option)
+
+
+def _refusal(
+    state: ClusterState, blocked: Mapping[str, Obstacle], *, has_option: bool = False
+) -> GuardRefused:
+    text = sanitize("; ".join(obstacle.problem for obstacle in blocked.values()), 1000)
+    kinds, first = {obstacle.kind for obstacle in blocked.values()}, sanitize(min(blocked))
+    if Stuck.SILENT in kinds:
+        return GuardRefused(text, "check that node; if it is down, try again once it is shown as not Ready")
+    hint = (
+        "bring the node back" if Stuck.LOST in kinds else "make the node schedulable again (kubectl uncordon)"
+    )
+    if any(_responds(state, name) for name in blocked):
+        text += ", so the pod would not start again"
+    elif has_option:
+        flag = f"--lost={sanitize(','.join(blocked))}"
+        return GuardRefused(
+            text, f"{hint}; or make sure that the machine is off, and give up its data with {flag}"
+        )
+    return GuardRefused(text, f"{hint}, or move the member with {Command.action('replace-member', first)}")
+
+
+def _without_machines(
+    plan: Plan, provider: Provider, state: ClusterState, lost: list[str], obstacles: Mapping[str, Obstacle]
+) -> Plan:
+    """Make a plan that rebuilds the cluster give these pods new volumes, on other machines."""
+    parts = orchestrated(provider)
+    for name in lost:
+        node, what = state.node(name), f"--lost {sanitize(name)}"
+        if node is None or not any(step.is_a(ArchiveData) and step.node == name for step in plan.steps):
+            raise UsageError(f"{what}: not a pod of this cluster", "name pods, not Kubernetes nodes")
+        if _responds(state, name) or (name not in obstacles and node.run):
+            raise UsageError(f"{what}: no problem with its machine is known", "omit it")
+        if any(step.is_a(SaveStoppedNode) and step.node == name for step in plan.steps):
+            raise UsageError(f"{what}: its data cannot be read", "recover from another node")
+    notes: list[Note] = []
+    for name in lost:
+        if name in obstacles and obstacles[name].kind is Stuck.LOST:
+            release = Step.of(ReleasePod(name), f"force-delete {name}", parts.machines.plan_release(name))
+            plan = _insert(plan, _index(plan, StopAll), release)
+            notes.append(
+                warning(f"{name} is force-deleted: if its machine is on, it may go on serving old data")
+            )
+    plan = _insert(plan, _index(plan, ReleasePod, StopAll), _placement_step(provider, lost))
+    # The other pods' helpers start first, so that the new volumes avoid their machines.
+    archives = [step for step in plan.steps if step.is_a(ArchiveData) and step.node in lost]
+    others = tuple(_without_reading(step, lost) for step in plan.steps if step not in archives)
+    plan = replace(plan, steps=others, undone_before=plan.undone_before - len(archives))
+    for archive in archives:
+        name, uids = archive.node, parts.replicas.volume_uids(archive.node)
+        call = parts.replicas.plan_abandon_volume(name, uids)
+        abandon = Step.of(AbandonVolume(name, uids), f"delete the PVCs of {name}", call)
+        plan = _insert(plan, _index(plan, RestoreNode), abandon, archive)
+    deleted = (
+        f"the PVCs of {name_list(lost)} are deleted: their data is not archived, and no undo brings it back"
+    )
+    return replace(plan, notes=(warning(deleted), *notes, *plan.notes))
+
+
+def _without_reading(step: Step, lost: list[str]) -> Step:
+    if (save := step.args_of(SaveV2Keys)) is None:
+        return step
+    if not (nodes := tuple(name for name in save.nodes if name not in lost)):
+        raise UsageError(
+            "--lost: no pod is left from which the v2 keys can be read", "bring one of them back"
+        )
+    return step.with_args(structs.replace(save, nodes=nodes))
+
+
+def _index(plan: Plan, *kinds: type[StepArgs]) -> int:
+    return next(at for at, step in enumerate(plan.steps) if step.is_a(*kinds))
+
+
+def _insert(plan: Plan, at: int, *steps: Step) -> Plan:
+    """Insert steps. The first one also gets the guards of the step that it precedes."""
+    steps = (replace(steps[0], guards=plan.steps[at].guards), *steps[1:])
+    undone = plan.undone_before + len(steps) * (at < plan.undone_before)
+    return replace(plan, steps=(*plan.steps[:at], *steps, *plan.steps[at:]), undone_before=undone)
+
+
+def _placement_step(provider: Provider, names: list[str]) -> Step:
+    call = orchestrated(provider).machines.plan_placement(names[0], names)
+    return Step.of(TryPlacement(tuple(names)), f"check that another machine can run {name_list(names)}", call)
+
+
+def _start_others(plan: Plan, state: ClusterState, obstacles: Mapping[str, Obstacle]) -> Plan:
+    """Let a start of all pods wait only for a quorum if some cannot run."""
+    if not obstacles or len(plan.steps) != 1 or not plan.steps[0].awaits(ClusterHealthy):
+        return plan
+    if not any(node.run_state.has_ended and node.name not in obstacles for node in state.nodes):
+        raise _refusal(state, obstacles)
+    notes = (warning(sanitize(f"not started: {obstacle.problem}", 400)) for obstacle in obstacles.values())
+    step = replace(plan.steps[0], verify=Check.of(HasQuorum()))
+    closing = f"Started all nodes except {name_list(obstacles)}"
+    return replace(plan, steps=(step,), notes=(*notes, *plan.notes), closing=closing)
+
+
+@executor(TryPlacement)
+def _try_placement(args: TryPlacement, context: Context) -> Operation:
+    return orchestrated(context.provider).machines.plan_placement(args.nodes[0], args.nodes)
+
+
+@executor(ReleasePod)
+def _release(args: ReleasePod, context: Context) -> Operation:
+    return orchestrated(context.provider).machines.plan_release(args.node)
+
+
+@executor(AbandonVolume)
+def _abandon(args: AbandonVolume, context: Context) -> Operation:
+    return orchestrated(context.provider).replicas.plan_abandon_volume(args.node, args.uids)
