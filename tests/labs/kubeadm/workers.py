@@ -191,3 +191,38 @@ class Workers(Kubeadm):
         finally:
             self.kube.run("uncordon", name)
             self.wait_for(name, ready=True)
+
+    @contextlib.contextmanager
+    def policy(self, place: Place, resource: str, operation: str, rule: str) -> Iterator[None]:
+        """Make admission deny an operation in a namespace unless this CEL expression holds."""
+        head = {"apiVersion": "admissionregistration.k8s.io/v1", "metadata": {"name": place.name}}
+        rules = [
+            {"apiGroups": [""], "apiVersions": ["v1"], "operations": [operation], "resources": [resource]}
+        ]
+        own = {"matchLabels": {"kubernetes.io/metadata.name": place.name}}
+        spec = {
+            "matchConstraints": {"resourceRules": rules, "namespaceSelector": own},
+            "validations": [{"expression": rule}],
+        }
+        binding = {"policyName": place.name, "validationActions": ["Deny"]}
+        kind = "ValidatingAdmissionPolicy"
+        place.apply(
+            [{**head, "kind": kind, "spec": spec}, {**head, "kind": f"{kind}Binding", "spec": binding}]
+        )
+        probes = {
+            "UPDATE": ("set", "image", "pod/etcd-0", "etcd=a::b"),
+            "DELETE": ("delete", resource, "--all"),
+        }
+
+        def is_enforced() -> bool:
+            try:
+                place.run(*probes[operation], "--dry-run=server")
+            except RuntimeError as error:
+                return "denied" in str(error)
+            return False
+
+        try:
+            wait_until(is_enforced, "the policy is enforced", 60, 0.5)
+            yield
+        finally:
+            self.kube.run("delete", f"{kind},{kind}Binding", place.name)

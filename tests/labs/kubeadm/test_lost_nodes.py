@@ -1,0 +1,148 @@
+"""StatefulSets on three kubelets, one of which is powered off, cut off from the API server, or drained."""
+
+from __future__ import annotations
+
+import os
+import re
+
+import pytest
+
+from tests.labs.kube import settings
+from tests.labs.kube.support import as_somebody, documented_rules
+from tests.labs.kubeadm.statefulset import OURS, SELF_MANAGED, Etcd
+from tests.labs.kubeadm.workers import Workers
+from tests.support.kube import namespace, wait_until
+from tests.support.releases import BUILT
+
+long = pytest.mark.long
+both = pytest.mark.parametrize("manifests", [OURS, SELF_MANAGED])
+NEED_THE_POD = (
+    ("start", "etcd-1"), ("stop", "etcd-1"), ("restart", "etcd-1"), ("kill", "etcd-1"), ("start-all",),
+    ("stop-all",), ("rolling-restart",), ("upgrade", BUILT["3.6"]), ("scale", "5"),
+    ("remove-member", "etcd-1"),
+    ("settings", "set", "snapshot-count=5000"), ("salvage", "etcd-0"), ("recover-quorum",),
+)  # fmt: skip
+
+
+@pytest.fixture(scope="module")
+def workers(kubeadm_lab):
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setenv("PATH", str(settings.from_environment().bin_dir), prepend=os.pathsep)
+        cluster = Workers()
+        cluster.up()
+        cluster.wait_for("n1", "n2", "n3", ready=True)
+        cluster.serve_dns()
+        yield cluster
+
+
+@pytest.fixture
+def etcd(workers, tmp_path):
+    with namespace(workers.kube) as place:
+        yield Etcd(workers, place, tmp_path)
+
+
+def save_snapshot(etcd):
+    path = str(etcd.folder / "saved.db")
+    etcd.cli.done("snapshot", "save", path)
+    return path
+
+
+def wait_until_lost(etcd, *pods):
+    wait_until(lambda: not {*pods} & {*etcd.place.ready()}, f"Kubernetes marks {pods}", 180, 1)
+
+
+def test_member_of_a_dead_node_is_replaced_with_a_namespaced_role(etcd, workers):
+    etcd.install(OURS)
+    snapshot = save_snapshot(etcd)
+    rules = [rule for role in documented_rules() for rule in role]
+    etcd.use(as_somebody(etcd.place, etcd.folder / "kubeconfig", rules))
+    with workers.powered_off("n2"), etcd.client.writing():
+        assert "Kubernetes node n2" in etcd.refused("restore", snapshot)
+        wait_until_lost(etcd, "etcd-1")
+        assert "--lost=etcd-1" in etcd.refused("restore", snapshot)
+        etcd.do("replace-member", "etcd-1")
+    assert etcd.machines()["etcd-1"] != "n2"
+    etcd.assert_intact()
+
+
+@long
+def test_any_member_is_stopped_and_started_unless_admission_refuses(etcd, workers):
+    etcd.install(SELF_MANAGED)
+    with etcd.client.writing():
+        etcd.do("stop", "etcd-1")
+        wait_until(lambda: sorted(etcd.place.ready()) == ["etcd-0", "etcd-2"], "etcd-1 is stopped")
+        assert "etcdtui start" in etcd.cli("diagnose").stdout
+        etcd.do("start", "etcd-1")
+        etcd.do("stop", "etcd-0")
+        etcd.do("start-all")
+    etcd.assert_intact()
+    with workers.policy(
+        etcd.place, "pods", "UPDATE", "object.spec.containers.all(c, !c.image.contains('::'))"
+    ):
+        assert "denied" in etcd.refused("stop", "etcd-1")
+    with workers.policy(etcd.place, "persistentvolumeclaims", "DELETE", "false"):
+        assert "denied" in etcd.refused("replace-member", "etcd-1")
+    etcd.assert_intact()
+
+
+@long
+@both
+def test_dead_node_refuses_actions_and_is_restored_without(etcd, workers, manifests):
+    etcd.install(manifests)
+    snapshot = save_snapshot(etcd)
+    with workers.powered_off("n2"):
+        wait_until_lost(etcd, "etcd-1")
+        for words in NEED_THE_POD:
+            etcd.refused(*words)
+        etcd.do("restore", snapshot, "--lost=etcd-1", "--override=prod")
+        etcd.assert_intact()
+    etcd.assert_intact()
+
+
+@long
+def test_quorum_is_recovered_without_two_dead_nodes(etcd, workers):
+    etcd.install(OURS)
+    with workers.powered_off("n2", "n3"):
+        wait_until_lost(etcd, "etcd-1", "etcd-2")
+        assert "--lost=etcd-1,etcd-2" in etcd.refused("recover-quorum")
+        etcd.do("recover-quorum", "--lost=etcd-1,etcd-2", "--override=prod")
+    etcd.assert_intact()
+
+
+@long
+@both
+def test_leader_that_is_cut_off_from_the_api_server_is_replaced(etcd, workers, manifests):
+    etcd.install(manifests)
+    snapshot = save_snapshot(etcd)
+    if etcd.leader() != "etcd-1":
+        etcd.do("move-leader", "etcd-1")
+    with etcd.client.writing(), workers.cut_off("n2"):
+        wait_until_lost(etcd, "etcd-1")
+        assert etcd.leader() == "etcd-1"
+        for words in (("restore", snapshot), ("stop-all",), ("kill", "etcd-1")):
+            assert "n2 is not Ready" in etcd.refused(*words)
+        etcd.do("replace-member", "etcd-1")
+    etcd.assert_intact()
+
+
+@long
+def test_member_of_a_drained_node_moves_only_if_another_node_can_run_it(etcd, workers):
+    etcd.install(OURS, pod_anti_affinity="required")
+    snapshot = save_snapshot(etcd)
+    with etcd.client.writing(), workers.cordoned("n2"):
+        for words in (("restart", "etcd-1"), ("rolling-restart",), ("restore", snapshot)):
+            assert "n2 (cordoned)" in etcd.refused(*words)
+        workers.kube.run("drain", "n2", "--force")
+        assert "--lost=etcd-1" in etcd.refused("restore", snapshot)
+        assert re.search("no other Kubernetes node.*anti-affinity", etcd.refused("replace-member", "etcd-1"))
+    etcd.assert_intact()
+
+
+@long
+@both
+def test_member_of_a_drained_node_is_replaced(etcd, workers, manifests):
+    etcd.install(manifests)
+    with etcd.client.writing(), workers.cordoned("n2"):
+        workers.kube.run("drain", "n2", "--force")
+        etcd.do("replace-member", "etcd-1")
+    etcd.assert_intact()
