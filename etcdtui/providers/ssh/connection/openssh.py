@@ -18,6 +18,7 @@ from etcdtui.debug_log import suppress
 from etcdtui.errors import ProviderError
 from etcdtui.etcd.sockets import delete_directory, make_directory
 from etcdtui.model.text import sanitize
+from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.connection import proxy_login
 from etcdtui.providers.ssh.connection.attempts import NOLOGIN, LoginFailed, LoginUnknown, RetryLater
 from etcdtui.providers.ssh.connection.hop import INTERACTIVE_LOGIN_TIMEOUT, NO_BANNER_MESSAGE, Hop
@@ -38,7 +39,7 @@ _HOST_KEY_REFUSED = re.compile(r"Host key verification failed|revoked by file|in
 _WRONG_PIN = re.compile(r"login failed|PIN incorrect", re.IGNORECASE)
 _CHECK_INTERVAL = 0.01
 _CHUNK = 65536
-_RELAY = 'cat <"$1" & exec cat >"$2"'
+_RELAY = Script('cat <"$1" & exec cat >"$2"', needs="cat")
 
 
 def find_master(hop: Hop, abort_on_close: Callable[[Callable[[], None]], None]) -> Master | None:
@@ -179,7 +180,7 @@ class Client:
             self._resources.callback(_remove_pipe, pipe)
             self._tasks.spawn("relay", partial(copy, pipe))
         self._sock.settimeout(None)
-        return shlex.join(["sh", "-c", _RELAY, "sh", str(down), str(up)])
+        return shlex.join(script(_RELAY, str(down), str(up)))
 
     def _send(self, path: Path) -> None:
         with suppress(OSError, EOFError), path.open("rb", 0) as pipe:
