@@ -46,6 +46,7 @@ from etcdtui.ops.engine.executors import (
 from etcdtui.ops.engine.guards import evaluate
 from etcdtui.ops.members.checks import find, member_name_in, predict
 from etcdtui.ops.statefulset.members import halt
+from etcdtui.polling import wait_until
 from etcdtui.providers.base import STOP_TIMEOUT
 from etcdtui.providers.capabilities import NewNode, lifecycle_of, provisioning_of
 from etcdtui.providers.operation import Operation
@@ -168,6 +169,9 @@ def _remove_member(args: RemoveMember, context: Context) -> str:
     if args.halt and args.node:
         halt(HaltNode(args.node), context)
     confirmed_by = _confirm_removal(OfMember(member.id), context)
+    if state.leader_id == member.id:
+        # The others name the removed leader until their election, and the next change would go to it.
+        wait_until(lambda: context.fresh().leader_id not in (None, member.id), CONFIRM_TIMEOUT, POLL_INTERVAL)
     return f"{moved}removed {name}, confirmed by {confirmed_by}"
 
 
