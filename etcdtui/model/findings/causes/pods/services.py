@@ -140,15 +140,15 @@ def _rename(incident: Incident, pod: Pod, host: str, right: str, *, is_domain: b
     keep = (
         f"keep the URLs and the PVCs, and {rule if wrong else 'create a Service with the name of each pod'}"
     )
+    yield keep
     has_writes = any(status.revision > 1 for status in incident.state.answers)
     if has_writes or any(map(incident.good_start, incident.rows)):
-        yield keep
         return
     delete = manifest.kubectl("delete", "pod", *(own.name for own in pods))
     if claims := [claim for own in pods for claim in own.claims]:
         delete = f"{manifest.kubectl('delete', 'pvc', *claims, '--wait=false')} and {delete}"
-    yield f"if the cluster has never stored data: {edit}"
-    yield f"then run {delete}, because the volumes have recorded the old URLs. If it has stored data: {keep}"
+    yield f"or, only if you know that the cluster has never stored data: {edit}"
+    yield f"then run {delete}, because the volumes have recorded the old URLs"
 
 
 @of_pod
