@@ -83,7 +83,7 @@ def _render(runs: Sequence[Run], topics: Mapping[str, str]) -> str:
 
 
 def _describe(run: Run, *, is_first: bool) -> str:
-    subject = "Run" if is_first else f"Later run of {', '.join(f'`{name}`' for name in run.parts)}"
+    subject = "Run" if is_first else f"Run of {', '.join(f'`{name}`' for name in run.parts)}"
     return (
         f"- {subject}: {run.date}, {run.seconds / 60:.1f} minutes, on {run.machine}. Load average: "
         f"{run.loads[0]:.1f} before, median {statistics.median(run.loads):.1f}, maximum {max(run.loads):.1f}."

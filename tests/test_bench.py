@@ -58,7 +58,7 @@ def test_saved_parts_replace_only_their_own_rows(page: Path) -> None:
     text = page.read_text()
     assert "| fast work |" not in text
     assert text.index("| faster work |") < text.index("| slow work |")
-    assert text.count("Later run of `fast`") == 1
+    assert text.count("Run of `fast`") == 1
     assert [list(run.parts) for run in result.load()] == [["slow"], ["fast"]]
 
 
