@@ -86,9 +86,8 @@ def test_own_options_come_first_as_sentences_with_defaults(commands, monkeypatch
     monkeypatch.setenv("COLUMNS", "400")
     text = commands["restore"].format_help()
     flags = re.findall(r"^  (?:-\w, )?(--[\w-]+)", text, re.M)
-    assert flags[:3] == ["--identity", "--revision-bump", "--yes"] and flags.index("--ssh") < flags.index(
-        "--help"
-    )
+    assert flags[:4] == ["--identity", "--revision-bump", "--lost", "--yes"]
+    assert flags.index("--ssh") < flags.index("--help")
     assert re.search(r"--revision-bump N +Raise the revision by N, .*\(default: 1000000000\)\.\n", text)
     assert "(default: 5s)." in commands["defrag"].format_help()
 

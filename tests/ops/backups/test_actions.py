@@ -16,7 +16,6 @@ from etcdtui.ops.backups.snapshots import origin_of
 from etcdtui.ops.backups.store import SnapshotStore
 from etcdtui.ops.engine.action import Request, prompts
 from etcdtui.ops.engine.executors import EXECUTORS
-from etcdtui.ops.statefulset import recovery as statefulset
 from etcdtui.providers.base import Provider
 from etcdtui.providers.operation import Operation
 from tests.model.build import snapshot, up
@@ -54,19 +53,19 @@ def test_action_saves_to_an_address_and_prunes(any_s3: None, saved: Path) -> Non
         SNAPSHOT_SAVE.plan(request(Snapshots(), directory="ftp://host/x"))
 
 
-def test_database_of_a_stopped_node_is_saved_with_a_record(saved: Path, tmp_path: Path, monkeypatch) -> None:
+def test_database_of_a_stopped_node_is_saved_with_a_record(saved: Path, tmp_path: Path) -> None:
     """The provider is a fake. tests/labs/kube/test_restore.py reads a real volume."""
     database = saved.with_name("copy.db").read_bytes()
-    provider = SimpleNamespace(
+    volumes = SimpleNamespace(
         plan_read_database=lambda _node, save: Operation("", lambda: save(len(database), [database]))
     )
-    monkeypatch.setattr(statefulset, "orchestrated", lambda _provider: SimpleNamespace(volumes=provider))
+    provider = SimpleNamespace(orchestration=SimpleNamespace(volumes=volumes))
     path = tmp_path / "n1.db"
     args = {"node": "n1", "path": str(path), "cluster": "prod", "cluster_id": "c1"}
     for _ in range(2):
         assert (
             "SHA-256 verified"
-            in StepResult.of(EXECUTORS["data.salvage"](args, SimpleNamespace(provider=None))).text
+            in StepResult.of(EXECUTORS["data.salvage"](args, SimpleNamespace(provider=provider))).text
         )
     origin = origin_of(path)
     assert (origin.member, origin.revision, origin.number) == ("n1", 41, 1)

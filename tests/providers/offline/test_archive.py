@@ -233,7 +233,7 @@ def on_host(path: Path) -> NodeData:
         return CommandResult(code, out.encode(), err)
 
     files = Mock(run=send, call=send)
-    files.host.etcd = SimpleNamespace(data_dir=str(path), settings={})
+    files.host.etcd = SimpleNamespace(data_dir=str(path), settings={}, container=None)
     data = DataDir(files).locate()
     data._source = Mock(settings={}, manifest_text="")
     data.block_bootstrap = Mock()  # type: ignore[method-assign]

@@ -77,7 +77,7 @@ def test_prefixes_are_counted_without_reading_their_keys(session: Session) -> No
     leaves = list(reader.entries(b"/registry/pods/ns-002/"))
     assert len(leaves) == KEYS // 200 and not any(entry.is_prefix for entry in leaves)
     sizes = dict(reader.sizes(leaves))
-    assert [sizes[leaf.key] for leaf in leaves] == [(200 + len(leaf.key), True) for leaf in leaves]
+    assert [sizes[leaf.key] for leaf in leaves] == [(200 + len(leaf.key), True, 0) for leaf in leaves]
     ((_, guessed),) = reader.sizes([Entry(b"/registry/", KEYS, is_prefix=True)])
     assert guessed.bytes == pytest.approx(KEYS * 240, rel=0.1) and not guessed.exact
 
@@ -93,7 +93,7 @@ def test_keys_and_prefixes_are_listed_together_in_order(session: Session, api: E
         (b"a", 1), (b"a/", 2), (b"a0", 1), (b"b/", 1), (b"c", 1), (b"\xff/", 1), (b"\xff\xff", 1),
     ]  # fmt: skip
     sizes = dict(KeyReader(session).sizes(entries))
-    assert sizes[b"mixed/a/"] == (4 * len(b"mixed/a/1"), True) and sizes[b"mixed/c"] == (14, True)
+    assert sizes[b"mixed/a/"] == (4 * len(b"mixed/a/1"), True, 0) and sizes[b"mixed/c"] == (14, True, 0)
     assert [entry.key for entry in KeyReader(session).entries(b"mixed/", b"mixed/b")] == [
         entry.key for entry in entries[3:]
     ]
