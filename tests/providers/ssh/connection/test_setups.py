@@ -249,6 +249,17 @@ def test_lost_jump_host_fails_a_command_and_is_reconnected(site, transport):
     assert host.shell.run(["true"], timeout=WAIT).code == 0
 
 
+def suspend_sessions(sshd, suspended):
+    """Suspend sshd's children, and return whether all had stopped. It still forks after the login."""
+    before, is_still = set(suspended), True
+    for server in psutil.Process(sshd).children(recursive=True):
+        with contextlib.suppress(psutil.NoSuchProcess):
+            is_still &= server in before and server.status() in (psutil.STATUS_STOPPED, psutil.STATUS_ZOMBIE)
+            server.suspend()
+            suspended.add(server)
+    return is_still and suspended >= set(psutil.Process(sshd).children(recursive=True))
+
+
 @pytest.mark.parametrize("way", ["paramiko", "openssh", "master"])
 def test_silent_server_is_noticed_and_the_operators_master_survives(site, way):
     if way == "master":
@@ -257,9 +268,8 @@ def test_silent_server_is_noticed_and_the_operators_master_survives(site, way):
     site.client("ServerAliveCountMax 1")
     with contextlib.closing(SshProvider(profile)) as provider:
         (connection := provider.host("db").connection).wait(scaled_timeout(WAIT))
-        servers = psutil.Process(site.host.process.pid).children(recursive=True)
-        for server in servers:
-            server.suspend()
+        servers = set()
+        until(lambda: suspend_sessions(site.host.process.pid, servers))
         assert not connection.answers(0.2)
         until(lambda: any("lost" in event.text for event in provider.new_events()))
     for server in servers:
