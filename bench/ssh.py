@@ -43,7 +43,8 @@ WATCH = 2.0
 @contextlib.contextmanager
 def _hosts(root: Path, *more_tools: str) -> Iterator[tuple[Path, Path, int]]:
     """Yield the ssh_config file, the tarball of etcd and the port of the jump host."""
-    with sshds(root, len(HOSTS) + 1, home=root) as servers, _stopping_members(root):
+    sftp = "Subsystem sftp internal-sftp"  # for the scp of the peers
+    with sshds(root, len(HOSTS) + 1, sftp, home=root) as servers, _stopping_members(root):
         tarball = root / f"etcd-v{release()}-linux-amd64.tar.gz"
         with tarfile.open(tarball, "w:gz", compresslevel=1) as tar:
             for tool in ("etcd", "etcdctl", *more_tools):
