@@ -96,12 +96,14 @@ class Terminal:
         """Report the cursor position, as a terminal does after drawing everything before the request."""
         os.write(self.master, b"\x1b[%s;%sR" % self._asked)
 
-    def until(self, word: bytes) -> None:
-        """Discard the previous output and wait until `word` is written."""
+    def until(self, *words: bytes) -> None:
+        """Discard the previous output and wait until all `words` are written, in any order."""
         self.output = b""
-        self.pump(scaled_timeout(20), [word])
-        if word not in self.output:
-            raise TimeoutError(f"{word!r} was not written: {self.output!r}")
+        for word in words:
+            if word not in self.output:
+                self.pump(scaled_timeout(20), [word])
+            if word not in self.output:
+                raise TimeoutError(f"{word!r} was not written: {self.output!r}")
 
     def settle(self, quiet: float = 0.6, limit: float = 20) -> None:
         """Wait until there has been no output for `quiet` seconds."""

@@ -72,8 +72,8 @@ def test_command_takes_over_the_terminal_and_returns_it(terminal: Terminal) -> N
     terminal.until(b"Enter: back")
     assert b"read word on n1" in terminal.output
     terminal.keys("\n")
-    terminal.until(b"well: exit status 0")
-    assert b"1843" in terminal.output and b"\x1b[?1049h" in terminal.output
+    terminal.until(b"well: exit status 0", b"1843")
+    assert b"\x1b[?1049h" in terminal.output
     terminal.keys("q")
     assert terminal.wait() == 0
 
@@ -93,8 +93,8 @@ def test_command_runs_while_terminal_output_is_backed_up() -> None:
         terminal.keys("word\n")
         terminal.until(b"Enter: back")
         terminal.keys("\n")
-        terminal.until(b"well: exit status 0")
-        assert b"1842" in terminal.output
+        terminal.until(b"well: exit status 0", b"1842")
+        assert b"\x1b[?1049h" in terminal.output
     finally:
         terminal.close()
 
