@@ -21,7 +21,7 @@ echo '{}' >/etc/docker/daemon.json
 cat >/etc/containers/containers.conf <<END
 [containers]
 default_ulimits = ["nofile=4096:4096", "nproc=4096:4096"]
-dns_servers = ["$NET.1"]
+dns_servers = ["10.89.0.1"] # the resolver of the first network, which knows the containers' names
 [engine]
 cgroup_manager = "cgroupfs"
 events_logger = "file"
