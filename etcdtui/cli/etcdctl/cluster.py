@@ -16,7 +16,7 @@ from etcdtui.cli.target import ask_password, choose, means_kubernetes, read_conf
 from etcdtui.config.etcdctl_environment import COMMAND_TIMEOUT, etcdctl_environment
 from etcdtui.config.profiles import EndpointsProfile, Profile
 from etcdtui.debug_log import suppress
-from etcdtui.errors import EtcdError, EtcdtuiError, LoginRefused, ProviderError, Refused, Unreachable
+from etcdtui.errors import EtcdError, EtcdtuiError, LoginRefused, NotYet, ProviderError, Refused, Unreachable
 from etcdtui.etcd.api import EtcdWriter, Verbatim
 from etcdtui.etcd.errors import may_have_happened, verbatim_message
 from etcdtui.exit_codes import REFUSED
@@ -141,7 +141,23 @@ class Cluster:
 
     def first(self, use: Callable[[Verbatim], T]) -> T:
         """Call `use` on the first reachable endpoint. Raises EtcdError or ProviderError."""
-        return self._first(self.endpoints(), use)
+        guessed = self.endpoints()
+        try:
+            return self._first(guessed, use)
+        except (Unreachable, ProviderError) as error:
+            if _may_have_been_sent(error) or (
+                (urls := self.detected_endpoints()) == guessed and not isinstance(error, NotYet)
+            ):
+                raise
+        return self._first(urls, use)
+
+    def detected_endpoints(self) -> tuple[str, ...]:
+        """Like `endpoints`, but wait for the probes of hosts, whose URLs are only guessed before."""
+        observer = self.provider.observer
+        if observer.is_remote and observer.nodes:
+            with suppress(ProviderError):
+                observer.nodes()
+        return self.endpoints()
 
     def _first(self, urls: Collection[str], use: Callable[[Verbatim], T]) -> T:
         last = len(urls) - 1
@@ -149,8 +165,7 @@ class Cluster:
             try:
                 return use(self.at(url))
             except (Unreachable, ProviderError) as error:
-                # Never retry a request that may already have been sent.
-                if number == last or (isinstance(error, EtcdError) and may_have_happened(error)):
+                if number == last or _may_have_been_sent(error):
                     raise
         raise LineError("no endpoint", ERROR)
 
@@ -179,7 +194,7 @@ class Cluster:
         try:
             answer = self.first(lambda api: api.change(call, self.timeout, **fields))
         except (EtcdError, ProviderError) as error:
-            if isinstance(error, EtcdError) and may_have_happened(error):
+            if _may_have_been_sent(error):
                 note(Phase.END, "unknown", reason(error))
                 doubt = _IN_DOUBT.get(call, "the change may have been made")
                 raise InDoubtError(f"{doubt}: {reason(error)}; check before you try again", ERROR) from None
@@ -210,6 +225,11 @@ def deleted_count(call: str, response: Any) -> int | None:
         parts = [part for part in response.responses if part.HasField("response_delete_range")]
         return sum(part.response_delete_range.deleted for part in parts) if parts else None
     return int(response.deleted) if call == "DeleteRange" else None
+
+
+def _may_have_been_sent(error: EtcdtuiError) -> bool:
+    """Return whether a request must not be repeated."""
+    return isinstance(error, EtcdError) and may_have_happened(error)
 
 
 def _address(url: str) -> str:

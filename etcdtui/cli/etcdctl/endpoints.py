@@ -42,7 +42,7 @@ def urls(cluster: Cluster, args: argparse.Namespace) -> Sequence[str]:
     Raises LineError.
     """
     if not args.cluster:
-        return cluster.endpoints()
+        return cluster.detected_endpoints()
     with explained("failed to fetch endpoints from etcd cluster member list: {}"):
         response = cluster.first(lambda api: api.ask("MemberList", cluster.timeout, linearizable=True))
     return [url for member in response.members for url in member.clientURLs]
