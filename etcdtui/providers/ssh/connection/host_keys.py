@@ -233,16 +233,20 @@ def _fingerprint_of(line: Line) -> str:
 
 
 def _add_known_host(hop: Hop, kind: str, key: str) -> None:
-    """Add an accepted key to the first known_hosts file. Write errors are ignored, as in ssh."""
+    name = _hashed(hop.key_name) if hop.hash_known_hosts else hop.key_name
+    append_known_hosts(hop, f"{name} {kind} {key}\n")
+
+
+def append_known_hosts(hop: Hop, text: str) -> None:
+    """Append to the first known_hosts file, and create it if needed. Write errors are ignored, as in ssh."""
     if not hop.known_hosts or hop.known_hosts[0].lower() in ("", "none"):
         return
     file = Path(hop.known_hosts[0])
-    name = _hashed(hop.key_name) if hop.hash_known_hosts else hop.key_name
     with suppress(OSError), _writing:
         file.parent.mkdir(mode=0o700, parents=True, exist_ok=True)
         broken = file.exists() and file.stat().st_size > 0 and not file.read_bytes().endswith(b"\n")
         with os.fdopen(os.open(file, os.O_WRONLY | os.O_APPEND | os.O_CREAT, 0o600), "a") as out:
-            out.write(("\n" if broken else "") + f"{name} {kind} {key}\n")
+            out.write(("\n" if broken else "") + text)
 
 
 def _hashed(name: str) -> str:

@@ -31,12 +31,14 @@ _SPECIAL = re.compile(rb"[^ -~]|[!'\\]")
 _MAX_BANNER = 1024 * 1024
 _MAX_LINE = 4000
 """A longer line is sent on stdin. Dropbear drops a connection whose command has more than 9000 bytes."""
-_READ = Script('echo; IFS= read -r etcdtui_line && eval "$etcdtui_line"')
+_READ = Script('IFS= read -r etcdtui_line && eval "$etcdtui_line"')
 READ_LINE = f"exec sh -c '{_READ}'"
 """Runs the first line of stdin, unless it is incomplete, and leaves the rest to that command.
 
-Its empty line of output shows that it has started.
+It prints nothing before, because Dropbear drops the connection if a session that it has closed has output.
 """
+GREET_AND_READ_LINE = f"echo; {READ_LINE}"
+"""For a master, which does not say whether a command has started."""
 SESSION_ATTEMPTS = 20
 """Dropbear closes a session that has no command yet whenever another command exits."""
 

@@ -22,7 +22,7 @@ from etcdtui.debug_log import suppress
 from etcdtui.etcd.sockets import IoTasks, shut_down
 from etcdtui.model.text import sanitize
 from etcdtui.providers.ssh.connection.hop import Hop
-from etcdtui.providers.ssh.connection.launcher import READ_LINE, SESSION_ATTEMPTS
+from etcdtui.providers.ssh.connection.launcher import GREET_AND_READ_LINE, SESSION_ATTEMPTS
 from etcdtui.providers.ssh.connection.pipes import PipeChannel
 from etcdtui.providers.ssh.connection.result import last_line
 
@@ -98,7 +98,7 @@ class Master:
 
     def _start_shell(self, timeout: float) -> MasterSession:
         # No terminal, X11, agent or subsystem; then the terminal's type and the command.
-        request = _message(_NEW_SESSION, 0, "", 0, 0, 0, 0, _NO_ESCAPE_CHARACTER, "", READ_LINE)
+        request = _message(_NEW_SESSION, 0, "", 0, 0, 0, 0, _NO_ESCAPE_CHARACTER, "", GREET_AND_READ_LINE)
         session = MasterSession()
         try:
             if (control := self._open(request, session.far_ends, timeout)) is None:

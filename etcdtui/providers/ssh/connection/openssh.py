@@ -22,7 +22,7 @@ from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.connection import proxy_login
 from etcdtui.providers.ssh.connection.attempts import NOLOGIN, LoginFailed, LoginUnknown, RetryLater
 from etcdtui.providers.ssh.connection.hop import INTERACTIVE_LOGIN_TIMEOUT, NO_BANNER_MESSAGE, Hop
-from etcdtui.providers.ssh.connection.host_keys import confirm_unknown
+from etcdtui.providers.ssh.connection.host_keys import append_known_hosts, confirm_unknown
 from etcdtui.providers.ssh.connection.master import Master
 from etcdtui.providers.ssh.connection.secrets import Secrets
 from etcdtui.providers.ssh.connection.ssh_config import sudo_caller
@@ -36,6 +36,7 @@ _OPTIONS = (
 """They override the operator's configuration, which is meant for interactive logins."""
 _FINGERPRINT = re.compile(r"^(\S+) key fingerprint is:? (\S+?)\.?$", re.MULTILINE)
 _HOST_KEY_REFUSED = re.compile(r"Host key verification failed|revoked by file|in revoked keys file")
+_OFFENDING_ENTRY = re.compile(r"^Offending \S+ key in [^\r\n]+", re.MULTILINE)
 _WRONG_PIN = re.compile(r"login failed|PIN incorrect", re.IGNORECASE)
 _CHECK_INTERVAL = 0.01
 _CHUNK = 65536
@@ -129,11 +130,12 @@ class Client:
                     continue
                 self._forget_wrong_pins(pins, sent)
                 if is_logged_in:
-                    return Master(self._hop, str(self._path), ssh.errors, self.close)
+                    return Master(self._hop, str(self._path), self._last_words, self.close)
                 if proxy_login.HOST_KEY_QUESTION in prompt and (
                     key := _FINGERPRINT.search(prompt)
                 ):  # text of ssh
                     confirm_unknown(self._hop, f"{key[1]} {key[2]}", secrets)
+                    append_known_hosts(self._hop, "")  # ssh does not create its directory
                     ssh.answer("yes")
                 else:
                     if prompt.startswith(proxy_login.PIN):  # text of ssh
@@ -143,10 +145,18 @@ class Client:
                         pins.add(prompt)
                     proxy_login.answer(ssh, secrets, f"login {self._hop.label}", prompt, sent)
                 deadline = time.monotonic() + INTERACTIVE_LOGIN_TIMEOUT
-            failure = self._failure()
+            failure = self._failure(any(p.startswith(proxy_login.PASSPHRASE) for p in sent))  # text of ssh
+            is_refused = isinstance(failure, LoginFailed)
             for purpose, text in sent.items():
-                secrets.refused(purpose, text, often=isinstance(failure, LoginFailed))
+                # No server sees a passphrase, so a broken link says nothing about it.
+                if is_refused or not purpose.startswith(proxy_login.PASSPHRASE):  # text of ssh
+                    secrets.refused(purpose, text, often=is_refused)
             raise failure
+
+    def _last_words(self) -> str:
+        """Return the exit of the ProxyCommand if it has ended the connection, else ssh's errors."""
+        proxy = self._sock
+        return (isinstance(proxy, ProxyCommandSocket) and proxy.ended()) or self._process.errors()
 
     def _runs(self) -> bool:
         return self._process.exit_code is None and not self._tasks.closed.is_set()
@@ -156,7 +166,7 @@ class Client:
         for purpose in pins if _WRONG_PIN.search(self._process.errors()) else ():
             self._secrets.refused(purpose, sent[purpose], often=True)
 
-    def _failure(self) -> Exception:
+    def _failure(self, has_locked_key: bool) -> Exception:
         label, errors = self._hop.label, self._process.errors()
         lines = [line.strip() for line in errors.splitlines() if line.strip()]
         reason = sanitize(" ".join(lines[-2:]), 300) or "ssh has exited"
@@ -167,9 +177,13 @@ class Client:
         if NOLOGIN.search(errors.encode()):
             return RetryLater(f"{label}: the host is booting or shutting down")
         if _HOST_KEY_REFUSED.search(errors):
-            return RetryLater(f"{label}: {reason}", f"`ssh {sanitize(self._hop.name)}` shows the details")
+            entry = "".join(f" {sanitize(line, 300)}" for line in _OFFENDING_ENTRY.findall(errors))
+            return RetryLater(
+                f"{label}: {reason}{entry}", f"`ssh {sanitize(self._hop.name)}` shows the details"
+            )
         if proxy_login.REJECTED.search(errors) or "Received disconnect" in errors:  # text of ssh
-            return LoginFailed(f"{label}: login refused: {reason}", "check user, key and Kerberos ticket")
+            last = "its passphrase" if has_locked_key else "Kerberos ticket"
+            return LoginFailed(f"{label}: login refused: {reason}", f"check user, key and {last}")
         return EOFError(reason) if proxy_login.is_cut_off(errors) else ProviderError(f"{label}: {reason}")
 
     def _relay(self, directory: Path) -> str:

@@ -18,10 +18,10 @@ from etcdtui.providers.ssh.connection.tunnel import ProxyCommandSocket
 
 _SSH = re.compile(r"""((?:\S*/)?ssh)(\s.*?)(\s['"]?(?:\S*/)?(?:nc|ncat|netcat|socat)\s.*)?""", re.DOTALL)
 """Splits a command into ssh, its arguments, and the relay that runs on the jump host."""
-_PASSPHRASE = "Enter passphrase for key"  # noqa: S105  # ssh's prompt
+PASSPHRASE = "Enter passphrase for key"  # noqa: S105  # ssh's prompt
 PIN = "Enter PIN for"
 HOST_KEY_QUESTION = "(yes/no"
-_REUSABLE = re.compile(rf"(\S+'s password|\(\S+\) Password|({_PASSPHRASE}|{PIN}) .*):")
+_REUSABLE = re.compile(rf"(\S+'s password|\(\S+\) Password|({PASSPHRASE}|{PIN}) .*):")
 """ssh's prompts that name their account or key. Any other answer may be a one-time code."""
 REJECTED = re.compile(
     r"permission denied( \(|, )|access denied|authentication fail|unable to authenticate", re.IGNORECASE
@@ -83,7 +83,7 @@ def attend(
             deadline = time.monotonic() + INTERACTIVE_LOGIN_TIMEOUT
         if has_greeting():
             return
-        has_sent_password = any(_PASSPHRASE not in purpose for purpose in sent)  # text of ssh
+        has_sent_password = any(PASSPHRASE not in purpose for purpose in sent)  # text of ssh
         if failure := _failure(proxy, hop, has_sent_password=has_sent_password):
             for purpose, text in sent.items():
                 secrets.refused(purpose, text, often=isinstance(failure, LoginFailed))
@@ -97,7 +97,7 @@ def answer(ssh: ProxyCommandSocket, secrets: Secrets, owner: str, prompt: str, s
         owner: the login for which a password is cached.
         sent: the answers so far, by purpose. A prompt that recurs has rejected its answer.
     """
-    is_local = prompt.startswith((_PASSPHRASE, PIN))  # text of ssh
+    is_local = prompt.startswith((PASSPHRASE, PIN))  # text of ssh
     purpose = prompt if is_local else f"{owner} {prompt}"
     if _REUSABLE.fullmatch(prompt):
         again = "wrong password; " if purpose in sent else ""
@@ -105,7 +105,7 @@ def answer(ssh: ProxyCommandSocket, secrets: Secrets, owner: str, prompt: str, s
     else:
         text = secrets.ask_once(purpose, prompt_text(ssh.errors(), prompt))
     # After an empty passphrase, ssh tries its next key. It would send an empty password to the server.
-    if text is None and not prompt.startswith(_PASSPHRASE):  # text of ssh
+    if text is None and not prompt.startswith(PASSPHRASE):  # text of ssh
         raise LoginFailed(f'login refused: no answer to the prompt "{sanitize(last_line(prompt), 200)}"')
     sent[purpose] = text or ""
     ssh.answer(sent[purpose])

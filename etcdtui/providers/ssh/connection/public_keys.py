@@ -276,6 +276,10 @@ def _load(
         tried.append(f"{file} (cannot be used: {key_type})")
         return None
     try:
+        status = file.stat()
+        if status.st_uid == os.getuid() and status.st_mode & 0o077 and file.suffix != ".pub":
+            tried.append(f"{file} (ignored, as by ssh, because other accounts have access: chmod 600)")
+            return None
         return paramiko.PKey.from_path(file)
     except (PasswordRequiredException, TypeError):
         pass

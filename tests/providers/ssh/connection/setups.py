@@ -171,6 +171,11 @@ def key_with_passphrase(site):
     run("ssh-keygen", "-p", "-a", "1", "-N", SECRET, "-f", site.key)
 
 
+@setup("")
+def key_that_others_can_read(site):
+    site.key.chmod(0o644)
+
+
 @setup("OpenSSH")
 def pkcs8_key_with_passphrase(site):
     run("ssh-keygen", "-t", "ecdsa", "-m", "PKCS8", "-N", SECRET, "-f", key := site.root / "pkcs8")

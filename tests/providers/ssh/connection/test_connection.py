@@ -68,6 +68,33 @@ def linked(*hops: Hop, prompter: Prompter | None = None, secrets: Secrets | None
     return link
 
 
+def with_openssh(hop: Hop) -> Hop:
+    options = {
+        "IdentityFile": hop.identity_files,
+        "CertificateFile": hop.certificate_files,
+        "UserKnownHostsFile": hop.known_hosts,
+        "IdentityAgent": [hop.agent or "SSH_AUTH_SOCK"],
+        "IdentitiesOnly": ["yes" if hop.identities_only else "no"],
+        "HashKnownHosts": ["yes" if hop.hash_known_hosts else "no"],
+        "KexAlgorithms": ["curve25519-sha256"],  # the default costs a second on a busy machine
+    }
+    flags = [f"-o{name}={value}" for name, values in options.items() for value in values]
+    return replace(
+        hop, transport="openssh", ssh=("-Fnone", *flags, f"-p{hop.port}", f"-l{hop.user}", hop.host)
+    )
+
+
+@pytest.fixture(params=["paramiko", "openssh"])
+def connect(request):
+    """`linked` with each transport. Tests that use `linked` itself are about paramiko's internals."""
+    adapt = with_openssh if request.param == "openssh" else lambda hop: hop
+    return lambda *hops, **more: linked(*map(adapt, hops), **more)
+
+
+def by_transport(link: Connection, paramiko: str, openssh: str) -> str:
+    return openssh if link.hop.transport == "openssh" else paramiko
+
+
 def close(link: Connection) -> None:
     for hop in link.chain():
         hop.close()
@@ -106,7 +133,7 @@ def test_sudo_error_messages_are_classified(tmp_path: Path, complaint: str, root
             close(link)
 
 
-def test_open_prompt_does_not_block_other_hosts(servers: list[Sshd], tmp_path: Path) -> None:
+def test_open_prompt_does_not_block_other_hosts(connect, servers: list[Sshd], tmp_path: Path) -> None:
     """After a prompt is declined, it is not shown again until the user requests a reconnect."""
     keys = [keygen(tmp_path / f"locked{number}", SECRET) for number in range(2)]
     for server, key in zip(servers, keys, strict=True):
@@ -127,7 +154,7 @@ def test_open_prompt_does_not_block_other_hosts(servers: list[Sshd], tmp_path: P
 
     secrets = Secrets(Away())
     first, second = (
-        linked(hop(server, key, file), secrets=secrets) for server, key in zip(servers, keys, strict=True)
+        connect(hop(server, key, file), secrets=secrets) for server, key in zip(servers, keys, strict=True)
     )
     try:
         first.open()
@@ -151,14 +178,16 @@ def test_open_prompt_does_not_block_other_hosts(servers: list[Sshd], tmp_path: P
         close(second)
 
 
-def test_passphrase_is_asked_once_for_two_hops_and_never_exposed(servers: list[Sshd], tmp_path: Path) -> None:
+def test_passphrase_is_asked_once_for_two_hops_and_never_exposed(
+    connect, servers: list[Sshd], tmp_path: Path
+) -> None:
     key = keygen(tmp_path / "locked", SECRET)
     for server in servers:
         server.authorize(key)
     file = known(tmp_path / "known", *servers)
     person = Person(SECRET)
     secrets = Secrets(person)
-    link = linked(*(hop(server, key, file) for server in servers), secrets=secrets)
+    link = connect(*(hop(server, key, file) for server in servers), secrets=secrets)
     try:
         link.transport(WAIT)
         shell = Shell("n1", link, secrets)
@@ -171,10 +200,10 @@ def test_passphrase_is_asked_once_for_two_hops_and_never_exposed(servers: list[S
         close(link)
 
 
-def test_command_with_endless_output_is_aborted(servers: list[Sshd], tmp_path: Path) -> None:
+def test_command_with_endless_output_is_aborted(connect, servers: list[Sshd], tmp_path: Path) -> None:
     key = keygen(tmp_path / "key")
     servers[0].authorize(key)
-    link = linked(hop(servers[0], key, known(tmp_path / "known", servers[0])))
+    link = connect(hop(servers[0], key, known(tmp_path / "known", servers[0])))
     try:
         link.transport(WAIT)
         shell = Shell("n1", link, Secrets(NoPrompter()))
@@ -186,10 +215,12 @@ def test_command_with_endless_output_is_aborted(servers: list[Sshd], tmp_path: P
         close(link)
 
 
-def test_log_stream_distinguishes_its_end_from_a_lost_connection(servers: list[Sshd], tmp_path: Path) -> None:
+def test_log_stream_distinguishes_its_end_from_a_lost_connection(
+    connect, servers: list[Sshd], tmp_path: Path
+) -> None:
     key = keygen(tmp_path / "key")
     servers[0].authorize(key)
-    link = linked(hop(servers[0], key, known(tmp_path / "known", servers[0])))
+    link = connect(hop(servers[0], key, known(tmp_path / "known", servers[0])))
     try:
         shell = Shell("n1", link, Secrets(NoPrompter()))
         assert list(shell.lines(["echo", "all"], lambda: False)) == ["all"]
@@ -202,13 +233,16 @@ def test_log_stream_distinguishes_its_end_from_a_lost_connection(servers: list[S
         close(link)
 
 
-def test_wrong_or_withheld_passphrase_gives_a_clear_error(servers: list[Sshd], tmp_path: Path) -> None:
+def test_wrong_or_withheld_passphrase_gives_a_clear_error(
+    connect, servers: list[Sshd], tmp_path: Path
+) -> None:
     key = keygen(tmp_path / "locked", SECRET)
     servers[0].authorize(key)
     file = known(tmp_path / "known", servers[0])
     for person, questions in ((Person("hunter2"), 3), (Person(None), 1)):
-        link = linked(hop(servers[0], key, file), prompter=person)
-        with pytest.raises(ProviderError, match=r"login refused: .*locked .its passphrase was not given"):
+        link = connect(hop(servers[0], key, file), prompter=person)
+        ours, of_ssh = "locked .its passphrase was not given", "Permission denied.*key and its passphrase"
+        with pytest.raises(ProviderError, match=f"login refused: .*{by_transport(link, ours, of_ssh)}"):
             link.transport(WAIT)
         assert link.status is Status.REFUSED
         assert len(person.asked) == questions
@@ -217,7 +251,7 @@ def test_wrong_or_withheld_passphrase_gives_a_clear_error(servers: list[Sshd], t
 
 
 def test_agent_and_a_certificate_are_used(
-    servers: list[Sshd], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+    connect, servers: list[Sshd], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     key = keygen(tmp_path / "inagent")
     servers[0].authorize(key)
@@ -239,7 +273,7 @@ def test_agent_and_a_certificate_are_used(
         for named in ("", str(sock)):
             if named:
                 monkeypatch.setenv("SSH_AUTH_SOCK", str(tmp_path / "another"))
-            link = linked(replace(hop(servers[0], tmp_path / "none", file), agent=named))
+            link = connect(replace(hop(servers[0], tmp_path / "none", file), agent=named))
             link.transport(WAIT)
             close(link)
         # Use only the agent key that an identity file names, together with its certificate.
@@ -248,7 +282,7 @@ def test_agent_and_a_certificate_are_used(
         )
         person.rename(tmp_path / "away")
         held = hop(servers[1], person, known(tmp_path / "known", servers[1]))
-        link = linked(replace(held, agent=str(sock), identities_only=True))
+        link = connect(replace(held, agent=str(sock), identities_only=True))
         link.transport(WAIT)
         close(link)
         (tmp_path / "away").rename(person)
@@ -261,19 +295,19 @@ def test_agent_and_a_certificate_are_used(
             place = tmp_path / "elsewhere"
             (tmp_path / "person-cert.pub").rename(place)
             held = replace(held, certificate_files=(str(tmp_path / "none"), str(place)))
-        link = linked(held)
+        link = connect(held)
         link.transport(WAIT)
         close(link)
     # A certificate for another user does not prevent trying the plain key.
     subprocess.run([*sign[:7], "nobody", sign[-1]], check=True)
     servers[1].authorize(person)
-    link = linked(hop(servers[1], person, known(tmp_path / "known", servers[1])))
+    link = connect(hop(servers[1], person, known(tmp_path / "known", servers[1])))
     link.transport(WAIT)
     close(link)
 
 
 def test_unknown_host_key_is_shown_and_written_only_when_accepted(
-    servers: list[Sshd], tmp_path: Path
+    connect, servers: list[Sshd], tmp_path: Path
 ) -> None:
     key = keygen(tmp_path / "id")
     servers[0].authorize(key)
@@ -286,7 +320,7 @@ def test_unknown_host_key_is_shown_and_written_only_when_accepted(
     ).stdout.split()[1]
     asked = hop(servers[0], key, file)
     refusing = Person(accept=False)
-    link = linked(asked, prompter=refusing)
+    link = connect(asked, prompter=refusing)
     with pytest.raises(ProviderError, match="was not accepted"):
         link.transport(WAIT)
     close(link)
@@ -294,21 +328,21 @@ def test_unknown_host_key_is_shown_and_written_only_when_accepted(
     assert not file.exists()
 
     strict = Person(accept=True)
-    link = linked(replace(asked, strict=True), prompter=strict)
-    with pytest.raises(ProviderError, match="StrictHostKeyChecking"):
+    link = connect(replace(asked, strict=True), prompter=strict)
+    with pytest.raises(ProviderError, match=by_transport(link, "StrictHostKeyChecking", "strict checking")):
         link.transport(WAIT)
     close(link)
     assert not strict.asked
 
     unasked = replace(asked, accept_new=True, known_hosts=(str(tmp_path / "unasked"),))
-    link = linked(unasked, prompter=refusing)
+    link = connect(unasked, prompter=refusing)
     link.transport(WAIT)
     close(link)
     assert len(refusing.asked) == 1
     assert len(entries(unasked.known_hosts, unasked.key_name)) == 1
 
     for hashed in (True, False):
-        link = linked(replace(asked, hash_known_hosts=hashed), prompter=(accepting := Person(accept=True)))
+        link = connect(replace(asked, hash_known_hosts=hashed), prompter=(accepting := Person(accept=True)))
         link.transport(WAIT)
         close(link)
         # The key is known on the second attempt, and OpenSSH finds it too.
@@ -319,12 +353,14 @@ def test_unknown_host_key_is_shown_and_written_only_when_accepted(
     assert len(entries([str(file)], name)) == 1
 
 
-def test_proxy_command_runs_like_in_ssh_and_its_exit_is_reported(servers: list[Sshd], tmp_path: Path) -> None:
+def test_proxy_command_runs_like_in_ssh_and_its_exit_is_reported(
+    connect, servers: list[Sshd], tmp_path: Path
+) -> None:
     key = keygen(tmp_path / "id")
     servers[0].authorize(key)
     way = hop(servers[0], key, known(tmp_path / "known", servers[0]))
     carry = f"{sys.executable} {Path(slow.__file__)} 127.0.0.1 {servers[0].port} 0 0"
-    link = linked(replace(way, proxy_command=f'{carry} 2>"{tmp_path}/told"'))
+    link = connect(replace(way, proxy_command=f'{carry} 2>"{tmp_path}/told"'))
     try:
         link.transport(WAIT)
         (process,) = proxies()
@@ -343,7 +379,7 @@ def test_proxy_command_runs_like_in_ssh_and_its_exit_is_reported(servers: list[S
         ("sleep 60", 1, "no SSH greeting"),
         (killed, 1, "no SSH greeting"),
     ):
-        link = linked(replace(way, proxy_command=command, connect_timeout=timeout))
+        link = connect(replace(way, proxy_command=command, connect_timeout=timeout))
         with pytest.raises(ProviderError, match=words):
             link.transport(WAIT)
         close(link)
@@ -371,7 +407,7 @@ def proxies() -> list[psutil.Process]:
     return [child for child in psutil.Process().children(recursive=True) if carries(child)]
 
 
-def test_changed_and_a_revoked_host_key_are_refused(servers: list[Sshd], tmp_path: Path) -> None:
+def test_changed_and_a_revoked_host_key_are_refused(connect, servers: list[Sshd], tmp_path: Path) -> None:
     key = keygen(tmp_path / "id")
     servers[0].authorize(key)
     old = servers[0].known_hosts_line
@@ -379,18 +415,20 @@ def test_changed_and_a_revoked_host_key_are_refused(servers: list[Sshd], tmp_pat
     servers[0].new_host_key()
     servers[0].start()
     file = tmp_path / "known"
-    for line, words in ((f"# first\n{old}", f"has changed.*{file}:2"),
-                        (f"@revoked {servers[0].known_hosts_line}", f"revoked: {file}:1")):  # fmt: skip
+    for line, words in (
+        (f"# first\n{old}", [f"has changed.*{file}:2"] * 2),
+        (f"@revoked {servers[0].known_hosts_line}", [f"revoked: {file}:1", "was revoked"]),
+    ):
         file.write_text(line)
         person = Person(accept=True)
-        link = linked(hop(servers[0], key, file), prompter=person)
-        with pytest.raises(ProviderError, match=words):
+        link = connect(hop(servers[0], key, file), prompter=person)
+        with pytest.raises(ProviderError, match=by_transport(link, *words)):
             link.transport(WAIT)
         close(link)
         assert not person.asked
 
 
-def test_host_certificate_from_a_trusted_ca_is_verified(servers: list[Sshd], tmp_path: Path) -> None:
+def test_host_certificate_from_a_trusted_ca_is_verified(connect, servers: list[Sshd], tmp_path: Path) -> None:
     key, server = keygen(tmp_path / "id"), servers[0]
     authority, other = keygen(tmp_path / "authority"), keygen(tmp_path / "other")
     server.authorize(key)
@@ -400,6 +438,7 @@ def test_host_certificate_from_a_trusted_ca_is_verified(servers: list[Sshd], tmp
     sign = ["ssh-keygen", "-q", "-I", "n1", str(server.root / "host_key.pub")]
     for signer, more, words in (
         (authority, ["-h", "-n", "localhost,127.0.0.*"], ""),
+        (authority, ["-h", "-n", "localhost,127.0.0.1"], ""),
         (authority, ["-h", "-n", "db-1.example"], "its host certificate is for db-1.example"),
         (authority, ["-h", "-V", "-2d:-1d"], "its host certificate has expired"),
         (authority, ["-n", "127.0.0.1"], "host key .* is unknown|is not valid for hosts"),
@@ -410,9 +449,13 @@ def test_host_certificate_from_a_trusted_ca_is_verified(servers: list[Sshd], tmp
         server.start()
         file.write_text(f"@cert-authority 127.0.0.1,*.example {trusted}")
         person = Person(accept=False)
-        link = linked(hop(server, key, file), prompter=person)
+        link = connect(hop(server, key, file), prompter=person)
+        if link.hop.transport == "openssh" and "*" in more[-1]:
+            continue  # it depends on the version of ssh
         if words:
-            with pytest.raises(ProviderError, match=words):
+            with pytest.raises(
+                ProviderError, match=by_transport(link, words, "is unknown and was not accepted")
+            ):
                 link.transport(WAIT)
         else:
             link.transport(WAIT)
@@ -421,12 +464,12 @@ def test_host_certificate_from_a_trusted_ca_is_verified(servers: list[Sshd], tmp
         assert file.read_text().count("\n") == 1
 
 
-def test_lost_connection_is_reported_and_reestablished(servers: list[Sshd], tmp_path: Path) -> None:
+def test_lost_connection_is_reported_and_reestablished(connect, servers: list[Sshd], tmp_path: Path) -> None:
     key = keygen(tmp_path / "id")
     for server in servers:
         server.authorize(key)
     file = known(tmp_path / "known", *servers)
-    link = linked(*(hop(server, key, file) for server in servers))
+    link = connect(*(hop(server, key, file) for server in servers))
     try:
         link.transport(WAIT)
         servers[0].stop()
@@ -444,7 +487,7 @@ def test_lost_connection_is_reported_and_reestablished(servers: list[Sshd], tmp_
 
 
 def test_connection_lost_during_login_is_retried_without_the_refusal_delay(
-    servers: list[Sshd], tmp_path: Path
+    connect, servers: list[Sshd], tmp_path: Path
 ) -> None:
     class Interrupted(Person):
         def ask_secret(self, prompt: str) -> str | None:
@@ -453,7 +496,7 @@ def test_connection_lost_during_login_is_retried_without_the_refusal_delay(
 
     key = keygen(tmp_path / "locked", SECRET)
     servers[0].authorize(key)
-    link = linked(hop(servers[0], key, known(tmp_path / "known", servers[0])), prompter=Interrupted(SECRET))
+    link = connect(hop(servers[0], key, known(tmp_path / "known", servers[0])), prompter=Interrupted(SECRET))
     try:
         link.open()
         # A refused login would be retried only after a minute.

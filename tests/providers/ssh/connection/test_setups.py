@@ -97,7 +97,7 @@ def cli(site, monkeypatch):
                    "pid_file": str(pid_file), "log_file": str(member.log)}  # fmt: skip
         cli = Cli(site.root / "cli", {"HOME": str(site.root)}, apart=False)
         cli.config(json.dumps({"default": "site", "profiles": {"site": profile}}))
-        cli.etcdctl = cluster.etcdctl
+        cli.etcdctl, cli.profile = cluster.etcdctl, profile
         cli.pid = lambda: int(pid_file.read_text())
         try:
             yield cli
@@ -141,6 +141,16 @@ def test_console_opens(site, cli, name):
             return "1 of 1 voters healthy" in picture
 
         until(is_healthy)
+
+
+def test_etcdctl_commands_find_an_unusual_port_on_several_hosts(site, cli):
+    """Until a host has been probed, its URL is only a guess."""
+    profile = cli.profile | {"hosts": ["db", "db2"]}
+    cli.config(json.dumps({"default": "site", "profiles": {"site": profile}}))
+    succeed(cli("put", "key", "once"))
+    assert succeed(cli("get", "key")) == "key\nonce\n"
+    assert "is healthy" in succeed(cli("endpoint", "health"))
+    assert json.loads(cli.etcdctl("get", "key", "-w", "json"))["kvs"][0]["version"] == 1
 
 
 @both
