@@ -196,7 +196,7 @@ def test_drill_is_removed_after_a_hang_up(moment: str, cli: Cli, console: Open) 
     directory = drill_directory(cli)
     screen.process.send_signal(signal.SIGHUP)
     assert screen.exit_code() == 129 and not directory.parent.exists()
-    assert not [p for p in psutil.process_iter(["cmdline"]) if str(directory) in " ".join(p.info["cmdline"])]
+    assert not [p for p in psutil.process_iter(["cmdline"]) if str(directory) in str(p.info["cmdline"])]
 
 
 @pytest.mark.slow

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import re
+import subprocess
+import sys
 from dataclasses import replace
 
 import pytest
 
 from etcdtui import exit_codes
-from tests.labs.containers.lab import until
+from tests.labs.containers.lab import OPERATOR, until
 from tests.labs.containers.layouts import BRIDGE, PODMAN, PUBLISHED, SINGLE, Cluster
 
 pytestmark = [pytest.mark.hosts, pytest.mark.timeout(1200)]
@@ -91,15 +93,31 @@ def test_data_that_is_not_on_a_mount_is_not_replaced(start) -> None:
 
 
 @pytest.mark.long
-def test_failed_restore_cannot_found_an_empty_cluster_and_is_undone(start) -> None:
+def test_failed_restore_is_undone(start) -> None:
     """The last member's data cannot be archived, because it is a mount point."""
     cluster = start(BRIDGE)
     cluster.run("snapshot", "save", "--file", "first.db")
     cluster.put("later")
-    *archived, last = cluster.members
+    last = cluster.members[-1]
     cluster.lab.sh(1, f"mount --bind {last.data}/member {last.data}/member")
-    cluster.act("restore", "first.db", code=exit_codes.FAILED)
-    cluster.lab.sh(1, f"umount {last.data}/member")
+    assert "everything was undone" in cluster.act("restore", "first.db", code=exit_codes.FAILED)
+    cluster.survives_down_and_up("later")
+
+
+@pytest.mark.long
+def test_interrupted_restore_cannot_found_an_empty_cluster(start) -> None:
+    """The console is killed after two members' data was archived, and somebody starts their containers."""
+    cluster = start(BRIDGE)
+    cluster.run("snapshot", "save", "--file", "first.db")
+    cluster.put("later")
+    archived = cluster.members[:2]
+    restore = sys.executable, "-m", "etcdtui", "restore", "first.db", *cluster.target, "--yes", "--override"
+    kill = '"$@" & until [ -e archived ]; do sleep 0.05; done; kill -9 $!'
+    with subprocess.Popen(cluster.lab.argv(OPERATOR, "sh", "-c", kill, "sh", *restore, cluster.name)):
+        try:
+            cluster.lab.sh(1, f"until [ -f {archived[-1].data}/member ]; do sleep 0.05; done")
+        finally:
+            cluster.lab.sh(OPERATOR, "touch archived")
     for member in archived:
         cluster.engine(member, "start")
     for member in archived:
