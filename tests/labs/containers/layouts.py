@@ -167,7 +167,7 @@ class Cluster:
     def down(self) -> None:
         for host in self.layout.files:
             self.compose(
-                host, "podman rm -af -t 1" if self.layout.tool == "podman" else "docker-compose down -t 1"
+                host, "podman rm -af -t 0" if self.layout.tool == "podman" else "docker-compose down -t 1"
             )
 
     def compose(self, host: int, line: str) -> str:

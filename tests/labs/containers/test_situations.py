@@ -106,7 +106,7 @@ def test_failed_restore_is_undone(start) -> None:
 
 @pytest.mark.long
 def test_interrupted_restore_cannot_found_an_empty_cluster(start) -> None:
-    """The console is killed after two members' data was archived, and somebody starts their containers."""
+    """The console is killed after two members' data was archived, and their containers are started."""
     cluster = start(BRIDGE)
     cluster.run("snapshot", "save", "--file", "first.db")
     cluster.put("later")

@@ -73,7 +73,10 @@ class Container:
 
     @property
     def is_restarting(self) -> bool:
-        return self.status == "restarting"
+        # Podman has no such status. Its containers are ``exited`` once no restart is due.
+        return self.status == "restarting" or (
+            self.restarts > 0 and self.status in ("stopped", "initialized")
+        )
 
     @property
     def starts_etcd(self) -> bool:

@@ -342,6 +342,16 @@ class Service:
             # A frozen process handles SIGTERM only after SIGCONT. systemd sends SIGCONT automatically.
             HostCommand(host.shell, ["kill", "-CONT", str(pid)], control.command.root).run()
         with _unknown_if_disconnected(host, "the signal"):
+            # Podman 4.3 ignores a stop that arrives between two restarts.
+            for _ in attempts(timeout, 0) if container is not None and verb == "stop" else ():
+                self._state()
+                if (
+                    not (own := host.etcd.container)
+                    or not own.restarts
+                    or not (own.is_up or own.is_restarting)
+                ):
+                    break
+                control.command.run()
             self._await(lambda _, p: p is None or p != pid, timeout)
             host.probe(full=True)
             _, detail, now = self._state()
