@@ -10,7 +10,7 @@ from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.findings import startup
 from etcdtui.model.findings.base import names, observed, problem, warning
 from etcdtui.model.findings.codes import Code
-from etcdtui.model.findings.requests import EXPECTED_IF_ONGOING, MIN_CALLS
+from etcdtui.model.findings.requests import EXPECTED_IF_ONGOING, MEANINGS, MIN_CALLS, MIN_MISTAKE_RATE
 from etcdtui.model.health import Finding
 from etcdtui.model.monitoring.log_line import read_line
 from etcdtui.model.monitoring.measures import TREND_WINDOW
@@ -21,6 +21,8 @@ from etcdtui.model.text import duration, plural, sanitize
 LINES = 2000
 """The number of lines to read from each log."""
 MAX_CLOCK_SKEW = 60.0
+LOG_DELAY = 5.0
+"""Seconds by which the last line of a log that is being written may be older than the diagnosis."""
 
 
 class _Symptom(NamedTuple):
@@ -59,6 +61,7 @@ _REFUSED_HANDSHAKE = re.compile(
     r"rejected connection(?! on peer).*(didn't provide a certificate|bad certificate|unknown authority"
     r"|unknown certificate|incompatible key usage|unsupported versions|no cipher suite)"
 )
+_REFUSED_TOKEN = re.compile(r'(?:"msg":"|auth: )(?:invalid auth token|failed to parse a JWT token)')
 _RESPONSE_SIZE = re.compile(r"\bsize:(\d+)")
 _REMOTE_ADDRESS = re.compile(r'(?:"remote-addr":|rejected connection from )"([^"]+):\d+"')
 
@@ -84,6 +87,7 @@ def log_findings(state: ClusterState, row: EndpointRow, log: Log) -> Iterator[Fi
         else:
             yield startup.unknown_failure(state, row, error)
     yield from _refused_handshakes(state, row, log)
+    yield from _refused_tokens(state, row, log)
     matches: dict[_Symptom, list[str]] = {}
     for logged_at, line in log.recent:
         symptom = next((symptom for symptom in _SYMPTOMS if re.search(symptom.pattern, line)), None)
@@ -100,6 +104,28 @@ def log_findings(state: ClusterState, row: EndpointRow, log: Log) -> Iterator[Fi
             yield observed(problem(symptom.severity, symptom.code, text, about=[row]))
 
 
+def _ongoing(log: Log, pattern: re.Pattern[str], now: float) -> list[tuple[float, str]]:
+    """Return the recent lines that match. Empty if they are few, or have stopped."""
+    lines = [(at, line) for at, line in log.recent if now - at < TREND_WINDOW and pattern.search(line)]
+    if len(lines) < MIN_CALLS:
+        return []
+    first, last = lines[0][0], lines[-1][0]
+    has_stopped = now - last >= max(LOG_DELAY, EXPECTED_IF_ONGOING * (last - first) / len(lines))
+    return [] if has_stopped else lines
+
+
+def _refused_tokens(state: ClusterState, row: EndpointRow, log: Log) -> Iterator[Finding]:
+    """Report expired tokens on open streams. The metrics count a stream's error only when it closes."""
+    refusals, stats = _ongoing(log, _REFUSED_TOKEN, state.wall_time), state.measures.get(row.endpoint)
+    methods = stats.traffic[-1].methods.values() if stats and stats.traffic else ()
+    seconds = max(1.0, state.wall_time - refusals[0][0]) if refusals else 1.0
+    uncounted = len(refusals) - sum(calls.codes.get("Unauthenticated", 0) for calls in methods)
+    if uncounted >= max(MIN_CALLS, MIN_MISTAKE_RATE * seconds, len(refusals) / 2):
+        cause, manual = MEANINGS["Unauthenticated"]
+        text = f"{names([row])} refused an auth token {len(refusals):,} times in the last {duration(seconds)}"
+        yield observed(warning(Code.REQUESTS_REFUSED, text, about=[row], cause=cause, manual=manual))
+
+
 def _refused_handshakes(state: ClusterState, row: EndpointRow, log: Log) -> Iterator[Finding]:
     """Report clients that keep failing at TLS, which no metric counts, while the members work together."""
     now, certificates = state.wall_time, state.facts.certificates if state.facts else ()
@@ -107,13 +133,9 @@ def _refused_handshakes(state: ClusterState, row: EndpointRow, log: Log) -> Iter
         defect.is_fatal for fact in certificates for defect in fact.problems_at(now)
     ):
         return
-    recent = (entry for entry in log.recent if now - entry[0] < TREND_WINDOW)
-    refusals = [(at, line) for at, line in recent if _REFUSED_HANDSHAKE.search(line)]
-    if len(refusals) < MIN_CALLS:
+    if not (refusals := _ongoing(log, _REFUSED_HANDSHAKE, now)):
         return
-    (first, _), (last, line) = refusals[0], refusals[-1]
-    if (now - last) * len(refusals) >= EXPECTED_IF_ONGOING * max(1.0, last - first):
-        return
+    (first, _), (_, line) = refusals[0], refusals[-1]
     hosts = dict.fromkeys(host for _, own in refusals for host in _REMOTE_ADDRESS.findall(own))
     error = re.findall(r'(?:tls|x509): [^"]*', line)[-1:]
     finding = warning(

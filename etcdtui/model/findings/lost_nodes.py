@@ -51,7 +51,7 @@ def lost_nodes(workload: StatefulSet, state: ClusterState) -> Iterator[Finding]:
 
 
 def subordinate(findings: Iterable[Finding]) -> tuple[Finding, ...]:
-    """Put lost nodes first, and mark what they explain as their consequence."""
+    """Put lost nodes first, and mark the findings that they explain as consequences."""
     findings = tuple(findings)
     causes = [finding for finding in findings if finding.code is Code.POD_NODE_LOST]
     pods = {pod for finding in causes for pod in finding.members}

@@ -22,7 +22,9 @@ from etcdtui.suggestions import Command
 CHECKS = ("refused requests", "request load", "failed calls", "held by clients", "slow watchers")
 """The checks whose findings are about clients, so that a diagnosis tries to name them."""
 MIN_CALLS, MIN_RECENT_CALLS = 20, 3
-"""The calls that a finding needs as evidence, and those that show that the problem goes on."""
+"""The calls that a finding needs as evidence, and the recent calls that show that the problem goes on."""
+MIN_REFUSED_WRITES = 5
+"""Replaces `MIN_CALLS` for writes that fail with `_MISTAKES`. Health checks and logins do not write."""
 FAILED_SHARE, REFUSED_SHARE = 0.05, 0.2
 MIN_MISTAKE_RATE = 0.5
 """Calls per second from which `_MISTAKES` are reported, however many other calls succeed."""
@@ -41,14 +43,16 @@ _JUDGED = DATA_METHODS | {"Watch", "LeaseKeepAlive", "Lock", "Campaign"}
 _MISTAKES = ("InvalidArgument", "PermissionDenied")
 """The codes that no healthy client causes again and again."""
 _LASTING = (*_MISTAKES, "Unauthenticated", "NotFound")
-"""The codes of refusals that stay until somebody acts. Others pass with an election or a compaction."""
-_MEANINGS: dict[str, tuple[str, str]] = {
+"""The codes of refusals that stay until an operator acts. Others pass with an election or a compaction."""
+MEANINGS: dict[str, tuple[str, str]] = {
     "InvalidArgument": (
         "The request is malformed, such as an empty key, or a key that a transaction writes twice.",
         "correct the request in the application, whose log has etcd's exact error"),
     "PermissionDenied": (
-        "The roles of the client's user lack the permission for these keys.",
-        "grant one of the user's roles the permission for the keys, or correct the application's prefix"),
+        "The client's user does not exist, or its roles lack the permission for these keys. "
+        "Without a password, the user is the common name of the client's certificate.",
+        "add the user if it is missing, and grant it a role with the permission for the keys, "
+        "or correct the application's prefix"),
     "Unauthenticated": (
         "The client keeps using an auth token that has expired, or that a restart has invalidated.",
         "restart the client so that it logs in again, and make it renew its token"),
@@ -80,7 +84,7 @@ _LEAKS = {
 
 def meaning_of(code: str) -> str:
     """Return the usual cause of a gRPC code; empty if there are many."""
-    return _MEANINGS.get(code, ("", ""))[0]
+    return MEANINGS.get(code, ("", ""))[0]
 
 
 @dataclass(frozen=True)
@@ -150,6 +154,10 @@ def merge_members(findings: Iterable[Finding]) -> Iterator[Finding]:
 
 
 def _errors(member: _Member, method: str, code: str) -> Iterator[Finding]:
+    needed = (
+        MIN_REFUSED_WRITES if code in _MISTAKES and method in ("Put", "Txn", "DeleteRange") else MIN_CALLS
+    )
+
     def failed(period: Traffic) -> int:
         return period.calls(method).codes.get(code, 0)
 
@@ -157,12 +165,12 @@ def _errors(member: _Member, method: str, code: str) -> Iterator[Finding]:
         share = FAILED_SHARE if code in SERVER_FAILURES else REFUSED_SHARE
         is_steady = code in _MISTAKES and period.rate(failed(period)) >= MIN_MISTAKE_RATE
         is_frequent = is_steady or failed(period) >= share * period.calls(method).count
-        return failed(period) >= MIN_CALLS and is_frequent
+        return failed(period) >= needed and is_frequent
 
     period, recent = member.evidence(is_enough), member.recent
     if period is None and code in _MISTAKES and recent.rate(failed(recent)) >= MIN_MISTAKE_RATE:
         # On a member that has run for long, earlier successes outnumber a new problem.
-        period = member.evidence(lambda own: failed(own) >= MIN_CALLS and failed(recent) >= MIN_RECENT_CALLS)
+        period = member.evidence(lambda own: failed(own) >= needed and failed(recent) >= MIN_RECENT_CALLS)
     if period is None or (code not in _LASTING and failed(recent) < MIN_RECENT_CALLS):
         return
     count, calls = failed(period), period.calls(method).count
@@ -176,7 +184,7 @@ def _errors(member: _Member, method: str, code: str) -> Iterator[Finding]:
             return
         text += f", but none {member.during(quiet)}"
     kind = Code.REQUESTS_REFUSED if is_refusal else Code.REQUESTS_FAILING
-    finding = member.report(kind, f"{method} {code}", text, *_MEANINGS.get(code, ("", "")))
+    finding = member.report(kind, f"{method} {code}", text, *MEANINGS.get(code, ("", "")))
     if code == "InvalidArgument":
         finding = _explain_invalid(member, method, finding, failed)
     elif code == "Unknown" and method in ("Lock", "Campaign"):

@@ -88,7 +88,7 @@ RULES = (
          "The address now belongs to another cluster, or a member was started as a new cluster.",
          "op-guide/clustering/"),
     Rule("advertised addresses",
-         "members on different machines advertise a loopback address",
+         "members on different machines, or an only member with remote clients, advertise a loopback address",
          "That is etcd's default. Clients that follow the member list connect to their own machine.",
          "op-guide/configuration/"),
     Rule("settings",
@@ -136,7 +136,7 @@ RULES = (
          "other accounts on a host can write a configuration file, a key or a certificate",
          "They can take over etcd and its account at the next start.", "op-guide/security/"),
     Rule("refused requests",
-         "etcd keeps refusing the calls of one method with one code, or a client's TLS handshakes",
+         "etcd keeps refusing the calls of one method with one code, a client's TLS handshakes or its token",
          "The cluster works, but an application fails.", "op-guide/monitoring/"),
     Rule("request load",
          "clients keep logging in, read 5 MB per second in large ranges, or get 20,000 events per second",
@@ -242,7 +242,7 @@ def rule_of(finding: Finding) -> Rule | None:
 def ranked(findings: Iterable[Finding]) -> tuple[Finding, ...]:
     """Return the problems, the most urgent first, with consequences right after their cause.
 
-    A problem whose fix has to wait for another fix comes after that one.
+    If a fix has to wait for another fix, its problem comes later.
     """
     wrong = [finding for finding in findings if finding.is_problem]
     wrong.sort(key=lambda f: (_SEVERITIES.index(f.severity), _ORDER.get(f.check, len(RULES))))

@@ -18,6 +18,8 @@ from etcdtui.model.findings.rules import condensed, manual_of
 from etcdtui.model.health import Remedy
 from etcdtui.model.observed.evidence import FileStatus, Probe, Start
 from etcdtui.model.observed.network import Layer, Link, matrix
+from etcdtui.model.settings.effective import resolve
+from etcdtui.model.settings.setting import Setting
 from etcdtui.model.state.dependents import Dependent, Readiness
 from etcdtui.runtime.polling.readings import lost
 from tests.model.build import down, member, snapshot, up
@@ -224,6 +226,21 @@ def test_fix_of_a_stopped_member_ends_with_the_command_that_starts_it():
     assert manual_of(first, ["p"]) == "stop that process (`ss -ltnp` shows it); then run `etcdtui start n3 p`"
 
 
+def test_port_in_use_is_not_blamed_on_a_usual_url_in_a_file_that_was_saved():
+    error = "listen tcp 127.0.0.1:20003: bind: address already in use"
+    case = incident(RunState.FAILED, files={CONFIG: file(NOW - 60)}, exit_error=error)
+    settings = {
+        own.name: resolve(
+            Setting(f"listen-{side}-urls", url, CONFIG)
+            for side, (url,) in (("client", own.client_urls), ("peer", own.peer_urls))
+        )
+        for own in case.members
+    }
+    findings = list(startup.explain(case.state, case.rows[2], startup.recognize(error), error))
+    case = replace(case, findings=findings, facts=replace(case.facts, settings=settings))
+    assert problems(case)[0].code == Code.PORT_IN_USE
+
+
 @pytest.mark.parametrize("revision", [1, 5])
 def test_member_with_the_default_id_is_replaced_only_if_the_others_have_data(revision):
     alone = up(DEFAULT_MEMBER_ID, DEFAULT_MEMBER_ID, cluster_id=0xC2)
@@ -288,3 +305,11 @@ def test_joining_member_is_not_started_while_its_handshakes_fail():
     probes = {member(n).peer_urls[0]: Probe(Layer.TCP, Layer.TLS, "bad certificate") for n in (1, 2)}
     results = problems(incident(RunState.FAILED, probes=probes, exit_error="cannot fetch cluster info"))
     assert "bad certificate" in results[0].cause and not any(own.remedy for own in results)
+
+
+def test_slow_disk_explains_a_member_that_does_not_respond():
+    case = incident()
+    case.findings.append(observed(warning(Code.SLOW_DISK, "n3 has a slow disk", about=[case.rows[2]])))
+    first, *others = problems(case)
+    assert (first.code, first.certainty) == (Code.SLOW_DISK, "likely")
+    assert others and all(other.root is first.identity for other in others)

@@ -5,6 +5,7 @@ from dataclasses import replace
 import pytest
 
 from etcdtui.model.findings.codes import Code
+from etcdtui.model.findings.logs import Log, log_findings
 from etcdtui.model.findings.metrics import performance
 from etcdtui.model.monitoring.measures import Measures
 from etcdtui.model.monitoring.traffic import Calls, Held, Traffic
@@ -59,3 +60,24 @@ def test_watchers_are_a_leak_only_while_they_grow(growth, codes):
     assert [
         own.code for own in problems(replace(total, seconds=2, held={Held.WATCHERS: growth}), total)
     ] == codes
+
+
+@pytest.mark.parametrize(("method", "codes"), [("Txn", [Code.REQUESTS_REFUSED]), ("Range", [])])
+def test_few_refusals_are_enough_for_writes(method, codes):
+    traffic = period(2, method, InvalidArgument=1), period(20, method, InvalidArgument=8)
+    assert [own.code for own in problems(*traffic)] == codes
+
+
+@pytest.mark.parametrize(
+    ("interval", "ago", "counted", "is_reported"),
+    [(0.01, 1, 0, True), (0.01, 60, 0, False), (8, 1, 0, False), (0.01, 1, 100, False)],
+)
+def test_expired_token_is_reported_from_the_log_unless_it_is_rare_over_or_counted(
+    interval, ago, counted, is_reported
+):
+    traffic = (period(60, Unauthenticated=counted),)
+    state = snapshot(measures={"http://h1:2379": Measures(0, traffic=traffic)})
+    line = '{"level":"warn","msg":"invalid auth token"}'
+    lines = [(state.wall_time - ago - n * interval, line) for n in reversed(range(100))]
+    found = log_findings(state, state.rows[0], Log(lines, "", ()))
+    assert [own.code for own in found] == [Code.REQUESTS_REFUSED] * is_reported

@@ -91,6 +91,12 @@ def test_cause_is_confirmed_on_the_node(output, run_state, error, code, text):
     assert all(other.follows for other in others)
 
 
+def test_each_memory_limit_is_attributed_to_its_own_directive():
+    output = f"{GROUP}/memory.max:9000\n{GROUP}/memory.high:1000\ndefines MemoryMax /u\ndefines MemoryHigh /d"
+    limits = parse_surroundings(output, NodeAccess(None, None), NOW).limits
+    assert {own.value: own.where for own in limits} == {9000: "MemoryMax in /u", 1000: "MemoryHigh in /d"}
+
+
 def test_limits_with_room_and_a_working_proxy_are_quiet():
     output = (
         f"Max open files  64  64  files\nopen 30\n{GROUP}/pids.max:90\n{GROUP}/pids.current:9\n"

@@ -62,7 +62,13 @@ _PROVEN: tuple[_Check, ...] = (
 )
 """Checks that take precedence over the findings from a log message or a single certificate."""
 _AFTER_EXIT: tuple[_Check, ...] = (settings.unusual_setting, settings.named_setting)
-_NOT_OF_SETTINGS = (Code.VERSION_INCOMPATIBLE, Code.DISK_FULL, Code.DISK_FAILING, Code.DATA_DIR_LOCKED)
+_NOT_OF_SETTINGS = (
+    Code.VERSION_INCOMPATIBLE,
+    Code.DISK_FULL,
+    Code.DISK_FAILING,
+    Code.DATA_DIR_LOCKED,
+    Code.PORT_IN_USE,
+)
 """Errors that say more than a guess at a setting."""
 
 
@@ -135,8 +141,9 @@ def explain(incident: Incident, links: Sequence[Link]) -> tuple[Finding, ...]:
     if not lacks_quorum(incident, explained()) or not (explained() or incident.with_code(Code.SCALED_DOWN)):
         run([probes.impatient_probe] * (not incident.state.alarms))
     if not lacks_quorum(incident, explained()):
-        run([proxy, limits.throttled], running)
+        run([proxy, limits.throttled, disks.slow_disk], running)
         run([lambda _, row: unknown(incident, row, links)])
     run([network.http_api, network.no_http_api])
+    run([settings.loopback_client_url])
     findings = with_certainty(incident, fold(incident, causes, known))
     return tuple(advice.for_pods(incident, finding) for finding in findings)

@@ -46,6 +46,23 @@ def failed_file_system(incident: Incident, row: EndpointRow) -> Cause | None:
     )
 
 
+def slow_disk(incident: Incident, row: EndpointRow) -> Cause | None:
+    """Report a member that has logged slow writes, and does not respond for no other known reason."""
+    slow = [own for own in incident.with_code(Code.SLOW_DISK) if row.name in own.members]
+    if row.reading.answered or not slow:
+        return None
+    return Cause(
+        Code.SLOW_DISK,
+        "",
+        (row,),
+        slow[0].message,
+        "Requests wait for the disk until they time out, and leases expire. A restart does not help.",
+        (on_node(row.name, "stop other workloads on its data disk, or move its data to a faster disk"),),
+        explains=tuple(slow),
+        verify=on_node(row.name, "run `iostat -x 1 5`"),
+    )
+
+
 def unusable_disk(incident: Incident, row: EndpointRow) -> Cause | None:
     node, error = incident.node(row), incident.exit_error(row)
     own, quoted = node.surroundings, error and f": {error[:240]}"

@@ -26,7 +26,7 @@ from etcdtui.model.observed.evidence import parse_address
 from etcdtui.model.observed.facts import Flaw
 from etcdtui.model.settings.effective import is_enabled, moved_peer_urls, split_urls
 from etcdtui.model.settings.values import QUOTA, TYPES, WORKING_RANGES, is_per_member, parse_value
-from etcdtui.model.state.advertised import is_loopback
+from etcdtui.model.state.advertised import advertises_loopback, is_loopback
 
 _REASON = "etcd reads its settings only at startup."
 _LIKELY = "No rule explains the failure, so this setting is only its likely cause."
@@ -143,6 +143,24 @@ def wrong_advertised_url(incident: Incident, row: EndpointRow) -> Cause | None:
     ):
         return _cause(incident, row, [own], "advertises a client URL that does not lead to it")
     return None
+
+
+def loopback_client_url(incident: Incident, row: EndpointRow) -> Cause | None:
+    """Advise an only member that accepts remote clients, and tells them to connect to themselves."""
+    listeners = split_urls(incident.settings(row).get("listen-client-urls"))
+    is_open = not all(map(is_loopback, filter(parse_address, listeners)))
+    if len(incident.members) != 1 or not is_open or not advertises_loopback(row.member):
+        return None
+    return Cause(
+        Code.LOOPBACK_ADVERTISED,
+        "",
+        (),
+        f"{row.name} accepts remote clients, but advertises only a loopback address",
+        "Clients that follow the member list, such as Patroni, then connect to their own machine.",
+        ("for such clients, set advertise-client-urls to an address that they can reach",),
+        is_warning=True,
+        is_advice=True,
+    )
 
 
 def wrong_initial_cluster(incident: Incident, row: EndpointRow) -> Cause | None:

@@ -202,7 +202,7 @@ def _obstacles(incident: Incident, row: EndpointRow, pod: Pod, container: Contai
     if container.waiting_reason in IMAGE_PULL_ERRORS:
         event = pod.last_event("Failed", "InspectFailed", having=f'"{container.image}"')
         error = event.message if event else message
-        edit = f"set the `image` of {name} to one that its node can pull, or add `imagePullSecrets`"
+        edit = f"set the `image` of {name} to an image that its node can pull, or add `imagePullSecrets`"
         value = "volumePermissions.image" if container.name == "volume-permissions" else "image"
         text = f"pod {pod.name} cannot pull the image {container.image}: {error[:400]}"
         yield _cause(Code.POD_IMAGE_UNAVAILABLE, container.image, row, text, manifest.change(edit, value))
