@@ -1,4 +1,4 @@
-"""Recovers the quorum under a real Patroni that uses the v2 API. PostgreSQL is the judge."""
+"""Diagnoses and recovers a cluster under a real Patroni. PostgreSQL is the judge."""
 
 from __future__ import annotations
 
@@ -8,11 +8,13 @@ import os
 import shutil
 import subprocess
 import tempfile
+from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
 import pytest
 
 from tests.aged.commands import CONFIRMED, succeed
+from tests.cli.incidents import problems
 from tests.providers.local.support import wait_until
 from tests.support.aged_state import Gateway, agreed_state
 from tests.support.consoles import cluster
@@ -41,16 +43,16 @@ pytestmark = [
 class Node:
     """Patroni and its PostgreSQL."""
 
-    def __init__(self, root, name, urls):
-        self.port, api_port = free_ports(2)
+    def __init__(self, root, name, urls, api):
+        self.port, rest_port = free_ports(2)
         self.data_dir, self.config, self.log = (root / f"{name}{end}" for end in ("", ".yaml", ".log"))
         self.process = None
-        address, api = f"127.0.0.1:{self.port}", f"127.0.0.1:{api_port}"
+        address, rest = f"127.0.0.1:{self.port}", f"127.0.0.1:{rest_port}"
         settings = {
             "scope": "pg",
             "name": name,
-            "etcd": {"hosts": [url.removeprefix("http://") for url in urls]},
-            "restapi": {"listen": api, "connect_address": api},
+            api: {"hosts": [url.removeprefix("http://") for url in urls]},
+            "restapi": {"listen": rest, "connect_address": rest},
             "watchdog": {"mode": "off"},
             "bootstrap": {
                 "dcs": {
@@ -127,20 +129,34 @@ class Node:
 
 
 @contextlib.contextmanager
-def patroni_pair(urls):
-    """Yield a primary and a replica that have an empty table."""
+def patroni_pair(urls, api="etcd"):
+    """Yield a primary and a replica that have an empty table. Patroni calls the v2 API ``etcd``."""
     with contextlib.ExitStack() as stack:
         # Another account cannot enter pytest's directories.
         root = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="patroni-")))
         if ACCOUNT:
             shutil.chown(root, **ACCOUNT)
-        primary, replica = (stack.enter_context(contextlib.closing(Node(root, name, urls))) for name in "ab")
+        primary, replica = (
+            stack.enter_context(contextlib.closing(Node(root, name, urls, api))) for name in "ab"
+        )
         primary.start()
-        wait_until(lambda: Gateway(urls[0]).v2("GET", "/service/pg/leader"), "Patroni has a leader", 60)
+        wait_until(lambda: "leader with the lock" in primary.log.read_text(), "Patroni leads", 60)
         assert primary.sql("CREATE TABLE orders (id int)") == "CREATE TABLE"
         replica.start()
         wait_until(lambda: replica.rows() == 0, "the replica has the table", 60)
         yield primary, replica
+
+
+def test_patroni_under_load_and_after_a_failover_raises_no_warning(cli):
+    with cluster(cli.demo, 3) as provider, patroni_pair(provider.seeds(), "etcd3") as (primary, replica):
+        for node in (primary, replica):
+            wait_until(lambda node=node: node.role() == "primary", "the node leads", 120)
+            with ThreadPoolExecutor() as pool:
+                diagnosis = pool.submit(problems, cli, "demo", "--watch=15s")
+                while not diagnosis.done():
+                    assert node.sql("INSERT INTO orders SELECT generate_series(1, 100)") == "INSERT 0 100"
+            assert diagnosis.result() == []
+            node.stop()
 
 
 def stored_position(url):

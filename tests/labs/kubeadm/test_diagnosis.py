@@ -2,6 +2,7 @@
 
 import json
 import re
+from concurrent.futures import ThreadPoolExecutor
 
 from etcdtui.polling import wait_until
 from tests.labs.kubeadm.commands import sizes
@@ -16,6 +17,23 @@ def test_control_plane_is_quiet_until_a_port_is_blocked(cluster, cli):
     addresses = {name: cluster[name].address for name in ("n1", "n2", "n3")}
     assert_found_and_repaired(cli, ["prod"], "n2", cluster["n2"].init(), addresses, "input", "drop")
     cluster.assert_works()
+
+
+@sizes(1)
+def test_control_plane_under_load_raises_no_warning(cluster, cli):
+    """Conflicts, missing objects and expired leases are normal for Kubernetes."""
+    node, rounds = cluster["n1"], 0
+    with ThreadPoolExecutor() as pool:
+        diagnosis = pool.submit(cli, "diagnose", "prod", "--watch=30s", "-o", "json")
+        while not diagnosis.done():
+            name = f"load-{(rounds := rounds + 1)}"
+            cluster.kubectl(node, "create", "namespace", name)
+            cluster.kubectl(node, "-n", name, "create", "deployment", "web", "--image=none", "--replicas=10")
+            cluster.kubectl(node, "get", "all,events", "--all-namespaces")
+            cluster.kubectl(node, "delete", "namespace", name, "--wait=false")
+    findings = json.loads(diagnosis.result().stdout)
+    problems = [own for own in findings if own["severity"] in ("warning", "critical")]
+    assert rounds > 1 and [own for own in problems if own["check"] != "known issues"] == []
 
 
 @sizes(1)
