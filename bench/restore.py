@@ -1,8 +1,9 @@
 """Restoring and salvaging a store of 1 GB on three SSH hosts, as in ``bench/ssh.py``.
 
 The peer of a restore works on all hosts in parallel: it copies the snapshot, restores it next to the old
-data, stops etcd with SIGTERM, swaps the directories and starts etcd. It ends with the first healthy response
-of every member, and checks nothing else. A client writes every 20 ms on both sides.
+data, stops etcd with SIGTERM, swaps the directories and starts etcd. It stops the leader last, which would
+otherwise wait 7 s for a successor. It ends with the first healthy response of every member, and checks
+nothing else. A client writes every 20 ms on both sides.
 
 For the salvage, all members are killed. One database loses its meta pages, and the other two are deleted.
 ``BENCH_RESTORE`` sets another size in MB.
@@ -11,6 +12,7 @@ For the salvage, all members are killed. One database loses its meta pages, and 
 from __future__ import annotations
 
 import contextlib
+import json
 import os
 import shlex
 import shutil
@@ -39,7 +41,7 @@ class _Cluster:
 
     def __init__(self, root: Path, config: Path, tarball: Path, file: Path) -> None:
         self._root, self._config, self._file = root, config, file
-        self._profile, self._urls = ssh._write_profile(root, config, tarball)
+        self._profile, self._urls = ssh.write_profile(root, config, tarball)
         command(*ETCDTUI, "bootstrap", *self._profile, "--yes")
         self._data = [root / f"data/m{n}" for n in ssh.HOSTS]
         self.peaks: list[float] = []
@@ -95,9 +97,11 @@ class _Cluster:
             etcd = f"nohup {shlex.join(starts[n])} >>{data}.log 2>&1 </dev/null & echo $! >{data}.pid"
             self._on(n, f"mv {data} {data}.old; mv {data}.new {data}; {etcd}")
 
-        began = time.monotonic()
-        for phase in (prepare, stop, start):
-            ssh._on_all_hosts(phase)
+        leader, began = self._leader(), time.monotonic()
+        ssh.on_all_hosts(prepare)
+        ssh.on_all_hosts(lambda n: None if n == leader else stop(n))
+        stop(leader)
+        ssh.on_all_hosts(start)
         for _ in attempts(600, 0.1):
             with contextlib.suppress(RuntimeError):
                 command(*etcdctl(*self._urls), "endpoint", "health")
@@ -114,6 +118,11 @@ class _Cluster:
         gaps.append(writer.verify([]).longest_gap)
         return took
 
+    def _leader(self) -> int:
+        endpoints = json.loads(command(*etcdctl(*self._urls), "endpoint", "status", "-w", "json"))
+        urls = {own["Status"]["header"]["member_id"]: own["Endpoint"] for own in endpoints}
+        return self._urls.index(urls[endpoints[0]["Status"]["leader"]])
+
     def _on(self, host: int, script: str) -> None:
         command("ssh", "-F", self._config, f"h{host}", f"set -e; {script}")
 
@@ -128,10 +137,10 @@ class _Cluster:
 def run(root: Path, quick: bool) -> Iterator[Row]:
     size = 100_000_000 if quick else int(os.environ.get("BENCH_RESTORE", "1000")) * 1_000_000
     file, rounds = root / "snapshot.db", 1 if quick else 3
-    with snapshot._filled(root, size) as (source, _):
+    with snapshot.filled(root, size) as (source, _):
         command(*etcdctl(*source.urls), "snapshot", "save", file)
     shutil.rmtree(root / "cluster")
-    with ssh._hosts(root, "etcdutl") as (config, tarball, _):
+    with ssh.started_hosts(root, "etcdutl") as (config, tarball, _):
         cluster = _Cluster(root / "ours", config, tarball, file)
         cluster.restore_with_script()  # so that every round replaces a full store
         gaps: tuple[list[float], list[float]] = [], []
@@ -141,7 +150,7 @@ def run(root: Path, quick: bool) -> Iterator[Row]:
             rounds,
         )
         peer = "`scp`, `etcdutl snapshot restore`, stop, swap and start, in parallel"
-        yield Row(f"restore {snapshot._size(file)} on 3 SSH hosts", peer, "s", 1.2, *figures)
+        yield Row(f"restore {snapshot.size_of(file)} on 3 SSH hosts", peer, "s", 1.2, *figures)
         yield Row("its time without writes", "the same", "s", 1.2, *medians(*gaps))
         salvage = median(cluster.salvage() for _ in range(rounds))
         yield Row(

@@ -42,7 +42,7 @@ def _large_size(quick: bool) -> int:
 
 
 @contextmanager
-def _filled(root: Path, size: int) -> Iterator[tuple[EtcdCluster, int]]:
+def filled(root: Path, size: int) -> Iterator[tuple[EtcdCluster, int]]:
     """Yield a member whose database has a size in bytes, and its number of pods."""
     with running(root / "cluster", 1, extra=[*QUICK, LARGE_QUOTA]) as cluster:
         fill(cluster, ((f"{PREFIX}ns/s-{number}".encode(), b"x" * 200) for number in range(SECRETS)))
@@ -51,7 +51,7 @@ def _filled(root: Path, size: int) -> Iterator[tuple[EtcdCluster, int]]:
 
 def run_save(root: Path, quick: bool) -> Iterator[Row]:
     small = root / "small.db"
-    with _filled(root, _large_size(quick) // 4) as (cluster, _):
+    with filled(root, _large_size(quick) // 4) as (cluster, _):
         url = cluster.urls[0]
 
         def save(*argv: str) -> float:
@@ -70,14 +70,14 @@ def run_save(root: Path, quick: bool) -> Iterator[Row]:
             save_with_etcdctl,
             1 if quick else 5,
         )
-        work = f"save and verify a snapshot of {_size(small)}"
+        work = f"save and verify a snapshot of {size_of(small)}"
         yield Row(work, "`etcdctl snapshot save`", "s", 1.2, rounds, ours, median(saves))
         yield Row("the same", "that, then `etcdutl snapshot status`", "s", 1.1, rounds, ours, verified)
 
 
 def run_read(root: Path, quick: bool) -> Iterator[Row]:
     small, large, size = root / "small.db", root / "large.db", _large_size(quick)
-    with _filled(root, size // 4) as (cluster, pods):
+    with filled(root, size // 4) as (cluster, pods):
         command(*etcdctl(*cluster.urls), "snapshot", "save", small)
         _grow(cluster, pods, size)
         command(*etcdctl(*cluster.urls), "snapshot", "save", large)
@@ -88,17 +88,17 @@ def run_read(root: Path, quick: bool) -> Iterator[Row]:
         lambda: seconds(lambda: peaks.append(_read(large))), lambda: _read_with_etcd(large), 1 if quick else 3
     )
     peer = "`etcdutl snapshot restore`, etcd, `etcdctl get`"
-    yield Row(f"read one prefix of a snapshot of {_size(large)}", peer, "s", 0.1, *figures)
+    yield Row(f"read one prefix of a snapshot of {size_of(large)}", peer, "s", 0.1, *figures)
     yield Row(
         "peak memory of that command",
-        f"itself, with {_size(small)}",
+        f"itself, with {size_of(small)}",
         "MB",
         1.2,
         *medians(peaks, [_read(small) for _ in peaks]),
     )
 
 
-def _size(file: Path) -> str:
+def size_of(file: Path) -> str:
     return f"{file.stat().st_size / 1e9:.2g} GB"
 
 

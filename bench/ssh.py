@@ -41,7 +41,7 @@ WATCH = 2.0
 
 
 @contextlib.contextmanager
-def _hosts(root: Path, *more_tools: str) -> Iterator[tuple[Path, Path, int]]:
+def started_hosts(root: Path, *more_tools: str) -> Iterator[tuple[Path, Path, int]]:
     """Yield the ssh_config file, the tarball of etcd and the port of the jump host."""
     sftp = "Subsystem sftp internal-sftp"  # for the scp of the peers
     with sshds(root, len(HOSTS) + 1, sftp, home=root) as servers, _stopping_members(root):
@@ -61,11 +61,11 @@ def _hosts(root: Path, *more_tools: str) -> Iterator[tuple[Path, Path, int]]:
 
 
 def run_bootstrap(root: Path, quick: bool) -> Iterator[Row]:
-    with _hosts(root) as (config, tarball, _):
+    with started_hosts(root) as (config, tarball, _):
 
         def bootstrap() -> float:
             with _stopping_members(directory := Path(tempfile.mkdtemp(dir=root))):
-                profile, _ = _write_profile(directory / "ours", config, tarball)
+                profile, _ = write_profile(directory / "ours", config, tarball)
                 return seconds(command, *ETCDTUI, "bootstrap", *profile, "--yes")
 
         figures = interleave(
@@ -78,8 +78,8 @@ def run_bootstrap(root: Path, quick: bool) -> Iterator[Row]:
 
 def run(root: Path, quick: bool) -> Iterator[Row]:
     rounds = 1 if quick else 7
-    with _hosts(root) as (config, tarball, jump_port):
-        new, urls = _write_profile(root / "ours", config, tarball)
+    with started_hosts(root) as (config, tarball, jump_port):
+        new, urls = write_profile(root / "ours", config, tarball)
         command(*ETCDTUI, "bootstrap", *new, "--yes")
         profile = _write_plain_profile(root / "ours", config)
 
@@ -103,7 +103,7 @@ def run(root: Path, quick: bool) -> Iterator[Row]:
         def with_ssh() -> float:
             ssh = ("ssh", "-F", config)
             return seconds(
-                _on_all_hosts, lambda n: command(*ssh, f"h{n}", *etcdctl(urls[n]), "endpoint", "status")
+                on_all_hosts, lambda n: command(*ssh, f"h{n}", *etcdctl(urls[n]), "endpoint", "status")
             )
 
         figures = interleave(status, with_ssh, rounds, warm_up=True)
@@ -132,12 +132,12 @@ def _write_plain_profile(root: Path, config: Path) -> tuple[str, ...]:
     return "plain", "--config", str(root / "plain.yaml")
 
 
-def _on_all_hosts(call: Callable[[int], None]) -> None:
+def on_all_hosts(call: Callable[[int], None]) -> None:
     with ThreadPoolExecutor(len(HOSTS)) as pool:
         list(pool.map(call, HOSTS))
 
 
-def _write_profile(root: Path, config: Path, tarball: Path) -> tuple[tuple[object, ...], list[str]]:
+def write_profile(root: Path, config: Path, tarball: Path) -> tuple[tuple[object, ...], list[str]]:
     """Return the arguments that select the new cluster, and its client URLs."""
     ports = free_ports(2 * len(HOSTS))
     members = [
@@ -184,7 +184,7 @@ def _bootstrap_with_ssh(root: Path, config: Path, tarball: Path) -> float:
 
     with _stopping_members(root):
         began = time.monotonic()
-        _on_all_hosts(install)
+        on_all_hosts(install)
         while time.monotonic() - began < HEALTH_TIMEOUT:
             with contextlib.suppress(RuntimeError):
                 command(*etcdctl(*urls), "endpoint", "health")
