@@ -21,7 +21,7 @@ _RELOCATED: list[Path] = []
 
 @contextlib.contextmanager
 def relocated(root: Path) -> Iterator[None]:
-    """Keep the data and the state of all threads below `root`, apart from those of the user's clusters."""
+    """Keep the data and the state of all threads below `root`, apart from the user's clusters."""
     _RELOCATED.append(root)
     try:
         yield

@@ -65,7 +65,7 @@ def joined(parts: Sequence[Operation | str]) -> Operation:
 def together(operations: Sequence[Operation]) -> Operation:
     """Combine operations on different nodes, to be performed at the same time.
 
-    If one fails, the others still finish. The progress is that of the slowest one.
+    If one fails, the others still finish. The slowest operation determines the progress.
     """
 
     def perform() -> StepResult:
@@ -92,7 +92,7 @@ def observed_by(observer: Callable[[Operation], None]) -> Iterator[None]:
 
 @contextmanager
 def for_review(is_reviewed: bool = True) -> Iterator[None]:
-    """Within the block, an operator waits for the plan, unlike for those that a diagnosis tries."""
+    """Within the block, an operator waits for the plan. That is not so when a diagnosis tries a plan."""
     token = _is_reviewed.set(is_reviewed)
     try:
         yield

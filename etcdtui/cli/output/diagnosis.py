@@ -40,7 +40,7 @@ class Diagnosis(NamedTuple):
     links: tuple[Link, ...]
     """The matrix, with ``--network``."""
     scope: tuple[str, ...] = ()
-    """The lines below `summary`: what was checked, for how long, and what was not."""
+    """The lines below `summary`: the checks that ran, their period, and the gaps."""
 
 
 def summarize(

@@ -97,7 +97,7 @@ class Service(NamedTuple):
     selects_pods: bool
     """Whether it selects the StatefulSet's pods."""
     client_target: int | str | None
-    """The targetPort behind etcd's client port, if it has that port. A name is one that the pods lack."""
+    """The targetPort behind etcd's client port, if it has that port. A name is kept if the pods lack it."""
     selects_nothing: bool = False
 
 

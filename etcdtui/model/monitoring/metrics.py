@@ -41,8 +41,8 @@ _LATENCIES = {
     "etcd_server_request_duration_seconds": (2, False),
     "grpc_server_handling_seconds": (1, False),
 }
-"""The best last: those of etcd 3.5, 3.6, 3.7 and ``--metrics=extensive``. Each has the position of the method
-in the key of a series, or 0 for Range, and `Calls.is_apply_time`."""
+"""The metrics of etcd 3.5, 3.6, 3.7 and ``--metrics=extensive``, the best last. Each has the position of the
+method in the key of a series, or 0 for Range, and `Calls.is_apply_time`."""
 
 _WANTED = tuple(
     sorted(

@@ -85,7 +85,7 @@ class Traffic:
         return self.methods.get(method) or Calls()
 
     def errors(self, method: str) -> dict[str, int]:
-        """Return a method's error codes with their counts, without those that healthy clients cause."""
+        """Return a method's error codes with their counts, without the codes that healthy clients cause."""
         return {
             code: count
             for code, count in self.calls(method).codes.items()

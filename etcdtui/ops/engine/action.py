@@ -99,7 +99,7 @@ class Field:
     offered: Callable[[Provider], bool] | None = None
     """Returns whether the option applies to a provider. None means that it applies to all providers."""
     flag_help: str = ""
-    """What the flag does, for `--help`. A constant `default` is appended; name any other default here."""
+    """The flag's sentence in `--help`. A constant `default` is appended; name any other default here."""
 
 
 class Options:

@@ -20,7 +20,7 @@ class Pods(Protocol):
         """Return the reason a node cannot be scaled away, with an alternative; empty if it can."""
 
     def in_place_notes(self, node: str) -> tuple[Note, ...]:
-        """Describe a stop that keeps the node: what ends it, and what it blocks. Empty for any other stop."""
+        """Describe the end and the side effects of a stop that keeps the node. Empty for any other stop."""
 
     def plan_stop_all(self) -> Operation:
         """Stop all nodes and record their number."""

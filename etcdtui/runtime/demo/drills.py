@@ -30,7 +30,7 @@ ALL_KEYS = {**SAMPLES, **orders(range(1021, 1026))}
 
 class Drill(NamedTuple):
     story: str
-    """What has happened."""
+    """The incident, as the console describes it."""
     damage: Callable[[Session, LocalProvider], None]
     remedy: tuple[Command, ...]
     """The steps of the repair, which the console names by their keys."""
@@ -132,7 +132,7 @@ def _wait_until_intact(session: Session, keys: Mapping[bytes, bytes]) -> None:
 
 
 def unrepaired(session: Session, keys: Mapping[bytes, bytes]) -> str:
-    """Return what is still wrong. Empty if three voters are healthy, have these keys and accept writes."""
+    """Return the remaining fault. Empty if three voters are healthy, have these keys and accept writes."""
     state = session.state()
     quorum = quorum_status(state)
     if not quorum.known or not quorum.has_quorum:

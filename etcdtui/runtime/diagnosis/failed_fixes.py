@@ -1,4 +1,4 @@
-"""Reads what the stored plans mean for a diagnosis: fixes that have just failed, and killed members."""
+"""Finds recently failed fixes and killed members in the stored plans, for a diagnosis."""
 
 from __future__ import annotations
 

@@ -347,7 +347,7 @@ def _column_width(width: int, count: int) -> int:
 
 
 class ChartsScreen(Panel[None], AboutMember):
-    """Shows a member's charts, or those of all members side by side.
+    """Shows the charts of one member, or of all members side by side.
 
     Args:
         at: end of the time range as Unix time, or None for now.

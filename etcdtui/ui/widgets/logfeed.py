@@ -135,7 +135,7 @@ class NodeLine(str):
     node: str
     """Padded to the width of the longest name."""
     at: float
-    """Unix time. A line without a timestamp has that of the line before it."""
+    """Unix time. A line without a timestamp has the time of the previous line."""
 
 
 class MergedFeed:

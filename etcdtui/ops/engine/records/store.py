@@ -157,7 +157,7 @@ class StoredPlan:
     final: bool = False
     """See `Result.final`."""
     responding: tuple[str, ...] | None = None
-    """`EndpointRow.key` of the members that responded when the plan ended. None if that is unknown."""
+    """`EndpointRow.key` of the members that responded when the plan stopped. None if that is unknown."""
 
     @property
     def id(self) -> str:

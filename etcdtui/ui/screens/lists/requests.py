@@ -82,7 +82,7 @@ _COLUMNS: tuple[ListColumn[Method], ...] = (
 
 
 class RequestsScreen(ListScreen[Method, None]):
-    """Lists the methods that clients have called, first those that fail, then the most frequent."""
+    """Lists the methods that clients have called. Failing methods come first, then the most frequent."""
 
     TITLE_TEXT = "Requests"
     EMPTY_TEXT = "No requests were measured yet: the rates need two polls of the members' metrics"

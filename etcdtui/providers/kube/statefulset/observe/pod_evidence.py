@@ -35,7 +35,7 @@ _PROBES = ("startupProbe", "livenessProbe", "readinessProbe")
 
 
 def read_pods(provider: KubeProviderBase) -> dict[str, Pod]:
-    """Return the wanted pods, except those that are terminating. Raises ProviderError."""
+    """Return the wanted pods that are not terminating. Raises ProviderError."""
     reader, state = provider.reader(), provider.state()
     data = reader.api.get(reader.set_path)
     listed = attempt(lambda: list(list_events(reader.api, f"{reader.core}/events")))

@@ -26,7 +26,7 @@ from etcdtui.providers.progress import report_progress
 KUBELET_PROBE_TIMEOUT = 15.0
 SCHEDULER_TIMEOUT = 120.0
 UNSCHEDULABLE_PERIOD = 10.0
-"""Seconds for which a rejected trial pod may still find a place, for example that of a terminating pod."""
+"""Seconds for which a rejected trial pod may still find a place, for example after another pod exits."""
 MAX_NODES = 50
 """A volume that more Kubernetes nodes can mount is assumed to have a usable one."""
 _CORDON = "node.kubernetes.io/unschedulable"
