@@ -7,6 +7,7 @@ from pathlib import Path
 
 import yaml
 
+from etcdtui.exit_codes import INVALID, REFUSED
 from tests.labs.hosts.machines import sh
 from tests.labs.kube.helm.client import ServiceClient
 from tests.labs.kubeadm.commands import Operator
@@ -57,6 +58,13 @@ class Etcd:
         assert result.returncode and "Traceback" not in output
         assert self._objects() == before
         return output
+
+    def finishes_or_is_refused(self, *words: str) -> None:
+        before = self._objects()
+        result = self.cli(*words, "--yes")
+        print("$ etcdtui", *words, f"# {result.returncode}\n{result.stdout}{result.stderr}", flush=True)
+        assert result.returncode in (0, INVALID, REFUSED)
+        assert not result.returncode or self._objects() == before
 
     def _objects(self) -> set[tuple[str, object]]:
         """Return the StatefulSet's generation, and the objects with whether each is being deleted."""

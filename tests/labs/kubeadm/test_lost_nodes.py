@@ -22,6 +22,10 @@ NEED_THE_POD = (
     ("remove-member", "etcd-1"),
     ("settings", "set", "snapshot-count=5000"), ("salvage", "etcd-0"), ("recover-quorum",),
 )  # fmt: skip
+NEED_OTHER_PODS = (
+    ("compact",), ("defrag",), ("free-space", "--before-alarm"), ("restart", "etcd-2"), ("add-member",),
+    ("move-leader", "etcd-0"),
+)  # fmt: skip
 
 
 @pytest.fixture(scope="module")
@@ -49,6 +53,36 @@ def save_snapshot(etcd):
 
 def wait_until_lost(etcd, *pods):
     wait_until(lambda: not {*pods} & {*etcd.place.ready()}, f"Kubernetes marks {pods}", 180, 1)
+
+
+def try_every_action(etcd):
+    """etcd-1 is out of reach."""
+    for words in NEED_THE_POD:
+        etcd.refused(*words)
+    for words in NEED_OTHER_PODS:
+        etcd.finishes_or_is_refused(*words)
+
+
+@long
+@both
+def test_every_action_works_across_three_nodes(etcd, manifests):
+    etcd.install(manifests)
+    # The scripts of the self-managed pods remove their members when they stop.
+    restart = etcd.do if manifests == OURS else etcd.finishes_or_is_refused
+    with etcd.client.writing():
+        restart("kill", "etcd-1")
+        wait_until(
+            lambda: "3 of 3 voters healthy" in etcd.cli("status").stdout, "all members are healthy", 180, 1
+        )
+        restart("upgrade", BUILT["3.6"])
+        etcd.do("scale", "5")
+        etcd.assert_intact(5)
+        output = etcd.do("scale", "3")
+        assert "image" not in output.rpartition("summary:")[2] and "would start" not in output
+        etcd.do("replace-member", "etcd-1")
+    etcd.assert_intact()
+    etcd.do("restore", save_snapshot(etcd), "--override=prod")
+    etcd.assert_intact()
 
 
 def test_member_of_a_dead_node_is_replaced_with_a_namespaced_role(etcd, workers):
@@ -92,8 +126,7 @@ def test_dead_node_refuses_actions_and_is_restored_without(etcd, workers, manife
     snapshot = save_snapshot(etcd)
     with workers.powered_off("n2"):
         wait_until_lost(etcd, "etcd-1")
-        for words in NEED_THE_POD:
-            etcd.refused(*words)
+        try_every_action(etcd)
         etcd.do("restore", snapshot, "--lost=etcd-1", "--override=prod")
         etcd.assert_intact()
     etcd.assert_intact()
@@ -121,6 +154,9 @@ def test_leader_that_is_cut_off_from_the_api_server_is_replaced(etcd, workers, m
         assert etcd.leader() == "etcd-1"
         for words in (("restore", snapshot), ("stop-all",), ("kill", "etcd-1")):
             assert "n2 is not Ready" in etcd.refused(*words)
+        try_every_action(etcd)
+        if etcd.leader() != "etcd-1":
+            etcd.do("move-leader", "etcd-1")
         etcd.do("replace-member", "etcd-1")
     etcd.assert_intact()
 
@@ -144,5 +180,6 @@ def test_member_of_a_drained_node_is_replaced(etcd, workers, manifests):
     etcd.install(manifests)
     with etcd.client.writing(), workers.cordoned("n2"):
         workers.kube.run("drain", "n2", "--force")
+        try_every_action(etcd)
         etcd.do("replace-member", "etcd-1")
     etcd.assert_intact()
