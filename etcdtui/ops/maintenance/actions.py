@@ -20,7 +20,7 @@ from etcdtui.model.state.space import (
     summary,
 )
 from etcdtui.model.text import duration, name_list, plural, sanitize, si_bytes
-from etcdtui.ops.arguments.maintenance import AlarmGone, CanDefragment
+from etcdtui.ops.arguments.maintenance import AlarmGone
 from etcdtui.ops.backups.actions import plan_save
 from etcdtui.ops.backups.save_snapshot import status_of
 from etcdtui.ops.engine.action import (
@@ -34,7 +34,7 @@ from etcdtui.ops.engine.action import (
     require_member_list,
 )
 from etcdtui.ops.engine.executors import CALL_TIMEOUT
-from etcdtui.ops.engine.plan import Check, Plan, Step, wait_step, with_guard
+from etcdtui.ops.engine.plan import Plan, Step, wait_step, with_guard
 from etcdtui.ops.engine.safety.disk_space import copy_checks
 from etcdtui.ops.maintenance import steps as maintenance_steps
 from etcdtui.ops.maintenance.compare import compare_step
@@ -386,10 +386,9 @@ def plan_free_space(request: Request) -> Plan:
     quota = options.quota
     compact = maintenance_steps.compact_step(state, now - keep, physical=True)
     history = _discarded_history(request, now - keep)
-    if len(state.voters) == 1:
-        # A later step has this guard too. Check it first, so that the plan is refused before any change.
-        alone = Check.of(CanDefragment(rows[0].member_id or 0))
-        compact = replace(compact, guards=(*compact.guards, alone))
+    defrags = maintenance_steps.defrag_steps(state, rows, options.pause)
+    # Check the guards of the next step first, so that a refused plan has not deleted the history.
+    compact = replace(compact, guards=(*compact.guards, *defrags[0].guards))
     disarm = maintenance_steps.disarm_step("NOSPACE", quota)
     if not has_alarm:
         # Clients can still fill the quota while the plan runs. If they do not, a full database is no error.
@@ -397,7 +396,7 @@ def plan_free_space(request: Request) -> Plan:
     stays_off = AlarmGone("NOSPACE", ALARM_WATCH_PERIOD)
     steps = (
         *_after_snapshot(request, compact),
-        *maintenance_steps.defrag_steps(state, rows, options.pause),
+        *defrags,
         disarm,
         maintenance_steps.verify_writes_step(request.plan_id),
         wait_step("check that no member raises NOSPACE again", stays_off, CALL_TIMEOUT),

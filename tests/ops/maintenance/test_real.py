@@ -303,6 +303,20 @@ def test_free_space_disarms_an_alarm_that_was_raised_after_planning(tmp_path: Pa
 
 @pytest.mark.timeout(120)
 @pytest.mark.slow
+def test_free_space_with_a_member_down_is_refused_before_it_compacts(tmp_path: Path) -> None:
+    with cluster(tmp_path / "c", 3) as provider, console(provider, tmp_path) as session:
+        ready(session)
+        for value in ("old", "new"):
+            etcdctl(provider, "put", "color", value)
+        provider.stop_node("n3", 30)
+        wait_until(lambda: (state := session.fresh(3)).leader_row and len(state.answers) == 2, "a leader")
+        result = session.execute(prepare(session, "free-space", options={"before_alarm": True}))
+        assert result.outcome is Outcome.REFUSED and "n3" in result.message
+        assert "old" in etcdctl(provider, "get", "color", "--rev=2")
+
+
+@pytest.mark.timeout(120)
+@pytest.mark.slow
 def test_interrupted_free_space_can_be_resumed(tmp_path: Path) -> None:
     with cluster(tmp_path / "c", 3, "3.5", QUOTA) as provider, console(provider, tmp_path) as session:
         ready(session)
