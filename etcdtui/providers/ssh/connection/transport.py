@@ -35,6 +35,9 @@ class Transport(paramiko.Transport):  # type: ignore[misc]  # paramiko has no ty
     def __init__(self, sock: Any, tasks: Tasks) -> None:
         super().__init__(sock)
         self._tasks = tasks
+        # GCM takes a quarter less CPU time than paramiko's default, and CPU time limits an upload.
+        options = self.get_security_options()
+        options.ciphers = sorted(options.ciphers, key=lambda name: "-gcm@" not in name)
         self._channels = _Channels(self)
         self._postponed: list[Any] = []
         self._refusals: dict[int | None, ChannelException] = {}
