@@ -113,9 +113,12 @@ def _ask_etcd(
         trials = {
             row.name: tasks.submit("trial", partial(try_settings, row.node.name, changes))
             for row in rows
-            if row.node
+            if row.node and not row.node.unreachable
         }
-    rejections, untried = {}, []
+    rejections = {}
+    # The request would only time out.
+    lost = (row.name for row in rows if row.node and row.node.unreachable)
+    untried = [Unchecked("trial start", name, "its machine does not respond") for name in lost]
     for name, trial in trials.items():
         try:
             if reason := trial.result():

@@ -30,6 +30,7 @@ from etcdtui.ops.nodes.start_stop import (
     with_data,
 )
 from etcdtui.ops.shortcuts import shortcut
+from etcdtui.ops.statefulset.lost_pods import require_able_to_start
 from etcdtui.providers.offline.data_dir import DataDamaged, Gap, StoredData, find_gap, largest, newest
 from etcdtui.providers.orchestrated import RECOVER_HINT, orchestrated
 
@@ -48,6 +49,7 @@ def plan_start_all(request: Request) -> Plan:
         if not n.run_state.has_process or n.has_outlived_server or awaits_kubelet(request.provider, n)
     ]
     if not down:
+        require_able_to_start(request.provider, state, wanted)
         raise AlreadyDone(f"{sanitize(state.name)}: all nodes are already running")
     if request.provider.orchestration is not None:
         return _start_together(request, down)

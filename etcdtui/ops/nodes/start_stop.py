@@ -37,6 +37,7 @@ from etcdtui.ops.engine.safety.data_checks import StartCheck, awaits_kubelet, ch
 from etcdtui.ops.nodes.restart_check import check_restart
 from etcdtui.ops.shortcuts import can_start, shortcut
 from etcdtui.ops.statefulset import nodes as pods
+from etcdtui.ops.statefulset.lost_pods import require_able_to_start
 from etcdtui.providers.base import STOP_TIMEOUT, Provider
 from etcdtui.providers.capabilities import lifecycle_of
 from etcdtui.providers.offline.data_dir import largest
@@ -269,6 +270,7 @@ def plan_start_node(request: Request) -> Plan:
     row, node = target(request, "start")
     is_waiting = awaits_kubelet(request.provider, node) or node.has_outlived_server
     if node.run_state.has_process and not is_waiting:
+        require_able_to_start(request.provider, request.state, [node])
         raise AlreadyDone(f"{sanitize(node.name)} is already running{node_detail(node)}")
     if request.provider.orchestration is not None and node.run_state is RunState.FAILED:
         text = f"{sanitize(node.name)} fails whenever Kubernetes starts it{node_detail(node)}"

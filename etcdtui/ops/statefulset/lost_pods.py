@@ -5,13 +5,13 @@ A pod is force-deleted only after its member was removed, or if the operator has
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import replace
 
 from msgspec import structs
 
 from etcdtui.errors import GuardRefused, UsageError
-from etcdtui.model.cluster import ClusterState
+from etcdtui.model.cluster import ClusterState, Node, RunState
 from etcdtui.model.notes import Note, warning
 from etcdtui.model.text import name_list, sanitize
 from etcdtui.ops.arguments.backups import SaveStoppedNode
@@ -86,6 +86,15 @@ def with_lost_pods(
         if step.is_a(ReplaceVolume) and step.node in obstacles and may_probe and not plan.origin:
             plan = _insert(plan, 0, _placement_step(provider, [step.node]))
     return _start_others(plan, state, obstacles)
+
+
+def require_able_to_start(provider: Provider, state: ClusterState, nodes: Iterable[Node]) -> None:
+    """Raise GuardRefused if a pod counts as starting, but no machine can run it."""
+    names = [node.name for node in nodes if node.run_state is RunState.STARTING]
+    if provider.orchestration is not None and (
+        stuck := _find_obstacles(provider, state, names, may_probe=True)
+    ):
+        raise _refusal(state, stuck)
 
 
 def _pods_of(step: Step, state: ClusterState) -> Iterator[tuple[str, Collection[Stuck]]]:

@@ -10,6 +10,7 @@ size.
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 from etcdtui.errors import GuardRefused, NodeError, ProviderError, Refused
 from etcdtui.model.cluster import ClusterState, Node, RunState
@@ -223,12 +224,12 @@ class DisruptionBudget:
 
     def around_addition(self, voters: int, steps: Sequence[Step]) -> list[Step]:
         """Wrap the steps that add one voter with budget updates. `voters` is the count before the change."""
-        before = self._set_to(quorum_of(voters) + 1)
+        before = self._before(steps, quorum_of(voters) + 1)
         return [*before, *steps, *self._set_to(quorum_of(voters + 1))]
 
     def around_removal(self, voters: int, steps: Sequence[Step]) -> list[Step]:
         """Like `around_addition`, for the steps that remove one voter."""
-        before = self._set_to(quorum_of(voters - 1) + 1)
+        before = self._before(steps, quorum_of(voters - 1) + 1)
         # The last step has no undo. Undo cannot bring the member back, so the old budget would be wrong.
         return [*before, *steps, *self._set_to(quorum_of(voters - 1), back=False)]
 
@@ -243,6 +244,10 @@ class DisruptionBudget:
             if self.provider.orchestration is not None
             else ()
         )
+
+    def _before(self, steps: Sequence[Step], nodes: int) -> list[Step]:
+        """Set the budget under the guards of the next step, so that a refused change leaves it alone."""
+        return [replace(step, guards=steps[0].guards) for step in self._set_to(nodes)]
 
     def _set_to(self, nodes: int, *, back: bool = True) -> list[Step]:
         if self.now in (None, nodes) or self.provider.orchestration is None:

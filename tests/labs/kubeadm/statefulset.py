@@ -66,13 +66,19 @@ class Etcd:
         assert result.returncode in (0, INVALID, REFUSED)
         assert not result.returncode or self._objects() == before
 
-    def _objects(self) -> set[tuple[str, object]]:
-        """Return the StatefulSet's generation, and the objects with whether each is being deleted."""
-        items = self.place.get("statefulset,pvc,pods")["items"]
-        metas = [
-            item["metadata"] for item in items if "etcdtui/helper" not in item["metadata"].get("labels", {})
-        ]
-        return {(meta["uid"], meta.get("deletionTimestamp") or meta.get("generation")) for meta in metas}
+    def _objects(self) -> dict[str, object]:
+        """Return the spec of each object, and whether a client is deleting it."""
+
+        def is_deleted(item) -> bool:
+            # Kubernetes evicts the pods of a lost node after five minutes.
+            reasons = {own.get("reason") for own in item["status"].get("conditions", ())}
+            return "deletionTimestamp" in item["metadata"] and "DeletionByTaintManager" not in reasons
+
+        return {
+            item["metadata"]["uid"]: (item["spec"], is_deleted(item))
+            for item in self.place.get("statefulset,pvc,pods")["items"]
+            if "etcdtui/helper" not in item["metadata"].get("labels", {})
+        }
 
     def machines(self) -> dict[str, str]:
         return {name: pod["spec"].get("nodeName", "") for name, pod in self.place.pods().items()}
