@@ -47,7 +47,7 @@ def failed_file_system(incident: Incident, row: EndpointRow) -> Cause | None:
 
 
 def slow_disk(incident: Incident, row: EndpointRow) -> Cause | None:
-    """Report a member that has logged slow writes, and does not respond for no other known reason."""
+    """Blame the disk if a member has logged slow writes, and nothing else explains its silence."""
     slow = [own for own in incident.with_code(Code.SLOW_DISK) if row.name in own.members]
     if row.reading.answered or not slow:
         return None
