@@ -74,6 +74,7 @@ def test_every_action_works_across_three_nodes(etcd, manifests):
         wait_until(
             lambda: "3 of 3 voters healthy" in etcd.cli("status").stdout, "all members are healthy", 180, 1
         )
+        assert "not checked: trial start" not in etcd.cli("rolling-restart", "--dry-run").stdout
         restart("upgrade", BUILT["3.6"])
         etcd.do("scale", "5")
         etcd.assert_intact(5)
@@ -180,6 +181,8 @@ def test_member_of_a_drained_node_is_replaced(etcd, workers, manifests):
     etcd.install(manifests)
     with etcd.client.writing(), workers.cordoned("n2"):
         workers.kube.run("drain", "n2", "--force")
-        try_every_action(etcd)
+        # A pending pod can be stopped, so that comes last.
+        for words in sorted((*NEED_THE_POD, *NEED_OTHER_PODS), key=lambda words: words[0] == "stop"):
+            etcd.finishes_or_is_refused(*words)
         etcd.do("replace-member", "etcd-1")
     etcd.assert_intact()

@@ -57,7 +57,8 @@ def try_settings(provider: KubeProviderBase, node: str, changes: Changes) -> str
     # A scratch directory could not be removed without a shell. With an impossible data directory, etcd exits
     # after it has validated its settings. It runs in a terminal, because exec has no other way to send EOF.
     flags, _, config = isolated(launch, changes, "/dev/null")
-    text = json.dumps(load(config), indent=1) + "\n\x04" if config else ""
+    # Before 3.6, etcd reads the file twice.
+    text = (json.dumps(load(config), indent=1) + "\n\x04") * 2 if config else ""
     argv = [etcd, "--config-file=/dev/stdin"] if config else [etcd, *flags]
     reason = exit_reason(run_until(container, argv, "goroutine ", TIMEOUT, text.encode())[1].splitlines())
     if re.search(r"list(ing)? data dir", reason):
