@@ -78,8 +78,9 @@ def test_every_action_works_across_three_nodes(etcd, manifests):
         restart("upgrade", BUILT["3.6"])
         etcd.do("scale", "5")
         etcd.assert_intact(5)
-        output = etcd.do("scale", "3")
-        assert "image" not in output.rpartition("summary:")[2] and "would start" not in output
+        review = etcd.cli.done("scale", "3", "--dry-run")
+        assert "would start" not in review, "the applied manifest has three replicas"
+        assert "image" not in etcd.do("scale", "3").rpartition("summary:")[2]
         etcd.do("replace-member", "etcd-1")
     etcd.assert_intact()
     etcd.do("restore", save_snapshot(etcd), "--override=prod")
