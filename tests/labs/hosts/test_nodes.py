@@ -176,12 +176,22 @@ def has_one_connection(machine: Machine) -> bool:
     return len(output.splitlines()) == 1
 
 
+def next_second(machine: Machine) -> str:
+    """Wait until the host's clock shows another second, and return that time."""
+    now = partial(machine.run, "date", "+%F %T")
+    first = now()
+    wait_until(lambda: now() != first, "the next second")
+    return now().strip()
+
+
 def test_logs_of_every_kind_are_read_and_followed(lab: Lab, mixed: LabCluster, tmp_path: Path) -> None:
     with opened(lab, tmp_path) as seen:
         seen.settled()
         for name in ("n1", "n2", "n3"):
             lines = seen.provider.log_tail(name, 50)
             assert any("raft" in line or "etcd" in line for line in lines)
+            # The journal goes by the arrival of a line, so only a time after this read excludes all of them.
+            moment = next_second(lab[name])
             stop = threading.Event()
             followed: list[str] = []
             came = threading.Event()
@@ -201,9 +211,8 @@ def test_logs_of_every_kind_are_read_and_followed(lab: Lab, mixed: LabCluster, t
             assert not thread.is_alive()
             assert not any("stderr F" in line for line in followed)
             # Read from a point in time on the host's clock.
-            moment = stamp_of(next(line for line in reversed(lines) if stamp_of(line)))
             since = seen.provider.log_from(name, moment, 1000)
-            assert next(filter(None, map(stamp_of, since))) >= moment
+            assert (earlier := set(filter(stamp_of, lines))) and earlier.isdisjoint(since)
             assert set(followed) <= set(since)
             assert seen.provider.log_from(name, moment, 2) == since[:2]
             # All concurrent activity shares one SSH connection per host, including the jump host.
