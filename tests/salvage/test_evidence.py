@@ -149,8 +149,11 @@ def test_changed_record_is_reported(copy, text, offset):
 def test_erased_sector_in_a_value_is_reported(copy):
     at = copy.find(LARGE[:20]) // 512 * 512 + PAGE + 1024
     at += 512 * (at % PAGE == 0)
+    # If etcd has flushed between two writes, a free page can have an intact copy.
+    has_copy = copy.data.count(copy.data[at : at + 512]) > 1
     copy.data[at : at + 512] = bytes(512)
-    assert copy.salvage()[0].verdict == Verdict.INCOMPLETE
+    rescued, is_exact = copy.salvage()
+    assert rescued.verdict == Verdict.INCOMPLETE or (has_copy and is_exact)
 
 
 def test_bucket_that_refers_to_one_of_its_leaves_is_found(copy):
