@@ -146,11 +146,7 @@ class Client:
                     proxy_login.answer(ssh, secrets, f"login {self._hop.label}", prompt, sent)
                 deadline = time.monotonic() + INTERACTIVE_LOGIN_TIMEOUT
             failure = self._failure(any(p.startswith(proxy_login.PASSPHRASE) for p in sent))  # text of ssh
-            is_refused = isinstance(failure, LoginFailed)
-            for purpose, text in sent.items():
-                # No server sees a passphrase, so a broken link says nothing about it.
-                if is_refused or not purpose.startswith(proxy_login.PASSPHRASE):  # text of ssh
-                    secrets.refused(purpose, text, often=is_refused)
+            proxy_login.forget_answers(secrets, sent, failure)
             raise failure
 
     def _last_words(self) -> str:

@@ -6,7 +6,7 @@ import contextlib
 import re
 import threading
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 
 from etcdtui.model.text import sanitize
 from etcdtui.providers.ssh.connection.attempts import LoginFailed, LoginUnknown
@@ -85,9 +85,17 @@ def attend(
             return
         has_sent_password = any(PASSPHRASE not in purpose for purpose in sent)  # text of ssh
         if failure := _failure(proxy, hop, has_sent_password=has_sent_password):
-            for purpose, text in sent.items():
-                secrets.refused(purpose, text, often=isinstance(failure, LoginFailed))
+            forget_answers(secrets, sent, failure)
             raise failure
+
+
+def forget_answers(secrets: Secrets, sent: Mapping[str, str], failure: Exception) -> None:
+    """Forget the answers that may have caused a failed login."""
+    is_refused = isinstance(failure, LoginFailed)
+    for purpose, text in sent.items():
+        # No server sees a passphrase, so a broken link says nothing about it.
+        if is_refused or not purpose.startswith(PASSPHRASE):  # text of ssh
+            secrets.refused(purpose, text, often=is_refused)
 
 
 def answer(ssh: ProxyCommandSocket, secrets: Secrets, owner: str, prompt: str, sent: dict[str, str]) -> None:

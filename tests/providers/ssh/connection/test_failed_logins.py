@@ -145,6 +145,19 @@ def test_proxy_command_prompts_once_and_retries_a_host_that_is_down(servers, ope
     assert len(person.asked) == 1
 
 
+def test_unexplained_exit_of_a_proxy_command_keeps_the_passphrase(servers, opened, tmp_path):
+    servers[0].authorized_keys.write_text("")
+    servers[0].authorize(key := keygen(tmp_path / "locked", "secret"))
+    servers[1].stop()
+    person = Person("secret")
+    provider, (link,) = opened(f"{PROXY} 2>/dev/null", person=person, gate=f"IdentityFile {key}")
+    wait_for_refusal([link])
+    servers[1].start()
+    provider.connect_now()
+    until(lambda: link.status is Status.UP)
+    assert len(person.asked) == 1
+
+
 def test_only_the_quiet_flag_of_ssh_is_undone():
     assert with_errors("ssh -qa gate nc -q 0 a 22") == "ssh -o LogLevel=INFO -Ta gate nc -q 0 a 22"
     for command in ("nc -q 0 a 22", "ssh gate relay -q a"):
