@@ -117,8 +117,11 @@ def _ongoing(log: Log, pattern: re.Pattern[str], now: float) -> list[tuple[float
 def _refused_tokens(state: ClusterState, row: EndpointRow, log: Log) -> Iterator[Finding]:
     """Report expired tokens on open streams. The metrics count a stream's error only when it closes."""
     refusals, stats = _ongoing(log, _REFUSED_TOKEN, state.wall_time), state.measures.get(row.endpoint)
-    methods = stats.traffic[-1].methods.values() if stats and stats.traffic else ()
     seconds = max(1.0, state.wall_time - refusals[0][0]) if refusals else 1.0
+    # Use the shortest period that covers the lines. Errors from before them would hide new ones.
+    periods = stats.traffic if stats else ()
+    covering = [period for period in periods if period.seconds >= seconds] or periods[-1:]
+    methods = covering[0].methods.values() if covering else ()
     uncounted = len(refusals) - sum(calls.codes.get("Unauthenticated", 0) for calls in methods)
     if uncounted >= max(MIN_CALLS, MIN_MISTAKE_RATE * seconds, len(refusals) / 2):
         cause, manual = MEANINGS["Unauthenticated"]

@@ -81,3 +81,11 @@ def test_expired_token_is_reported_from_the_log_unless_it_is_rare_over_or_counte
     lines = [(state.wall_time - ago - n * interval, line) for n in reversed(range(100))]
     found = log_findings(state, state.rows[0], Log(lines, "", ()))
     assert [own.code for own in found] == [Code.REQUESTS_REFUSED] * is_reported
+
+
+def test_counted_errors_of_the_past_do_not_hide_an_expired_token():
+    traffic = period(60, Unauthenticated=0), period(9000, Unauthenticated=5000)
+    state = snapshot(measures={"http://h1:2379": Measures(0, traffic=traffic)})
+    lines = [(state.wall_time - n / 10, '{"msg":"invalid auth token"}') for n in reversed(range(100))]
+    found = log_findings(state, state.rows[0], Log(lines, "", ()))
+    assert [own.code for own in found] == [Code.REQUESTS_REFUSED]
