@@ -264,6 +264,11 @@ def with_guard(steps: Sequence[Step], check: AnyCheck) -> tuple[Step, ...]:
     return (replace(steps[0], guards=checks(check, *steps[0].guards)), *steps[1:])
 
 
+def guarded_like(step: Step, following: Step) -> Step:
+    """Add the guards of the step that it prepares for, so that a refused plan has changed nothing."""
+    return replace(step, guards=(*step.guards, *following.guards))
+
+
 def bind_member(steps: Sequence[Step], peer_urls: Sequence[str], member: int) -> tuple[Step, ...]:
     """Fill in the member ID in all steps that identify the member only by its peer URLs.
 

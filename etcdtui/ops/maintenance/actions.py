@@ -34,7 +34,7 @@ from etcdtui.ops.engine.action import (
     require_member_list,
 )
 from etcdtui.ops.engine.executors import CALL_TIMEOUT
-from etcdtui.ops.engine.plan import Plan, Step, wait_step, with_guard
+from etcdtui.ops.engine.plan import Plan, Step, guarded_like, wait_step, with_guard
 from etcdtui.ops.engine.safety.disk_space import copy_checks
 from etcdtui.ops.maintenance import steps as maintenance_steps
 from etcdtui.ops.maintenance.compare import compare_step
@@ -387,15 +387,13 @@ def plan_free_space(request: Request) -> Plan:
     compact = maintenance_steps.compact_step(state, now - keep, physical=True)
     history = _discarded_history(request, now - keep)
     defrags = maintenance_steps.defrag_steps(state, rows, options.pause)
-    # Check the guards of the next step first, so that a refused plan has not deleted the history.
-    compact = replace(compact, guards=(*compact.guards, *defrags[0].guards))
     disarm = maintenance_steps.disarm_step("NOSPACE", quota)
     if not has_alarm:
         # Clients can still fill the quota while the plan runs. If they do not, a full database is no error.
         disarm = replace(disarm, title=f"{disarm.title} if it has been raised", guards=())
     stays_off = AlarmGone("NOSPACE", ALARM_WATCH_PERIOD)
     steps = (
-        *_after_snapshot(request, compact),
+        *_after_snapshot(request, guarded_like(compact, defrags[0])),
         *defrags,
         disarm,
         maintenance_steps.verify_writes_step(request.plan_id),

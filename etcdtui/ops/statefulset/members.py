@@ -10,7 +10,6 @@ size.
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import replace
 
 from etcdtui.errors import GuardRefused, NodeError, ProviderError, Refused
 from etcdtui.model.cluster import ClusterState, Node, RunState
@@ -35,7 +34,7 @@ from etcdtui.ops.arguments.members import (
 )
 from etcdtui.ops.engine.executors import Context, Done, executor
 from etcdtui.ops.engine.guards import Answer, guard
-from etcdtui.ops.engine.plan import Step, with_guard
+from etcdtui.ops.engine.plan import Step, guarded_like, with_guard
 from etcdtui.ops.engine.verifications import CheckResult, verification
 from etcdtui.ops.members.checks import MAX_NODE_RESTARTS, check_voter, find, member_name_in
 from etcdtui.ops.rolling.checks import unhealthy_members
@@ -246,8 +245,7 @@ class DisruptionBudget:
         )
 
     def _before(self, steps: Sequence[Step], nodes: int) -> list[Step]:
-        """Set the budget under the guards of the next step, so that a refused change leaves it alone."""
-        return [replace(step, guards=steps[0].guards) for step in self._set_to(nodes)]
+        return [guarded_like(step, steps[0]) for step in self._set_to(nodes)]
 
     def _set_to(self, nodes: int, *, back: bool = True) -> list[Step]:
         if self.now in (None, nodes) or self.provider.orchestration is None:
