@@ -342,16 +342,8 @@ class Service:
             # A frozen process handles SIGTERM only after SIGCONT. systemd sends SIGCONT automatically.
             HostCommand(host.shell, ["kill", "-CONT", str(pid)], control.command.root).run()
         with _unknown_if_disconnected(host, "the signal"):
-            # Podman 4.3 ignores a stop that arrives between two restarts.
-            for _ in attempts(timeout, 0) if container is not None and verb == "stop" else ():
-                self._state()
-                if (
-                    not (own := host.etcd.container)
-                    or not own.restarts
-                    or not (own.is_up or own.is_restarting)
-                ):
-                    break
-                control.command.run()
+            if container is not None and verb == "stop":
+                self._repeat_stop(control, timeout)
             self._await(lambda _, p: p is None or p != pid, timeout)
             host.probe(full=True)
             _, detail, now = self._state()
@@ -363,6 +355,15 @@ class Service:
             again = f"; systemd starts it again in {host.unit_property('RestartUSec')}"
         how = "stopped" if verb == "stop" else "killed"
         return f"{host.name}: {how}" + (f" (pid {pid})" if pid else "") + again
+
+    def _repeat_stop(self, stop: Control, timeout: float) -> None:
+        """Stop a crash-looping container until it stays down. Podman 4.3 ignores a stop between restarts."""
+        for _ in attempts(timeout, POLL):
+            self._state()
+            container = self.host.etcd.container
+            if not (container and container.restarts and (container.is_up or container.is_restarting)):
+                return
+            stop.command.run()
 
     def _await(self, done: Callable[[RunState, int | None], bool], timeout: float) -> RunState:
         for _ in attempts(timeout, POLL):
