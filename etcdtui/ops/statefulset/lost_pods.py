@@ -91,9 +91,8 @@ def with_lost_pods(
 def require_able_to_start(provider: Provider, state: ClusterState, nodes: Iterable[Node]) -> None:
     """Raise GuardRefused if a pod counts as starting, but no machine can run it."""
     names = [node.name for node in nodes if node.run_state is RunState.STARTING]
-    if provider.orchestration is not None and (
-        stuck := _find_obstacles(provider, state, names, may_probe=True)
-    ):
+    found = _find_obstacles(provider, state, names, may_probe=True) if provider.orchestration else {}
+    if stuck := {name: obstacle for name, obstacle in found.items() if not obstacle.is_latent}:
         raise _refusal(state, stuck)
 
 

@@ -123,6 +123,8 @@ class Obstacle(NamedTuple):
     kind: Stuck
     problem: str
     """Names the node and its machine. Untrusted text."""
+    is_latent: bool = False
+    """Whether the node still has a machine, and would be stuck only after its next stop."""
 
 
 class Machines(Protocol):

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import os
 import re
 
@@ -10,7 +11,7 @@ import pytest
 from tests.labs.kube import settings
 from tests.labs.kube.support import as_somebody, documented_rules
 from tests.labs.kubeadm.statefulset import OURS, SELF_MANAGED, Etcd
-from tests.labs.kubeadm.workers import Workers
+from tests.labs.kubeadm.workers import OLD_IMAGE, Workers
 from tests.support.kube import namespace, wait_until
 from tests.support.releases import BUILT
 
@@ -174,6 +175,21 @@ def test_member_of_a_drained_node_moves_only_if_another_node_can_run_it(etcd, wo
         assert "--lost=etcd-1" in etcd.refused("restore", snapshot)
         assert re.search("no other Kubernetes node.*anti-affinity", etcd.refused("replace-member", "etcd-1"))
     etcd.assert_intact()
+
+
+@long
+def test_pod_that_is_starting_on_a_cordoned_node_needs_no_start(etcd, workers):
+    etcd.install(OURS)
+    endless = {"name": "endless", "image": OLD_IMAGE, "command": ["etcd", "--data-dir=/tmp/endless"]}
+    patch = {"spec": {"template": {"spec": {"initContainers": [endless]}}}}
+    etcd.place.run("patch", "statefulset", "etcd", "--patch", json.dumps(patch))
+    etcd.place.delete_pods("etcd-2")
+    wait_until(
+        lambda: etcd.place.pods().get("etcd-2", {}).get("status", {}).get("initContainerStatuses"), "init"
+    )
+    with workers.cordoned(etcd.machines()["etcd-2"]):
+        result = etcd.cli("start", "etcd-2", "--yes")
+    assert (result.returncode, "already running" in result.stdout + result.stderr) == (0, True)
 
 
 @long

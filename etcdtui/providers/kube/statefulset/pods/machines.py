@@ -52,12 +52,13 @@ class Machines:
             return Obstacle(Stuck.SILENT, text)
         claims = () if isinstance(state.pvcs, Unknown) else map(state.pvcs.get, state.etcd.pvc_names(node))
         volumes = [name for claim in claims if (name := ((claim or {}).get("spec") or {}).get("volumeName"))]
+        has_machine = bool(status and status.machine)
         for name in volumes:
             # A Role cannot grant access to volumes and Nodes. Then only a pending pod shows the problem.
             with suppress(ApiError):
                 volume = self._client.reader().api.get(f"/api/v1/persistentvolumes/{name}")
                 if problem := self._mount_problem(volume):
-                    return Obstacle(Stuck.PINNED, f"{node}: its volume {problem}")
+                    return Obstacle(Stuck.PINNED, f"{node}: its volume {problem}", is_latent=has_machine)
         if status and volumes and status.waiting_reason == "Unschedulable":
             return Obstacle(Stuck.PENDING, f"{node} is {status.summary}")
         return None
