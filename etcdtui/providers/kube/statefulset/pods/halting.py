@@ -6,7 +6,10 @@ kubelet stops the container and does not start it again.
 
 from __future__ import annotations
 
+from contextlib import suppress
+
 from etcdtui.errors import NodeError, ProviderError
+from etcdtui.model.formats import read_annotations
 from etcdtui.model.kubernetes.statefulset import HALTED_SUFFIX, INVALID_IMAGE, STOPPED_SUFFIX
 from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.polling import attempts
@@ -21,17 +24,25 @@ KUBELET_TIMEOUT = 20.0
 """Seconds beyond the grace period to wait until the kubelet reports that the container has stopped."""
 RESUME_TIMEOUT = 330.0
 """The kubelet delays the start of a container that has exited several times by up to five minutes."""
+CONFIRMED_HALT = "etcdtui/halted"
+"""Pod annotation with the run (`run_of`) after which the kubelet has rejected the image."""
 _UNCONFIRMED = "the kubelet has not confirmed that its container is stopped"
 
 
 def _is_halted(pod: Json, container: str) -> bool:
     """Return whether the kubelet has rejected the image, or no kubelet has seen the pod with a valid one.
 
-    Any other status may be outdated: it stays as it is while the kubelet is busy or cut off.
+    Any other status may be outdated: it stays as it is while the kubelet is busy or cut off. The kubelet
+    alternates the rejection with CrashLoopBackOff, so an annotation records that it was seen.
     """
-    is_rejected = waiting_reason(pod, container) == INVALID_IMAGE
+    was_rejected = read_annotations(pod).get(CONFIRMED_HALT) == run_of(pod, container)
+    is_rejected = was_rejected or waiting_reason(pod, container) == INVALID_IMAGE
     has_halted_image = image_of(pod, container).endswith(HALTED_SUFFIX)
     return has_halted_image and (is_rejected or not pod["spec"].get("nodeName"))
+
+
+def _confirmation(run: str | None) -> Json:
+    return {"metadata": {"annotations": {CONFIRMED_HALT: run}}}
 
 
 class Halting:
@@ -52,8 +63,11 @@ class Halting:
     def _halt(self, node: str, request: ApiRequest) -> None:
         etcd, reader, patched = self._client.state().etcd, self._client.reader(), ""
         for _ in attempts(etcd.grace + KUBELET_TIMEOUT, OBJECT_POLL_INTERVAL):
-            pod = reader.pods().get(node)
-            if pod is None or _is_halted(pod, etcd.container):
+            if (pod := reader.pods().get(node)) is None:
+                return
+            if _is_halted(pod, etcd.container):
+                with suppress(ProviderError):  # the pod is halted anyway
+                    reader.api.patch(request.path, _confirmation(run_of(pod, etcd.container)))
                 return
             # A pod that was terminating comes back with the template's image.
             if patched != (uid := pod["metadata"]["uid"]):
@@ -132,7 +146,7 @@ class Halting:
             reader, before = self._client.reader(), self._client.refresh().pods.get(node)
             if before is None or not self.is_stopped(node):
                 return f"{node}: the StatefulSet is already starting it"
-            reader.api.patch(request.path, request.body, kind=STRATEGIC_PATCH)
+            reader.api.patch(request.path, {**request.body, **_confirmation(None)}, kind=STRATEGIC_PATCH)
             for _ in attempts(RESUME_TIMEOUT, OBJECT_POLL_INTERVAL):
                 pod = reader.pods().get(node)
                 if pod is None or run_of(pod, container) != run_of(before, container):

@@ -115,8 +115,12 @@ def test_halt_does_not_trust_a_status_that_may_be_outdated(offline, monkeypatch,
             yield
 
     monkeypatch.setattr(halting, "attempts", attempts)
-    monkeypatch.setattr(api, "patch", lambda _path, body, **_: pod["spec"].update(body["spec"]))
+    monkeypatch.setattr(api, "patch", lambda _path, body, **_: [pod[key].update(body[key]) for key in body])
     assert not provider.halt_doubt("etcd-1")
     result = attempt(provider.plan_halt("etcd-1").perform)
     assert result == ("halted etcd-1" if is_halted else Unknown(provider.halt_doubt("etcd-1")))
     assert not left
+    pod["status"]["containerStatuses"][0]["state"] = {"waiting": {"reason": "CrashLoopBackOff"}}
+    assert bool(provider.halt_doubt("etcd-1")) != is_halted
+    pod["status"]["containerStatuses"][0]["restartCount"] = 99
+    assert bool(provider.halt_doubt("etcd-1")) == bool(machine)
