@@ -50,6 +50,7 @@ from etcdtui.ops.engine.executors import (
     only_reads,
     reporting_to,
 )
+from etcdtui.ops.engine.idle import IdleBreaker
 from etcdtui.ops.engine.lock import HeldLock, held
 from etcdtui.ops.engine.plan import (
     AnyCheck,
@@ -529,11 +530,13 @@ class _Run:
         """
         if (check := step.verify) is None:
             return did
+        idle = IdleBreaker(self.context)
 
         def evaluate() -> CheckResult:
             state = self.state = self._fresh()
             if split := stop_foreign_nodes(self.context.provider, self.plan, self.index + 1, state):
                 raise _PlanStopped(Outcome.FAILED, f"{step.title}: {split}", final=True)
+            idle.observe(state)
             return run_check(check, state)
 
         with self._logged(f"verify {check.name}") as logged:

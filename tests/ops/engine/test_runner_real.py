@@ -14,6 +14,7 @@ from etcdtui.errors import AuditError, NotOffered, PlanStale
 from etcdtui.etcd.access import Target
 from etcdtui.model.cluster import RunState
 from etcdtui.model.state.quorum import quorum_status
+from etcdtui.ops.engine import idle
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import EXECUTORS, Context
 from etcdtui.ops.engine.plan import Args, Check, Outcome, Plan, Result, Step, wait_step
@@ -357,6 +358,27 @@ def test_frozen_member_is_restarted(lab: Lab) -> None:
     assert row is not None and row.node is not None and row.node.run_state is RunState.FROZEN
     result = lab.do("restart-node", name)
     assert result.outcome is Outcome.DONE, result.message
+
+
+def test_wait_for_a_silent_member_adds_a_raft_entry_to_an_idle_cluster(lab: Lab, monkeypatch) -> None:
+    """A frozen member stands in for one that is stuck after a snapshot, which takes a rare race."""
+    monkeypatch.setattr(idle, "IDLE_LIMIT", 0.0)
+    name, cancel, seen = lab.followers()[0], threading.Event(), []
+    never = Check("node-run-state", {"node": name, "member": None, "states": ["stopped"]})
+    plan = lab.plan("stop-node", name)
+    plan = replace(plan, steps=(wait_step("wait", never, 60), *plan.steps))
+    leader = lab.context.reader(lab.context.fresh(5).leader_row.endpoint)
+    lab.proc(name).freeze()
+    lab.context.read_timeout = 0.7
+
+    def watch(progress: Progress) -> None:
+        if progress.phase is StepPhase.VERIFY:
+            seen.append(leader.status(5))
+            if seen[-1].raft_index > seen[0].raft_index:
+                cancel.set()
+
+    assert run(plan, lab.context, cancel=cancel, progress=watch).outcome is Outcome.CANCELLED
+    assert seen[-1].revision == seen[0].revision
 
 
 def test_stopping_the_only_member_requires_an_override(tmp_path: Path) -> None:
