@@ -14,7 +14,6 @@ from etcdtui.model.findings.requests import EXPECTED_IF_ONGOING, MEANINGS, MIN_C
 from etcdtui.model.health import Finding
 from etcdtui.model.monitoring.log_line import read_line
 from etcdtui.model.monitoring.measures import TREND_WINDOW
-from etcdtui.model.observed.facts import ClusterFacts
 from etcdtui.model.state.events import Severity
 from etcdtui.model.text import duration, plural, sanitize
 
@@ -91,7 +90,7 @@ def log_findings(state: ClusterState, row: EndpointRow, log: Log) -> Iterator[Fi
     matches: dict[_Symptom, list[str]] = {}
     for logged_at, line in log.recent:
         symptom = next((symptom for symptom in _SYMPTOMS if re.search(symptom.pattern, line)), None)
-        if symptom and not _is_obsolete(symptom, line, logged_at, state.wall_time, state.facts):
+        if symptom and not _is_obsolete(symptom, line, logged_at, state):
             matches.setdefault(symptom, []).append(line)
     for symptom, matched in matches.items():
         # The crashes of a member that is down are part of the finding about that.
@@ -158,17 +157,19 @@ def slow_requests(groups: Sequence[str]) -> Finding:
     return Finding("clients", Severity.OK, text, details=(*groups, _LOGGED_REQUESTS))
 
 
-def _is_obsolete(
-    symptom: _Symptom, line: str, logged_at: float, now: float, facts: ClusterFacts | None
-) -> bool:
+def _is_obsolete(symptom: _Symptom, line: str, logged_at: float, state: ClusterState) -> bool:
     """Return whether a line is about a problem that has been fixed, or that the facts describe better."""
     if symptom.code is Code.MEMBER_RESTARTED:
         # The member runs, so a known reason for not starting is gone.
         return startup.recognize(line) is not None
-    if symptom.code is not Code.TLS_EXPIRY_LOGGED or facts is None or not facts.certificate_count:
+    if symptom.code is not Code.TLS_EXPIRY_LOGGED or (facts := state.facts) is None:
         return False
+    if not facts.certificate_count:
+        # Either no certificate could be read, or TLS has been turned off since.
+        urls = [url for member in state.members for url in (*member.peer_urls, *member.client_urls)]
+        return bool(urls) and all(url.startswith("http://") for url in urls)
     # Newer lines are about a certificate that etcdtui cannot read, such as another client's.
-    return facts.valid_since is None or not facts.valid_since < logged_at < now + MAX_CLOCK_SKEW
+    return facts.valid_since is None or not facts.valid_since < logged_at < state.wall_time + MAX_CLOCK_SKEW
 
 
 def _detail(symptom: _Symptom, lines: list[str]) -> str:

@@ -18,9 +18,9 @@ from tests.ops.worlds import simple
 NOW = 1_800_000_000.0
 
 
-def judge(lines, facts=None, row=None):
+def judge(lines, facts=None, row=None, members=()):
     row = row or simple(1).rows[0]
-    state = ClusterState("c", (row,), wall_time=NOW, facts=facts)
+    state = ClusterState("c", (row,), members, wall_time=NOW, facts=facts)
     return log_findings(state, row, read_log(state, row, lines))
 
 
@@ -84,6 +84,13 @@ def test_certificate_errors_count_only_since_all_known_certificates_are_valid():
     for valid_since, count in ((None, 0), (NOW - 30, 0), (NOW - 90, 1)):
         findings = list(judge(lines, ClusterFacts(certificate_count=1, valid_since=valid_since)))
         assert ["from 10.0.0.7" in finding.message for finding in findings] == [True] * count
+
+
+@pytest.mark.parametrize(("scheme", "count"), [("http", 0), ("https", 1)])
+def test_certificate_errors_are_over_once_tls_is_turned_off(scheme, count):
+    lines = [line("rejected connection", error="certificate has expired")] * 3
+    member = Member(1, "n1", (f"{scheme}://h1:2380",), ("http://h1:2379",))
+    assert len(list(judge(lines, ClusterFacts(), members=(member,)))) == count
 
 
 FAULT = ["fatal error: fault", "", "goroutine 9 [running]:", "go.etcd.io/bbolt.(*DB).loadFreelist()"]
