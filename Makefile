@@ -46,9 +46,6 @@ test-disturbed: ONLY := and not slow
 test-disturbed: $(DEV) tools compiled
 	GOMAXPROCS=1 GOGC=400 $(QUICK) -p tests.support.disturbances --pause-seed=$(SEED)
 
-# This test restarts the API server, so no other Kubernetes test may run at the same time.
-RESTARTS_API_SERVER := tests/labs/kube/test_undelete_whole.py
-
 # The long tests, then the tests on real systemd hosts and on a real Kubernetes. Needs root on Debian 12. Building the
 # labs takes some minutes the first time.
 test-labs: $(DEV) tools compiled lab-hosts lab-kube
@@ -60,8 +57,8 @@ test-labs: $(DEV) tools compiled lab-hosts lab-kube
 	$(BIN)/python -m tests.labs.containers.engine
 	$(BIN)/python -m pytest -m "hosts and not discovery"
 	$(MAKE) --no-print-directory test-kubeadm
-	$(MAKE) --no-print-directory test-kube TESTS=--ignore=$(RESTARTS_API_SERVER)
-	$(MAKE) --no-print-directory test-kube TESTS=$(RESTARTS_API_SERVER)
+	$(MAKE) --no-print-directory test-kube
+	$(MAKE) --no-print-directory test-kube KUBE_TESTS="kube and alone" JOBS=0
 
 # The host tests that discover hosts over SSH, in a network namespace without a default route. Needs root.
 test-discovery: $(DEV) lab-hosts
@@ -69,9 +66,11 @@ test-discovery: $(DEV) lab-hosts
 
 # The tests on Kubernetes, in such a namespace too, because they run Helm. Needs root, and a lab that is not running yet.
 # Go's overhead is reduced as for `make test`. One file: make test-kube TESTS=FILE
+# The tests that stop the whole control plane: make test-kube KUBE_TESTS="kube and alone" JOBS=0
+KUBE_TESTS := kube and not alone
 test-kube: JOBS := 3
 test-kube: lab-kube
-	GOMAXPROCS=1 GOGC=400 unshare --net sh -c 'ip link set lo up && exec $(BIN)/python -m pytest -m "kube $(ONLY)" -n $(JOBS) --dist loadfile $(or $(TESTS),tests/labs/kube)'
+	GOMAXPROCS=1 GOGC=400 unshare --net sh -c 'ip link set lo up && exec $(BIN)/python -m pytest -m "$(KUBE_TESTS) $(ONLY)" -n $(JOBS) --dist loadfile $(or $(TESTS),tests/labs/kube)'
 
 # The tests on control planes made by kubeadm, in such a namespace too. Needs root. One file: make test-kubeadm TESTS=FILE
 test-kubeadm: lab-kubeadm

@@ -24,8 +24,13 @@ pytestmark = [pytest.mark.kube, pytest.mark.usefixtures("in_the_lab")]
 LARGE = int(os.environ.get("ETCDTUI_PURGE_OBJECTS", "500000"))
 SIZES = [
     pytest.param(300, False, marks=pytest.mark.timeout(600), id="small"),
-    # The alarm stops every write of the lab, so this case must run alone.
-    pytest.param(LARGE, True, marks=[pytest.mark.long, pytest.mark.timeout(7200)], id="large-nospace"),
+    # The alarm stops every write of the lab.
+    pytest.param(
+        LARGE,
+        True,
+        marks=[pytest.mark.long, pytest.mark.alone, pytest.mark.timeout(7200)],
+        id="large-nospace",
+    ),
 ]
 MAX_MEMORY_MB = 150
 MEASURED = """

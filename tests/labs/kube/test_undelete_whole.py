@@ -29,6 +29,7 @@ __all__ = ["etcd"]
 pytestmark = [
     pytest.mark.kube,
     pytest.mark.long,
+    pytest.mark.alone,
     pytest.mark.timeout(1800),
     pytest.mark.usefixtures("in_the_lab"),
 ]
