@@ -103,6 +103,8 @@ rm -rf /var/lib/etcd/* /var/lib/etcd.* /var/lib/containerd /srv/kv* /home/*/etcd
     /etc/systemd/system/etcd.service* /run/systemd/system/*.service.d /etc/default/etcd* /usr/local/sbin/kubelet
 # As the package has made it: a pod or a test may have taken it away.
 mkdir -p /var/lib/etcd; chown etcd: /var/lib/etcd
+# A diagnosis would report the errors that an earlier cluster has logged.
+journalctl -q --rotate; rm -f /run/log/journal/*/*@*.journal /var/log/journal/*/*@*.journal
 systemctl daemon-reload
 """
 PID_FILE, COMMAND_FILE, LOG_FILE = "/home/op/etcd.pid", "/home/op/etcd.cmd", "/home/op/etcd.log"
