@@ -97,13 +97,18 @@ def discard_old_steps(provider: Provider, new_node: NewNode) -> list[Step]:
     return [discard_step(provider, node, (new_node.peer_url,), f"the previous {sanitize(node)}")]
 
 
-def with_halt(provider: Provider, steps: list[Step]) -> list[Step]:
-    """Make the last step, which removes a member, also halt its pod if scripts could add the member again."""
+def with_halt(provider: Provider, steps: list[Step], *, is_preferred: bool = False) -> list[Step]:
+    """Make the last step, which removes a member, also halt its pod if scripts could add the member again.
+
+    Args:
+        is_preferred: halt a pod without scripts too, where that is possible.
+    """
     *before, remove = steps
-    if not (remove.node and has_member_scripts(provider)):
+    is_needed = has_member_scripts(provider)
+    if not (remove.node and (is_needed or is_preferred)):
         return steps
     if doubt := halt_guard(provider, remove.node):
-        return list(with_guard(steps, doubt))
+        return list(with_guard(steps, doubt)) if is_needed else steps
     remove = remove.with_args(RemoveMember(**OfMember.read(remove.args).ref, halt=True))
     return [
         *before,

@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 
 from etcdtui.errors import AlreadyDone, GuardRefused
-from etcdtui.model.cluster import ClusterState, EndpointRow, Node
+from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState
 from etcdtui.model.notes import Note, Notes, effect
 from etcdtui.model.state.quorum import transferee
 from etcdtui.model.text import plural, sanitize
@@ -263,7 +263,12 @@ def replacement_steps(request: Request, row: EndpointRow, new_node: NewNode, vot
     provider, state, node = request.provider, request.state, new_node.name
     guards = checks(NoMember(node, (new_node.peer_url,)), OthersHealthy())
     if row.member is not None:
-        steps, guards = pods.with_halt(provider, members_steps.remove_steps(state, row, row.member)), ()
+        # A pod in a crash loop could join as the new member just before its volume is deleted.
+        is_looping = row.node is not None and row.node.run_state is RunState.FAILED
+        steps = pods.with_halt(
+            provider, members_steps.remove_steps(state, row, row.member), is_preferred=is_looping
+        )
+        guards = ()
     elif doubt := pods.halt_guard(provider, node):
         steps, guards = [], checks(*guards, doubt)
     else:

@@ -41,7 +41,7 @@ _OPTIONAL: dict[str, object] = {
     "in_place_notes": (),
     **dict.fromkeys(("missing_tools", "planned_nodes", "tasks_after_removal", "tasks_after_move"), ()),
     **dict.fromkeys(("end_plan", "revert_warnings", "tasks_to_keep", "former_nodes"), ()),
-    **dict.fromkeys(("halt_doubt", "shared_api_endpoint"), ""),
+    "shared_api_endpoint": "",
     "plan_setup": HostSetup(),
     "require_channels": None,
 }
@@ -68,6 +68,11 @@ class _Part:
         if (found := self.find(name)) is not None:
             return found
         return (lambda *_, **__: _OPTIONAL[name]) if name in _OPTIONAL else partial(self._refuse, name)
+
+    def halt_doubt(self, node: str) -> str:
+        if own := self.find("halt_doubt"):
+            return str(own(node))
+        return "" if self.find("plan_halt") else f"{self._flat.kind} providers cannot halt nodes"
 
     def _plan(self, name: str, *args: Any, bump: int = 0, **_: object) -> Operation | None:
         act, described, passed = _PAIRS[name]

@@ -36,6 +36,7 @@ def test_member_with_lost_data_is_replaced_on_a_new_pvc(place: Place, tmp_path: 
         assert any("will be deleted" in sentence for sentence in plan.consequences)
         (shown,) = (" ".join((s.call, *s.commands)) for s in plan.steps if s.verb == "node.empty")
         assert "DELETE" in shown and "persistentvolumeclaims/data-etcd-1" in shown
+        assert [step.args["halt"] for step in plan.steps if step.verb == "member.remove"] == [True]
         result = console.session.execute(plan)
         assert result.outcome.value == "done", result.message
         assert names(place) == ["etcd-0", "etcd-1", "etcd-2"] and len(place.ready()) >= 2
