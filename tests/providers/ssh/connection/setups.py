@@ -90,7 +90,7 @@ class Site:
                 list(map(str, argv)), stdin=subprocess.DEVNULL, stdout=file, stderr=file
             )
         self.stack.enter_context(process)
-        self.stack.callback(process.terminate)
+        self.stack.callback(process.kill)  # ssh can miss a SIGTERM that arrives just before it waits
         return process
 
     def agent(self, *additions: object) -> None:
