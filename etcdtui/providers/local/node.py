@@ -95,6 +95,9 @@ def find_process(run: Run, data_dir: Path) -> psutil.Process | None:
     """
     try:
         process = psutil.Process(run.pid)
+        # A child keeps its pid until it is reaped. It loses its command line before it has an exit code.
+        if (child := _child_of(run)) is not None:
+            return process if child.poll() is None else None
         ours = (
             is_running(process)
             and uses_data_dir(process.cmdline(), data_dir)
@@ -138,10 +141,13 @@ def exit_code(run: Run) -> int | None:
     """Return the exit code of a run, or None if it is still running or the code is unknown."""
     if run.exit_code is not None:
         return run.exit_code
+    return child.poll() if (child := _child_of(run)) is not None else None
+
+
+def _child_of(run: Run) -> subprocess.Popen[bytes] | None:
     # Compare the creation time too: another console's etcd may have reused the pid of our exited child.
     wanted = (run.pid, run.created)
-    child = next((child for child, created in _children if (child.pid, created) == wanted), None)
-    return child.poll() if child is not None else None
+    return next((child for child, created in _children if (child.pid, created) == wanted), None)
 
 
 def describe_exit(code: int, reason: str = "") -> str:

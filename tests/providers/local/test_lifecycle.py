@@ -207,6 +207,17 @@ def test_exit_code_is_not_applied_to_a_later_process_with_the_same_pid(tmp_path:
     assert local_node.exit_code(local_node.Run(child.pid, created + 60, "3.5.1", 0)) is None
 
 
+def test_own_child_counts_as_running_until_it_has_an_exit_code(tmp_path: Path) -> None:
+    """A process that is exiting has no command line anymore. `sleep` stands in for it."""
+    child, created = local_node.spawn(["sleep", "600"], tmp_path / "n1.log", tmp_path / "n1")
+    run = local_node.Run(child.pid, created, "3.5.1", 0)
+    with child:
+        found = local_node.find_process(run, tmp_path / "n1")
+        child.kill()
+    assert found is not None
+    assert (local_node.find_process(run, tmp_path / "n1"), local_node.exit_code(run)) == (None, -9)
+
+
 def test_process_is_still_found_after_a_clock_change(tmp_path: Path) -> None:
     """The creation time shifts with the clock, but the command line still identifies the process."""
     with demo(tmp_path, 1) as provider:
