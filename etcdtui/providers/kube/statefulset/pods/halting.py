@@ -41,7 +41,7 @@ def _is_halted(pod: Json, container: str) -> bool:
     return has_halted_image and (is_rejected or not pod["spec"].get("nodeName"))
 
 
-def _confirmation(run: str | None) -> Json:
+def _confirmation(run: str | None) -> dict[str, Json]:
     return {"metadata": {"annotations": {CONFIRMED_HALT: run}}}
 
 
