@@ -138,7 +138,12 @@ class HelmRelease:
     def upgrade(self, *flags):
         """Run ``helm upgrade --reuse-values`` and wait for the rollout, which needs ``RollingUpdate``."""
         self.helm("upgrade", "db", self.chart, "--reuse-values", *flags)
-        self.place.run("rollout", "status", f"statefulset/{NAME}", timeout=TIMEOUT)
+        try:
+            self.place.run("rollout", "status", f"statefulset/{NAME}", timeout=TIMEOUT)
+        except subprocess.TimeoutExpired:
+            # The logs are deleted with the namespace.
+            print(self.place.run("logs", f"statefulset/{NAME}", "--all-pods", "--tail=30"))
+            raise
 
     def restart(self, pod):
         """Delete a pod with kubectl, and wait until its successor is ready."""
