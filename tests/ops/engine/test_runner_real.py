@@ -361,7 +361,7 @@ def test_frozen_member_is_restarted(lab: Lab) -> None:
 
 
 def test_wait_for_a_silent_member_adds_a_raft_entry_to_an_idle_cluster(lab: Lab, monkeypatch) -> None:
-    """A frozen member stands in for one that is stuck after a snapshot, which takes a race."""
+    """A frozen member stands in for a member that is stuck after a snapshot, which takes a race."""
     monkeypatch.setattr(idle, "IDLE_LIMIT", 0.0)
     name, cancel, seen = lab.followers()[0], threading.Event(), []
     never = Check("node-run-state", {"node": name, "member": None, "states": ["stopped"]})
