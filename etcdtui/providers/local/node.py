@@ -95,14 +95,15 @@ def find_process(run: Run, data_dir: Path) -> psutil.Process | None:
     """
     try:
         process = psutil.Process(run.pid)
-        # A child keeps its pid until it is reaped. It loses its command line before it has an exit code.
-        if (child := _child_of(run)) is not None:
-            return process if child.poll() is None else None
-        ours = (
-            is_running(process)
-            and uses_data_dir(process.cmdline(), data_dir)
-            and _may_write(process, data_dir)
-        )
+        if not is_running(process):
+            return None
+        command: list[str] = []
+        with suppress(psutil.ZombieProcess):
+            command = process.cmdline()
+        if not command:
+            # A child that is exiting loses its command line before it has an exit code.
+            return process if _child_of(run) is not None else None
+        ours = uses_data_dir(command, data_dir) and _may_write(process, data_dir)
         return process if ours else None
     except (psutil.NoSuchProcess, psutil.AccessDenied):
         # AccessDenied means that the process belongs to another user, so it is not our etcd.

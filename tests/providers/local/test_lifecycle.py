@@ -207,14 +207,16 @@ def test_exit_code_is_not_applied_to_a_later_process_with_the_same_pid(tmp_path:
     assert local_node.exit_code(local_node.Run(child.pid, created + 60, "3.5.1", 0)) is None
 
 
-def test_own_child_counts_as_running_until_it_has_an_exit_code(tmp_path: Path) -> None:
-    """A process that is exiting has no command line anymore. `sleep` stands in for it."""
+def test_own_child_counts_as_running_until_it_has_an_exit_code(tmp_path: Path, monkeypatch) -> None:
+    """`sleep` with a hidden command line stands in for a process that is exiting."""
     child, created = local_node.spawn(["sleep", "600"], tmp_path / "n1.log", tmp_path / "n1")
     run = local_node.Run(child.pid, created, "3.5.1", 0)
     with child:
+        of_another_directory = local_node.find_process(run, tmp_path / "n1")
+        monkeypatch.setattr(local_node.psutil.Process, "cmdline", lambda _: [])
         found = local_node.find_process(run, tmp_path / "n1")
         child.kill()
-    assert found is not None
+    assert of_another_directory is None and found is not None
     assert (local_node.find_process(run, tmp_path / "n1"), local_node.exit_code(run)) == (None, -9)
 
 
