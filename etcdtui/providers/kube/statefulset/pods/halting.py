@@ -6,8 +6,7 @@ kubelet stops the container and does not start it again.
 
 from __future__ import annotations
 
-from contextlib import suppress
-
+from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, ProviderError
 from etcdtui.model.formats import read_annotations
 from etcdtui.model.kubernetes.statefulset import HALTED_SUFFIX, INVALID_IMAGE, STOPPED_SUFFIX
@@ -50,12 +49,16 @@ class Halting:
         self._client = client
 
     def _request(self, node: str, suffix: str = "") -> ApiRequest:
-        """Return the patch that gives a pod its own image name with this suffix."""
+        """Return the patch that gives a pod its own image name with this suffix.
+
+        It also removes the confirmation of an earlier halt, which `kubectl set image` leaves behind.
+        """
         etcd, pod = self._client.state().etcd, self._client.state().pods.get(node)
         image = (image_of(pod, etcd.container) if pod else "") or etcd.image
         image = image.removesuffix(STOPPED_SUFFIX).removesuffix(HALTED_SUFFIX) + suffix
         containers = [{"name": etcd.container, "image": image}]
-        return ApiRequest("PATCH", self._client.pod_path(node), {"spec": {"containers": containers}})
+        body = {"spec": {"containers": containers}, **_confirmation(None)}
+        return ApiRequest("PATCH", self._client.pod_path(node), body)
 
     def _require_allowed(self, request: ApiRequest) -> None:
         self._client.require_allowed(request, needs=(permissions.PATCH_POD,))
@@ -146,7 +149,7 @@ class Halting:
             reader, before = self._client.reader(), self._client.refresh().pods.get(node)
             if before is None or not self.is_stopped(node):
                 return f"{node}: the StatefulSet is already starting it"
-            reader.api.patch(request.path, {**request.body, **_confirmation(None)}, kind=STRATEGIC_PATCH)
+            reader.api.patch(request.path, request.body, kind=STRATEGIC_PATCH)
             for _ in attempts(RESUME_TIMEOUT, OBJECT_POLL_INTERVAL):
                 pod = reader.pods().get(node)
                 if pod is None or run_of(pod, container) != run_of(before, container):

@@ -124,3 +124,17 @@ def test_halt_does_not_trust_a_status_that_may_be_outdated(offline, monkeypatch,
     assert bool(provider.halt_doubt("etcd-1")) != is_halted
     pod["status"]["containerStatuses"][0]["restartCount"] = 99
     assert bool(provider.halt_doubt("etcd-1")) == bool(machine)
+
+
+def test_confirmed_halt_does_not_count_after_the_image_was_restored_manually(offline, monkeypatch):
+    provider = offline(api := Recorder(0))
+    pod = next(each for path, each in api.objects.items() if path.endswith("/pods/etcd-1"))
+    original, status = {**pod["spec"], "nodeName": "m1"}, pod["status"]["containerStatuses"][0]
+    monkeypatch.setattr(halting, "attempts", lambda *_: range(3))
+    monkeypatch.setattr(api, "patch", lambda _path, body, **_: [pod[key].update(body[key]) for key in body])
+    pod["spec"], status["state"] = dict(original), REJECTED
+    assert provider.plan_halt("etcd-1").perform() == "halted etcd-1"
+
+    pod["spec"], status["state"] = dict(original), {"waiting": {"reason": "CrashLoopBackOff"}}
+    with pytest.raises(ProviderError, match="has not confirmed"):
+        provider.plan_halt("etcd-1").perform()
