@@ -8,8 +8,8 @@ refuses every proposal ("too many requests") while that index is 5000 entries be
 from __future__ import annotations
 
 import time
-from contextlib import suppress
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.ops.engine.executors import Context
