@@ -61,7 +61,7 @@ def find_breaks(hosts, *profiles):
                 lines = [*replay.values(), *replay.saved(), *replay.interrupted(), *replay.other_member()]
             breaks += [f"{profile}, {situation}: {line}" for line in lines]
         if "seed-address" in profiles:
-            breaks += run_to_the_end(hosts, cli, situation, records)
+            run_to_the_end(hosts, cli, situation, records)
     return breaks
 
 
@@ -77,10 +77,13 @@ def run_to_the_end(hosts, cli, situation, records):
         (cli.audit.parent / f"plans/{stored['plan']['id']}.json").write_text(json.dumps(stored))
         words = "resume", stored["plan"]["id"]
     else:
-        return []
-    result = cli(*words, *hosts.target("seed-address"), "--yes")
+        return
+    log = hosts.root / f"{words[0]}.log"
+    result = cli(*words, *hosts.target("seed-address"), "--yes", f"--log-file={log}")
     is_done = result.returncode == 0 and hosts.is_running(1) == (words[0] == "resume")
-    return [] if is_done else [f"{words[0]}: {result.stderr}"]
+    # A failed plan stays in the store, so the next situation would fail with an unrelated error.
+    logs = (file.read_text()[-4000:] for file in (*sorted(hosts.root.glob("n?.log")), log))
+    assert is_done, "\n".join((*logs, result.stdout, result.stderr))
 
 
 class Replay:
