@@ -215,6 +215,7 @@ class Plan:
     origin: str = ""
     """ID of the plan that this plan resumes or undoes; empty if there is none."""
     undoes: bool = False
+    """Whether the steps revert the action. That includes the rest of an interrupted undo."""
     undone_before: int = 0
     """If one of the first N steps fails, they are undone immediately, so that no node stays stopped."""
     members: tuple[int, ...] | None = None
@@ -233,11 +234,17 @@ class Plan:
     """The change as a sentence for the summary, such as ``Stopped n2``."""
     subject: str = ""
     """The title of the first plan, which this plan may resume or undo."""
+    resumes_undo: bool = False
 
     def __post_init__(self) -> None:
         object.__setattr__(self, "subject", self.subject if self.origin and self.subject else self.title)
         object.__setattr__(self, "notes", self.notes or notes_of(self.consequences))
         object.__setattr__(self, "consequences", tuple(line for note in self.notes for line in _lines(note)))
+
+    @property
+    def resumes(self) -> bool:
+        """Whether the plan continues `origin`, instead of reverting it."""
+        return bool(self.origin) and (self.resumes_undo or not self.undoes)
 
     def has(self, traits: Trait) -> bool:
         """Return whether any step has any of these traits."""

@@ -7,6 +7,7 @@ from pathlib import Path
 
 import pytest
 
+from etcdtui.model.state.quorum import quorum_status
 from etcdtui.ops.engine.plan import Outcome
 from etcdtui.providers.local.provider import LocalProvider
 from tests.ops.recovery.stores import NAME, saved, value
@@ -114,3 +115,26 @@ def test_resume_requires_acceptance_if_the_old_cluster_accepted_writes(tmp_path:
             refused = later.execute(later.changes.resume(interrupted), override=NAME)
             assert (refused.outcome, refused.loses_data) == (Outcome.REFUSED, True)
             assert re.search(r"running again: 1\d\d changes since this plan started", refused.message)
+
+
+@pytest.mark.timeout(120)
+@pytest.mark.slow
+def test_undo_that_was_interrupted_twice_does_not_become_a_restore_again(tmp_path: Path) -> None:
+    def starts(plan):
+        return [number for number, step in enumerate(plan.steps) if step.verb == "node.start"]
+
+    with cluster(tmp_path / "c") as provider, console(provider, tmp_path) as session:
+        old, changes = ready(session).cluster_id, session.changes
+        plan = prepare(session, "restore", options={"snapshot": saved(session, tmp_path / "saved")})
+        cut_off(session, plan, starts(plan)[0], NAME)
+        undo = changes.undo(*changes.interrupted())
+        cut_off(session, undo, starts(undo)[0], NAME)
+        rest = changes.resume(*changes.interrupted())
+        cut_off(session, rest, starts(rest)[2], NAME)
+        wait_until(lambda: quorum_status(session.fresh(3)).has_quorum, "two of three serve the old data")
+
+        rest = changes.resume(*changes.interrupted())
+        assert rest.title == f"finish: undo: {plan.title}"
+        done(session.execute(rest))
+        assert ready(session).cluster_id == old
+        assert value(provider, "n1") == "red"

@@ -279,7 +279,7 @@ class PlanStore:
             PlanStale: another console has already resumed, undone or dismissed the old plan.
         """
         states = (StepState(),) * len(plan.steps)
-        old = self.get(plan.origin) if plan.origin and not plan.undoes else None
+        old = self.get(plan.origin) if plan.resumes else None
         began_at = began_at or (old.began_at if old is not None else None)
         entry = StoredPlan(
             plan, states, profile, provider, current(), who(), _now(), before, began_at=began_at
