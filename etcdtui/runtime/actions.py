@@ -385,11 +385,12 @@ class ActionService:
         with suppress(StopIteration, UsageError):
             undo = self.undo(next(own for own in self.interrupted() if own.id == plan.id))
             if removal := learner_removal(undo, self._session.fresh()):
+                # The task is part of the plan, so that it is also shown after a `resume` of the removal.
+                again = task("fix the cause, then try again", Command("add-member"))
+                removal = replace(removal, notes=(*removal.notes, again))
                 result = _rolled_back(result, self._run(removal, None, progress), Rollback.LEARNER_REMOVED)
                 if result.rollback is Rollback.LEARNER_REMOVED:
-                    return replace(
-                        result, notes=(task("fix the cause, then try again", Command("add-member")),)
-                    )
+                    return replace(result, notes=(again,))
         return result
 
     # -- interrupted operations ------------------------------------------------------------
