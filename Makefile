@@ -65,12 +65,13 @@ test-discovery: $(DEV) lab-hosts
 	unshare --net sh -c 'ip link set lo up && exec $(BIN)/python -m pytest -m "hosts and discovery $(ONLY)" tests/labs/hosts'
 
 # The tests on Kubernetes, in such a namespace too, because they run Helm. Needs root, and a lab that is not running yet.
-# Go's overhead is reduced as for `make test`. One file: make test-kube TESTS=FILE
+# Go's overhead is reduced as for `make test`. Without the memory limit, 500,000 Secrets grow the API server to 17 GB.
+# One file: make test-kube TESTS=FILE
 # The tests that stop the whole control plane: make test-kube KUBE_TESTS="kube and alone" JOBS=0
 KUBE_TESTS := kube and not alone
 test-kube: JOBS := 3
 test-kube: lab-kube
-	GOMAXPROCS=1 GOGC=400 unshare --net sh -c 'ip link set lo up && exec $(BIN)/python -m pytest -m "$(KUBE_TESTS) $(ONLY)" -n $(JOBS) --dist loadfile $(or $(TESTS),tests/labs/kube)'
+	GOMAXPROCS=1 GOGC=400 GOMEMLIMIT=8GiB unshare --net sh -c 'ip link set lo up && exec $(BIN)/python -m pytest -m "$(KUBE_TESTS) $(ONLY)" -n $(JOBS) --dist loadfile $(or $(TESTS),tests/labs/kube)'
 
 # The tests on control planes made by kubeadm, in such a namespace too. Needs root. One file: make test-kubeadm TESTS=FILE
 test-kubeadm: lab-kubeadm
