@@ -16,6 +16,8 @@ from random import Random
 from typing import Any
 
 from etcdtui.model.state.quorum import quorum_of
+from etcdtui.ops.engine.plan import Outcome as PlanOutcome
+from etcdtui.ops.engine.records.store import PlanStore
 from tests.chaos.operations import Operation
 from tests.chaos.quorum import watching_quorum
 from tests.chaos.stage import Stage, staged, writing
@@ -180,8 +182,7 @@ def _disturb(stage: Stage, argv: list[str], point: Point, outcome: Outcome) -> N
                 console.kill()
             else:
                 _hurt(stage, point)
-        if "everything was undone" in console.communicate(timeout=280)[1]:
-            outcome.settled = "undone"
+        console.communicate(timeout=280)
     finally:
         console.kill()
         console.communicate()
@@ -243,6 +244,8 @@ def _settle(stage: Stage, point: Point, outcome: Outcome, random: Random) -> Non
     for _ in range(ROUNDS):
         left = _unfinished(stage)
         if not left:
+            if _ended_with_undo(stage):
+                outcome.settled = "undone"
             ended = any(x["phase"] == "end" and x["step"] == x["total"] for x in stage.audit_lines())
             outcome.settled = outcome.settled or ("done" if ended else "not begun")
             return
@@ -275,6 +278,13 @@ def _settle(stage: Stage, point: Point, outcome: Outcome, random: Random) -> Non
         outcome.settled = "undone"
     elif _unfinished(stage):
         outcome.problem = f"still unfinished after {ROUNDS} launches: {message}"
+
+
+def _ended_with_undo(stage: Stage) -> bool:
+    """Return whether the last plan was a complete undo. A failed plan can start one, and `resume` ends it."""
+    plans = PlanStore(stage.cli.audit.parent / "plans").finished()
+    last = next((line["plan"] for line in reversed(stage.audit_lines())), None)
+    return any(own.id == last and own.plan.undoes and own.outcome is PlanOutcome.DONE for own in plans)
 
 
 def _unfinished(stage: Stage) -> list[dict[str, Any]]:

@@ -18,6 +18,7 @@ SELECTED = (
     ("add a member", "process", Point(Fault.CONSOLE, 3, "begin", 0.2)),
     ("restore a snapshot", "static", Point(Fault.CONSOLE, 5, "begin", 0.1)),
     ("rolling restart", "unit", Point(Fault.POWER_CUT, 2, "begin", 0.3)),
+    ("replace a dead member", "static", Point(Fault.POWER_CUT, 7, "begin", 0.2)),
 )
 BY_NAME = {operation.name: operation for operation in OPERATIONS}
 
