@@ -234,17 +234,11 @@ class Plan:
     """The change as a sentence for the summary, such as ``Stopped n2``."""
     subject: str = ""
     """The title of the first plan, which this plan may resume or undo."""
-    resumes_undo: bool = False
 
     def __post_init__(self) -> None:
         object.__setattr__(self, "subject", self.subject if self.origin and self.subject else self.title)
         object.__setattr__(self, "notes", self.notes or notes_of(self.consequences))
         object.__setattr__(self, "consequences", tuple(line for note in self.notes for line in _lines(note)))
-
-    @property
-    def resumes(self) -> bool:
-        """Whether the plan continues `origin`, instead of reverting it."""
-        return bool(self.origin) and (self.resumes_undo or not self.undoes)
 
     def has(self, traits: Trait) -> bool:
         """Return whether any step has any of these traits."""

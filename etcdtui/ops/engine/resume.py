@@ -112,9 +112,7 @@ class InterruptedPlan:
 
 def done_before(store: PlanStore, plan: Plan) -> tuple[Step, ...]:
     """Return the completed steps of the plan that `plan` resumes. Raises StoreError."""
-    if not plan.resumes:
-        return ()
-    entry = store.get(plan.origin)
+    entry = store.resumed_by(plan)
     return InterruptedPlan(entry, "").done if entry is not None else ()
 
 
@@ -306,7 +304,6 @@ def finish_plan(interrupted: InterruptedPlan, state: ClusterState, plan_id: str)
         member_ids=tuple(mid for mid in plan.member_ids if mid not in gone),
         members=member_ids(state),
         origin=interrupted.id,
-        resumes_undo=plan.undoes,
         # Steps that were completed earlier are not part of this plan.
         undone_before=max(0, plan.undone_before - len(plan.steps) + len(steps)),
     )
@@ -422,7 +419,6 @@ def undo_plan(interrupted: InterruptedPlan, state: ClusterState, plan_id: str) -
         members=member_ids(state),
         origin=interrupted.id,
         undoes=True,
-        resumes_undo=False,
         undone_before=0,
     )
 

@@ -347,7 +347,8 @@ def test_done_before_returns_the_completed_steps_of_the_origin_plan(tmp_path: Pa
     assert resume.done_before(kept, plan) == ()
     assert resume.done_before(kept, replace(plan, origin="p3")) == (STOP,)
     assert resume.done_before(kept, replace(plan, origin="p3", undoes=True)) == ()
-    assert resume.done_before(kept, replace(plan, origin="p3", undoes=True, resumes_undo=True)) == (STOP,)
+    file.update(replace(file.entry.plan, undoes=True))
+    assert resume.done_before(kept, replace(plan, origin="p3", undoes=True)) == (STOP,)
     assert resume.done_before(kept, replace(plan, origin="p9")) == ()
 
 

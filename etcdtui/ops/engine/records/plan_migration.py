@@ -1,7 +1,7 @@
 """Converts the JSON of plans from earlier releases to the current format.
 
 A saved plan is planned again from its action, row and options. An interrupted plan continues with its stored
-steps. `FORMAT` in `plan` and `store` changes whenever the meaning of a field changes.
+steps. `FORMAT` in `plan` and `store` changes whenever the fields change.
 """
 
 from __future__ import annotations
@@ -137,9 +137,9 @@ def _options(plan: Json) -> dict[str, Any]:
 
 def interrupted_plan(data: Json) -> Json:
     """Return the JSON of a stored plan of any format. Raises KeyError, TypeError or ValueError."""
-    if "resumes_undo" not in data["plan"] and data["plan"]["title"].startswith("finish: undo: "):
+    if data["plan"]["title"].startswith("finish: undo: "):
         # Earlier builds marked the rest of an interrupted undo only in its title.
-        data = {**data, "plan": {**data["plan"], "undoes": True, "resumes_undo": True}}
+        data = {**data, "plan": {**data["plan"], "undoes": True}}
     if data.get("format") not in (1, 2):
         return data
     plan, before = _with_subject(data["plan"]), data["before"]

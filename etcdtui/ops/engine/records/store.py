@@ -279,7 +279,7 @@ class PlanStore:
             PlanStale: another console has already resumed, undone or dismissed the old plan.
         """
         states = (StepState(),) * len(plan.steps)
-        old = self.get(plan.origin) if plan.resumes else None
+        old = self.resumed_by(plan)
         began_at = began_at or (old.began_at if old is not None else None)
         entry = StoredPlan(
             plan, states, profile, provider, current(), who(), _now(), before, began_at=began_at
@@ -333,6 +333,11 @@ class PlanStore:
         """Return the running or interrupted plan with this ID, or None. Raises StoreError."""
         path = self._path(plan_id)
         return self._read(path) if path.exists() else None
+
+    def resumed_by(self, plan: Plan) -> StoredPlan | None:
+        """Return a plan's origin, unless the plan reverses its direction. Raises StoreError."""
+        old = self.get(plan.origin) if plan.origin else None
+        return old if old is not None and old.plan.undoes == plan.undoes else None
 
     def retire(self, plan_id: str) -> bool:
         """Move a plan's file to ``finished``, and return whether it existed. Raises StoreError."""
