@@ -335,7 +335,7 @@ class PlanStore:
         return self._read(path) if path.exists() else None
 
     def resumed_by(self, plan: Plan) -> StoredPlan | None:
-        """Return a plan's origin, unless the plan reverses its direction. Raises StoreError."""
+        """Return the interrupted plan that `plan` resumes. A new undo resumes nothing. Raises StoreError."""
         old = self.get(plan.origin) if plan.origin else None
         return old if old is not None and old.plan.undoes == plan.undoes else None
 
