@@ -49,7 +49,7 @@ def _findings() -> Rows:
         return ", ".join(f"`{code}` ({code.note})" if code.note else f"`{code}`" for code in listed)
 
     yield "check", "reported when", "codes"
-    for rule in RULES:
+    for rule in (rule for rule in RULES if not isinstance(rule.name, Code)):
         yield f"[{rule.name}]({rule.link})" if rule.page else rule.name, rule.limit, codes(rule.name)
     yield "any", "a requested check could not run", codes("")
 

@@ -9,7 +9,7 @@ import shutil
 import subprocess
 import sys
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 
 import pytest
@@ -216,6 +216,14 @@ def apply(recipe: Block, root: Path) -> None:
     file.write_text(text)
 
 
+RELEASED_FINDING = """--- etcdtui/model/findings/__init__.py
++def _elections(state: ClusterState) -> Iterator[Finding]:
++    yield (_ok if state.answers else _warning)("released recipe", "")
+ _CHECKS: tuple[_Check, ...] = (
++    _elections,
+"""
+
+
 @pytest.mark.timeout(180)
 @pytest.mark.slow
 def test_recipes_work(demo: Cli, tmp_path: Path) -> None:
@@ -225,9 +233,10 @@ def test_recipes_work(demo: Cli, tmp_path: Path) -> None:
     for block in blocks(ROOT / "docs/architecture.md"):
         if block.language in ("python", "diff"):
             apply(block, copy)
+    apply(replace(block, language="diff", text=RELEASED_FINDING), copy)
 
-    def run(*argv: str) -> str:
-        command = [sys.executable, "-m", "etcdtui", *argv]
+    def run(*argv: str, module: str = "etcdtui") -> str:
+        command = [sys.executable, "-m", module, *argv]
         done = subprocess.run(
             command, cwd=copy, env=demo.environ(), capture_output=True, text=True, timeout=60, check=False
         )
@@ -235,7 +244,10 @@ def test_recipes_work(demo: Cli, tmp_path: Path) -> None:
         return done.stdout
 
     report = json.loads(run("health", "demo", "-o", "report"))
-    assert "elections" in {finding["check"] for finding in report["findings"]}
+    assert {"raft term", "released recipe"} <= {finding["check"] for finding in report["findings"]}
+    (copy / "tests").symlink_to(ROOT / "tests")
+    replayed = run("show", "tests/incidents/recorded/two-discovery-methods.yaml", module="tests.incidents")
+    assert "has both discovery-srv and initial-cluster" in replayed.splitlines()[1]
     assert re.search(r"maintenance:\n(  .*\n)*  +note ", run("--help-all"))
     assert "etcdtui note " in run("note", "--help").partition("examples:")[2]
     assert "written at revision" in run("note", "Maintenance until 14:00", "demo", "--yes")

@@ -17,9 +17,9 @@ import yaml
 
 from etcdtui.errors import EtcdtuiError, ManagedElsewhere
 from etcdtui.model.findings.causes import explain
-from etcdtui.model.findings.causes.folding import without_conflicts
 from etcdtui.model.findings.causes.incident import Incident
 from etcdtui.model.findings.causes.links import peer_links
+from etcdtui.model.findings.causes.roots import without_conflicts
 from etcdtui.model.findings.logs import Log, log_findings
 from etcdtui.model.findings.rules import manual_of, ranked
 from etcdtui.model.findings.versions import merge_known_issues

@@ -29,9 +29,9 @@ def test_recording_gives_its_findings(file: Path) -> None:
 
 @pytest.mark.parametrize("part", [slice(2, 35), slice(35, None)], ids=["facts", "symptoms"])
 def test_recordings_notice_a_reversed_order_of_causes(part: slice, monkeypatch: pytest.MonkeyPatch) -> None:
-    entries = list(causes.CAUSES)
+    entries = list(causes.DETECTORS)
     entries[part] = reversed(entries[part])
-    monkeypatch.setattr(causes, "CAUSES", entries)
+    monkeypatch.setattr(causes, "DETECTORS", entries)
     assert any(outcome_of(replay(recording)) != recording.expected for recording in map(read, FILES))
 
 

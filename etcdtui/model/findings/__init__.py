@@ -11,32 +11,18 @@ from dataclasses import replace
 from functools import lru_cache
 
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.findings import (
-    availability,
-    certificates,
-    consistency,
-    data_loss,
-    metrics,
-    mounts,
-    placement,
-    settings,
-    startup,
-    storage,
-    unfinished,
-    versions,
-)
-from etcdtui.model.findings.base import observing
+from etcdtui.model.findings import availability, mounts
 from etcdtui.model.findings.base import ok as _ok
-from etcdtui.model.findings.base import warning as _warning
+from etcdtui.model.findings.base import warning as _warning  # noqa: F401
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.consistency import MEMBER_LAG_WARNING as MEMBER_LAG_WARNING
-from etcdtui.model.findings.linking import link
+from etcdtui.model.findings.folding import claims_of, fold
 from etcdtui.model.findings.preconditions import withhold_unsafe
-from etcdtui.model.findings.rules import Trait, checks_with, has_trait
+from etcdtui.model.findings.rules import Poll, Trait, checks_with, detectors, has_trait
 from etcdtui.model.health import Finding
 from etcdtui.model.state.availability import Absence
 from etcdtui.model.state.events import Severity
-from etcdtui.model.text import plural, sanitize
+from etcdtui.model.text import sanitize
 from etcdtui.model.verdict import Verdict, judge
 
 PLANNED_WORK = "planned work"
@@ -55,7 +41,8 @@ def findings(state: ClusterState) -> tuple[Finding, ...]:
 
 def combine(state: ClusterState, results: Iterable[Finding]) -> tuple[Finding, ...]:
     """Relate findings to each other, and withhold the remedies that could destroy data."""
-    linked = link(state, dict.fromkeys(_without_planned(state, results)))
+    distinct = tuple(dict.fromkeys(_without_planned(state, results)))
+    linked = fold(state, distinct, claims_of(distinct))
     return withhold_unsafe(state, _without_futile_starts(state, linked))
 
 
@@ -128,51 +115,9 @@ def _skip_refused(finding: Finding, refused: frozenset[str]) -> Finding:
     return replace(offered, manual=tuple(steps))
 
 
-@observing
-def _voter_count(state: ClusterState) -> Iterator[Finding]:
-    if not state.members_known:
-        return
-    voters = sum(1 for member in state.members if not member.is_learner)
-    if voters and voters % 2 == 0:
-        yield _warning(
-            Code.EVEN_VOTERS,
-            f"{voters} is even: it tolerates no more failures than {voters - 1} would",
-            manual="add or remove one voter",
-            follows="" if all(member.started or member.is_learner for member in state.members) else "members",
-        )
-    else:
-        yield _ok("number of voters", plural(voters, "voter"))
-
-
+# The recipes of earlier releases add a line here, and use `_warning`.
 _CHECKS: tuple[_Check, ...] = (
-    unfinished.unfinished,
-    mounts.mounts,
-    data_loss.data_loss,
-    availability.leader,
-    availability.quorum,
-    availability.members,
-    startup.failures,
-    certificates.certificates,
-    settings.settings,
-    settings.permissions,
-    settings.compaction,
-    consistency.identity,
-    consistency.revisions,
-    _voter_count,
-    placement.placement,
-    availability.advertised,
-    availability.learners,
-    availability.nodes,
-    storage.disks,
-    storage.alarms,
-    availability.errors,
-    versions.versions,
-    consistency.lag,
-    storage.database,
-    storage.snapshots,
-    metrics.performance,
-)
-
-
+    *(detector.load() for detector in detectors(Poll)),
+)  # fmt: skip
 ClusterSnapshot = ClusterState
 """The former name. The recipes of earlier releases use it in this module."""

@@ -1,16 +1,16 @@
-"""Warns if the loss of one machine would cost the quorum, although other machines exist."""
+"""Checks the number of voters, and whether the loss of one machine would cost the quorum."""
 
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator
 
 from etcdtui.model.cluster import ClusterState, EndpointRow
-from etcdtui.model.findings.base import names, observing, warning
+from etcdtui.model.findings.base import names, observing, ok, warning
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding
 from etcdtui.model.state.advertised import is_loopback, peer_hosts
 from etcdtui.model.state.quorum import quorum_of
-from etcdtui.model.text import sanitize
+from etcdtui.model.text import plural, sanitize
 
 
 def voters_by_machine(state: ClusterState) -> dict[str, list[EndpointRow]]:
@@ -42,3 +42,19 @@ def placement(state: ClusterState, spare_machines: Collection[str] = ()) -> Iter
                 if is_pod
                 else "add a member on another machine, then remove one of these; use at least three machines",
             )
+
+
+@observing
+def voter_count(state: ClusterState) -> Iterator[Finding]:
+    if not state.members_known:
+        return
+    voters = sum(1 for member in state.members if not member.is_learner)
+    if voters and voters % 2 == 0:
+        yield warning(
+            Code.EVEN_VOTERS,
+            f"{voters} is even: it tolerates no more failures than {voters - 1} would",
+            manual="add or remove one voter",
+            follows="" if all(member.started or member.is_learner for member in state.members) else "members",
+        )
+    else:
+        yield ok("number of voters", plural(voters, "voter"))

@@ -8,7 +8,7 @@ from typing import NamedTuple
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.findings import findings
 from etcdtui.model.findings.metrics import has_metrics, performance
-from etcdtui.model.findings.rules import RULES, ranked, unchecked
+from etcdtui.model.findings.rules import RULES, Trait, has_trait, ranked, unchecked
 from etcdtui.model.health import Finding
 from etcdtui.model.state.events import Severity
 from etcdtui.model.verdict import judge
@@ -19,7 +19,7 @@ _SHARED = ("quorum", "alarms")
 
 def _key(finding: Finding) -> str:
     """Return the ID that alerts send and store. An outage omits its row, which changes with the fix."""
-    return finding.check if finding.check == "quorum" else f"{finding.check} {finding.row}".strip()
+    return finding.check if has_trait(finding, Trait.OF_CLUSTER) else f"{finding.check} {finding.row}".strip()
 
 
 def alerting(state: ClusterState) -> dict[str, Finding]:

@@ -1,11 +1,15 @@
-"""The table of rules: the priority of each check, its proof, and its relation to the other checks."""
+"""The table of rules: the priority of each check, its detectors, its proof, and its consequences.
+
+The table names detectors and proofs instead of importing them, because only a diagnosis needs most of them.
+"""
 
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence, Set
 from dataclasses import dataclass, field, replace
 from enum import Flag, auto
-from typing import NamedTuple
+from importlib import import_module
+from typing import Any, ClassVar, NamedTuple
 
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.findings import certificates, lost_nodes, mounts, statefulset, unfinished
@@ -18,6 +22,8 @@ _DOCS = "https://etcd.io/docs/v3.6/"
 EXITED = "etcd has exited with this error at its last start"
 READ_LOG = "log"
 """In `Rule.verify`, stands for the node's own command that shows the log."""
+LIST_MEMBERS = "etcdctl member list -w json"
+"""In `Rule.verify`, is run against the other members, and only if the member itself is silent."""
 
 
 class Trait(Flag):
@@ -36,8 +42,8 @@ class Trait(Flag):
     """A guess that also gives way to the finding of another check."""
     VAGUE = auto()
     """Explains an exit only if no single setting does."""
-    OVERRULES = auto()
-    """Also explains the causes that were found on the nodes."""
+    OWN_REPAIR = auto()
+    """Needs its repair whatever else is wrong. Only a finding from the log, which has a row, gives way."""
     DATA_GONE = auto()
     """The member can never start with its current data."""
     SLOWS = auto()
@@ -63,6 +69,62 @@ class Effects(NamedTuple):
     """These say the same, and are dropped."""
     suspends: Set[str] = frozenset()
     """These stay, without their remedy."""
+    is_final: bool = False
+    """Whether the causes on the nodes cannot overrule it. Its consequences get it as `Finding.root`."""
+
+
+class When(Flag):
+    """The conditions under which a detector looks for a cause."""
+
+    ALWAYS = 0
+    RUNNING = auto()
+    STOPPED = auto()
+    NOT_WAITING = auto()
+    """Not if the remaining members only wait for a quorum."""
+    CONFIRMED = auto()
+    """A cause that is only likely does not count."""
+    DESPITE_DATA_LOSS = auto()
+    """No other detector runs then: its advice would take the side of the members that have lost the data."""
+
+
+@dataclass(frozen=True)
+class Detector:
+    """A function that finds the problems of a rule, and sometimes of related rules."""
+
+    package: ClassVar[str] = "etcdtui.model.findings.causes"
+    place: int
+    """The lowest runs first, and a member keeps its first cause. So it ranks the evidence, not the urgency:
+
+    100: a mount or an address is gone, or Kubernetes does not let etcd run
+    200: the surroundings of the process, whose errors often look like damage or a wrong setting
+    300: the node's files and settings, which weigh more than a log message or a single certificate
+    400: other facts, mostly differences between the members
+    500: the error in the log, and the setting that may be behind it
+    600: the paths between the members that run, from the lowest layer up
+    700: signs that any of the causes above can produce
+    800: members that serve, but not all of their clients
+    """
+    name: str
+    """``module.function`` in `package`."""
+    when: When = When.ALWAYS
+
+    def load(self) -> Any:
+        module, _, function = self.name.rpartition(".")
+        return getattr(import_module(f"{self.package}.{module}"), function)
+
+
+class Poll(Detector):
+    """Takes each `ClusterState`, and yields findings. Its place is below 100."""
+
+    package = "etcdtui.model.findings"
+
+
+class Member(Detector):
+    """Takes the `Incident` and a row without a cause. Returns a `Cause`, an existing finding, or None."""
+
+
+class Cluster(Detector):
+    """Takes the `Search`, and yields the causes of any members."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -70,15 +132,19 @@ class Rule:
     """One check. Its place in `RULES` is its priority."""
 
     name: str
-    """`Finding.check` of its findings."""
-    limit: str
+    """`Finding.check` of its findings, or a `Code` that shares only the texts with the rule of its check."""
+    limit: str = ""
     """The condition under which it reports a problem."""
     cause: str = ""
     page: str = ""
     """The path of the relevant page in etcd's documentation."""
     traits: Trait = Trait.NONE
+    detect: Sequence[Detector] = ()
+    """Providers and the `SOURCES` of a diagnosis, which need I/O, report findings too."""
     proof: str = ""
     """The fact behind a finding, unless it has its own or comes from a log line."""
+    prove: str = ""
+    """The function in `causes.proofs` that looks for a fact on the node."""
     verify: Mapping[str, str] = field(default_factory=dict)
     """By code, the read-only command that settles a cause which only a log line or a timeout suggests."""
     explains: Effects | None = None
@@ -90,57 +156,76 @@ class Rule:
         return _DOCS + self.page
 
 
+_WEAKEST = Trait.GUESS | Trait.WEAK | Trait.VAGUE
 RULES = (
     Rule("unfinished operation",
          "the nodes have the record of a restore, recovery or membership change that has not ended",
          "The plan is still running, has failed, or its console was killed.", "op-guide/recovery/",
-         Trait.OVERRULES,
          # The upgrade of a stopped cluster starts all nodes, whatever data they have now.
-         explains=Effects(unfinished.TRACES, unfinished.reaches, suspends={Code.VERSION_HAS_ISSUES})),
+         explains=Effects(unfinished.TRACES, unfinished.reaches, suspends={Code.VERSION_HAS_ISSUES},
+                          is_final=True),
+         detect=[Poll(2, "unfinished.unfinished")]),
     Rule("mounts",
          "a data or WAL directory is below a mount of fstab or systemd that is not mounted",
          "The disk failed to mount at boot, or was unmounted. The data is probably still on it.",
          "op-guide/hardware/",
          proof="the declared mounts were compared with the real ones",
-         explains=Effects(None, mounts.reaches)),
+         explains=Effects(None, mounts.reaches),
+         detect=[Poll(4, "mounts.mounts"),
+                 Member(100, "reported.missing_mount")]),
     Rule("data loss",
          "the cluster lacks writes that one node still has, or that it held before",
          "The data directories of a quorum were deleted or replaced, or are not mounted.",
          "op-guide/recovery/",
          explains=Effects({"lost data", "data", "membership", "damaged data", "removed member", "cluster ID",
                            "stuck member", "startup", "members", "quorum", "replicas", "leader agreement",
-                           "index lag", "network"}, replaces={"restored data"})),
+                           "index lag", "network"}, replaces={"restored data"}),
+         detect=[Poll(6, "data_loss.data_loss")]),
     Rule("lost data",
          "the data directory of a voter is gone or older than before",
          "The member has lost writes that it acknowledged, so it must not vote again.", "op-guide/recovery/",
-         Trait.DATA_GONE | Trait.GUESS, needs_quorum=True, proof="the data directory was read"),
+         Trait.DATA_GONE | Trait.GUESS, needs_quorum=True, proof="the data directory was read",
+         prove="lost_data",
+         detect=[Member(320, "files.lost_wal")]),
     Rule("data",
          "members have different revisions at the same raft index, or different hashes (`--data`)",
          "A disk fault or an etcd bug changed a member's data. Clients get different answers.",
-         "op-guide/data_corruption/"),
+         "op-guide/data_corruption/",
+         detect=[Poll(26, "consistency.revisions")]),
     Rule("membership",
          "endpoints have the same member ID, or different member lists",
          "Part of the cluster was restored or restarted as a new cluster. Both parts accept writes.",
          "op-guide/recovery/",
-         Trait.PLANNED_MEMBER),
+         Trait.PLANNED_MEMBER,
+         detect=[Poll(24, "consistency.identity"),
+                 Member(330, "odd_one.other_member"),
+                 Member(350, "settings.forced_new_cluster")]),
     Rule("alarms",
          "an alarm is active",
          "NOSPACE: the database reached its quota. CORRUPT: the members' data differs.",
          "op-guide/maintenance/",
-         Trait.NO_CAUSE),
+         Trait.NO_CAUSE,
+         detect=[Poll(40, "storage.alarms")]),
     Rule("damaged data",
          "a member exited because its WAL or database is damaged",
          "Power or the disk failed during a write. Restarting the member does not help.",
          "op-guide/recovery/",
-         Trait.DATA_GONE | Trait.GUESS, needs_quorum=True),
+         Trait.DATA_GONE | Trait.GUESS, needs_quorum=True,
+         prove="damaged_data",
+         detect=[Member(480, "exits.shortened_wal", When.STOPPED)]),
     Rule("removed member",
          "a node has the data of a member that was removed",
          "A removed member cannot rejoin with its old data.", "op-guide/runtime-configuration/",
-         Trait.PLANNED_MEMBER, needs_quorum=True),
+         Trait.PLANNED_MEMBER, needs_quorum=True,
+         prove="removal", verify={Code.MEMBER_REMOVED: LIST_MEMBERS}),
     Rule("peer URLs",
          "a member's peer URL differs from the member list, and its peers cannot reach it",
          "The address of the machine changed.", "op-guide/runtime-configuration/",
-         proof="the node's addresses were compared with the member list"),
+         proof="the node's addresses were compared with the member list",
+         detect=[Member(105, "addresses.old_member_list"),
+                 Member(110, "reported.changed_address"),
+                 Member(140, "pods.services.earlier_address"),
+                 Member(335, "odd_one.loopback_peer_url")]),
     Rule("client access",
          "etcd's authentication or settings reject a Kubernetes API server",
          "Kubernetes cannot use its store. Restarting the API server does not help.",
@@ -148,22 +233,30 @@ RULES = (
     Rule("certificates",
          "a certificate is invalid, or expires within 30 days (a CA: 180 days)",
          "TLS connections fail until the certificate is replaced.", "op-guide/security/",
-         proof="the certificate was read and verified",
+         Trait.OWN_REPAIR, proof="the certificate was read and verified",
          verify={Code.TLS_EXPIRY_LOGGED: READ_LOG},
          explains=Effects({"members", "quorum", "leader agreement"}, certificates.reaches,
-                          replaces={Code.TLS_EXPIRY_ERROR})),
+                          replaces={Code.TLS_EXPIRY_ERROR}),
+         detect=[Poll(16, "certificates.certificates"),
+                 Member(405, "odd_one.other_ca"),
+                 Member(410, "odd_one.outdated_ca")]),
     Rule("disk space",
          "a data disk has less than 10 % and less than 8 GB free",
          "etcd exits when it cannot write, and its files can be damaged.", "op-guide/hardware/",
-         verify={Code.DISK_FULL: "df -h"}),
+         verify={Code.DISK_FULL: "df -h"},
+         prove="full_disk",
+         detect=[Poll(38, "storage.disks"),
+                 Member(215, "disks.unusable_disk")]),
     Rule("memory",
          "a member was OOM-killed, or uses 90 % of its memory limit",
          "The limit is too low, or clients read very large ranges.", "op-guide/hardware/",
-         Trait.SLOWS, verify={Code.OOM_KILLED: "dmesg -T"}),
+         Trait.SLOWS, verify={Code.OOM_KILLED: "dmesg -T"},
+         detect=[Member(205, "limits.oom_killed")]),
     Rule("restored data",
          "the revision is lower than it was in the last 24 hours",
          "Watchers keep stale data after a restore. Restart them, for example the Kubernetes API servers.",
-         "op-guide/recovery/"),
+         "op-guide/recovery/",
+         detect=[Cluster(800, "starts.restored_snapshot")]),
     Rule("stuck member",
          "a member serves its metrics, but its status requests time out or show an old raft term",
          "It waits for its database or its WAL, usually because the disk hangs.", "op-guide/hardware/",
@@ -173,34 +266,74 @@ RULES = (
          "an endpoint belongs to another cluster",
          "The address now belongs to another cluster, or a member was started as a new cluster.",
          "op-guide/clustering/",
-         Trait.GUESS, needs_quorum=True),
+         Trait.GUESS, needs_quorum=True,
+         prove="other_cluster", verify={Code.OTHER_CLUSTER: LIST_MEMBERS},
+         detect=[Member(325, "odd_one.default_identity"),
+                 Member(425, "odd_one.other_cluster"),
+                 Member(430, "odd_one.never_formed")]),
     Rule("advertised addresses",
          "members on different machines, or an only member with remote clients, advertise a loopback address",
          "That is etcd's default. Clients that follow the member list connect to their own machine.",
-         "op-guide/configuration/"),
+         "op-guide/configuration/",
+         detect=[Poll(32, "availability.advertised"),
+                 Member(815, "settings.loopback_client_url")]),
     Rule("settings",
          "a setting keeps a member from starting or serving, or quotas or timeouts differ",
          "etcd reads its settings only at startup.", "op-guide/configuration/",
-         Trait.GUESS | Trait.VAGUE, proof="the settings were read on the node"),
+         Trait.GUESS | Trait.VAGUE, proof="the settings were read on the node",
+         detect=[Poll(18, "settings.settings"),
+                 Member(310, "settings.set_twice"),
+                 Member(315, "settings.moved_data", When.DESPITE_DATA_LOSS),
+                 Member(345, "settings.wrong_initial_cluster"),
+                 Member(355, "settings.rejected_setting"),
+                 Member(415, "settings.wrong_advertised_url"),
+                 Member(420, "settings.wrong_listener"),
+                 Member(435, "settings.low_limit"),
+                 Member(450, "pods.advice.rejected_setting"),
+                 Member(505, "settings.unusual_setting", When.STOPPED),
+                 Member(510, "settings.named_setting", When.STOPPED),
+                 Member(620, "settings.unusual_setting", When.RUNNING | When.NOT_WAITING),
+                 Member(625, "settings.tls_restriction", When.RUNNING | When.NOT_WAITING),
+                 Member(630, "variables.unusual_variable", When.RUNNING | When.NOT_WAITING)]),
     Rule("files",
          "the binary, the configuration file or a file's permissions keep a member from starting",
          "The member fails at every start until the file is repaired.", "op-guide/configuration/",
-         proof="the file's status was read on the node"),
+         proof="the file's status was read on the node",
+         detect=[Member(300, "files.broken_binary"),
+                 Member(305, "files.broken_configuration"),
+                 Member(365, "files.denied_file")]),
     Rule("limits",
          "a limit of a member's process, cgroup or host is reached",
          "The limit is too low for etcd.", "op-guide/hardware/",
-         Trait.SLOWS),
+         Trait.SLOWS,
+         detect=[Member(220, "limits.reached_limit"),
+                 Member(465, "limits.throttled", When.RUNNING | When.CONFIRMED),
+                 Member(735, "limits.throttled", When.RUNNING | When.NOT_WAITING)]),
     Rule("proxy",
          "a proxy variable sends a member's connections to a proxy, and they fail",
-         "etcd obeys HTTP_PROXY and HTTPS_PROXY unless NO_PROXY has the address.", "op-guide/configuration/"),
+         "etcd obeys HTTP_PROXY and HTTPS_PROXY unless NO_PROXY has the address.", "op-guide/configuration/",
+         detect=[Member(460, "variables.proxy", When.RUNNING | When.CONFIRMED),
+                 Member(470, "variables.proxy", When.STOPPED),
+                 Member(730, "variables.proxy", When.RUNNING | When.NOT_WAITING)]),
     Rule("startup",
          "a member cannot start because of its host, or has crashed with a panic",
          "The member fails at every start until the cause is removed.", "op-guide/failures/",
-         Trait.GUESS | Trait.WEAK | Trait.VAGUE,
-         proof=EXITED,
+         _WEAKEST, proof=EXITED,
          verify={Code.PORT_IN_USE: "ss -ltnp", Code.DATA_DIR_LOCKED: "lslocks", Code.DISK_FAILING: "dmesg -T",
                  Code.ADDRESS_UNAVAILABLE: "ip address", Code.START_FAILED: READ_LOG, Code.CRASHED: READ_LOG,
-                 Code.PERMISSION_DENIED: READ_LOG}),
+                 Code.PERMISSION_DENIED: READ_LOG},
+         prove="port_owner",
+         detect=[Poll(14, "startup.failures"),
+                 Member(210, "disks.failed_file_system"),
+                 Member(225, "pods.advice.known_error"),
+                 Member(340, "odd_one.not_added"),
+                 Member(360, "addresses.foreign_listen_address", When.STOPPED),
+                 Member(370, "disks.denied_by_policy"),
+                 Member(475, "exits.refuted", When.STOPPED),
+                 Member(520, "exits.missing_address"),
+                 Member(525, "exits.nothing_to_join"),
+                 Member(530, "exits.exited")]),
+    Rule(Code.JOINS_WITHOUT_DATA, traits=_WEAKEST, proof=EXITED, needs_quorum=True),
     Rule("replicas",
          "a StatefulSet was scaled below its number of members, and the quorum is lost",
          "Scaling a StatefulSet stops pods, but their members still count for the quorum.",
@@ -208,26 +341,52 @@ RULES = (
          explains=Effects(None, statefulset.reaches)),
     Rule("pods",
          "Kubernetes does not start a pod, kills it, or does not publish its name or address",
-         "The StatefulSet, or an object that it needs, is wrong or missing.", "op-guide/kubernetes/"),
+         "The StatefulSet, or an object that it needs, is wrong or missing.", "op-guide/kubernetes/",
+         detect=[Member(115, "pods.starting.not_created"),
+                 Member(120, "pods.starting.unbound_claim"),
+                 Member(125, "pods.starting.not_scheduled"),
+                 Member(130, "pods.starting.not_started"),
+                 Member(135, "pods.probes.wrong_probe"),
+                 Member(440, "pods.starting.deadlock"),
+                 Member(445, "pods.services.unresolved_peers"),
+                 Member(535, "pods.advice.exiting_container"),
+                 Member(700, "pods.probes.never_ready"),
+                 Member(705, "pods.starting.failing_sidecar"),
+                 Member(710, "pods.starting.evicted"),
+                 Member(715, "pods.services.client_service"),
+                 Cluster(720, "pods.starting.add_held_back"),
+                 Cluster(725, "pods.probes.impatient_probes")]),
     Rule("unknown cause",
          "a member runs but does not serve, and no other rule explains that",
-         "No rule explains this failure.", "op-guide/failures/"),
+         "No rule explains this failure.", "op-guide/failures/",
+         detect=[Member(745, "unknown.unknown", When.NOT_WAITING)]),
+    Rule(Code.POD_NODE_LOST, traits=Trait.NO_CAUSE | _WEAKEST, explains=Effects(None, lost_nodes.reaches)),
     Rule("members",
          "a member is down, unreachable or never started, or access is denied",
          "Its process, machine or network is down.", "op-guide/failures/",
-         Trait.OUTAGE | Trait.PLANNED_MEMBER | Trait.PLANNED_CLUSTER),
+         Trait.OUTAGE | Trait.PLANNED_MEMBER | Trait.PLANNED_CLUSTER,
+         prove="deliberate_stop",
+         detect=[Poll(12, "availability.members"),
+                 Member(200, "limits.frozen"),
+                 Member(500, "reported.specific_finding"),
+                 Member(515, "reported.any_finding"),
+                 Member(540, "unknown.hanging")]),
     Rule("quorum",
          "fewer voters are healthy than the quorum needs, or the failure tolerance is 0",
          "Without a quorum etcd rejects all writes.", "op-guide/failures/",
-         Trait.OUTAGE | Trait.OF_CLUSTER | Trait.PLANNED_CLUSTER),
+         Trait.OUTAGE | Trait.OF_CLUSTER | Trait.PLANNED_CLUSTER,
+         detect=[Poll(10, "availability.quorum")]),
     Rule("leader agreement",
          "voters report different leaders, or none",
          "A link between members is broken, or an election is in progress.", "op-guide/failures/",
-         Trait.OUTAGE | Trait.OF_CLUSTER | Trait.PLANNED_CLUSTER),
+         Trait.OUTAGE | Trait.OF_CLUSTER | Trait.PLANNED_CLUSTER,
+         detect=[Poll(8, "availability.leader")]),
     Rule("HTTP API",
          "a member answers gRPC requests, but not the same requests over HTTP",
          "etcdctl works, but clients such as Patroni and APISIX fail.", "dev-guide/api_grpc_gateway/",
-         proof="a request was sent to it"),
+         proof="a request was sent to it",
+         detect=[Member(805, "network.http_api"),
+                 Member(810, "network.no_http_api")]),
     Rule("API server",
          "a Kubernetes API server on a member's host is not ready",
          "It is starting, or its settings or its kubelet are broken. kubectl fails on this node.",
@@ -235,7 +394,8 @@ RULES = (
          Trait.NO_CAUSE),
     Rule("file permissions",
          "other accounts on a host can write a configuration file, a key or a certificate",
-         "They can take over etcd and its account at the next start.", "op-guide/security/"),
+         "They can take over etcd and its account at the next start.", "op-guide/security/",
+         detect=[Poll(20, "settings.permissions")]),
     Rule("refused requests",
          "etcd keeps refusing the calls of one method with one code, a client's TLS handshakes or its token",
          "The cluster works, but an application fails.", "op-guide/monitoring/",
@@ -248,11 +408,20 @@ RULES = (
          "p99 WAL fsync latency is above 0.5 s, or p99 backend commit latency above 0.25 s",
          "The disk is too slow or shared with other workloads. etcd needs fsync below 10 ms.",
          "op-guide/hardware/",
-         Trait.SLOWS),
+         Trait.SLOWS,
+         detect=[Poll(52, "metrics.performance"),
+                 Member(740, "disks.slow_disk", When.RUNNING | When.NOT_WAITING)]),
     Rule("network",
          "a node cannot reach a member, messages are lost, or a round trip takes over 0.15 s",
          "The network between the members is slow or broken.", "tuning/",
-         Trait.SYMPTOM, verify={Code.PEERS_DISCONNECTED: READ_LOG}),
+         Trait.SYMPTOM, verify={Code.PEERS_DISCONNECTED: READ_LOG},
+         detect=[Member(455, "network.blocked_join"),
+                 Cluster(485, "network.mtu_causes"),
+                 Member(600, "network.unreachable_peers", When.RUNNING),
+                 Cluster(605, "network.dns_causes"),
+                 Cluster(610, "network.tcp_causes"),
+                 Cluster(615, "network.client_causes"),
+                 Cluster(635, "network.tls_causes", When.NOT_WAITING)]),
     Rule("elections",
          "the leader changed 4 times in 15 minutes",
          "Heartbeats arrive late because of a slow disk, CPU starvation or a bad link.", "tuning/"),
@@ -261,6 +430,7 @@ RULES = (
          "The member exited, or was killed by the OOM killer or after a failed probe.",
          "op-guide/hardware/",
          Trait.SYMPTOM),
+    Rule(Code.SLOW_METHOD, traits=Trait.SLOWS | Trait.OF_CLIENTS),
     Rule("slow requests",
          "200 requests in the last hour took over 100 ms to apply, or a method takes a second on average",
          "The disk or CPU is too slow, or clients read very large ranges.", "faq/",
@@ -280,16 +450,20 @@ RULES = (
     Rule("index lag",
          "1,000 committed entries are not applied, or a member is 5,000 entries behind",
          "The member cannot keep up because its disk or CPU is too slow.", "tuning/",
-         Trait.SYMPTOM | Trait.PLANNED_MEMBER),
+         Trait.SYMPTOM | Trait.PLANNED_MEMBER,
+         detect=[Poll(46, "consistency.lag")]),
     Rule("database size",
          "the database uses 80 % of its quota, or will reach the quota within 4 hours",
-         "At the quota etcd rejects writes.", "op-guide/maintenance/"),
+         "At the quota etcd rejects writes.", "op-guide/maintenance/",
+         detect=[Poll(48, "storage.database")]),
     Rule("compaction",
          "an uncompacted store has 100,000 old revisions or 10 % of its quota, or auto-compaction differs",
-         "Auto-compaction is off by default, so the database grows until NOSPACE.", "op-guide/maintenance/"),
+         "Auto-compaction is off by default, so the database grows until NOSPACE.", "op-guide/maintenance/",
+         detect=[Poll(22, "settings.compaction")]),
     Rule("snapshots",
          "a scheduled snapshot is overdue: 30 minutes late for `every: 6h`, 2 hours for `24h`",
-         "`etcdtui record` is not running, or it cannot save snapshots.", "op-guide/recovery/"),
+         "`etcdtui record` is not running, or it cannot save snapshots.", "op-guide/recovery/",
+         detect=[Poll(50, "storage.snapshots")]),
     Rule("alerts",
          "the last delivery to `on_finding.command` or `on_finding.url` failed",
          "Critical findings are not reaching this target. Check its setting in the profile.",
@@ -314,25 +488,30 @@ RULES = (
          "the clocks of two members differ by more than a second",
          "etcd still works, but certificate checks and log timestamps depend on the clock.",
          "op-guide/hardware/",
-         proof="the clocks were compared"),
+         proof="the clocks were compared",
+         detect=[Cluster(490, "odd_one.other_clocks")]),
     Rule("learners",
          "a learner was not promoted",
          "A learner does not vote, and by default etcd allows only one at a time.",
          "learning/design-learner/",
-         Trait.PLANNED_MEMBER),
+         Trait.PLANNED_MEMBER,
+         detect=[Poll(34, "availability.learners")]),
     Rule("nodes",
          "a node runs no member of this cluster",
          "A membership change was interrupted or made manually.", "op-guide/runtime-configuration/",
-         Trait.GUESS | Trait.WEAK | Trait.PLANNED_MEMBER),
+         Trait.GUESS | Trait.WEAK | Trait.PLANNED_MEMBER,
+         detect=[Poll(36, "availability.nodes")]),
     Rule("drift",
          "a host's service or a StatefulSet does not agree with the member list, or is unsafe", "", "",
-         Trait.NO_CAUSE | Trait.GUESS | Trait.WEAK | Trait.VAGUE),
+         Trait.NO_CAUSE | _WEAKEST),
+    Rule(Code.PROCESS_NOT_RESPONDING, traits=Trait.SYMPTOM | Trait.NO_CAUSE),
     Rule("rights", "an account or a host lacks a permission or a tool that an action needs"),
     Rule("restore", "snapshots probably cannot be restored"),
     Rule("placement",
          "one machine has so many voters that its loss costs the quorum, and other machines exist",
          "Members on one machine fail together.", "op-guide/failures/",
-         Trait.PLANNED_CLUSTER),
+         Trait.PLANNED_CLUSTER,
+         detect=[Poll(30, "placement.placement")]),
     Rule("initial state",
          "advice: a member would start with an empty data directory if its data were lost",
          "Its --initial-cluster-state is still new, or its --initial-cluster lists other members. "
@@ -345,27 +524,24 @@ RULES = (
     Rule("version skew",
          "members run different etcd versions",
          "An upgrade or downgrade was not finished.", "upgrades/",
-         proof="the versions were compared"),
+         proof="the versions were compared",
+         detect=[Poll(44, "versions.versions"),
+                 Member(400, "odd_one.other_version")]),
     Rule("number of voters",
          "the number of voters is even",
          "An even number tolerates no more failures than one voter fewer.", "faq/",
-         Trait.PLANNED_CLUSTER),
+         Trait.PLANNED_CLUSTER,
+         detect=[Poll(28, "placement.voter_count")]),
     Rule("errors",
          "a member reports an error in its status",
          "See its log.", "op-guide/monitoring/",
-         Trait.OUTAGE),
+         Trait.OUTAGE,
+         detect=[Poll(42, "availability.errors")]),
 )  # fmt: skip
 """The most urgent first."""
 
-_BY_CHECK = {rule.name: rule for rule in RULES}
-_BY_CODE: Mapping[str, Rule] = {
-    Code.JOINS_WITHOUT_DATA: replace(_BY_CHECK["startup"], needs_quorum=True),
-    Code.PROCESS_NOT_RESPONDING: replace(_BY_CHECK["drift"], traits=Trait.SYMPTOM | Trait.NO_CAUSE),
-    Code.SLOW_METHOD: replace(_BY_CHECK["slow requests"], traits=Trait.SLOWS | Trait.OF_CLIENTS),
-    Code.POD_NODE_LOST: replace(_BY_CHECK["drift"], explains=Effects(None, lost_nodes.reaches)),
-}
-"""Codes that differ from their check. JSON output has the check of each code, so it cannot change."""
-_NO_RULE = Rule("", "")
+_BY_NAME = {rule.name: rule for rule in RULES}
+_NO_RULE = Rule("")
 _ORDER = {rule.name: place for place, rule in enumerate(RULES)}
 _SEVERITIES = (Severity.CRITICAL, Severity.WARNING)
 
@@ -373,12 +549,12 @@ _SEVERITIES = (Severity.CRITICAL, Severity.WARNING)
 def rule_for(subject: Finding | Code) -> Rule:
     """Return the rule that applies. A check that is not in the table has the defaults."""
     code = subject if isinstance(subject, Code) else subject.code
-    return _BY_CODE.get(code) or _BY_CHECK.get(subject.check, _NO_RULE)
+    return _BY_NAME.get(code) or _BY_NAME.get(subject.check, _NO_RULE)
 
 
 def rule_of(finding: Finding) -> Rule | None:
     """Return the rule of a finding if it has a usual cause and a link."""
-    rule = rule_for(finding)
+    rule = _BY_NAME.get(finding.check, _NO_RULE)
     return rule if rule.page else None
 
 
@@ -391,11 +567,15 @@ def checks_with(trait: Trait) -> frozenset[str]:
     return frozenset(rule.name for rule in RULES if rule.traits & trait)
 
 
-def priority(finding: Finding) -> float:
+def detectors(*kinds: type[Detector]) -> list[Detector]:
+    """Return the detectors of these kinds in the order in which they run."""
+    chosen = (detector for rule in RULES for detector in rule.detect if isinstance(detector, kinds))
+    return sorted(chosen, key=lambda detector: detector.place)
+
+
+def priority(finding: Finding) -> int:
     """The lowest comes first. A check without a rule ranks below the faults, and above mere risks."""
-    if finding.code is Code.POD_NODE_LOST:
-        return _ORDER["members"] - 0.5
-    return _ORDER.get(finding.check, _ORDER["drift"])
+    return _ORDER.get(rule_for(finding).name, _ORDER["drift"])
 
 
 def ranked(findings: Iterable[Finding]) -> tuple[Finding, ...]:
@@ -434,7 +614,7 @@ def cause_of(finding: Finding) -> str:
     """Return the cause of a problem in a sentence; empty for a consequence of another finding."""
     if finding.severity in (Severity.OK, Severity.NOT_CHECKED) or finding.follows:
         return ""
-    return finding.cause or rule_for(finding).cause
+    return finding.cause or _BY_NAME.get(finding.check, _NO_RULE).cause
 
 
 def manual_of(finding: Finding, target: Sequence[str] = ()) -> str:

@@ -105,7 +105,7 @@ class DiagnosisService:
     def _examine(
         self, on_result: Callable[[EndpointHealth], object], early: EarlyResults | None, *, compare_data: bool
     ) -> HealthReport:
-        from etcdtui.model.findings.causes.folding import without_conflicts
+        from etcdtui.model.findings.causes.roots import without_conflicts
         from etcdtui.runtime.diagnosis.earlier_traffic import with_earlier_traffic
         from etcdtui.runtime.diagnosis.failed_fixes import killed_members
         from etcdtui.runtime.diagnosis.request_clients import with_clients

@@ -9,9 +9,9 @@ from etcdtui.errors import CertificateRefused
 from etcdtui.model.cluster import RunState
 from etcdtui.model.findings import api_servers, startup
 from etcdtui.model.findings.base import critical, observed, warning
-from etcdtui.model.findings.causes.folding import without_conflicts
 from etcdtui.model.findings.causes.network import shapes
 from etcdtui.model.findings.causes.odd_one import DEFAULT_MEMBER_ID, sides
+from etcdtui.model.findings.causes.roots import without_conflicts
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.consistency import replace_manually
 from etcdtui.model.findings.rules import condensed, manual_of

@@ -2,7 +2,10 @@
 
 from __future__ import annotations
 
+import inspect
 import re
+import subprocess
+import sys
 from dataclasses import replace
 from pathlib import Path
 
@@ -10,8 +13,9 @@ import pytest
 
 from etcdtui.model.findings import findings
 from etcdtui.model.findings.base import ok, warning
+from etcdtui.model.findings.causes import proofs
 from etcdtui.model.findings.codes import Code
-from etcdtui.model.findings.rules import RULES, ranked, rule_of
+from etcdtui.model.findings.rules import RULES, Cluster, Detector, Member, Poll, detectors, ranked, rule_of
 from etcdtui.model.health import Finding
 from etcdtui.model.observed.facts import Defect
 from etcdtui.model.state.events import Severity
@@ -28,6 +32,28 @@ def test_every_check_has_a_rule() -> None:
     names = {name for text in sources for name in re.findall(pattern, text)}
     names |= {code.check for code in Code} - {""}
     assert names - OWN <= {rule.name for rule in RULES}
+
+
+def test_named_functions_exist_and_take_the_arguments_of_their_kind() -> None:
+    def types(function) -> list[str]:
+        parameters = inspect.signature(function).parameters.values()
+        return [parameter.annotation for parameter in parameters if parameter.default is parameter.empty]
+
+    expected = {Poll: ["ClusterState"], Member: ["Incident", "EndpointRow"], Cluster: ["Search"]}
+    for detector in detectors(Detector):
+        assert types(detector.load())[:2] == expected[type(detector)], detector
+    for name in filter(None, (rule.prove for rule in RULES)):
+        assert types(getattr(proofs, name)) == ["Incident", "Finding", "EndpointRow"], name
+
+
+def test_each_detector_has_its_own_place() -> None:
+    places = [detector.place for detector in detectors(Detector)]
+    assert places == sorted(set(places))
+
+
+def test_polled_checks_do_not_import_the_causes() -> None:
+    script = "import sys, etcdtui.model.findings; sys.exit('etcdtui.model.findings.causes' in sys.modules)"
+    subprocess.run([sys.executable, "-c", script], check=True)
 
 
 def test_most_urgent_finding_comes_first() -> None:

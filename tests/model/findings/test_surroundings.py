@@ -8,8 +8,8 @@ from etcdtui.model.cluster import RunState
 from etcdtui.model.findings import startup
 from etcdtui.model.findings.base import warning
 from etcdtui.model.findings.causes.certainty import with_certainty
-from etcdtui.model.findings.causes.folding import fold
 from etcdtui.model.findings.causes.incident import Cause
+from etcdtui.model.findings.causes.roots import with_roots
 from etcdtui.model.findings.causes.search import Search
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.rules import certainty_of, manual_of
@@ -175,7 +175,9 @@ def test_new_kind_of_cause_needs_a_proof_to_replace_data(proof, remedy):
     row = case.state.rows[2]
     fix = (Remedy("replace-member", row.key),)
     cause = Cause(Code.MEMBER_FROZEN, "", (row,), "a guess", remedies=fix, proof=proof)
-    (finding,) = (own for own in with_certainty(case, fold(Search(case, [cause]))) if own.code == cause.code)
+    (finding,) = (
+        own for own in with_certainty(case, with_roots(Search(case, [cause]))) if own.code == cause.code
+    )
     assert (finding.remedy, finding.certainty) == (remedy, "confirmed" if proof else "likely")
 
 

@@ -7,6 +7,7 @@ import ipaddress
 import re
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
+from functools import partial
 from http import HTTPStatus
 
 from etcdtui.model.cluster import EndpointRow
@@ -33,8 +34,6 @@ _OPEN_CONNECTIONS = "Open connections still work, so this becomes an outage at t
 
 def peer_causes(layer: Layer, search: Search) -> Iterator[Cause]:
     """Yield the causes for the links that fail at a layer, between members that are not yet explained."""
-    if layer is Layer.TLS and search.others_wait:
-        return
     incident = search.incident
     explained = search.explained
     blocked = {row.name for cause in search.causes if cause.code.check == "network" for row in cause.rows}
@@ -52,6 +51,12 @@ def peer_causes(layer: Layer, search: Search) -> Iterator[Cause]:
         # The node's curl or OpenSSL may reject a handshake that etcd accepts.
         if not (layer is Layer.TLS and cause.is_warning):
             yield cause
+
+
+dns_causes = partial(peer_causes, Layer.DNS)
+tcp_causes = partial(peer_causes, Layer.TCP)
+mtu_causes = partial(peer_causes, Layer.MTU)
+tls_causes = partial(peer_causes, Layer.TLS)
 
 
 def blocked_join(incident: Incident, row: EndpointRow) -> Cause | None:

@@ -10,6 +10,7 @@ from etcdtui.model.findings import startup
 from etcdtui.model.findings.base import names, on_node
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running, peer_urls
 from etcdtui.model.findings.causes.links import identity_of
+from etcdtui.model.findings.causes.search import Search
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.consistency import replace_manually
 from etcdtui.model.findings.logs import MAX_CLOCK_SKEW
@@ -361,8 +362,9 @@ def other_version(incident: Incident, row: EndpointRow) -> Cause | None:
     return Cause(Code.BINARY_VERSION_WRONG, "", (row,), text, reason, (step,), needs_restart=True)
 
 
-def other_clocks(incident: Incident) -> Iterator[Cause]:
+def other_clocks(search: Search) -> Iterator[Cause]:
     """Report nodes whose clock is far from the clocks of the majority. This machine has a vote too."""
+    incident = search.incident
     clocks = [(row, clock) for row in incident.rows if (clock := incident.node(row).clock)]
     for row, (low, high) in clocks:
         others = [(0.0, 0.0), *(clock for other, clock in clocks if other is not row)]

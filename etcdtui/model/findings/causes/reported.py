@@ -6,7 +6,6 @@ from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.findings import mounts
 from etcdtui.model.findings.causes import exits
 from etcdtui.model.findings.causes.incident import Incident, is_running
-from etcdtui.model.findings.causes.search import Search
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.rules import Trait, has_trait, ranked
 from etcdtui.model.health import Finding
@@ -19,10 +18,6 @@ _UNKNOWN_ERRORS = (Code.START_FAILED, Code.CRASHED)
 def missing_mount(incident: Incident, row: EndpointRow) -> Finding | None:
     findings = [item for item in incident.problems(mounts.CHECK) if item.severity is Severity.CRITICAL]
     return findings[-1] if findings and mounts.is_cut_off(incident.state, row) else None
-
-
-def is_mounted(search: Search, row: EndpointRow) -> bool:
-    return missing_mount(search.incident, row) is None
 
 
 def changed_address(incident: Incident, row: EndpointRow) -> Finding | None:

@@ -1,12 +1,12 @@
-"""The search for causes, and the kinds of entries in its table."""
+"""The search for causes."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field
 
 from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running
+from etcdtui.model.findings.rules import Cluster, Detector, When
 from etcdtui.model.health import Finding
 from etcdtui.model.state.quorum import quorum_of, quorum_status
 
@@ -41,43 +41,24 @@ class Search:
         )
         return able < quorum_of(len(voters)) and not quorum_status(state).has_quorum
 
-
-Entry = Callable[[Search], None]
-Condition = Callable[[Search, EndpointRow], bool]
-
-
-def member(
-    check: Callable[[Incident, EndpointRow], Cause | Finding | None],
-    *conditions: Condition,
-    if_confirmed: bool = False,
-) -> Entry:
-    """Check each member that has no cause yet. The check may also name the finding of another check."""
-
-    def run(search: Search) -> None:
-        for row in [row for row in search.open_rows if all(holds(search, row) for holds in conditions)]:
-            result = check(search.incident, row)
-            if result is None or (if_confirmed and result.verify):
+    def run(self, detector: Detector) -> None:
+        """Add the causes that a detector finds, if its conditions hold."""
+        when = detector.when
+        if self.incident.state.data_loss and When.DESPITE_DATA_LOSS not in when:
+            return
+        if When.NOT_WAITING in when and self.others_wait:
+            return
+        detect = detector.load()
+        if isinstance(detector, Cluster):
+            self.causes += list(detect(self))
+            return
+        for row in self.open_rows:
+            if (When.STOPPED if is_running(row) else When.RUNNING) in when:
+                continue
+            result: Cause | Finding | None = detect(self.incident, row)
+            if result is None or (When.CONFIRMED in when and result.verify):
                 continue
             if isinstance(result, Cause):
-                search.causes.append(result)
-            elif not any(result in cause.explains for cause in search.causes):
-                search.known[row.name] = result
-
-    return run
-
-
-def cluster(check: Callable[[Search], Iterable[Cause]]) -> Entry:
-    """Check all members together."""
-    return lambda search: search.causes.extend(list(check(search)))
-
-
-def running(_search: Search, row: EndpointRow) -> bool:
-    return is_running(row)
-
-
-def stopped(_search: Search, row: EndpointRow) -> bool:
-    return not is_running(row)
-
-
-def not_waiting(search: Search, _row: EndpointRow) -> bool:
-    return not search.others_wait
+                self.causes.append(result)
+            elif not any(result in cause.explains for cause in self.causes):
+                self.known[row.name] = result

@@ -18,7 +18,7 @@ from etcdtui.model.findings.causes.differences import (
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running, mentions, peer_urls
 from etcdtui.model.findings.causes.links import covers, own_link
 from etcdtui.model.findings.causes.odd_one import JOIN_ERROR
-from etcdtui.model.findings.causes.search import Search
+from etcdtui.model.findings.causes.reported import missing_mount
 from etcdtui.model.findings.causes.unknown import frequent_error
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.startup import REMOVE_ONE
@@ -44,7 +44,7 @@ def moved_data(incident: Incident, row: EndpointRow) -> Cause | None:
     good = incident.good_start(row)
     is_empty = incident.started_empty(row)
     others_have_data = not all(map(incident.started_empty, incident.references(row)))
-    if good is None or not incident.is_member(row):
+    if good is None or not incident.is_member(row) or missing_mount(incident, row):
         return None
     if incident.serves(row) and (others_have_data or not is_empty):
         return None
@@ -240,8 +240,10 @@ def low_limit(incident: Incident, row: EndpointRow) -> Cause | None:
     return None
 
 
-def may_explain_exit(search: Search, row: EndpointRow) -> bool:
+def _has_clearer_error(incident: Incident, row: EndpointRow) -> bool:
     """Some errors say more than a guess at a setting."""
+    if is_running(row):
+        return incident.lacks_client_certificate(row)
     specific = (
         Code.VERSION_INCOMPATIBLE,
         Code.DISK_FULL,
@@ -249,18 +251,14 @@ def may_explain_exit(search: Search, row: EndpointRow) -> bool:
         Code.DATA_DIR_LOCKED,
         Code.PORT_IN_USE,
     )
-    return all(finding.row != row.key for finding in search.incident.with_code(*specific))
-
-
-def may_explain_silence(search: Search, row: EndpointRow) -> bool:
-    return not search.incident.lacks_client_certificate(row)
+    return any(finding.row == row.key for finding in incident.with_code(*specific))
 
 
 def unusual_setting(incident: Incident, row: EndpointRow) -> Cause | None:
     """Report the unusual settings of a member whose failure nothing else explains."""
     error = frequent_error(incident, row) if is_running(row) else incident.exit_error(row)
     has_changed = _is_edited(incident, row)
-    if row.state is State.NOT_PERMITTED:
+    if row.state is State.NOT_PERMITTED or _has_clearer_error(incident, row):
         return None
     if incident.serves(row) or has_changed is False or not (error or is_running(row)):
         return None
@@ -284,7 +282,7 @@ def unusual_setting(incident: Incident, row: EndpointRow) -> Cause | None:
 def named_setting(incident: Incident, row: EndpointRow) -> Cause | None:
     """Report a setting that etcd names as it exits, if there is no other value to compare it with."""
     settings, error = incident.settings(row), incident.exit_error(row)
-    if not _is_edited(incident, row) or is_running(row):
+    if not _is_edited(incident, row) or _has_clearer_error(incident, row):
         return None
     for text, terms in _errors(incident, row).items():
         named = [own for own in settings.values.values() if _is_named(terms, own.name, own.value)]
@@ -304,7 +302,7 @@ def named_setting(incident: Incident, row: EndpointRow) -> Cause | None:
 def tls_restriction(incident: Incident, row: EndpointRow) -> Cause | None:
     """Report the settings that restrict TLS, if handshakes fail since the configuration has changed."""
     error = frequent_error(incident, row)
-    if "tls:" not in error or not _is_edited(incident, row):
+    if "tls:" not in error or not _is_edited(incident, row) or _has_clearer_error(incident, row):
         return None
     names = filter(_SECURITY.fullmatch, incident.settings(row).values)
     return _to_check(incident, row, [name for name in names if not name.endswith("cert-auth")], error)

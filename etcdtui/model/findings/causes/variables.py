@@ -87,7 +87,7 @@ def unusual_variable(incident: Incident, row: EndpointRow) -> Cause | None:
     others = [other for other in incident.references(row) if incident.node(other).surroundings.variables]
     theirs = {item for other in others for item in incident.node(other).surroundings.variables.items()}
     odd = [item for item in own.variables.items() if _TUNING.fullmatch(item[0]) and item not in theirs]
-    if incident.serves(row) or not is_running(row) or not others or not odd:
+    if incident.serves(row) or incident.lacks_client_certificate(row) or not others or not odd:
         return None
     name, value = odd[0]
     where = own.defined_in.get(name, "its environment")

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterator
 
 from etcdtui.model.cluster import EndpointRow, State
 from etcdtui.model.findings.causes.incident import Cause, Incident
@@ -47,16 +48,16 @@ def wrong_probe(incident: Incident, row: EndpointRow, pod: Pod) -> Cause | None:
 
 
 @of_pod
-def impatient_probe(incident: Incident, row: EndpointRow, pod: Pod) -> Cause | None:
-    """Report the kills that no other cause explains."""
+def _any_kills(incident: Incident, row: EndpointRow, pod: Pod) -> Cause | None:
     kind = incident.killing_probe(row)
     return _kills(incident, row, pod, kind) if kind else None
 
 
-def has_no_other_reason(search: Search, _row: EndpointRow) -> bool:
-    """A health probe rightly fails during an alarm, and during an outage that has another cause."""
+def impatient_probes(search: Search) -> Iterator[Cause]:
+    """Report the other kills. A probe rightly fails during an alarm, or an outage that has another cause."""
     has_cause = search.explained or search.incident.with_code(Code.SCALED_DOWN)
-    return not search.incident.state.alarms and not (search.others_wait and has_cause)
+    if not search.incident.state.alarms and not (search.others_wait and has_cause):
+        yield from filter(None, (_any_kills(search.incident, row) for row in search.open_rows))
 
 
 def _kills(incident: Incident, row: EndpointRow, pod: Pod, kind: str) -> Cause:

@@ -103,7 +103,7 @@ def _in_order(incident: Incident, rows: list[EndpointRow]) -> Cause:
     )
 
 
-def add_held_back(search: Search) -> None:
+def add_held_back(search: Search) -> Iterator[Cause]:
     """Add the pods that ``OrderedReady`` holds back to the cause of the pod that they wait for."""
     rows = [row for row in _held_back(search.incident) if row.name not in search.explained]
     if not rows:
@@ -115,7 +115,7 @@ def add_held_back(search: Search) -> None:
             search.causes[at] = replace(cause, held_back=tuple(rows))
             return
     if first in search.explained:
-        search.causes.append(_in_order(search.incident, rows))
+        yield _in_order(search.incident, rows)
 
 
 @of_pod

@@ -1,4 +1,4 @@
-"""Turns causes into findings, and folds their consequences under them, so that each cause has one fix."""
+"""Turns causes into findings, each with one fix, and chooses their consequences."""
 
 from __future__ import annotations
 
@@ -12,7 +12,8 @@ from etcdtui.model.findings.causes.incident import Cause, Incident, is_running
 from etcdtui.model.findings.causes.pods.common import replace_pods
 from etcdtui.model.findings.causes.search import Search
 from etcdtui.model.findings.codes import Code
-from etcdtui.model.findings.rules import Trait, has_trait, ranked, rule_for
+from etcdtui.model.findings.folding import Claim, claims_of, fold
+from etcdtui.model.findings.rules import Effects, Trait, has_trait, ranked, rule_for
 from etcdtui.model.health import Finding, Instruction, Step
 from etcdtui.model.observed.facts import DAY
 from etcdtui.model.state.events import Severity
@@ -25,19 +26,28 @@ _REBUILDS = frozenset({"recover-quorum", "restore", "salvage"})
 _KEEPS_CLUSTER = frozenset({"start-node", "start-all", "replace-member", "remove-member", "scale"})
 
 
-def fold(search: Search) -> tuple[Finding, ...]:
+def with_roots(search: Search) -> tuple[Finding, ...]:
     """Return the causes as findings, and all other findings with their cause, if they have one."""
     tree = _Tree(search)
-    results = []
+    findings = list(tree.roots)
+    consequences: dict[Finding, list[Finding]] = {}
+    critical_roots = set()
     for finding in search.incident.findings:
         if (root := tree.root_of(finding)) is None:
-            results.append(tree.completed(finding))
-        elif finding.message not in (root.message, *(cause.message for cause in tree.roots.get(root, ()))):
-            results.append(replace(finding.caused_by(root.check), root=root.identity))
-    critical = {finding.root for finding in results if finding.severity is Severity.CRITICAL}
+            findings.append(tree.completed(finding))
+        elif finding.message in (root.message, *(cause.message for cause in tree.roots.get(root, ()))):
+            continue
+        else:
+            findings.append(finding)
+            consequences.setdefault(root, []).append(finding)
+        if finding.severity is Severity.CRITICAL:
+            critical_roots.add(root.identity if root else finding.root)
+    claims = [claim for claim in claims_of(findings) if claim.effects.is_final]
+    effects = Effects(None, lambda _state, root, finding: finding in consequences[root], is_final=True)
+    claims += (Claim(root, effects) for root in consequences)
     return tuple(
-        replace(finding, severity=Severity.CRITICAL) if finding.identity in critical else finding
-        for finding in (*tree.roots, *results)
+        replace(finding, severity=Severity.CRITICAL) if finding.identity in critical_roots else finding
+        for finding in fold(search.incident.state, findings, claims)
     )
 
 
@@ -87,11 +97,10 @@ class _Tree:
             return root.check == "network" or not serves
         if has_trait(finding, _EFFECT):
             return True
-        # Each broken certificate needs its own repair. Only a finding from the log has a row.
-        is_certificate = finding.check == "certificates"
+        has_own_repair = has_trait(finding, Trait.OWN_REPAIR)
         if row.name not in self._known:
-            gives_way = has_trait(finding, Trait.GUESS) or (is_certificate and bool(finding.row))
-        elif finding.check == root.check and is_only_row and not is_certificate:
+            gives_way = has_trait(finding, Trait.GUESS) or (has_own_repair and bool(finding.row))
+        elif finding.check == root.check and is_only_row and not has_own_repair:
             return True
         else:
             gives_way = has_trait(finding, Trait.WEAK)

@@ -1,0 +1,94 @@
+"""The functions of `Rule.prove`. Each returns the fact that confirms a finding, or an empty string."""
+
+from __future__ import annotations
+
+from etcdtui.model.cluster import EndpointRow, EndpointStatus
+from etcdtui.model.findings.base import names
+from etcdtui.model.findings.causes.exits import port_in_use
+from etcdtui.model.findings.causes.incident import Incident, is_running
+from etcdtui.model.findings.codes import Code
+from etcdtui.model.findings.rules import rule_for
+from etcdtui.model.health import Finding
+from etcdtui.model.text import duration
+
+_CLOCK_MARGIN = 2.0
+
+
+def deliberate_stop(incident: Incident, finding: Finding, row: EndpointRow) -> str:
+    node = incident.node(row)
+    if finding.code is not Code.MEMBER_DOWN:
+        return ""
+    if node.was_shut_down and not is_running(row):
+        return "its log ends with a normal shutdown"
+    killed_at = incident.killed.get(row.node.name) if row.node and row.node.run_state.has_ended else None
+    if killed_at and 0 < node.last_logged < killed_at + _CLOCK_MARGIN:
+        return f"etcdtui killed it {duration(max(0, incident.state.wall_time - killed_at))} ago"
+    return ""
+
+
+def lost_data(incident: Incident, finding: Finding, row: EndpointRow) -> str:
+    node = incident.node(row)
+    if node.data is None:
+        return node.exit_error and "etcd has not found the WAL entries that the cluster knows it to have"
+    if not node.data.member_id:
+        return rule_for(finding).proof
+    if (leader := _leader(incident)) is None:
+        return ""
+    return (
+        f"its data ends at raft index {node.data.raft_index} and revision {node.data.revision}, "
+        f"and the leader is at {leader.raft_index} and {leader.revision}"
+    )
+
+
+def damaged_data(_incident: Incident, _finding: Finding, _row: EndpointRow) -> str:
+    return "the check of its files has failed, and no limit or disk error explains that"
+
+
+def removal(incident: Incident, _finding: Finding, row: EndpointRow) -> str:
+    data = incident.node(row).data
+    serving = incident.references(row)
+    is_listed = row.member and row.member.started and not (data and data.member_id != row.member.id)
+    if incident.state.members_known and serving and not is_listed:
+        return f"the member list of {names(serving)} does not have its member"
+    if not serving and (last := _last_member(incident, row)):
+        return f"the peer port of {names([last])} lists no other member"
+    return ""
+
+
+def _last_member(incident: Incident, removed: EndpointRow) -> EndpointRow | None:
+    """Return the running member that all peer ports list as the only one."""
+    probes = (probe for row in incident.rows for probe in incident.node(row).probes.values())
+    listed = {member.name for probe in probes for member in probe.members}
+    running = (row for row in incident.rows if row is not removed and is_running(row))
+    return next((row for row in running if row.node and listed == {row.node.member_name}), None)
+
+
+def other_cluster(incident: Incident, finding: Finding, row: EndpointRow) -> str:
+    """Both sides log a mismatch. If the cluster is empty, a stranger with keys may have the only data."""
+    data = incident.node(row).data
+    leader = _leader(incident)
+    if finding.code is not Code.OTHER_CLUSTER or leader is None or row.reading.answered:
+        return ""
+    if data is None or not data.member_id:
+        return "a quorum serves without it, and has the data" if leader.revision > 1 else ""
+    if data.cluster_id == leader.cluster_id or (data.has_writes and leader.revision <= 1):
+        return ""
+    return f"its data has the cluster ID {data.cluster_id:x}, and the leader {leader.cluster_id:x}"
+
+
+def port_owner(incident: Incident, finding: Finding, row: EndpointRow) -> str:
+    listeners = incident.node(row).surroundings.listeners
+    if finding.code is Code.PORT_IN_USE and (port := port_in_use(incident.node(row).exit_error)) in listeners:
+        return f"{listeners[port]} listens on port {port}"
+    return ""
+
+
+def full_disk(incident: Incident, finding: Finding, row: EndpointRow) -> str:
+    for disk in incident.node(row).surroundings.file_systems.values():
+        if finding.code is Code.DISK_FULL and disk.free * 10 < disk.size:
+            return f"{disk.point} has {disk.free} of {disk.size} bytes free"
+    return ""
+
+
+def _leader(incident: Incident) -> EndpointStatus | None:
+    return incident.state.leader_row.reading.answer if incident.state.leader_row else None
