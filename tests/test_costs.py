@@ -73,8 +73,9 @@ def test_status_makes_few_requests_and_loads_no_code_that_changes_hosts(etcdtui,
     # Nothing waits for the second tunnel, which detects a crash, or for a second member list.
     assert requests.index("tunnel") < requests.index("Maintenance/Status")
     assert requests.count("tunnel") <= 2 and requests.count("Cluster/MemberList") in (1, 2)
-    # One probe reads the data directory. The member list and an event may each start another.
-    assert 1 <= requests.count("repeat") <= 3
+    # Nor for the probe that the member list starts.
+    assert "repeat" not in requests[: requests.index("Cluster/MemberList")]
+    assert requests.count("repeat") <= 2
     awaited = [request for request in requests if request not in ("tunnel", "Cluster/MemberList", "repeat")]
     assert awaited == ["connect", "login", "run", "Maintenance/Status", "KV/Range"]
     modules = [name for name in done.stderr.split() if name.startswith("etcdtui.")]

@@ -5,6 +5,7 @@ from __future__ import annotations
 import argparse
 import contextlib
 import sys
+import time
 from collections.abc import Iterator
 from importlib import import_module
 from typing import TYPE_CHECKING
@@ -89,11 +90,11 @@ def running(
         with deferred_signals():
             import_module(GRPC_PACKAGE)
         resume_collecting()
+        began = time.monotonic()
         with suppress(*([ProviderError] if patient else [NoHostAnswers] if judging else [])):
             provider.observer.connect(session.state().scaled(CONNECT_TIMEOUT))
         _print_warnings(provider)
-        # A command polls only once, and the first probe of a host has not seen the data directory yet.
-        session.start()
+        session.start(began)
         yield session
 
 

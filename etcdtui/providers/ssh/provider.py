@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import contextlib
+import math
 import threading
 import time
 import weakref
@@ -88,6 +89,8 @@ class SshProvider(Provider, LoggedIn):
         # The caller of `dial` closes its endpoint. `close` closes any that remain.
         self._endpoints: weakref.WeakSet[TunneledEndpoint] = weakref.WeakSet()
         self._time_factor = 1.0
+        self._shared_from = -math.inf
+        """The start of the earliest probes that a poll may share."""
         self._events: list[Event] = []
         self._on_change: Callable[[], None] = lambda: None
         self._directory: Path | None = None
@@ -206,6 +209,8 @@ class SshProvider(Provider, LoggedIn):
             # The first poll shares these probes, and a sudo password may have revealed more since.
             self._probe(time.monotonic())
         self._inventory.require_cluster(timeout, began)
+        if not all(host.detection.is_complete for host in self._inventory.by_id.values()):
+            self._shared_from = time.monotonic()
         down = [f"{h.name}: {h.connection.why()}" for h in hosts.values() if h not in up]
         jumps = dict.fromkeys(jump.hop.label for host in up for jump in host.connection.chain()[:-1])
         through = f" through {', '.join(jumps)}" if jumps else ""
@@ -339,6 +344,7 @@ class SshProvider(Provider, LoggedIn):
 
     def nodes_since(self, not_before: float) -> tuple[Node, ...]:
         """Return the nodes from probes that began at that time or later. A late host's state is unknown."""
+        not_before = max(not_before, self._shared_from)
         self._inventory.discover()
         nodes = self._probe(not_before)
         return self._probe(not_before) if self._inventory.discover() else nodes

@@ -1,4 +1,4 @@
-"""Remembers which SSH key, file paths and etcd port a host needed, so that they can be requested early.
+"""Remembers which SSH key, unit, paths and etcd port a host needed, so that they can be requested early.
 
 A hint saves round trips, and is never a fact. The host key is verified, the host is probed and each file is
 read, as without it. A wrong hint only wastes a request.
@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import json
 from dataclasses import asdict, dataclass, field
-from typing import Any
+from typing import Any, NamedTuple
 
 from etcdtui import paths
 from etcdtui.debug_log import suppress
@@ -17,6 +17,18 @@ from etcdtui.providers.ssh.connection.hop import Hop
 
 MAX_FILES = 16
 _MAX_SIZE = 1024 * 1024
+
+
+class Subjects(NamedTuple):
+    """The parts of an etcd service that a probe reads only if it is given their names."""
+
+    unit: str = ""
+    data_dir: str = ""
+    wal_dir: str = ""
+
+    def includes(self, wanted: Subjects) -> bool:
+        has_data = not wanted.data_dir or (wanted.data_dir, wanted.wal_dir) == (self.data_dir, self.wal_dir)
+        return has_data and wanted.unit in ("", self.unit)
 
 
 @dataclass(slots=True)
@@ -30,6 +42,7 @@ class Hints:
     host: str = ""
     """With `port`, the address of the last tunnel to etcd."""
     port: int = 0
+    subjects: Subjects = field(default_factory=Subjects)
 
     def add_file(self, path: str) -> None:
         if path not in self.files and len(self.files) < MAX_FILES and path.isprintable():
@@ -48,7 +61,8 @@ class HintFile:
 
     def of(self, hop: Hop) -> Hints:
         name = f"{hop.label} {hop.host}"
-        match self._stored.get(name) if isinstance(self._stored, dict) else None:
+        stored = self._stored.get(name) if isinstance(self._stored, dict) else None
+        match stored:
             case {"keys": str(keys), "files": list(files), "host": str(host), "port": int(port)} if (
                 host.isprintable() and 0 <= port < 65536
             ):
@@ -57,10 +71,14 @@ class HintFile:
                     hints.add_file(str(path))
             case _:
                 hints = Hints()
+        match stored:
+            case {"subjects": [str(unit), str(data), str(wal)]} if f"{unit}{data}{wal}".isprintable():
+                hints.subjects = Subjects(unit, data, wal)
         return self._used.setdefault(name, hints)
 
     def save(self) -> None:
         """Replace the file if the hints have changed. Hosts that are no longer used are dropped."""
         current = {name: asdict(hints) for name, hints in list(self._used.items()) if hints != Hints()}
-        if current and current != self._stored:
-            paths.save_record(self._path, json.dumps(current))
+        text = json.dumps(current)
+        if current and json.loads(text) != self._stored:
+            paths.save_record(self._path, text)

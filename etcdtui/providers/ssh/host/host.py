@@ -29,7 +29,7 @@ from etcdtui.providers.ssh.connection.commands.result import CommandResult
 from etcdtui.providers.ssh.connection.commands.shell import TAKE, CommandLost, Shell, Watch, checked
 from etcdtui.providers.ssh.connection.commands.sudo import Root
 from etcdtui.providers.ssh.connection.connection import Connection
-from etcdtui.providers.ssh.connection.hints import Hints
+from etcdtui.providers.ssh.connection.hints import Hints, Subjects
 from etcdtui.providers.ssh.connection.hop import NODE_NAME, HostId
 from etcdtui.providers.ssh.host.detect import detection as detect
 from etcdtui.providers.ssh.host.detect.detection import (
@@ -156,6 +156,11 @@ class Detection:
         is_enough = self.probed and (self.is_full or not full)
         return self.probe if is_enough and self.started_at >= not_before else None
 
+    @property
+    def is_complete(self) -> bool:
+        """Whether the data directory has been probed too. Without a hint, the first probe only finds it."""
+        return self.probe is not None and bool(self.probe.data or not self.etcd.data_dir)
+
     def needs_full_probe(self, now: float) -> bool:
         """The interval between full probes is short after a change, and then doubles."""
         interval = max(MIN_FULL_PROBE_INTERVAL, self.full_probe_at - self.changed_at)
@@ -171,7 +176,7 @@ class Host:
         name: the node name shown in the console.
         configured: the profile's settings for the etcd service on this host.
         address: for a host that is named after its member, the address from the member list.
-        hints: lists the files to read with the first probe.
+        hints: name the unit, directories and files to read with the first probe.
         container: the name of the node's container, on a machine that has several.
     """
 
@@ -193,7 +198,8 @@ class Host:
         self.connection: Final = connection
         self.shell: Final = shell
         self.configured: Final = configured
-        self.usual_files: Final = UsualFiles(shell, hints or Hints())
+        self.hints: Final = hints or Hints()
+        self.usual_files: Final = UsualFiles(shell, self.hints)
         self._name = name
         self._keeps_name = bool(address or container)
         self._detection = Detection()
@@ -452,6 +458,23 @@ class Host:
         return "".join(ch if ch.isalnum() or ch in "._-" else "_" for ch in self.address or self.given_name)
 
 
+@dataclass(frozen=True, slots=True)
+class _Survey:
+    """The output of a full probe, with its arguments."""
+
+    subjects: Subjects
+    options: tuple[str, bool]
+    """The manifest, and whether the containers were listed."""
+    output: str
+
+    def result_for(self, wanted: Subjects) -> ProbeResult:
+        """Leave out the subjects that were only hinted, so that a wrong hint cannot affect the detection."""
+        probe = parse_probe(self.output)
+        if not wanted.unit:
+            probe = replace(probe, unit={})
+        return probe if wanted.data_dir else replace(probe, data="", owner=-1, space=())
+
+
 class _Detector:
     """Derives a host's next `Detection` from the known one. No other thread sees the steps in between."""
 
@@ -462,6 +485,7 @@ class _Detector:
         self.shell, self.configured, self.etcd = host.shell, host.configured, known.etcd
         self._last_probe, self._beside = known.probe, known.other_units
         self._read_errors = dict(known.read_errors)
+        self._first_survey: _Survey | None = None
 
     def run(self, timeout: float, *, full: bool) -> Detection:
         now, before = time.monotonic(), self._last_probe
@@ -476,6 +500,11 @@ class _Detector:
             if not self._has_new_process(before, probe):
                 return replace(new, probe=probe, is_full=False, other_units=self._beside)
         probe = self._probe_fully(timeout)
+        self._host.hints.subjects = subjects = self._subjects(self.etcd)
+        if (first := self._first_survey) and not probe.data and first.subjects.includes(subjects):
+            hinted = first.result_for(subjects)
+            probe.data = hinted.data
+            probe.space = hinted.space
         new = replace(
             new, probe=probe, is_full=True, etcd=self.etcd, probed=True, unlisted=probe.unlisted,
             other_units=self._beside, read_errors=self._read_errors,
@@ -497,20 +526,41 @@ class _Detector:
         process = unit_process(probe) if self.etcd.unit else self._member_process(probe)
         return process is not None and process.argv != self.etcd.argv
 
+    def _subjects(self, detected: DetectedService) -> Subjects:
+        return Subjects(detected.unit or self.configured.unit, detected.data_dir, detected.wal_dir)
+
+    def _arguments(self, subjects: Subjects, options: tuple[str, bool], *, full: bool) -> list[str]:
+        manifest, wants_container = options
+        return probe_arguments(
+            subjects.unit, manifest, self.configured.pid_file, subjects.data_dir, subjects.wal_dir,
+            full=full, known_units=KNOWN_UNITS, wants_container=wants_container,
+        )  # fmt: skip
+
+    def _survey(self, wanted: Subjects, options: tuple[str, bool], timeout: float) -> _Survey:
+        """Run a full probe. A host's first one also reads the hinted subjects, which can save the next."""
+        first = self._first_survey
+        if first is not None and first.options == options and first.subjects.includes(wanted):
+            return first
+        is_first = first is None and self._known.probe is None
+        hinted = self._host.hints.subjects
+        subjects = hinted if is_first and hinted.includes(wanted) else wanted
+        # A hint that makes the probe hang, such as a dead mount, is not used again.
+        self._host.hints.subjects = Subjects() if is_first else hinted
+        result = self._run_survey(script(FULL_PROBE, *self._arguments(subjects, options, full=True)), timeout)
+        survey = _Survey(subjects, options, checked(result, f"{self._host.name}: its probe has failed").text)
+        if is_first:
+            self._first_survey = survey
+        return survey
+
     def _run_probe(self, detected: DetectedService, timeout: float, *, full: bool) -> ProbeResult:
         usual = MANIFEST if full and not self.configured.unit else ""
         manifest = detected.manifest or self.configured.manifest or usual
-        unit = detected.unit or self.configured.unit
-        data, wal = detected.data_dir, detected.wal_dir
-        pid_file = self.configured.pid_file
-        wants_container = bool(self._host.container or self.configured.container or detected.container)
-        args = probe_arguments(
-            unit, manifest, pid_file, data, wal, full=full, known_units=KNOWN_UNITS,
-            wants_container=wants_container,
-        )  # fmt: skip
+        options = manifest, bool(self._host.container or self.configured.container or detected.container)
+        subjects = self._subjects(detected)
+        unit = subjects.unit
+        args = self._arguments(subjects, options, full=full)
         if full:
-            result = self._run_survey(script(FULL_PROBE, *args), timeout)
-            probe = parse_probe(checked(result, f"{self._host.name}: its probe has failed").text)
+            probe = self._survey(subjects, options, timeout).result_for(subjects)
             self._mark_unprivileged(probe, detected)
             if probe.has_podman and not unit and self.shell.uid != 0 and self.shell.has_passwordless_root():
                 self._add_rootless(probe, script(FULL_PROBE, *args), timeout)

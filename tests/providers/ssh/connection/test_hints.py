@@ -87,16 +87,27 @@ def test_later_probe_takes_one_session_and_sees_what_has_changed(server, tmp_pat
             assert host.etcd.member_name == "edited"
 
 
-def test_first_poll_has_the_disks_of_the_data_directory(server, tmp_path):
-    """The probe of `connect` only finds the data directory, so the first poll cannot reuse it."""
-    profile = profile_of(server, server.root, pid_file=str(tmp_path / "pid"))
-    with etcd_with_file(tmp_path, "n1"), logged_in(profile) as (provider, host):
+def first_poll(profile):
+    """Return the detection behind a command's first poll."""
+    with logged_in(profile) as (provider, host):
+        provider.use_timeout(60)
         began = time.monotonic()
         provider.connect(30)
-        assert host.wait(30, began)
-        began = time.monotonic()
-        provider.nodes()
-        assert host.wait(30, began) and host.latest.disks
+        (node,) = provider.nodes_since(began)
+        assert node.disks and host.detection.probe.data == "present"
+        return host.detection
+
+
+def test_first_poll_has_the_disks_of_the_data_directory(server, tmp_path):
+    """It shares the full probe of `connect` only if a hint has named the right directory."""
+    profile = profile_of(server, server.root, pid_file=str(tmp_path / "pid"))
+    with etcd_with_file(tmp_path, "old"):
+        assert not first_poll(profile).is_full
+        assert first_poll(profile).is_full
+    (tmp_path / "old").rename(tmp_path / "archived")
+    with etcd_with_file(tmp_path, "new"):
+        assert not first_poll(profile).is_full
+        assert first_poll(profile).is_full
 
 
 def keys_profile(server, *keys):
@@ -166,6 +177,7 @@ def test_damaged_or_shared_hint_file_counts_as_empty():
     assert HintFile("prod").of(HOP) == Hints()
     path.chmod(0o600)
     wrong = [{"port": 1 << 40}, {"port": "22"}, {"files": "/etc"}, {"host": "\udc80"}, {"files": ["\0"]}]
+    wrong += [{"files": [], "subjects": subjects} for subjects in ("abc", ["", "\0", ""], [1, 2, 3], [])]
     texts = ["", "[]", "[" * 100_000, *(json.dumps({name: good | change}) for change in wrong)]
     for content in (b"\xff", *(text.encode() for text in texts)):
         path.write_bytes(content)

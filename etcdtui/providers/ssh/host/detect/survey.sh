@@ -1,7 +1,7 @@
 wants_container=${11}
 swarm='{{with index .Config.Labels "com.docker.swarm.service.name"}}{{.}}{{end}}'
 about="{{.HostConfig.AutoRemove}} {{.Name}} $swarm"
-units=$unit here=$(stat -c %d:%i /) network=$(stat -c %i /proc/self/net/dev 2>/dev/null) running=''
+units=$unit running=''
 # Sets $cgroup for a process, like the probe: to the one in the systemd hierarchy, or else the last one.
 group_of() {
     cgroup=''
@@ -51,8 +51,7 @@ for p in $processes; do
     line out "$(readlink "/proc/$p/fd/1" 2>/dev/null)"
     line cwd "$(readlink "/proc/$p/cwd" 2>/dev/null)"
     # In a container, paths refer to its image.
-    root=$(stat -Lc %d:%i "/proc/$p/root" 2>/dev/null)
-    if [ -n "$root" ] && [ "$root" != "$here" ]; then
+    if [ ! "/proc/$p/root" -ef / ] && [ -d "/proc/$p/root" ]; then
         echo 'contained yes'
         case $last in *kubepods*) ;; *) mounts "$p";; esac
     fi
@@ -94,6 +93,7 @@ for p in $processes; do
     # The engine is asked about all containers below.
     [ -z "$wants_container" ] || { line container "$tool $id"; continue; }
     found=$("$tool" inspect --format "$about" "${id:--}" 2>/dev/null)
+    network=$(stat -c %i /proc/self/net/dev 2>/dev/null)
     [ "$(stat -c %i "/proc/$p/net/dev" 2>/dev/null)" = "$network" ] || echo 'isolated yes'
     set -- $found
     [ -z "$found" ] || line container "$tool $id $found"
@@ -118,7 +118,7 @@ if [ -n "$unit" ]; then
             [ "$(head -c 2 -- "$program" 2>/dev/null)" != '#!' ] || line unit "scripts=$program"
         done
 fi
-for name in $(printf '%s\n' $units | sort -u); do
+[ -z "$units" ] || for name in $(printf '%s\n' $units | sort -u); do
     for p in $(grep -lF "/$name" /proc/[0-9]*/cgroup 2>/dev/null | head -n 40); do
         p=${p#/proc/} p=${p%/cgroup}
         IFS= read -r called 2>/dev/null < "/proc/$p/comm" || continue
@@ -151,7 +151,7 @@ done
     }
     { text = "" }
 ' "$@" 2>/dev/null | sort -u)
-names=$(printf '%s\n' "$matches" | sed -n 's/^etcd //p' | while read -r name; do
+names=$([ -z "$matches" ] || printf '%s\n' "$matches" | sed -n 's/^etcd //p' | while read -r name; do
     case $name in
     *@.service)
         for file in /etc/systemd/system/*.wants/"${name%.service}"*.service; do
@@ -167,7 +167,7 @@ if [ -n "$names" ]; then
     printf '%s\n' "$listed" | sed 's/^/likely /'
 fi
 # The services of k3s, RKE2 and k0s, and the files that add to their configuration.
-names=$(printf '%s\n' "$matches" | sed -n '/@[.]service$/d; s/^server //p')
+names=$([ -z "$matches" ] || printf '%s\n' "$matches" | sed -n '/@[.]service$/d; s/^server //p')
 [ -z "$names" ] || systemctl show -pId -pUnitFileState -pActiveState -pSubState -pExecStart -pEnvironment \
     -pEnvironmentFiles -- $names 2>/dev/null | sed 's/^/server /'
 [ ! -d /run/openrc ] || grep -lsE '^command=.*/(k3s|k0s)"?$' /etc/init.d/* | while read -r file; do
@@ -220,6 +220,7 @@ set -- $folders
 [ $# != 0 ] || set -- /etc/kubernetes/manifests /var/lib/rancher/rke2/agent/pod-manifests
 for folder; do
     folder=${folder%/}
+    [ -d "${folder%/*}/" ] || continue
     grep -lE '(^|[^A-Za-z0-9._-])etcd([^A-Za-z0-9._-]|$)' "$folder"/* "${folder%/*}"/*.stopped-by-etcdtui \
         2>/dev/null | while read -r file; do line pod "$folder/$(basename "$file" .stopped-by-etcdtui)"; done
 done
