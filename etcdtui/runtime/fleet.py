@@ -31,7 +31,7 @@ if TYPE_CHECKING:
     from etcdtui.providers.kube.statefulset.selection import Candidate
 
 
-QUIET_INTERVAL = 5.0
+QUIET_INTERVAL = 10.0
 """Seconds between the health checks of a listed cluster whose answers do not change."""
 _TROUBLE = (Condition.NO_QUORUM, Condition.CRITICAL)
 

@@ -25,10 +25,8 @@ from etcdtui.ui.console import AboutMember, Console
 from etcdtui.ui.flow import ActionFlow
 from etcdtui.ui.history import Past
 from etcdtui.ui.keymap import KEYS, format_key
-from etcdtui.ui.screens.help import HelpScreen, help_lines
 from etcdtui.ui.screens.main import MainScreen
 from etcdtui.ui.screens.panel import Panel
-from etcdtui.ui.screens.quit import LeavePanel, keepers
 from etcdtui.ui.textual_patches.terminal import Terminal
 from etcdtui.ui.threads import load, post, run
 from etcdtui.ui.widgets.column_store import remember
@@ -107,6 +105,8 @@ class AppActions(Console):
 
     def leave(self) -> None:
         """Quit, asking first if quitting would stop any clusters."""
+        from etcdtui.ui.screens.quit import LeavePanel, keepers
+
         providers = keepers(self.opened)
 
         def decided(answer: str | None) -> None:
@@ -300,6 +300,8 @@ class AppActions(Console):
             )
 
     def action_help(self) -> None:
+        from etcdtui.ui.screens.help import HelpScreen, help_lines
+
         own, read_only = self.settings.commands, self.session.read_only
         self.push_screen(HelpScreen(help_lines(self.keys, self.actions, self.bound, read_only, own)))
 
@@ -362,6 +364,7 @@ class AppActions(Console):
         """Open the palette from a list or a report. These screens hide the application's bindings."""
         if event.key not in self.keys["palette"].split(",") or event.key in self.screen.active_bindings:
             return
+        from etcdtui.ui.screens.help import HelpScreen
         from etcdtui.ui.screens.reports import HealthScreen
         from etcdtui.ui.screens.text import ListSheet
 

@@ -9,7 +9,6 @@ from typing import TYPE_CHECKING, Any, TypeVar
 
 from etcdtui.errors import AlreadyDone, EtcdtuiError, OptionNeeded, UsageError
 from etcdtui.model.cluster import EndpointRow
-from etcdtui.model.notes import Note, Topic, task
 from etcdtui.model.text import sanitize
 from etcdtui.runtime.session import Session
 from etcdtui.suggestions import Command
@@ -20,6 +19,7 @@ from etcdtui.ui.widgets.listing import text_of
 
 if TYPE_CHECKING:
     from etcdtui.model.health import Remedy
+    from etcdtui.model.notes import Note
     from etcdtui.ops.engine.action import Action, Prompt
     from etcdtui.ops.engine.guards import Verdict
     from etcdtui.ops.engine.plan import Plan, Result
@@ -223,6 +223,8 @@ class ActionFlow:
     def _refused(self, error: EtcdtuiError) -> None:
         self.busy = False
         if error.command is not None:
+            from etcdtui.model.notes import task
+
             self.suggested = (task(error.hint, error.command),)
         if error.steps:
             from etcdtui.ui.screens.panel import Panel
@@ -285,6 +287,7 @@ class ActionFlow:
         run(self._app, self._session.tasks, work, lambda result: self._finished(panel, result), failed, "run")
 
     def _finished(self, panel: ProgressPanel, result: Result) -> None:
+        from etcdtui.model.notes import Topic
         from etcdtui.ui.rendering.result_lines import result_lines
 
         self.busy = False

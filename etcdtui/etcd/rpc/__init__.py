@@ -18,7 +18,10 @@ os.environ.update(GRPC_VERBOSITY="NONE", GRPC_ENABLE_FORK_SUPPORT="0", GLOG_minl
 generated.install()
 
 # The asyncio API, protobuf's pure-Python mode and etcd3's locks take a third of the import time.
-with deferred_imports("asyncio", "grpc.aio", "google.protobuf.internal.python_message", "tenacity", "uuid"):
+with (
+    deferred_imports("asyncio", "uuid"),
+    deferred_imports("grpc.aio", "google.protobuf.internal.python_message", "tenacity", in_any_thread=True),
+):
     from etcdtui.etcd.rpc.endpoint import Endpoint, dial
 
 __all__ = ["Endpoint", "dial"]

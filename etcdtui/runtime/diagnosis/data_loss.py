@@ -12,7 +12,6 @@ from typing import TYPE_CHECKING, Literal
 from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError, NotPermitted
 from etcdtui.etcd.api import EtcdReader
-from etcdtui.etcd.values import prefix_range
 from etcdtui.model.cluster import ClusterState, DataLoss, EndpointRow, Route, RunState
 from etcdtui.model.unknown import Unknown, split
 from etcdtui.providers.base import UNATTENDED, Provider
@@ -185,6 +184,8 @@ class DataLossWatcher:
         return False
 
     def _first_write(self, url: str) -> int:
+        from etcdtui.etcd.values import prefix_range
+
         with suppress(EtcdtuiError):
             page = self._reader_of(url).read_range(
                 *prefix_range(b""), self._timeout, revision=2, limit=1, keys_only=True, serializable=True

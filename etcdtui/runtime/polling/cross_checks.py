@@ -14,7 +14,6 @@ from itertools import permutations
 from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdError, EtcdtuiError
 from etcdtui.etcd.api import EtcdReader
-from etcdtui.etcd.errors import is_permission_denied
 from etcdtui.model.cluster import EndpointStatus, RevisionGap
 from etcdtui.model.state.quorum import quorum_of
 from etcdtui.runtime.polling.readings import is_proxy_list
@@ -162,6 +161,8 @@ def _read(known: Observed, connect: Connect, timeout: float) -> bool:
     try:
         connect(urls[0]).get(b"health", timeout)
     except EtcdError as error:
+        from etcdtui.etcd.errors import is_permission_denied
+
         # etcd checks permissions after the quorum has confirmed the read.
         return is_permission_denied(error)
     except EtcdtuiError:
