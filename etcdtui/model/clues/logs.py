@@ -41,10 +41,14 @@ def log_clues(state: ClusterState, evidence: Evidence, codes: Collection[str]) -
                 _EXPLAINED_BY.get(group.topic, set()).intersection(codes)
                 or (group.topic in _OF_RESTARTS and are_all_up and node.our_time(group.last) < settled_at)
                 or (group.topic is LogTopic.PEER_DOWN and is_any_stopped)
-                or (group.topic is LogTopic.PORT_CHECK and group.times < MIN_PORT_CHECKS)
+                or may_be_our_probe(group)
             ):
                 merged.setdefault(group.key, []).append((name, group))
     return (_clue(state, evidence, groups) for groups in merged.values())
+
+
+def may_be_our_probe(group: LogGroup) -> bool:
+    return group.topic is LogTopic.PORT_CHECK and group.times < MIN_PORT_CHECKS
 
 
 def _clue(state: ClusterState, evidence: Evidence, groups: Sequence[tuple[str, LogGroup]]) -> Clue:

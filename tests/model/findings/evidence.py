@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from etcdtui.etcd.log_groups import group_warnings
 from etcdtui.model.cluster import RunState
 from etcdtui.model.findings import findings
 from etcdtui.model.findings.causes import explain
@@ -30,6 +31,7 @@ def incident(run_state=RunState.RUNNING, settings=None, readings=None, **of_n3):
     state = snapshot(readings or [up(1), up(2), down()], nodes=[node(1), node(2), node(3, run_state)])
     probes = {member(n).peer_urls[0]: Probe(Layer.IDENTITY, cluster_id="c1") for n in (1, 2, 3)}
     usual = {"probes": probes, "sources": (CONFIG,), "starts": [Start({}, NOW - 7200)], "clock": (0, 1)}
+    of_n3.setdefault("warnings", group_warnings(of_n3.get("log", ())))
     evidence = {name: NodeEvidence(**usual | (of_n3 if name == "n3" else {})) for name in NAMES}
     values = {name: {"name": name} for name in NAMES} | {"n3": {"name": "n3", **(settings or {})}}
     own = {name: resolve(Setting(*item, CONFIG) for item in values[name].items()) for name in NAMES}

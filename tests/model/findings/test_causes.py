@@ -59,6 +59,14 @@ def test_unknown_failure_lists_the_layers_and_the_most_frequent_error():
     assert others and all(other.root is first.identity and not other.manual for other in others)
 
 
+def test_quoted_error_is_neither_a_symptom_nor_an_error_that_has_stopped():
+    line = '{"level":"warn","ts":"2001-09-09T01:%d:00Z","msg":"%s","error":"bad"}'
+    log = [line % (30, "failed earlier")] * 9 + [line % (46, "failed to publish local member")] * 5
+    log += [line % (46, "failed now")] * 2
+    first = problems(incident(log=log, last_logged=NOW, starts=[Start()]))[0]
+    assert '"failed now: bad" (2 times)' in first.message
+
+
 @pytest.mark.parametrize("edited", [NOW - 60, NOW - 9000])
 def test_unusual_setting_is_blamed_only_if_its_file_is_newer_than_the_last_good_start(edited):
     case = incident(RunState.FAILED, {"pre-vote": "0"}, files={CONFIG: file(edited)}, exit_error="bad")

@@ -2,35 +2,30 @@
 
 from __future__ import annotations
 
-import re
-
+from etcdtui.model.clues.logs import ONGOING_PERIOD, may_be_our_probe
 from etcdtui.model.cluster import EndpointRow, State
 from etcdtui.model.findings.base import on_node
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running
 from etcdtui.model.findings.causes.links import hangs, own_link
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.metrics import peers_see
-from etcdtui.model.monitoring.log_line import read_line
+from etcdtui.model.observed.evidence import LogTopic
 from etcdtui.model.observed.network import Layer
 from etcdtui.model.text import plural
 
-RECENT_LINES = 300
-_NOISE = re.compile(r"rejected connection.*(EOF|reset by peer|look like a TLS)|[Dd]eprecated|recommended")
-"""Lines that etcdtui's own probes cause, and the warnings of every start."""
-_ERROR_WORDS = re.compile(r"(?i)error|fail|cannot|could not|denied|rejected|timed? ?out|too many")
+_SYMPTOMS = (LogTopic.PEER_DOWN, LogTopic.WAITING, LogTopic.SLOW, LogTopic.PORT_CHECK)
 
 
 def frequent_error(incident: Incident, row: EndpointRow) -> str:
-    """Quote the most frequent error near the end of the log, with its count. Empty if there is none."""
-    groups: dict[str, list[str]] = {}
-    for line in map(read_line, incident.node(row).log[-RECENT_LINES:]):
-        is_error = line.level not in ("info", "debug") or line.text.startswith(("embed: ", "http: "))
-        if is_error and _ERROR_WORDS.search(line.text) and not _NOISE.search(line.text):
-            message, _, fields = line.text.partition("  ")
-            text = f"{message}: {fields.rpartition('error=')[2]}" if "error=" in fields else message
-            groups.setdefault(re.sub(r"[\da-f]*\d[\da-f]*", "", text), []).append(text)
-    texts = max(groups.values(), key=len, default=None)
-    return f'"{texts[-1][:240]}" ({plural(len(texts), "time")})' if texts else ""
+    """Quote the most frequent current error of a failing member, with its count. Symptoms come last."""
+    node = incident.node(row)
+    since = max([node.last_logged - ONGOING_PERIOD, *(start.began_at for start in node.starts)])
+    groups = [group for group in node.warnings if not (0 < group.last < since or may_be_our_probe(group))]
+    if not node.log or not groups:
+        return ""
+    group = max(groups, key=lambda group: (group.times > 1 and group.topic not in _SYMPTOMS, group.times))
+    without_fields = "".join(group.text.partition(f": {group.error}")[:2]) if group.error else group.text
+    return f'"{without_fields[:240]}" ({plural(group.times, "time")})'
 
 
 def hanging(incident: Incident, row: EndpointRow) -> Cause | None:
