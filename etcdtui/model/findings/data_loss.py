@@ -6,12 +6,13 @@ from collections.abc import Iterator
 from dataclasses import replace
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, EndpointStatus
-from etcdtui.model.findings.base import critical, observing, warning
+from etcdtui.model.findings.base import critical, observing, run, warning
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.observed.facts import DAY
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import as_sentence, duration, sanitize
+from etcdtui.suggestions import Command
 
 
 @observing
@@ -20,8 +21,15 @@ def data_loss(state: ClusterState) -> Iterator[Finding]:
         return
     if not loss.keeper:
         manual = (
-            "mount the old disks again, or restore a snapshot. If the cluster was emptied on purpose, "
-            "confirm that with --accept-data-loss for `snapshot save` or `start-all`"
+            "mount the old disks again, or restore a snapshot",
+            run(
+                "if the cluster was emptied on purpose, confirm that with",
+                Command(
+                    "snapshot save" if state.answers else "start-all",
+                    flags=("--accept-data-loss",),
+                    options=(),
+                ),
+            ),
         )
         yield critical(Code.ALL_COPIES_LOST, loss.sentence(), Remedy("restore", override=True), manual=manual)
         return
@@ -62,7 +70,13 @@ def unread_volume(state: ClusterState, row: EndpointRow) -> Iterator[Finding]:
             "earlier data",
             row=row,
             cause="If the other pods lost their volumes, they have founded an empty cluster.",
-            manual="if keys are missing, run `stop-all`, then `recover-quorum`, which compares the volumes",
+            manual=run(
+                "if keys are missing, compare the volumes and keep the best one with",
+                *(
+                    Command(name, flags=(f"--override={state.name}",), options=())
+                    for name in ("stop-all", "recover-quorum")
+                ),
+            ),
         )
 
 

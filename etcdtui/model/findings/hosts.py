@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
+from functools import partial
 from typing import NamedTuple
 from urllib.parse import urlsplit
 
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.findings.base import critical, not_checked, observing, ok, problem, warning
+from etcdtui.model.findings.base import critical, not_checked, observing, ok, problem, run, warning
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.mounts import START_ALL, hides_etcd
 from etcdtui.model.health import Finding, Remedy
@@ -50,11 +51,14 @@ def drift(hosts: Sequence[HostFacts], state: ClusterState) -> Iterator[Finding]:
         return
     unused = {row.node.name for row in state.rows if row.node and not row.member and state.members_known}
     if names := [sanitize(host.name) for host in hosts if host.starts_empty and host.name not in unused]:
-        text = f"{name_list(names)}: would start with an empty data directory; `harden` prevents that"
+        text = f"{name_list(names)}: would start with an empty data directory"
+        advise = partial(problem, Severity.ADVICE, Code.NOT_HARDENED, text)
         # Planning a remedy reads root's files, and advice does not justify a password prompt.
-        would_prompt = any(host.needs_password for host in hosts)
-        remedies = Remedy("harden"), Remedy("harden", options=(("restart", "yes"),))
-        yield problem(Severity.ADVICE, Code.NOT_HARDENED, text, *(() if would_prompt else remedies))
+        if any(host.needs_password for host in hosts):
+            harden = Command.action("harden").with_option("restart")
+            yield advise(manual=run("to prevent that, with a restart only where it is needed, run", harden))
+        else:
+            yield advise(Remedy("harden"), Remedy("harden", options=(("restart", "yes"),)))
 
 
 def _mismatches(host: HostFacts, state: ClusterState) -> Iterator[Finding]:

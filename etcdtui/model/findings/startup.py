@@ -110,7 +110,7 @@ FAILURES = (
     Failure(r"cannot assign requested address", Code.ADDRESS_UNAVAILABLE,
             "it listens on an address that its host does not have",
             "put the host's current address into the listen and advertise URLs, start the member, "
-            "then run update-peer-urls", is_in_facts=True, needs_start=False,
+            "then update its peer URLs", is_in_facts=True, needs_start=False,
             in_pod="put 0.0.0.0 into etcd's listen URLs, because a pod's address changes"),
     Failure(r"address already in use", Code.PORT_IN_USE, "another process listens on its port",
             "stop that process (`ss -ltnp` shows it)",

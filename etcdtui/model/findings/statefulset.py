@@ -78,7 +78,7 @@ def drift(workloads: Sequence[StatefulSet], state: ClusterState, now: float) -> 
     return tuple(dict.fromkeys(findings)) or (ok(CHECK, "replicas, pods, PVCs and members agree"),)
 
 
-def _of_pod(code: Code, pod: str, message: str, action: str = "", manual: str = "") -> Finding:
+def _of_pod(code: Code, pod: str, message: str, action: str = "", manual: Step = "") -> Finding:
     return warning(code, message, *([Remedy(action, pod)] if action else []), about=[pod], manual=manual)
 
 
@@ -104,11 +104,20 @@ def _scaled_down(workload: StatefulSet, state: ClusterState) -> Iterator[Finding
     voters = len(state.voters if state.members_known else state.nodes)
     if quorum_status(state).has_quorum:
         left = sum(workload.member_pods.get(row.member_id or 0) not in away for row in state.voters)
-        shrink = Command.action("scale", voters=left)
-        cause = f"Stopped members still count for the quorum. {shrink} removes them."
+        shrink = run(
+            "or remove their members with",
+            Command.action("scale", voters=left),
+            otherwise="or remove their members",
+        )
+        cause = "Stopped members still count for the quorum until they are removed."
         remedies = [_scale_to(left)] if lost else remedies
         yield warning(
-            Code.MEMBER_WITHOUT_NODE, text, *remedies, about=away, cause=cause, manual=() if lost else manual
+            Code.MEMBER_WITHOUT_NODE,
+            text,
+            *remedies,
+            about=away,
+            cause=cause,
+            manual=() if lost else (manual, shrink),
         )
         return
     if lost and voters - len(away) + len(startable) < quorum_of(voters):
@@ -209,12 +218,16 @@ def _pvc_problems(workload: StatefulSet, state: ClusterState) -> Iterator[Findin
     for pvc, pod, phase, _ in workload.claims:
         if pvc in workload.foreign_claims and not _is_healthy(state, pod):
             text = f"PVC {pvc} holds the data of another cluster, which may have accepted writes"
-            text += ": copy the data that you need, then run"
+            copy_first = "copy the data that you need, then run"
             if pod in (*workload.wanted, *workload.stopped):
-                command = Command("replace-member", (pod, "--accept-data-loss"), node=pod, options=())
-                yield _of_pod(Code.PVC_FOREIGN, pod, f"{text} {command}")
+                replacement = Command("replace-member", (pod, "--accept-data-loss"), node=pod, options=())
+                yield _of_pod(Code.PVC_FOREIGN, pod, text, manual=run(copy_first, replacement))
             else:
-                yield warning(Code.PVC_FOREIGN, f"{text} `kubectl -n {workload.namespace} delete pvc {pvc}`")
+                yield warning(
+                    Code.PVC_FOREIGN,
+                    text,
+                    manual=f"{copy_first} `kubectl -n {workload.namespace} delete pvc {pvc}`",
+                )
         elif pod not in workload.pods:
             if state.members_known and pod not in (*workload.member_pods.values(), *workload.stopped):
                 text = f"PVC {pvc} holds the data of a removed member: scaling up deletes it first"

@@ -19,7 +19,6 @@ from etcdtui.model.releases.versions import (
     parse_version,
 )
 from etcdtui.model.text import plural, sanitize
-from etcdtui.suggestions import Command
 
 
 @observing
@@ -75,7 +74,7 @@ def binary_defect(running: str) -> str:
 
 @observing
 def outdated_binary(running: str, newer: list[str], how_to_get: str) -> Finding:
-    advice = f"{', '.join(newer)} can be installed with {Command('upgrade')}" if newer else how_to_get
+    advice = f"{', '.join(newer)} can be installed" if newer else how_to_get
     remedies = [Remedy("upgrade")] if newer else []
     return warning(Code.VERSION_HAS_ISSUES, f"etcd {running} {binary_defect(running)}: {advice}", *remedies)
 

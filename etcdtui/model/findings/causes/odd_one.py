@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterator, Sequence
 
 from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.findings import startup
-from etcdtui.model.findings.base import names, on_node
+from etcdtui.model.findings.base import names, on_node, run
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running, peer_urls
 from etcdtui.model.findings.causes.links import identity_of
 from etcdtui.model.findings.causes.search import Search
@@ -15,6 +15,7 @@ from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.consistency import replace_manually
 from etcdtui.model.findings.logs import MAX_CLOCK_SKEW
 from etcdtui.model.health import Manual, Remedy, Step
+from etcdtui.model.next_step import recovery_command
 from etcdtui.model.observed.evidence import parse_address
 from etcdtui.model.observed.facts import CertificateFact, Defect, Role
 from etcdtui.model.observed.network import Layer
@@ -232,7 +233,11 @@ def never_formed(incident: Incident, row: EndpointRow) -> Cause | None:
         "At their first start, they had different values of initial-cluster or initial-cluster-token.",
         (
             "if the cluster has never stored data, give all members the same values, move their data "
-            "directories away and start them. Otherwise run recover-quorum from the member with the data",
+            "directories away and start them",
+            run(
+                "otherwise keep the member NAME that has the data, with",
+                recovery_command(incident.state).with_option("node", "NAME"),
+            ),
         ),
         explains=tuple(incident.problems("cluster ID")),
         proof="the cluster IDs were compared",
@@ -313,7 +318,9 @@ def loopback_peer_url(incident: Incident, row: EndpointRow) -> Cause | None:
     is_set = bool(parse_address(wanted)) and not is_loopback(wanted)
     steps: list[Step] = [on_node(row.name, "put its own address into its peer URL settings")] * (not is_set)
     if not quorum_status(incident.state).has_quorum:
-        steps.append("bring back a quorum, with recover-quorum if this member is needed for it")
+        steps.append(
+            run("bring back a quorum; if this member is needed for it, run", recovery_command(incident.state))
+        )
     steps.append(f"run `etcdctl member update {row.member.hex_id} --peer-urls={wanted if is_set else 'URL'}`")
     # The member list is wrong, so the initial-cluster of new members must not be made to match it.
     joining = tuple(
