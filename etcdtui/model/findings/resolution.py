@@ -47,7 +47,8 @@ class Sighting(NamedTuple):
 
     @classmethod
     def of(cls, state: ClusterState, finding: Finding) -> Sighting:
-        is_from_metrics = any(result.code is finding.code for result in performance(state))
+        measured = {(result.check, result.code) for result in performance(state) if result.is_problem}
+        is_from_metrics = (finding.check, finding.code) in measured
         unread = _count_unread(state, finding.check)
         return cls(finding.check, finding.row, finding.members, is_from_metrics, unread)
 

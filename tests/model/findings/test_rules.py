@@ -15,6 +15,8 @@ from etcdtui.model.findings import findings
 from etcdtui.model.findings.base import ok, warning
 from etcdtui.model.findings.causes import proofs
 from etcdtui.model.findings.codes import Code
+from etcdtui.model.findings.metrics import performance
+from etcdtui.model.findings.resolution import Sighting
 from etcdtui.model.findings.rules import RULES, Cluster, Detector, Member, Poll, detectors, ranked, rule_of
 from etcdtui.model.health import Finding
 from etcdtui.model.observed.facts import Defect
@@ -68,6 +70,14 @@ def test_most_urgent_finding_comes_first() -> None:
     assert order == ["fragmentation", "a provider's own", "alarms", "version skew"]
     assert rule_of(items[0]) is not None
     assert rule_of(items[-1]) is None
+
+
+def test_result_that_is_no_problem_does_not_tie_an_alert_to_the_metrics() -> None:
+    state = healthy()
+    state = replace(state, metrics_errors={state.rows[0].endpoint: "refused"})
+    (result,) = performance(state)
+    assert not result.is_problem
+    assert not Sighting.of(state, replace(result, severity=Severity.CRITICAL)).is_from_metrics
 
 
 def documented_checks() -> list[list[str]]:
