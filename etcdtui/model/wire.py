@@ -33,7 +33,11 @@ def fields(data: bytes) -> Iterator[tuple[int, int, Any]]:
     """
     at, end = 0, len(data)
     while at < end:
-        tag, at = _varint(data, at)
+        tag = data[at]
+        at += 1
+        # Nearly all tags have one byte, and a salvage decodes millions of them.
+        if tag >= 0x80:
+            tag, at = _varint(data, at - 1)
         number, kind = tag >> 3, tag & 7
         if not 0 < number < 1 << 29:
             raise ValueError("invalid field number")
@@ -60,12 +64,12 @@ def decode(data: bytes) -> dict[int, Any]:
 
 def _varint(data: bytes, at: int) -> tuple[int, int]:
     value = shift = 0
-    while at < len(data) and shift < 70:
-        byte = data[at]
-        value |= (byte & 0x7F) << shift
-        at, shift = at + 1, shift + 7
+    for byte in data[at : at + 10]:
+        at += 1
         if byte < 0x80:
-            return value & (1 << 64) - 1, at
+            return (value | byte << shift) & (1 << 64) - 1 if shift else byte, at
+        value |= (byte & 0x7F) << shift
+        shift += 7
     raise ValueError("unterminated varint")
 
 

@@ -9,7 +9,7 @@ from __future__ import annotations
 import os
 import re
 import struct
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from itertools import chain, islice
 from typing import BinaryIO, NamedTuple
 
@@ -22,9 +22,13 @@ _HEADER = struct.Struct("<QHHI")
 _META_FIELDS = struct.Struct("<IIIIQQQQQ")
 """Magic, version, page size, flags, root page, sequence, freelist page, number of pages, transaction ID."""
 _MAX_DEPTH = 16
+_MAX_BUCKETS = 16
+_SCAN_PAGES = 64
+"""The number of pages after which a scan looks for a hole in the file again."""
 _MIN_ZEROS = 32
 """A sector of zeros is only taken as erased if a value has this many bytes in it."""
-_ZEROS = re.compile(b"\0" * BLOCK + b"+")
+_EMPTY_SECTOR = bytes(BLOCK)
+_ZEROS = re.compile(_EMPTY_SECTOR + b"+")
 
 
 class Item(NamedTuple):
@@ -106,16 +110,23 @@ class DamagedFile:
         if size < length <= MAX_PAGE_BYTES:
             data = self._read(number * size, length + -length % size)
         # Old versions of bbolt add a page if the data ends exactly at the end of one.
-        fits = overflow in ((end - 1) // size, end // size) and data.count(0, end) == len(data) - end
+        fits = overflow in ((end - 1) // size, end // size) and _is_padded(data, end)
         return _Page(page_id, kind, data, elements, not (is_dense and fits and kind == stored_kind))
 
-    def leaves(self) -> Iterator[list[Item]]:
-        """Yield the readable items of every leaf page in the file, including free pages."""
-        size, at = self._page_size, 0
+    def leaves(self, is_wanted: Callable[[int], bool] = lambda _: True) -> Iterator[list[Item]]:
+        """Yield the readable items of the leaf pages at all wanted positions, including free pages."""
+        at = 0
         while (at := skip_holes(self._descriptor, at, self._size)) < self._size:
-            if (page := self.page(at // size)) and page.kind == LEAF:
-                yield [item for item in self.items(page.data, page.elements) if item is not None]
-            at += size - at % size
+            first = at // self._page_size
+            for number in filter(is_wanted, range(first, min(first + _SCAN_PAGES, self.pages))):
+                if (page := self.page(number)) and page.kind == LEAF:
+                    yield [item for item in self.items(page.data, page.elements) if item is not None]
+            at = (first + _SCAN_PAGES) * self._page_size
+
+    def may_have_buckets(self, number: int) -> bool:
+        """Return whether one of the first elements of a page is marked as a bucket."""
+        table = self._read(number * self._page_size + _HEADER.size, 16 * _MAX_BUCKETS)
+        return BUCKET in table[::16]
 
     def items(self, data: bytes, elements: list[_Element]) -> Iterator[Item | None]:
         """Yield the items of a leaf; None for an unreadable one."""
@@ -132,12 +143,20 @@ class DamagedFile:
 class Walk:
     """Follows the trees of a file, and visits each page once. It yields None for an unreadable part.
 
+    Args:
+        since: skip the pages that only have keys before this one.
+
     Attributes:
         flaws: the number of pages that were readable, but not as bbolt writes them.
     """
 
-    def __init__(self, file: DamagedFile) -> None:
+    def __init__(self, file: DamagedFile, since: bytes = b"") -> None:
+        self._since = since
         self.flaws, self._file, self._seen = 0, file, bytearray(file.pages // 8 + 1)
+
+    def is_new(self, number: int) -> bool:
+        """Return whether a page exists and has not been visited."""
+        return number < self._file.pages and not self._seen[number // 8] & 1 << number % 8
 
     def below(self, number: int, first: bytes | None = None, depth: int = 0) -> Iterator[Item | None]:
         """Yield the items below a page.
@@ -145,8 +164,7 @@ class Walk:
         Args:
             first: the first key according to the parent page. A stale page has the right ID but another key.
         """
-        is_new = number < self._file.pages and not self._seen[number // 8] & 1 << number % 8
-        page = self._file.page(number) if is_new and depth <= _MAX_DEPTH else None
+        page = self._file.page(number) if self.is_new(number) and depth <= _MAX_DEPTH else None
         if page is None or page.page_id != number or (page.kind == BRANCH and len(page.elements) < 2):
             yield None
             return
@@ -160,8 +178,10 @@ class Walk:
         if page.kind == LEAF:
             yield from self._file.items(page.data, page.elements)
             return
-        for start, middle, _, child in page.elements:
-            yield from self.below(child, page.data[start:middle], depth + 1)
+        children = [(page.data[start:middle], child) for start, middle, _, child in page.elements]
+        earlier = sum(key < self._since for key, _ in children[1:])
+        for key, child in children[earlier:]:
+            yield from self.below(child, key, depth + 1)
 
     def bucket(self, header: bytes) -> Iterator[Item | None]:
         """Yield the items of a bucket, given its value in the root bucket."""
@@ -188,15 +208,19 @@ def _elements(page: bytes, kind: int, count: int) -> list[_Element]:
 
 def _count_adjacent(elements: list[_Element]) -> int:
     """Count the elements that start where the table or the previous element ends."""
-    ends = (16 + 16 * len(elements), *(element.end for element in elements))
-    return sum(element.start == end for element, end in zip(elements, ends, strict=False))
+    count = 0
+    end = 16 + 16 * len(elements)
+    for element in elements:
+        count += element.start == end
+        end = element.end
+    return count
 
 
 def _layout(page: bytes, kind: int) -> tuple[list[_Element], bool]:
     """Return the elements with a wrong count, offset or size corrected, and whether none was wrong."""
     count = int.from_bytes(page[10:12], "little")
     stored = _elements(page, kind, count)
-    implied = sum(first.start // 16 - 1 for first in _elements(page, kind, 1))
+    implied = sum(first.start // 16 - 1 for first in stored[:1] or _elements(page, kind, 1))
     if implied == count == _count_adjacent(stored):
         return stored, True
     stored = max(stored, _elements(page, kind, implied), key=_count_adjacent)
@@ -210,9 +234,17 @@ def _layout(page: bytes, kind: int) -> tuple[list[_Element], bool]:
     return elements, False
 
 
+def _is_padded(page: bytes, end: int) -> bool:
+    return end <= len(page) and page.endswith(bytes(len(page) - end))
+
+
 def _is_erased(page: bytes, start: int, end: int) -> bool:
     """Return whether a value has zeros that fill whole sectors. A client's zeros start and end anywhere."""
-    for zeros in _ZEROS.finditer(page, start, end + -end % BLOCK):
+    limit = end + -end % BLOCK
+    # Most values have no such zeros, and `find` is much faster than the pattern.
+    if (first := page.find(_EMPTY_SECTOR, start, limit)) < 0:
+        return False
+    for zeros in _ZEROS.finditer(page, first, limit):
         # The bytes next to the sectors can be zeros too.
         is_aligned = -zeros.start() % BLOCK <= 2 and zeros.end() % BLOCK <= 2
         if is_aligned and zeros.start() + _MIN_ZEROS <= end:
@@ -275,17 +307,20 @@ def _write_level(
 
 
 def _write_page(stream: BinaryIO, kind: int, items: list[tuple[bytes, bytes]], flags: int = 0) -> int:
-    elements, data = bytearray(), bytearray()
-    for index, (key, value) in enumerate(items):
-        begin = 16 * (len(items) - index) + len(data)
+    elements: list[bytes] = []
+    data: list[bytes] = []
+    end = _HEADER.size + 16 * len(items)
+    for place, (key, value) in enumerate(items, 1):
+        begin = end - 16 * place
         if kind == BRANCH:
-            elements += struct.pack("<II", begin, len(key)) + value
-            data += key
+            elements.append(struct.pack("<II", begin, len(key)) + value)
+            data.append(key)
+            end += len(key)
         else:
-            elements += struct.pack("<IIII", flags, begin, len(key), len(value))
-            data += key + value
+            elements.append(struct.pack("<IIII", flags, begin, len(key), len(value)))
+            data += key, value
+            end += len(key) + len(value)
     number = stream.tell() // _PAGE_SIZE
-    overflow = (_HEADER.size + len(elements) + len(data) - 1) // _PAGE_SIZE
-    page = _HEADER.pack(number, kind, len(items), overflow) + elements + data
-    stream.write(page.ljust((overflow + 1) * _PAGE_SIZE, b"\0"))
+    header = _HEADER.pack(number, kind, len(items), (end - 1) // _PAGE_SIZE)
+    stream.write(b"".join((header, *elements, *data, bytes(-end % _PAGE_SIZE))))
     return number

@@ -7,7 +7,7 @@ import re
 from bisect import bisect_left
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field, replace
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from etcdtui.debug_log import suppress
 from etcdtui.etcd.salvage.pages import DamagedFile, Item, Walk
@@ -23,14 +23,17 @@ _Buckets = dict[bytes, Item]
 
 
 class _Record(NamedTuple):
-    """The arguments of `Store.add_record`."""
+    """A change of a key."""
 
     main: int
     sub: int
     key: bytes
     deleted: bool
-    lease: int
+    fields: dict[int, Any]
     data: bytes
+
+    def add_to(self, store: Store) -> None:
+        store.add_record(self.main, self.sub, self.key, self.deleted, self.fields.get(6, 0), self.data)
 
 
 @dataclass(slots=True)
@@ -77,10 +80,12 @@ def load_database(
     roots = [root for root in roots if root[0]]
     if no_meta_page := not roots:
         # Free pages hold earlier versions of the root page.
-        candidates = filter(None, map(_buckets, file.leaves()))
+        candidates = filter(None, map(_buckets, file.leaves(file.may_have_buckets)))
         newest = heapq.nlargest(2, candidates, key=lambda buckets: _meta(file, buckets, b"consistent_index"))
         roots = [(buckets, Walk(file)) for buckets in newest or [{}]]
     damage = _load_tree(*roots[0], store := new_store())
+    # An intact tree has put all of its records into the store.
+    unread = file.leaves() if any(damage.severity) else file.leaves(roots[0][1].is_new)
     if len(roots) > 1:
         earlier = roots[1][0]
         if not any(damage.severity) and not no_meta_page:
@@ -97,11 +102,29 @@ def load_database(
     if no_meta_page and damage.has_end and not can_replay(store.applied, store.applied + 1):
         # Without a WAL that continues this root page, only other leaf pages can have later writes.
         revision = store.revision
-        _fill_holes(file, store, [(revision, END)])
+        _fill_holes(unread, store, [(revision, END)])
         damage.holes += [(revision, END)] * (store.revision > revision)
     if damage.holes:
-        _fill_holes(file, store, damage.holes)
+        _fill_holes(file.leaves(), store, damage.holes)
     return store, replace(damage, is_earlier=is_earlier, no_meta_page=no_meta_page)
+
+
+def load_changes(file: DamagedFile, store: Store) -> bool:
+    """Update a store from the file that it has written and that etcd has continued.
+
+    Returns False, and changes nothing, if a compaction may have removed one of the new deletions.
+    """
+    last = store.value("SELECT max(main) FROM records") or 0
+    buckets = _buckets(Walk(file).below(file.roots[0])) if file.roots else {}
+    if not buckets or any(_meta(file, buckets, key) > last for key in COMPACTION_KEYS):
+        return False
+    for name in BUCKETS:
+        store.clear(name)
+    _load_items(buckets, Walk(file), store)
+    for record in map(_record, Walk(file, revision_key(last)).bucket(buckets[b"key"].value)):
+        if record and record.main > last:
+            record.add_to(store)
+    return True
 
 
 def differ_in_one_byte(one: bytes, other: bytes) -> bool:
@@ -116,6 +139,16 @@ def _corrected(name: bytes) -> bytes:
 def _load_tree(buckets: _Buckets, walk: Walk, store: Store) -> DatabaseDamage:
     if not buckets:
         return DatabaseDamage([(0, END)], set(BUCKETS))
+    damage = _load_items(buckets, walk, store)
+    last = _load_keys(walk.bucket(buckets[b"key"].value), store, damage)
+    # Only a finished compaction can have removed the last revision.
+    compactions = {store.number(b"meta", key) for key in COMPACTION_KEYS}
+    damage.flaws += walk.flaws + (len(compactions) > 1 and max(compactions) > last)
+    return damage
+
+
+def _load_items(buckets: _Buckets, walk: Walk, store: Store) -> DatabaseDamage:
+    """Load all buckets except the keys."""
     damage = DatabaseDamage(flaws=sum(name != item.key for name, item in buckets.items()))
     for name in BUCKETS:
         for item in walk.bucket(buckets[name].value) if name in buckets else ():
@@ -126,10 +159,6 @@ def _load_tree(buckets: _Buckets, walk: Walk, store: Store) -> DatabaseDamage:
                 store.put(name, item.key, item.value)
             else:
                 damage.buckets.add(name)
-    last = _load_keys(walk.bucket(buckets[b"key"].value), store, damage)
-    # Only a finished compaction can have removed the last revision.
-    compactions = {store.number(b"meta", key) for key in COMPACTION_KEYS}
-    damage.flaws += walk.flaws + (len(compactions) > 1 and max(compactions) > last)
     return damage
 
 
@@ -186,11 +215,13 @@ def _record(item: Item | None) -> _Record | None:
     if item is None or item.key[8:9] != b"_" or len(item.key) < 17 or item.key[17:] not in (b"", TOMBSTONE):
         return None
     main, sub, deleted = int.from_bytes(item.key[:8]), int.from_bytes(item.key[9:17]), len(item.key) > 17
-    with suppress(ValueError):
+    try:
         fields = key_value_fields(item.value)
-        is_valid = fields.keys() <= {1} if deleted else not fields or fields.get(3) == main
-        if is_valid and max(main, sub) < END:
-            return _Record(main, sub, fields.get(1, b""), deleted, fields.get(6, 0), item.value)
+    except ValueError:
+        return None
+    is_valid = fields.keys() <= {1} if deleted else not fields or fields.get(3) == main
+    if is_valid and max(main, sub) < END:
+        return _Record(main, sub, fields.get(1, b""), deleted, fields, item.value)
     return None
 
 
@@ -210,7 +241,7 @@ def _load_keys(items: Iterable[Item | None], store: Store, damage: DatabaseDamag
             damage.holes.append((last[0], main))
         if record.key and not damage.holes:
             damage.flaws += not _continues_history(record, store, compacted, finished)
-        store.add_record(*record)
+        record.add_to(store)
         last, broken = (last, True) if item.suspect else ((main, sub), False)
     if broken:
         damage.holes.append((last[0], END))
@@ -224,15 +255,16 @@ def _continues_history(record: _Record, store: Store, compacted: int, finished: 
     if record.main <= compacted:
         # A finished compaction leaves one record of each key.
         return data is None or record.main >= finished
-    previous, fields = decode(data or b""), decode(record.data)
+    previous = decode(data) if data else {}
+    fields = record.fields
     if record.deleted:
         return 4 in previous
     # Fields 2 and 4 are the create revision and the version. A tombstone has neither.
     return (fields.get(2), fields.get(4)) == (previous.get(2, record.main), previous.get(4, 0) + 1)
 
 
-def _fill_holes(file: DamagedFile, store: Store, holes: list[tuple[int, int]]) -> None:
-    """Look for the missing revisions in all leaf pages. A record never changes, so any copy of it is right.
+def _fill_holes(leaves: Iterable[list[Item]], store: Store, holes: list[tuple[int, int]]) -> None:
+    """Look for the missing revisions in leaf pages. A record never changes, so any copy of it is right.
 
     But a free page can hold a record that was compacted, and then a deleted key can come back.
     """
@@ -242,11 +274,11 @@ def _fill_holes(file: DamagedFile, store: Store, holes: list[tuple[int, int]]) -
         index = bisect_left(ends, main)
         return index < len(holes) and holes[index][0] <= main
 
-    for items in file.leaves():
+    for items in leaves:
         for item in items:
             record = None if item.suspect else _record(item) or _mended(item, is_in_hole)
             if record and is_in_hole(record.main) and not store.has_record(*record[:2]):
-                store.add_record(*record)
+                record.add_to(store)
 
 
 def _mended(item: Item, is_missing: Callable[[int], bool]) -> _Record | None:

@@ -25,7 +25,7 @@ from etcdtui.etcd.salvage.cross_check import altered_keys, has_wrong_end
 from etcdtui.etcd.salvage.lenient import LOST_LEASE_TTL, Lenient
 from etcdtui.etcd.salvage.pages import DamagedFile
 from etcdtui.etcd.salvage.position import LogPosition
-from etcdtui.etcd.salvage.read_database import END, DatabaseDamage, load_database
+from etcdtui.etcd.salvage.read_database import END, DatabaseDamage, load_changes, load_database
 from etcdtui.etcd.salvage.read_wal import Wal
 from etcdtui.etcd.salvage.replay import INVALID_READ, Replay, may_depend_on_version
 from etcdtui.etcd.salvage.scratch import FindEtcd, ScratchEtcd, apply_entries, database_in
@@ -303,14 +303,15 @@ class _Rescue:
     def _replay(self, store: Store, entries: Callable[[], Iterator[bytes]]) -> tuple[Store, set[str]]:
         """Return the result of applying entries to a store, which is used up, and `Replay.doubts`."""
         result, doubts = None, set[str]()
+        # The files do not say which patch version applied an entry, so the doubts also hold for real etcd.
+        may_have_doubts = self.etcd is None or may_depend_on_version(store, entries())
         if self.etcd is not None:
             try:
-                result = self._replay_with(self.etcd, store, entries())
+                result = self._replay_with(self.etcd, store, entries(), may_update=not may_have_doubts)
                 self.replayer = f"etcd {sanitize(self.etcd.version, 40)}"
             except EtcdtuiError as error:
                 self.etcd, self._why_no_etcd = None, error.message
-        # The files do not say which patch version applied an entry, so the doubts also hold for real etcd.
-        if result is None or may_depend_on_version(store, entries()):
+        if result is None or may_have_doubts:
             replay = Replay(store)
             for entry in entries():
                 replay.apply(entry)
@@ -319,17 +320,24 @@ class _Rescue:
             reason = self._why_no_etcd or "etcd may apply a transaction that it had rejected"
             self.replayer = f"etcdtui ({sanitize(reason, 300)})"
             return store, doubts
-        store.close()
+        if result is not store:
+            store.close()
         return result, doubts
 
-    def _replay_with(self, etcd: ScratchEtcd, store: Store, entries: Iterator[bytes]) -> Store:
+    def _replay_with(
+        self, etcd: ScratchEtcd, store: Store, entries: Iterator[bytes], *, may_update: bool
+    ) -> Store:
+        """Return etcd's result: in a new store or, with `may_update`, possibly in the given one."""
         with tempfile.TemporaryDirectory(dir=self._work) as name:
             database = database_in(Path(name))
             store.set_identity(())
             store.write(database)
             apply_entries(etcd, Path(name), ((0, entry) for entry in entries))
             with database.open("rb") as stream:
-                return load_database(DamagedFile(stream), self._new_store, lambda _after, _last: False)[0]
+                file = DamagedFile(stream)
+                if may_update and load_changes(file, store):
+                    return store
+                return load_database(file, self._new_store, lambda _after, _last: False)[0]
 
     def _repair_leases_and_users(self) -> None:
         """Make sure that keys with a lease expire and that root can log in."""

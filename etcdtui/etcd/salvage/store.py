@@ -20,6 +20,7 @@ COMPACTION_KEYS = (b"scheduledCompactRev", b"finishedCompactRev")
 TOMBSTONE = b"t"
 """The suffix of the revision of a deletion."""
 _SCHEMA = """
+PRAGMA page_size = 16384;
 PRAGMA journal_mode = OFF;
 PRAGMA synchronous = OFF;
 PRAGMA cache_size = -8000;
@@ -157,5 +158,5 @@ class Store:
             {"revision": self.compacted},
         )
         records = ((revision_key(main, sub) + TOMBSTONE * deleted, data) for main, sub, deleted, data in rows)
-        with path.open("wb") as stream:
+        with path.open("wb", buffering=1 << 20) as stream:
             write_database(stream, {b"key": records, **{name: self.items(name) for name in BUCKETS}})

@@ -201,8 +201,9 @@ def read_file(path: Path) -> Database:
 def key_value_fields(record: bytes) -> dict[int, Any]:
     """Return the fields of a record of the key bucket by number. Raises ValueError if it is damaged."""
     fields = decode(record)
-    if not all(number <= 6 and isinstance(v, bytes) == (number in (1, 5)) for number, v in fields.items()):
-        raise ValueError("a record has an unknown field")
+    for number, value in fields.items():
+        if number > 6 or isinstance(value, bytes) != (number in (1, 5)):
+            raise ValueError("a record has an unknown field")
     if fields and not fields.get(1):
         raise ValueError("a record has no key")
     return fields
