@@ -326,15 +326,26 @@ def snapshot_status(path: Path, *, copies: bool = False) -> SnapshotStatus:
     Raises SnapshotError if the file is not a snapshot, is incomplete or is damaged.
     """
     size, digest = check(path)
-    complete = size % _SECTOR == TRAILER
-    if not complete and not copies:
+    if size % _SECTOR != TRAILER and not copies:
         raise SnapshotError(f"{path}: {NO_CHECKSUM}: it cannot be verified", "use a snapshot that etcd saved")
+    return checked_status(path, size, digest)
+
+
+def checked_status(path: Path, size: int, digest: str) -> SnapshotStatus:
+    """Like `snapshot_status`, for a file whose checksum has just been computed."""
     database = None
     with os_errors(SnapshotError, path), suppress(*DAMAGED):
         database = read_file(path)
     own_revision = database.revision if database is not None else None
     crc, revision, entries = read_with_etcdutl(path) or (None, own_revision, None)
-    return SnapshotStatus(size, digest, crc, revision, entries, complete, database)
+    return SnapshotStatus(size, digest, crc, revision, entries, size % _SECTOR == TRAILER, database)
+
+
+def stated_checksum(path: Path) -> tuple[int, str]:
+    """Like `check`, but only read the checksum at the end of the file. Raises OSError."""
+    with path.open("rb") as stream:
+        size = stream.seek(-TRAILER, os.SEEK_END) + TRAILER
+        return size, stream.read().hex()
 
 
 def check(path: Path) -> tuple[int, str]:
@@ -403,9 +414,7 @@ def origin_of(path: Path) -> Origin | None:
     """Return the record of a local snapshot; None if it has none, or the record is for a different file."""
     try:
         origin = parse_origin(origin_file(path).read_bytes())
-        with path.open("rb") as stream:
-            size = stream.seek(-TRAILER, os.SEEK_END) + TRAILER
-            actual = size, stream.read().hex()
+        actual = stated_checksum(path)
         return origin if isinstance(origin, Origin) and actual == (origin.size, origin.sha256) else None
     except (OSError, ValueError):
         return None

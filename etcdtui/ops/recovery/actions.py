@@ -131,7 +131,7 @@ def plan_restore(request: Request) -> Plan:
     path = local_file(str(given), Path(identity) if identity else None)
     provider, names = request.provider, [node.name for _, node in pairs]
     held = recovery_steps.held_data(provider, pairs)
-    source = restore_source(request, path, names, held)
+    source = restore_source(request, path, snapshots.snapshot_status(path, copies=True), names, held)
 
     bump = RestoreOptions.of(request).revision_bump
     dry_run, v2 = planner_for(provider).dry_run(), plan_transfer(request, names)

@@ -6,6 +6,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import GuardRefused
 from etcdtui.model.notes import Note, Topic, warning
 from etcdtui.model.text import sanitize, si_bytes
@@ -18,6 +19,7 @@ from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.recovery.disk_space import missing_space, space_checks
+from etcdtui.providers.capabilities import has_hosts
 from etcdtui.providers.offline.data_dir import StoredData
 
 
@@ -33,14 +35,14 @@ class RestoreSource:
 
 
 def restore_source(
-    request: Request, path: Path, nodes: Sequence[str], held: Mapping[str, StoredData]
+    request: Request, path: Path, status: SnapshotStatus, nodes: Sequence[str], held: Mapping[str, StoredData]
 ) -> RestoreSource:
-    """Read a snapshot completely and return how to restore it. Raises SnapshotError.
+    """Return how to restore a verified snapshot.
 
     Args:
         held: the data of the stopped nodes, by name.
     """
-    status, origin = snapshots.snapshot_status(path, copies=True), snapshots.origin_of(path)
+    origin = snapshots.origin_of(path)
     related = lineage.lineage(status, origin, request.state, held)
     loss, *details = lineage.lost_writes(request.state, path, status, origin, held)
     notes = (replace(loss, topic=Topic.LOSS), *details)
@@ -72,12 +74,22 @@ def _check(args: CheckSnapshot, context: Context) -> str:
             for chunk in snapshots.with_checksum(snapshots.blocks(Path(args.copy_of))):
                 write(chunk)
                 progress(written := written + len(chunk))
-    # etcdutl has read the content with this checksum for the review.
-    size, sha256 = snapshots.check(path)
+    # etcdutl has read the content with this checksum for the review. On hosts, the restore tool compares the
+    # content with it again before any node is stopped.
+    is_left_to_hosts = has_hosts(context.provider) and _is_as_reviewed(args)
+    size, sha256 = (args.size, args.sha256) if is_left_to_hosts else snapshots.check(path)
     if sha256 != args.sha256 or size < args.size:
         raise SnapshotError(
             f"{path}: the file has changed since the plan was made", "make a new plan", final=True
         )
     if isinstance(reason := missing_space(context.provider, args.nodes, args.size), str) and reason:
         raise GuardRefused(reason, "free some space")
-    return f"{path}: {si_bytes(size)}, SHA-256 verified"
+    return f"{path}: {si_bytes(size)}, SHA-256 {'as reviewed' if is_left_to_hosts else 'verified'}"
+
+
+def _is_as_reviewed(args: CheckSnapshot) -> bool:
+    """Return whether the file still has the reviewed size, and ends with the reviewed checksum."""
+    path = Path(args.path)
+    with suppress(OSError):
+        return path.is_file() and snapshots.stated_checksum(path) == (args.size, args.sha256)
+    return False

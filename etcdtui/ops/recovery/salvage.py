@@ -125,14 +125,15 @@ def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan
         choice = copies.choose(names, request.state.cluster_id)
         best, rescued, database, results = choice.node, choice.rescued, choice.database, copies.results
         # The file has no record, so it never counts as a backup. The name makes repeated reviews share it.
-        path = directory / f"salvaged-{rescued.revision}-{snapshots.check(database)[1][:8]}.db"
-        salvage_file.save_snapshot(database, path)
+        size, digest = salvage_file.append_checksum(database)
+        path = directory / f"salvaged-{rescued.revision}-{digest[:8]}.db"
+        salvage_file.move_snapshot(database, path)
 
     others = _startable(pairs, named)
     intact = [name for name in others if name in results and not results[name].damage]
     intact += maybe_intact(provider, (name for name in others if name not in results))
     needed = SalvageNeeded(named, tuple(intact))
-    source = restore_source(request, path, all_names, {})
+    source = restore_source(request, path, snapshots.checked_status(path, size, digest), all_names, {})
     space, unmeasured = space_checks(provider, all_names, source.status.size)
     check = replace(source.check, guards=space)
     v2 = plan_transfer(request, list(results))

@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import contextlib
+import hashlib
+import os
 from collections.abc import Iterable, Iterator
 from datetime import UTC, datetime
 from pathlib import Path
 
 from etcdtui import paths
-from etcdtui.errors import EtcdtuiError
+from etcdtui.errors import EtcdtuiError, os_errors
 from etcdtui.etcd.salvage.rescue import Rescued, rescue
 from etcdtui.etcd.storage.snapshot_file import SnapshotFile
 from etcdtui.model.identity import Identity
@@ -16,6 +18,7 @@ from etcdtui.model.notes import Note, Topic, effect, warning
 from etcdtui.model.text import describe_v2_keys, plural, sanitize
 from etcdtui.ops.backups import snapshots
 from etcdtui.ops.backups.store import SnapshotStore
+from etcdtui.ops.engine.records.audit import sync_directory
 from etcdtui.ops.recovery.member_files import find_files, local_etcd, unpacked, work_directory
 from etcdtui.suggestions import Command
 
@@ -39,10 +42,27 @@ def salvage_files(path: Path, output: Path, wal_dir: Path | None = None) -> Resc
 
 
 def save_snapshot(database: Path, path: Path) -> None:
-    """Write a database with its checksum, as etcdutl expects it. Raises SnapshotError."""
-    with snapshots.atomic_writer(path, database.stat().st_size) as write:
-        for chunk in snapshots.with_checksum(snapshots.blocks(database)):
-            write(chunk)
+    """Turn a database into a snapshot on the same file system. Raises SnapshotError."""
+    append_checksum(database)
+    move_snapshot(database, path)
+
+
+def append_checksum(database: Path) -> tuple[int, str]:
+    """Append the checksum that etcdutl expects; return the new size and the checksum in hex."""
+    with os_errors(snapshots.SnapshotError, database), database.open("r+b") as stream:
+        digest = hashlib.file_digest(stream, "sha256")
+        stream.write(digest.digest())
+        stream.flush()
+        os.fsync(stream.fileno())
+        return stream.tell(), digest.hexdigest()
+
+
+def move_snapshot(snapshot: Path, path: Path) -> None:
+    """Move a snapshot out of its private `work_directory`, durably."""
+    with os_errors(snapshots.SnapshotError, path):
+        snapshot.chmod(0o600)
+        snapshot.replace(path)
+        sync_directory(path.parent)
 
 
 @contextlib.contextmanager

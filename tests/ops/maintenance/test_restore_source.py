@@ -57,7 +57,9 @@ def at(path: Path, state: ClusterState) -> ClusterState:
 
 
 def planned(path: Path, state: ClusterState, provider: PlanningProvider) -> RestoreSource:
-    return restore_source(Request(state, provider, plan_id="p"), path, NODES, {})
+    return restore_source(
+        Request(state, provider, plan_id="p"), path, snapshot_status(path, copies=True), NODES, {}
+    )
 
 
 def test_snapshot_of_another_cluster_requires_an_override(saved: Path) -> None:
