@@ -9,6 +9,7 @@ import contextlib
 import shlex
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from functools import partial
+from itertools import chain
 from typing import Any, NamedTuple, Protocol
 
 from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError
@@ -115,10 +116,10 @@ class Manager:
     def __init__(self, host: Host) -> None:
         self.host = host
 
-    def status(self) -> ServiceState:
+    def status(self, *, full: bool = False) -> ServiceState:
         """Probe the host."""
         host = self.host
-        return ServiceState(*describe(host.probe(PROBE_WAIT), host.etcd, host.configured, ""))
+        return ServiceState(*describe(host.probe(PROBE_WAIT, full=full), host.etcd, host.configured, ""))
 
     # -- commands ------------------------------------------------------------------------------------
 
@@ -173,6 +174,9 @@ class Manager:
 
     def require_data(self) -> None:
         host = self.host
+        if host.configured.unit or host.configured.command:
+            # The profile says how to start etcd, also without data, so a probe would decide nothing.
+            return
         if host.probe(full=True).data == "absent" and not is_configured(host.configured):
             raise NodeError(
                 f"{host.name}: {host.etcd.data_dir} is missing: the member would start without its data",
@@ -191,8 +195,7 @@ class Manager:
         control.command.run()
         with unknown_if_disconnected(host, "the start"):
             state = wait()
-            host.probe(full=True)
-            _, detail, pid = self.status()
+            _, detail, pid = self.status(full=True)
             if state.has_ended:
                 reason = log.last_error()
                 raise NodeError(
@@ -248,14 +251,19 @@ class Manager:
         with unknown_if_disconnected(host, "the signal"):
             if is_stop:
                 self._keep_stopped(control, timeout)
-            self._await(lambda now: now.pid is None or now.pid != pid, timeout)
-            host.probe(full=True)
-            after = self.status()
+            self._await_exit(pid, timeout)
+            after = self.status(full=True)
         if after.pid is not None and after.pid == pid:
             hint = "wait, or kill it" if is_stop else "check its disk"
             raise NodeError(f"{host.name}: pid {pid} is still running after {timeout:g} s", hint)
         again = f"; started again: {after.detail}" if after.pid is not None else self._respawn_remark()
         return f"{host.name}: {'stopped' if is_stop else 'killed'}" + (f" (pid {pid})" if pid else "") + again
+
+    def _await_exit(self, pid: int | None, timeout: float) -> None:
+        """Probe more often at first, because etcd usually exits at once, and the cluster may be down."""
+        for _ in chain(attempts(POLL, POLL / 5), attempts(timeout - POLL, POLL)):
+            if (running := self.status().pid) is None or running != pid:
+                return
 
     def _may_respawn(self) -> bool:
         return False

@@ -49,8 +49,8 @@ def change_settings(files: Files, before: Source, changes: Changes) -> None:
         for path, text in changed(before, changes).items():
             files.write(path, text)
         manager.reload()
-        # A restore changes these during an outage. They do not affect the detection of a static pod.
-        if before.manifest_text and all(name.startswith("initial-cluster") for name in changes):
+        # A restore changes these during an outage. They do not affect the detection of the service.
+        if all(name.startswith("initial-cluster") for name in changes):
             host.note_settings(settings)
         else:
             host.refresh(host.etcd)
