@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shutil
 import threading
 from contextlib import closing
 from pathlib import Path
@@ -13,6 +14,7 @@ import pytest
 
 from etcdtui.errors import NodeError
 from etcdtui.ops.arguments.recovery import RestoreNode
+from etcdtui.ops.backups.snapshots import TRAILER, with_checksum
 from etcdtui.ops.engine.executors import EXECUTORS
 from etcdtui.ops.engine.plan import Outcome, Rollback, all_args
 from etcdtui.providers.script import Script
@@ -22,6 +24,7 @@ from etcdtui.tasks import parallel
 from tests.providers.ssh.stage import run_to_its_end
 from tests.support.consoles import do, done, prepare, ready
 from tests.support.timeouts import scaled_timeout
+from tests.support.tools import missing
 from tests.support.waiting import wait_until
 from tests.support.writer import Writer
 
@@ -59,6 +62,12 @@ def test_restore_runs_on_all_hosts_at_once_and_a_failure_keeps_the_old_cluster(s
         old, pids = ready(session, 3).cluster_id, stage.pids()
         done(do(session, "snapshot-save", directory=str(tmp_path / "saved")))
         (file,) = (tmp_path / "saved").glob("*.db")
+        content = file.read_bytes()
+        plan = prepare(session, "restore", options={"snapshot": str(file)})
+        file.write_bytes(b"".join(with_checksum([content[:-TRAILER], bytes(4096)])))
+        assert "has changed since the plan was made" in session.execute(plan, override="new").message
+        file.write_bytes(content)
+
         monkeypatch.setattr(Files, "send", send_together)
         plan = prepare(session, "restore", options={"snapshot": str(file)})
         failed = session.execute(plan, override="new")
@@ -83,21 +92,33 @@ def test_restore_runs_on_all_hosts_at_once_and_a_failure_keeps_the_old_cluster(s
         assert ready(session, 3).cluster_id != old
 
 
-@pytest.mark.parametrize("case", ["compressible", "random", "without gzip"])
-def test_upload_is_compressed_only_if_that_helps(stage, tmp_path, monkeypatch, case):
+@pytest.mark.parametrize(
+    ("is_random", "installed", "expected"),
+    [
+        (False, "zstd|gzip", "zstd"),
+        (False, "gzip", "gzip"),
+        (False, "cat", "cat"),
+        (True, "zstd|gzip", "cat"),
+    ],
+)
+def test_upload_is_compressed_only_if_that_helps(
+    stage, tmp_path, monkeypatch, is_random, installed, expected
+):
+    if not shutil.which(expected):
+        missing(expected, f"apt-get install {expected}")
     noise = Random(1).randbytes(compression.MIN_SIZE + 7)
-    content = noise if case == "random" else noise.translate(b"ab" * 128)
+    content = noise if is_random else noise.translate(b"ab" * 128)
     source = tmp_path / "source"
     source.write_bytes(content)
-    compressed_blocks = Mock(wraps=upload.compressed_blocks)
-    monkeypatch.setattr(upload, "compressed_blocks", compressed_blocks)
-    if case == "without gzip":
-        monkeypatch.setattr(upload, "_RECEIVE", Script(upload._RECEIVE.replace("gzip", "no-gzip")))
+    blocks_for = Mock(wraps=upload.blocks_for)
+    monkeypatch.setattr(upload, "blocks_for", blocks_for)
+    lookup = f"command() {{ case $2 in {installed}) ;; *) false;; esac; }}"
+    monkeypatch.setattr(upload, "_RECEIVE", Script(lookup, upload._RECEIVE))
     with closing(stage.session(stage.boot)) as session:
         hosts = list(session.provider.hosts().values())
         parallel("upload", lambda host: host.files.send(source, f"{source}-{host.name}"), hosts)
         assert [copy.read_bytes() == content for copy in tmp_path.glob("source-*")] == [True] * 3
-        assert compressed_blocks.called == (case == "compressible")
+        assert [call.args[0] for call in blocks_for.call_args_list] == [expected] * 3
         with pytest.raises(NodeError, match="missing/copy cannot be written"):
             hosts[0].files.send(source, f"{tmp_path}/missing/copy")
 

@@ -1,11 +1,16 @@
-"""Compresses a file for its upload. Uploads to several hosts at the same time share that work."""
+"""Compresses a file for its upload, with zstd if it is installed.
+
+gzip takes several times as much CPU time on both ends, so simultaneous uploads share its blocks.
+"""
 
 from __future__ import annotations
 
 import gzip
 import os
+import shutil
+import subprocess
 import threading
-from collections.abc import Iterator
+from collections.abc import Generator
 from functools import lru_cache
 from typing import BinaryIO
 
@@ -15,9 +20,42 @@ _SHARED_BLOCKS = 24
 """An upload that is further behind the others compresses its blocks itself."""
 _SAMPLES = 16
 _SAMPLE_SIZE = 64 << 10
+_CHUNK = 256 << 10
+Blocks = Generator[tuple[int, bytes], None, None]
+"""The number of bytes of the file that have been read so far, and the next bytes to send."""
 
 
-def is_compressible(file: BinaryIO, size: int) -> bool:
+def useful_tools(file: BinaryIO, size: int) -> tuple[str, ...]:
+    """Return the tools whose format is worth sending, the best one first."""
+    if not _is_compressible(file, size):
+        return ()
+    return ("zstd", "gzip") if shutil.which("zstd") else ("gzip",)
+
+
+def blocks_for(tool: str, file: BinaryIO) -> Blocks:
+    """Yield a file in the format of one of the `useful_tools`, or else unchanged. Raises OSError."""
+    return {"zstd": _zstd_blocks, "gzip": _gzip_blocks}.get(tool, _plain_blocks)(file)
+
+
+def _plain_blocks(file: BinaryIO) -> Blocks:
+    while data := file.read(_CHUNK):
+        yield file.tell(), data
+
+
+def _zstd_blocks(file: BinaryIO) -> Blocks:
+    argv = ["zstd", "-1", "-c"]
+    # In its own session, it does not get the Ctrl+C that only asks a plan to stop. It exits with its pipe.
+    with subprocess.Popen(
+        argv, stdin=file, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, start_new_session=True
+    ) as zstd:
+        while zstd.stdout and (data := os.read(zstd.stdout.fileno(), _CHUNK)):
+            # The process shares the position in the file.
+            yield os.lseek(file.fileno(), 0, os.SEEK_CUR), data
+    if zstd.returncode:
+        raise OSError(f"zstd on this machine exited with code {zstd.returncode}")
+
+
+def _is_compressible(file: BinaryIO, size: int) -> bool:
     """Return whether a file is large, and samples of it shrink by half. Encrypted values do not."""
     if size < MIN_SIZE:
         return False
@@ -37,8 +75,8 @@ def _shared_block(_identity: tuple[int, ...], _offset: int) -> _Block:
     return _Block()
 
 
-def compressed_blocks(file: BinaryIO) -> Iterator[tuple[int, bytes]]:
-    """Yield the original size and the gzip member of each block. ``gzip -d`` joins the members."""
+def _gzip_blocks(file: BinaryIO) -> Blocks:
+    """Yield a gzip member for each block. ``gzip -d`` joins the members."""
     stat = os.fstat(file.fileno())
     identity = (stat.st_dev, stat.st_ino, stat.st_size, stat.st_ctime_ns)
     try:
@@ -47,6 +85,6 @@ def compressed_blocks(file: BinaryIO) -> Iterator[tuple[int, bytes]]:
             with block.compressing:
                 if not block.compressed:
                     block.compressed = gzip.compress(os.pread(file.fileno(), _BLOCK, offset), 1, mtime=0)
-            yield min(_BLOCK, stat.st_size - offset), block.compressed
+            yield min(offset + _BLOCK, stat.st_size), block.compressed
     finally:
         _shared_block.cache_clear()

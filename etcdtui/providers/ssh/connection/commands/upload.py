@@ -3,14 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from functools import partial
+from contextlib import closing
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 from etcdtui.errors import NodeError
 from etcdtui.model.text import sanitize
 from etcdtui.providers.script import Script, script
-from etcdtui.providers.ssh.connection.commands.compression import compressed_blocks, is_compressible
+from etcdtui.providers.ssh.connection.commands.compression import blocks_for, useful_tools
 from etcdtui.providers.ssh.connection.commands.launcher import launch
 from etcdtui.providers.ssh.connection.commands.result import last_line
 
@@ -19,19 +19,23 @@ if TYPE_CHECKING:
 
 IDLE_TIMEOUT = 60.0
 _CHUNK = 256 * 1024
-# It prints "z" if it expects gzip.
+# It prints the first letter of the offered tool that will unpack its input, or of cat.
 # Several hosts may share the directory, and the command of a lost connection may still be running.
 _RECEIVE = Script(
     r"""
 umask 077; part=$1.$2.$$
 trap 'rm -f -- "$part"' EXIT; trap 'exit 1' HUP PIPE TERM
-if [ -n "$4" ] && command -v gzip > /dev/null; then printf z; gzip -dc > "$part" || exit 1
-else printf p; cat > "$part" || exit 1; fi
+for tool in $4 cat; do ! command -v "$tool" > /dev/null || break; done
+case $tool in
+    zstd) printf z; zstd -dc > "$part";;
+    gzip) printf g; gzip -dc > "$part";;
+    *) printf c; cat > "$part";;
+esac || exit 1
 [ "$(wc -c < "$part")" -eq "$3" ] || { echo "only a part of it arrived" >&2; exit 1; }
 mv -f -- "$part" "$1"
 """,
     needs="cat mv rm wc",
-    optional="gzip",
+    optional="gzip zstd",
 )
 
 
@@ -40,22 +44,23 @@ def upload(
 ) -> None:
     """Raises NodeError if the host cannot write the file, and otherwise the channel's errors."""
     size = local.stat().st_size
-    sent = 0
     channel.settimeout(IDLE_TIMEOUT)
     with local.open("rb") as file:
-        offer = "gzip" if is_compressible(file, size) else ""
-        stdout, stderr = launch(channel, script(_RECEIVE, path, host, str(size), offer))
-        plain = ((len(data), data) for data in iter(partial(file.read, _CHUNK), b""))
-        for count, data in compressed_blocks(file) if offer and stdout(_CHUNK) == b"z" else plain:
-            if channel.exit_status_ready():
-                break
-            try:
-                channel.sendall(data)
-            except OSError:
-                if not channel.exit_status_ready():
-                    raise
-            else:
-                progress(sent := sent + count, size)
+        tools = useful_tools(file, size)
+        stdout, stderr = launch(channel, script(_RECEIVE, path, host, str(size), " ".join(tools)))
+        letter = stdout(_CHUNK) if tools else b""
+        chosen = next((tool for tool in tools if tool[0].encode() == letter), "cat")
+        with closing(blocks_for(chosen, file)) as blocks:
+            for position, data in blocks:
+                if channel.exit_status_ready():
+                    break
+                try:
+                    channel.sendall(data)
+                except OSError:
+                    if not channel.exit_status_ready():
+                        raise
+                else:
+                    progress(position, size)
     channel.shutdown_write()
     errors = b""
     while len(errors) < _CHUNK and (data := stderr(_CHUNK)):
