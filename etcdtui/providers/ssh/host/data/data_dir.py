@@ -226,8 +226,8 @@ class HostData(RecoverableData):
         except (ValueError, KeyError, TypeError):
             raise NodeError(f"{self.node}: {path}: damaged", "move the data back manually") from None
 
-    def _change_settings(self, changes: Changes) -> None:
-        change_settings(self._files, self._source, changes)
+    def _change_settings(self, changes: Changes, *, is_restore: bool = False) -> None:
+        change_settings(self._files, self._source, changes, is_restore=is_restore)
 
     def block_bootstrap(self) -> None:
         changes = hardening_changes(self._source.settings)
@@ -247,7 +247,7 @@ class HostData(RecoverableData):
 
     def configure_restored(self, initial_cluster: str, token: str) -> None:
         values = initial_cluster, "existing", token
-        self._change_settings(dict(zip(MEMBERSHIP_SETTINGS, values, strict=True)))
+        self._change_settings(dict(zip(MEMBERSHIP_SETTINGS, values, strict=True)), is_restore=True)
 
     def stored_token(self) -> str:
         return self._source.settings.get("initial-cluster-token") or DEFAULT_TOKEN
@@ -290,7 +290,7 @@ class ContainerData(HostData):
         ids = (member_id(urls.split(","), restore.token) for urls in restore.members.values())
         return stored_cluster_id(self.files_in(self.data_dir)) == cluster_id(ids)
 
-    def _change_settings(self, changes: Changes) -> None:
+    def _change_settings(self, changes: Changes, *, is_restore: bool = False) -> None:
         """etcd ignores the initial cluster once it has data."""
 
 

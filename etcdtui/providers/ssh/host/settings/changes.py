@@ -27,7 +27,7 @@ def changed(source: Source, changes: Changes) -> dict[str, str]:
         raise NodeError(f"{source.config_file}: {error}", "fix the file on the host") from None
 
 
-def change_settings(files: Files, before: Source, changes: Changes) -> None:
+def change_settings(files: Files, before: Source, changes: Changes, *, is_restore: bool = False) -> None:
     """Change the settings of a stopped node for its next start. Raises NodeError or GuardRefused."""
     host = files.host
     host.require(Action.CONFIGURE)
@@ -49,8 +49,11 @@ def change_settings(files: Files, before: Source, changes: Changes) -> None:
         for path, text in changed(before, changes).items():
             files.write(path, text)
         manager.reload()
-        # A restore changes these during an outage. They do not affect the detection of the service.
-        if all(name.startswith("initial-cluster") for name in changes):
+        # A restore changes these during an outage. They do not affect the detection of a static pod,
+        # and the start that follows a restore detects any service again.
+        if (is_restore or before.manifest_text) and all(
+            name.startswith("initial-cluster") for name in changes
+        ):
             host.note_settings(settings)
         else:
             host.refresh(host.etcd)
