@@ -70,7 +70,7 @@ def install() -> None:
         if isinstance(report, Exception) or "incident" not in facts:
             return
         name = os.environ.get("INCIDENT_NAME", "")
-        if seed := os.environ.get("FAULT_SEED"):
+        if not name and (seed := os.environ.get("FAULT_SEED")):
             name = f"fault-{seed}"
         name = re.sub(r"[\W_]+", "-", name).strip("-") or "incident"
         recording = Recording.of(name, outcome_of(report.findings), facts)
