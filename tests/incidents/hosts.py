@@ -190,10 +190,10 @@ def join_through_a_proxy(world: World) -> None:
 
 @fault(Code.PROXY_IN_PATH, "3.6")
 def proxy_beside_a_harmless_edit(world: World) -> None:
-    """All members have HTTP_PROXY with a proxy that is down, and a new max-wals."""
+    """All members have HTTP_PROXY with a proxy that is down, and a new election-timeout."""
     for node in NODES:
         world.set_variable(node, "HTTP_PROXY", _DEAD_PROXY)
-        world.set_setting(node, "max-wals", 9)
+        world.set_setting(node, "election-timeout", 2000)
     _restart(world, *NODES)
 
 
@@ -311,10 +311,11 @@ def only_known_host_waits_for_peers(world: World) -> None:
     file.write_text(yaml.safe_dump(config))
 
 
-@fault(Code.SETTING_BREAKS_MEMBER, "3.4", tls=True)
+@fault(Code.SETTING_BREAKS_MEMBER, "3.5", tls=True)
 def cipher_suite_for_another_key_type(world: World) -> None:
-    """All members allow only an RSA cipher suite, but have ECDSA certificates."""
+    """All members allow only TLS 1.2 with an RSA cipher suite, but have ECDSA certificates."""
     for node in NODES:
+        world.set_setting(node, "tls-max-version", "TLS1.2")
         world.set_setting(node, "cipher-suites", ["TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256"])
     _restart(world, *NODES)
 
@@ -355,7 +356,7 @@ def gateway_disabled_on_one_member(world: World) -> None:
     _restart(world, "n3")
 
 
-# In the faults below, a later entry of `CAUSES` matches too, and its advice would not help.
+# In the faults below, a later detector matches too, and its advice would not help.
 
 
 @fault(Code.DISK_FULL, "3.6")

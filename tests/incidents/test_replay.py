@@ -2,21 +2,30 @@
 
 from __future__ import annotations
 
+from collections import defaultdict
+from collections.abc import Sequence
 from dataclasses import replace
 from functools import cache
 from pathlib import Path
+from unittest.mock import patch
 
 import pytest
 
 from etcdtui.model.findings import causes
-from etcdtui.model.findings.causes import network
+from etcdtui.model.findings.causes import DETECTORS, network
 from etcdtui.model.findings.causes.links import peer_links
 from etcdtui.model.findings.causes.search import Search
+from etcdtui.model.findings.rules import Detector
 from etcdtui.model.observed.network import Layer
 from tests.incidents.replay import FOLDER, Recording, incident_of, outcome_of, replay
 from tests.incidents.trimming import PRIVATE
 
 FILES = sorted(FOLDER.glob("*.yaml"))
+NEVER_DECISIVE = {
+    "disks.denied_by_policy": "the labs' kernel enforces neither SELinux nor AppArmor",
+    "odd_one.other_clocks": "the labs' hosts share one kernel, and no namespace has its own wall clock",
+    "settings.loopback_client_url": "it gives only advice, and an outcome has only problems",
+}
 read = cache(Recording.read)
 
 
@@ -27,12 +36,42 @@ def test_recording_gives_its_findings(file: Path) -> None:
     assert bool(recording.expected) != file.name.startswith("healthy-")
 
 
-@pytest.mark.parametrize("part", [slice(2, 35), slice(35, None)], ids=["facts", "symptoms"])
-def test_recordings_notice_a_reversed_order_of_causes(part: slice, monkeypatch: pytest.MonkeyPatch) -> None:
-    entries = list(causes.DETECTORS)
-    entries[part] = reversed(entries[part])
-    monkeypatch.setattr(causes, "DETECTORS", entries)
-    assert any(outcome_of(replay(recording)) != recording.expected for recording in map(read, FILES))
+@cache
+def recordings_by_detector() -> dict[Detector, list[Recording]]:
+    """Only a recording in which a detector finds something can depend on it."""
+    recordings = defaultdict(list)
+    for recording in map(read, FILES):
+        incident = incident_of(recording)
+        search = Search(replace(incident, links=peer_links(incident)))
+        for detector in DETECTORS:
+            before = (list(search.causes), dict(search.known))
+            search.run(detector)
+            if before != (search.causes, search.known):
+                recordings[detector].append(recording)
+    return recordings
+
+
+def is_noticed(detectors: Sequence[Detector], changed: Sequence[Detector]) -> bool:
+    """Return whether a recording fails with another list of detectors."""
+    recordings = [recording for detector in changed for recording in recordings_by_detector()[detector]]
+    with patch.object(causes, "DETECTORS", detectors):
+        return any(outcome_of(replay(recording)) != recording.expected for recording in recordings)
+
+
+def test_every_detector_decides_a_recording() -> None:
+    idle = [
+        detector.name
+        for detector in DETECTORS
+        if not is_noticed([other for other in DETECTORS if other is not detector], [detector])
+    ]
+    assert sorted(idle) == sorted(NEVER_DECISIVE)
+
+
+@pytest.mark.parametrize("start", range(100, 700, 100))
+def test_recordings_notice_swapped_groups_of_detectors(start: int) -> None:
+    group = [detector for detector in DETECTORS if start <= detector.place < start + 100]
+    swapped = sorted(DETECTORS, key=lambda detector: start + 199 if detector in group else detector.place)
+    assert is_noticed(swapped, group)
 
 
 def test_timeout_to_an_address_that_no_host_has_confirms_no_firewall() -> None:
