@@ -360,10 +360,11 @@ def gateway_disabled_on_one_member(world: World) -> None:
 
 
 @fault(Code.DISK_FULL, "3.6")
-def full_disk_at_an_upgrade(world: World) -> None:
-    """n3 gets the next minor version, and its disk is full."""
-    _install(world, "3.7")
+def full_disk_empties_the_binary(world: World) -> None:
+    """The disk of n3 is full, so an installation on it has left an empty binary."""
+    world.stop("n3")
     world.sh("n3", f"mount -o remount,size=8m {DISK} && cat /dev/zero > {DISK}/backup.tar")
+    world.sh("n3", f"cp {BINARY} {DISK}/etcd; mount --bind {DISK}/etcd {BINARY}", check=True)
     _restart(world, "n3")
 
 

@@ -64,7 +64,7 @@ def test_every_detector_decides_a_recording() -> None:
         for detector in DETECTORS
         if not is_noticed([other for other in DETECTORS if other is not detector], [detector])
     ]
-    assert sorted(idle) == sorted(NEVER_DECISIVE)
+    assert sorted(idle) == sorted(NEVER_DECISIVE), f"record an incident for {set(idle) - set(NEVER_DECISIVE)}"
 
 
 @pytest.mark.parametrize("start", range(100, 700, 100))
