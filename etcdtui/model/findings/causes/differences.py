@@ -17,6 +17,11 @@ from etcdtui.model.settings.values import TYPES, is_per_member, is_same, parse_v
 
 DATA_SETTINGS = ("data-dir", "wal-dir")
 """Another value is safe only if the data is known to be there, so `differences` leaves them out."""
+_REPLACED_DEFAULTS = {
+    ("advertise-client-urls", "http://localhost:2379"): "listen-client-urls",
+    ("initial-advertise-peer-urls", "http://localhost:2380"): "listen-peer-urls",
+}
+"""If etcd listens on 0.0.0.0, it advertises and logs its host's address instead of these values."""
 
 
 class Difference(NamedTuple):
@@ -54,7 +59,10 @@ def since_good_start(incident: Incident, row: EndpointRow) -> Iterator[Differenc
     last = incident.node(row).starts[-1].settings
     for name, old in good.settings.items():
         value = settings.get(name) or None
-        if value is not None:
+        listener = _REPLACED_DEFAULTS.get((name, value or ""))
+        if listener and "//0.0.0.0:" in settings.get(listener):
+            has_changed = old != last.get(name, old)
+        elif value is not None:
             has_changed = not _are_equal(name, value, old)
         else:
             # etcd logs its defaults, so an absent setting has changed only if the logged value has.
