@@ -266,3 +266,10 @@ def test_setting_that_etcd_rejects_after_a_failed_lookup_is_not_the_cause():
     statuses = dict.fromkeys(NAMES, waiting("CrashLoopBackOff", code=1))
     first, _ = only_cause(diagnosed(statuses, node={"exit_error": error}, workload={"services": []}))
     assert first.code is Code.POD_NAMES_UNRESOLVED
+
+
+@pytest.mark.parametrize("code", [0, 1])
+def test_command_is_not_blamed_for_the_failure_of_an_etcd_that_it_has_started(code):
+    """In a restart loop, the log can be read before etcd has repeated its error. Code 0 is `etcd &`."""
+    results = diagnosed({"etcd-2": waiting("CrashLoopBackOff", code=code)}, node={"starts": [Start({})]})
+    assert results and any("`command`" in manual_of(finding) for finding in results) == (code == 0)

@@ -142,6 +142,9 @@ def exiting_container(incident: Incident, row: EndpointRow, pod: Pod) -> Cause |
     has_remedy = any(own.remedies and own.row in (row.key, row.name) for own in incident.problems("drift"))
     if has_remedy or incident.killing_probe(row) or (node.starts and node.starts[-1].ready_at is not None):
         return None
+    if container.exit_code and (node.starts or node.exit_error):
+        # The command has started etcd. A log that was read during a restart may still lack the error.
+        return None
     line = "".join(node.log[-1:])
     edit, value = f"correct the `command`, `args` or `env` of container {container.name}", "command"
     if "exec format error" in line.lower():  # text of the container runtime
