@@ -238,5 +238,5 @@ def test_parsers_accept_damaged_output(seed):
         result = parse_probe(Address("https", "a", 1), lines)
         assert not (result.failed and result.cluster_id)
         zone = parse_node("\n".join(lines), evidence := NodeEvidence(), 0, 1)
-        assert all(0 <= own.port < 1 << 16 for own in evidence.sockets)
+        assert all(0 <= own.port < 1 << 16 for own in evidence.sockets or ())
         assert len(read_starts(lines, zone)) <= 1 + sum("etcd Version: " in line for line in lines)

@@ -145,8 +145,8 @@ class NodeEvidence:
     addresses: tuple[str, ...] = ()
     loopbacks: tuple[str, ...] = ()
     """The loopback and link-local addresses, which `addresses` leaves out."""
-    sockets: tuple[Address, ...] = ()
-    """All listening TCP sockets of the node, without a scheme."""
+    sockets: tuple[Address, ...] | None = None
+    """All listening TCP sockets of the node, without a scheme. None if they were not read."""
     account: str = ""
     """The account that runs etcd."""
     binary: str = ""

@@ -89,7 +89,8 @@ def parse_node(output: str, evidence: NodeEvidence, before: float, after: float)
     evidence.loopbacks = tuple(str(ip) for ip in addresses if ip.is_loopback or ip.is_link_local)
     evidence.addresses = tuple(str(ip) for ip in addresses if str(ip) not in evidence.loopbacks)
     sockets = re.findall(r"^socket ([\dA-F]{8}|[\dA-F]{32}):([\dA-F]{4})$", output, flags)
-    evidence.sockets = tuple(Address("", _socket_host(host), int(port, 16)) for host, port in sockets)
+    if sockets or re.search(r"^no socket$", output, flags):
+        evidence.sockets = tuple(Address("", _socket_host(host), int(port, 16)) for host, port in sockets)
     if account := re.search(r"^account (\S+) (\d+)", output, flags):
         evidence.account = _name(*account.groups())
     files: dict[str, FileStatus | None] = dict.fromkeys(re.findall(r"^missing (.+)", output, flags))

@@ -3,7 +3,8 @@ exec 2>/dev/null
 date '+clock %s %z'
 grep '^btime ' /proc/stat
 { ip -o addr | awk '{ print $4 }' | grep . || hostname -I || hostname -i; } | sed 's/^/address /'
-cat "/proc/${pid:-self}/net/tcp" "/proc/${pid:-self}/net/tcp6" | awk '$4 == "0A" { print "socket", $2 }'
+cat "/proc/${pid:-self}/net/tcp" "/proc/${pid:-self}/net/tcp6" |
+    awk '$4 == "0A" { print "socket", $2; count++ } END { if (NR && !count) print "no socket" }'
 if [ -n "$pid" ]; then
     stat -c 'account %U %u' "/proc/$pid"; of_process "$pid"; of_use "$pid"
     echo "ticks $(sed 's/.*) //' "/proc/$pid/stat" | awk '{ print $20 }')"

@@ -71,7 +71,7 @@ def own_link(incident: Incident, row: EndpointRow) -> Link:
 def listens(incident: Incident, row: EndpointRow, url: str) -> bool | None:
     """Return whether a node has a listening socket for a URL; None if that is unknown."""
     node, address = incident.node(row), parse_address(url)
-    if address is None or not node.sockets:
+    if address is None or node.sockets is None:
         return None
     return any(covers(socket, address, node.addresses) for socket in node.sockets)
 

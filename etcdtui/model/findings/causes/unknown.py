@@ -74,7 +74,7 @@ def unknown(incident: Incident, row: EndpointRow) -> Cause | None:
         key=lambda link: order.index(link.failed or Layer.HOST),
     )
     before = order[: order.index(first.failed or Layer.HOST)]
-    unchecked = {Layer.SOCKET} if not node.sockets else set()
+    unchecked = {Layer.SOCKET} if node.sockets is None else set()
     for link in paths:
         probe = incident.evidence[link.source].probes.get(link.url)
         reached = order.index(probe.passed if probe and probe.passed else Layer.SOCKET)

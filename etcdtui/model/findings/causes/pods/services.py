@@ -195,7 +195,7 @@ def client_service(incident: Incident, row: EndpointRow, pod: Pod) -> Cause | No
         return None
     texts = (*client_urls(row), *incident.settings(row).values.values())
     ports = {int(port) for port in re.findall(r":(\d{1,5})\b", str(texts))}
-    listening = {socket.port for socket in incident.node(row).sockets}
+    listening = {socket.port for socket in incident.node(row).sockets or ()}
     for service in workload.services:
         target = service.client_target
         if service.selects_nothing:
