@@ -332,6 +332,26 @@ def go_variable_rejects_peer_keys(world: World) -> None:
     _restart(world, "n3")
 
 
+@fault(Code.SETTING_BREAKS_MEMBER, "3.6", tls=True)
+def no_common_tls_version(world: World) -> None:
+    """n1 allows only TLS 1.3, n2 only TLS 1.2, and n3 is stopped."""
+    world.stop(*NODES)
+    world.set_setting("n1", "tls-min-version", "TLS1.3")
+    world.set_setting("n2", "tls-max-version", "TLS1.2")
+    _restart(world, "n1", "n2")
+
+
+@fault(Code.SETTING_BREAKS_MEMBER, "3.6", tls=True)
+def no_common_cipher_suite(world: World) -> None:
+    """The only cipher suite that the members share does not fit their ECDSA certificates."""
+    ciphers = ("AES_128_GCM_SHA256", "AES_256_GCM_SHA384", "CHACHA20_POLY1305_SHA256")
+    for node, cipher in zip(NODES, ciphers, strict=True):
+        suites = ["TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256", f"TLS_ECDHE_ECDSA_WITH_{cipher}"]
+        world.set_setting(node, "tls-max-version", "TLS1.2")
+        world.set_setting(node, "cipher-suites", suites)
+    _restart(world, *NODES)
+
+
 @fault(Code.NOT_SERVING, "3.5")
 def raft_requests_filtered(world: World) -> None:
     """The switch inspects HTTP, and drops the raft requests from and to n3."""
@@ -427,6 +447,15 @@ def unmounted_disk_on_a_read_only_root(world: World) -> None:
     world.sh("n3", f"mkdir {VOLUME} && mount --move {DISK} {VOLUME}", check=True)
     world.sh("n3", "mount --bind -o ro /var/lib /var/lib", check=True)
     _restart(world, "n3")
+
+
+@fault(Code.MEMBER_DATA_LOST, "3.6")
+def lost_data_beside_a_harmless_edit(world: World) -> None:
+    """n3 has lost its data directory, and has a new election-timeout."""
+    world.stop("n3")
+    world.sh("n3", f"rm -r {DATA}", check=True)
+    world.set_setting("n3", "election-timeout", 2000)
+    fail_to_start(world, "n3", "already been bootstrapped")
 
 
 def main(name: str) -> None:

@@ -12,6 +12,7 @@ from typing import Any
 
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.findings import findings
+from etcdtui.model.state.events import Severity
 from etcdtui.runtime.diagnosis import health, remedies, service, sources
 from tests.incidents.replay import Recording, outcome_of, refusal_of
 
@@ -39,17 +40,20 @@ def install() -> None:
 
     def on_report(report, state, endpoints, skipped, _time):
         facts.clear()
-        facts.update(endpoints=endpoints, skipped=skipped, logs={}, hashes=[], plans={})
+        facts.update(endpoints=endpoints, skipped=skipped, logs={}, read_logs={}, hashes=[], plans={})
         facts["polled"] = len(findings(state)) + len(skipped)
 
     def on_provider(_result, results):
         facts["of_provider"] = results[facts.pop("polled", 0) :]
 
     def on_log(_result, _state, row, log):
-        facts["logs"][row.key] = log
+        facts["read_logs"][row.key] = log
 
     def on_sources(results, _session, state):
-        logs = dict(facts["logs"]).items()
+        # A log that arrives after its timeout has played no part in the diagnosis.
+        late = {item.row for item in results if (item.check, item.severity) == ("logs", Severity.NOT_CHECKED)}
+        facts["logs"] = {key: log for key, log in dict(facts["read_logs"]).items() if key not in late}
+        logs = facts["logs"].items()
         logged = [item for key, log in logs for item in log_findings(state, state.row_by_key(key), log)]
         facts["of_sources"] = [finding for finding in results if finding not in logged]
 

@@ -15,6 +15,7 @@ from etcdtui.model.findings import causes
 from etcdtui.model.findings.causes import DETECTORS, network
 from etcdtui.model.findings.causes.links import peer_links
 from etcdtui.model.findings.causes.search import Search
+from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.rules import Detector
 from etcdtui.model.observed.network import Layer
 from tests.incidents.replay import FOLDER, Recording, incident_of, outcome_of, replay
@@ -24,7 +25,7 @@ FILES = sorted(FOLDER.glob("*.yaml"))
 NEVER_DECISIVE = {
     "disks.denied_by_policy": "the labs' kernel enforces neither SELinux nor AppArmor",
     "odd_one.other_clocks": "the labs' hosts share one kernel, and no namespace has its own wall clock",
-    "settings.loopback_client_url": "it gives only advice, and an outcome has only problems",
+    "settings.loopback_client_url": "it gives only advice, which is in no outcome, so it has its own test",
 }
 read = cache(Recording.read)
 
@@ -72,6 +73,11 @@ def test_recordings_notice_swapped_groups_of_detectors(start: int) -> None:
     group = [detector for detector in DETECTORS if start <= detector.place < start + 100]
     swapped = sorted(DETECTORS, key=lambda detector: start + 199 if detector in group else detector.place)
     assert is_noticed(swapped, group)
+
+
+def test_only_member_with_a_loopback_url_gets_advice() -> None:
+    findings = replay(read(FOLDER / "healthy-pod-advertises-loopback.yaml"))
+    assert Code.LOOPBACK_ADVERTISED in {finding.code for finding in findings}
 
 
 def test_timeout_to_an_address_that_no_host_has_confirms_no_firewall() -> None:

@@ -100,7 +100,42 @@ def test_pod_service_has_a_wrong_port(scene, place):
 
 
 def test_pod_advertises_localhost(scene):
+    """etcd replaces this default with the address of the pod."""
     scene.settings["advertise-client-urls"] = "http://localhost:2379"
     scene.start()
     scene.diagnose()
+    assert scene.report and "advertises" not in scene.report
+
+
+def test_pod_advertises_a_loopback_address(scene):
+    scene.settings["advertise-client-urls"] = "http://127.0.0.1:2379"
+    scene.start()
+    scene.diagnose()
     assert "advertises only a loopback address" in scene.report
+
+
+def test_pods_of_the_majority_lose_their_data(scene, place):
+    scene.name_members(3)
+    scene.start()
+    for pod in ("etcd-1", "etcd-2"):
+        place.end_container(pod, "rm -r /var/lib/etcd/data/member")
+    scene.wait_restarts("etcd-2")
+    scene.diagnose()
+    assert "recover-quorum" in scene.report and "`command`" not in scene.report
+
+
+def test_pod_of_a_removed_member_has_lost_its_data(scene, place):
+    """An interrupted recovery leaves such pods: the members are gone, and a file keeps etcd from starting."""
+    scene.name_members(2)
+    scene.start()
+    member = next(member["ID"] for member in place.members() if member["name"] == "etcd-1")
+    remove = f"etcdctl --endpoints=etcd-0.{scene.zone}:2379 member remove {member:x}"
+    place.end_container(
+        "etcd-1",
+        "cd /var/lib/etcd/data",
+        "mv member old",
+        "touch member",
+        f"until {remove}; do sleep 1; done",
+    )
+    scene.wait_restarts("etcd-1")
+    assert "fix: etcdtui replace-member etcd-1" in scene.diagnose()
