@@ -65,12 +65,6 @@ def _resolve(world, node, name, address):
     world.write(node, "/etc/hosts", "\n".join([*others, f"{address} {name}\n"]))
 
 
-def _restore_configuration(world, node):
-    world.write(node, CONFIG, "")
-    for flag, value in world.layout.settings(node).items():
-        world.set_setting(node, flag, value)
-
-
 def _reissue(world, node, paths):
     for stem in {PurePath(path).stem for path in re.findall(r"/\S+", paths)}:
         world.issue(node, stem)
@@ -97,7 +91,7 @@ STEPS = (
     (r"allow the replies from port (\d+) too", lambda w, _, port: _accept(w, f"tcp sport {port}")),
     (r"make (\S+) resolve to (\S+)", _resolve),
     (r"raise etcd's limit of ([\w ]+) \(.*\)", lambda w, n, name: w.set_limit(n, _LIMITS[name], None)),
-    (rf"restore {CONFIG} from a backup.*", _restore_configuration),
+    (rf"restore {CONFIG} from a backup.*", World.reset_settings),
     (r"restore the cluster's CA certificate in (\S+)", lambda w, n, path: w.write(n, path, w.authority.pem)),
     (r"replace (.*) with .* from (?:that|the cluster's) CA", _reissue),
     (r"reissue (\S+) with its current names and (\S+)", _add_name),

@@ -33,14 +33,18 @@ def _txn(operations: list[str]) -> str:
     return "\n" + "\n".join(operations) + "\n\n\n"
 
 
-def populate(world: World) -> None:
-    """Write the old keys, and wait until every member serves them."""
+def write_old_keys(world: World) -> None:
     txn = _txn([f"put /old/{number} {MARKER}-{'x' * 2000}" for number in range(KEY_COUNT)])
     deadline = time.monotonic() + 90
     while (result := world.etcdctl(world.layout.url(NODES[0]), "txn", stdin=txn)).returncode:
         if time.monotonic() > deadline or not world.is_running(NODES[0]):
             raise RuntimeError(f"the cluster did not start: {result.stderr}")
         time.sleep(0.5)
+
+
+def populate(world: World) -> None:
+    """Write the old keys, and wait until every member serves them."""
+    write_old_keys(world)
     if problems := measure(world).problems:
         raise RuntimeError(f"the cluster is unhealthy before the fault: {problems}")
 

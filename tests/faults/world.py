@@ -8,6 +8,7 @@ import subprocess
 import sys
 import time
 from contextlib import suppress
+from dataclasses import replace
 from functools import partial
 from http.client import HTTPConnection, HTTPSConnection
 from pathlib import Path
@@ -61,11 +62,12 @@ class World:
         self._connections = []
         hosts.prepare_console()
         self._init = {node: hosts.boot(node, self.release) for node in NODES}
+        self._configure()
+
+    def _configure(self) -> None:
         for node in NODES:
-            self.write(node, CONFIG, "")
-            for flag, value in layout.settings(node).items():
-                self.set_setting(node, flag, value)
-        if layout.tls:
+            self.reset_settings(node)
+        if self.layout.tls:
             self._install_pki()
         self._write_profile()
 
@@ -110,6 +112,21 @@ class World:
         """Set an environment variable in the node's start command."""
         self._variables[node][name] = value
         self._write_profile()
+
+    def limit_profile(self, *nodes: str) -> None:
+        """Leave the other hosts out of the operator's profile."""
+        self.nodes = nodes
+        self._write_profile()
+
+    def switch_to_tls(self) -> None:
+        """Change the hosts' files and the profile, but not the member list."""
+        self.layout = replace(self.layout, tls=True)
+        self._configure()
+
+    def reset_settings(self, node: str) -> None:
+        self.write(node, CONFIG, "")
+        for flag, value in self.layout.settings(node).items():
+            self.set_setting(node, flag, value)
 
     def hold_connections(self, node: str, count: int) -> None:
         """Open up to `count` client connections, and keep them. etcd closes those without a request."""
@@ -200,10 +217,10 @@ class World:
     def _write_profile(self) -> None:
         files = {"pid_file": PID_FILE, "log_file": LOG}
         settings = {
-            node: {"address": ADDRESS[node], "command": self._command(node), **files} for node in NODES
+            node: {"address": ADDRESS[node], "command": self._command(node), **files} for node in self.nodes
         }
         profile = {
-            "kind": "ssh", "hosts": list(NODES), "user": "root", "identity_file": f"{HOME}/id",
+            "kind": "ssh", "hosts": list(self.nodes), "user": "root", "identity_file": f"{HOME}/id",
             "known_hosts": f"{HOME}/known_hosts", "ssh_config": "/dev/null", "discover": False,
             "host_settings": settings,
         }  # fmt: skip

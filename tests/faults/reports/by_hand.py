@@ -2,8 +2,9 @@
 
 from tests.faults.hosts import HOME
 from tests.faults.layout import DATA, NODES, PEER_PORT
-from tests.faults.reports.incident import etcdctl
+from tests.faults.reports.incident import etcdctl, failing_gateways
 from tests.faults.world import World
+from tests.support.waiting import wait_until
 
 _DEFAULT_MEMBER_ID = "8e9e05c52164694d"
 
@@ -37,7 +38,14 @@ def _correct_peer_url(world: World) -> None:
     _run(world, "scale 3")
 
 
+def _renew_for_the_gateway(world: World) -> None:
+    """gRPC waits up to two minutes between its attempts to connect."""
+    _run(world, "certs renew")
+    wait_until(lambda: not failing_gateways(world), "the gateways reconnect", 180, 5)
+
+
 BY_HAND = {
+    "server_certificate_without_client_usage": ("certs renew", _renew_for_the_gateway),
     "expired_ca": ("certs rotate-ca", _rotate_ca),
     "each_node_restored_alone": ("restore that one on all nodes", _restore_on_all_nodes),
     "restored_with_default_peer_url": ("recover-quorum", _correct_peer_url),

@@ -6,8 +6,16 @@ from cryptography import x509
 
 from tests.faults.hosts import HOME
 from tests.faults.layout import HOSTNAME, NODES, PEER_PORT, PKI, UNUSED_ADDRESS
-from tests.faults.reports.incident import etcdctl, failing_members, incident, wait_for_log
+from tests.faults.reports.incident import (
+    etcdctl,
+    failing_gateways,
+    failing_members,
+    failing_members_at_old_urls,
+    incident,
+    wait_for_log,
+)
 from tests.faults.world import World
+from tests.support.authority import SERVER
 
 
 def _peer_rejects_n1(world: World) -> object:
@@ -26,17 +34,12 @@ def virtual_ip_as_source_address(world: World) -> None:
     etcdctl(world, "endpoint", "health", node="n2")
 
 
-def _failing_members_at_old_urls(world: World) -> list[str]:
-    """A repair may leave the IP addresses in the member list."""
-    return [text for text in failing_members(world).values() if not text.startswith("it answers as")]
-
-
 @incident(
     "etcd-io/etcd#15917",
     "3.4",
     r"IP SAN|(certificate|member list|peer URL).*192\.0\.2\.1",
     tls=True,
-    symptom=_failing_members_at_old_urls,
+    symptom=failing_members_at_old_urls,
 )
 def certificates_moved_to_names(world: World) -> None:
     """The certificates and settings now have only host names. The member list still has IP addresses."""
@@ -62,3 +65,13 @@ def expired_ca(world: World) -> None:
         world.write(node, f"{PKI}/ca.crt", authority.pem)
     world.start(*NODES)
     wait_for_log(world, "n1", "certificate has expired")
+
+
+@incident("etcd-io/etcd#9398", "3.4", "(?i)client ?auth|key usage", tls=True, symptom=failing_gateways)
+def server_certificate_without_client_usage(world: World) -> None:
+    """The gateway presents the server certificate when it connects to its own member."""
+    world.stop(*NODES)
+    for node in NODES:
+        world.issue(node, "server", usages=(SERVER,))
+    world.start(*NODES)
+    wait_for_log(world, "n1", "incompatible key usage")

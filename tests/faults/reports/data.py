@@ -1,6 +1,6 @@
 """Data directories on which etcd does not start."""
 
-from tests.faults.layout import DATA
+from tests.faults.layout import DATA, NODES
 from tests.faults.reports.incident import etcdctl, fail_to_start, incident
 from tests.faults.world import World
 from tests.support.waiting import wait_until
@@ -36,3 +36,16 @@ def empty_raft_snapshots(world: World) -> None:
     world.stop("n3")
     world.sh("n3", f"truncate -s 0 {DATA}/member/snap/*.snap", check=True)
     fail_to_start(world, "n3", "wal: file not found")
+
+
+@incident("etcd-io/etcd#8892", "3.4", r"\bWAL\b|consistent.index")
+def wal_deleted_on_all_members(world: World) -> None:
+    """Raft starts again at index 1, and etcd skips the entries below the database's index."""
+    puts = (
+        f'for n in $(seq 300); do curl -s -d \'{{"key": "YQ=="}}\' {world.layout.url("n1")}/v3/kv/put; done'
+    )
+    world.sh("n1", puts, check=True)
+    world.stop(*NODES)
+    for node in NODES:
+        world.sh(node, f"rm {DATA}/member/wal/*", check=True)
+    world.start(*NODES)

@@ -4,7 +4,7 @@ from collections.abc import Callable
 from dataclasses import dataclass
 
 from tests.faults.harm import measure
-from tests.faults.layout import LOG, NODES, Layout
+from tests.faults.layout import LOG, NODES, PKI, Layout
 from tests.faults.world import World
 from tests.support.waiting import wait_until
 
@@ -28,6 +28,23 @@ INCIDENTS: dict[str, Incident] = {}
 
 def failing_members(world: World) -> dict[str, str]:
     return measure(world).problems
+
+
+def failing_members_at_old_urls(world: World) -> list[str]:
+    """A repair may leave the old peer URLs in the member list."""
+    return [text for text in failing_members(world).values() if not text.startswith("it answers as")]
+
+
+def failing_gateways(world: World) -> dict[str, str]:
+    """Read a key over HTTP, as Patroni does. etcdctl has no such mode."""
+    tls = f"--cacert {PKI}/ca.crt --cert {PKI}/peer.crt --key {PKI}/peer.key" if world.layout.tls else ""
+    problems = failing_members(world)
+    for node in NODES:
+        url = f"{world.layout.url(node)}/v3/kv/range"
+        answer = world.sh("n1", f"""curl -sS -m 20 {tls} -d '{{"key": "YQ=="}}' {url}""")
+        if "revision" not in answer.stdout:
+            problems[node] = answer.stdout + answer.stderr
+    return problems
 
 
 def incident(

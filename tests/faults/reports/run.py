@@ -8,7 +8,7 @@ from pathlib import Path
 from tests.faults import advice
 from tests.faults.harm import populate
 from tests.faults.layout import LOG, NODES
-from tests.faults.reports import certificates, clients, data, membership  # noqa: F401
+from tests.faults.reports import certificates, clients, data, membership, settings  # noqa: F401
 from tests.faults.reports.by_hand import BY_HAND
 from tests.faults.reports.incident import INCIDENTS
 from tests.faults.world import World
