@@ -34,6 +34,18 @@ _TAKES_NAME = re.compile(
     r"-[acgGntuU]|--(user|group|reuid|regid|groups|chuid|name|identifier)|(.*/)?(gosu|su-exec|setuidgid)"
 )
 """Options and commands whose argument is a user or a name, which may be "etcd" without being the binary."""
+_MAX_WRAPPERS = 5
+_ACCOUNT_OPTIONS = {
+    "sudo": ("-u", "--user"),
+    "runuser": ("-u", "--user"),
+    "setpriv": ("--reuid", "--euid"),
+    "chpst": ("-u",),
+    "daemonize": ("-u",),
+    "start-stop-daemon": ("-c", "--chuid"),
+}
+_ACCOUNT_OPERAND = frozenset({"su", "runuser", "gosu", "su-exec", "setuidgid"})
+"""Wrappers whose first operand is the account."""
+_SU_OPTIONS = ("-c", "--command", "-s", "--shell", "-g", "--group", "-G", "--supp-group")
 _UNKNOWN = "\0"
 """Placeholder for text that we cannot evaluate, such as the output of a command substitution."""
 _OUTPUT = r"(?P<output>`[^`]*`|\$\((?:[^()]|\([^()]*\))*\))"
@@ -98,7 +110,7 @@ def unwrap_command(
     """
     started: Started | None = Started(tuple(argv), dict(env))
     contained = False
-    for _ in range(5):
+    for _ in range(_MAX_WRAPPERS):
         if started is None or not started.argv or _is_etcd_binary(started, scripts):
             break
         name = PurePosixPath(started.argv[0]).name
@@ -117,6 +129,39 @@ def unwrap_command(
     if started is not None and started.argv and _is_etcd_binary(started, scripts):
         return started
     return Started(tuple(argv), dict(env), contained)
+
+
+def switched_account(argv: Sequence[str]) -> str:
+    """Return the name or ID of the account to which the wrappers switch for etcd; empty if none does."""
+    account = ""
+    started: Started | None = Started(tuple(argv), {})
+    for _ in range(_MAX_WRAPPERS):
+        if (
+            not started
+            or not started.argv
+            or (name := PurePosixPath(started.argv[0]).name) not in SHELLS | WRAPPERS
+        ):
+            break
+        script = _script(started.argv) if name in SHELLS else _su_command(started.argv, name)
+        inner = _of_script(*script, started.env, lambda _: "") if script else _wrapped(started)
+        arguments = started.argv[1 : -len(inner.argv)] if inner and not script else started.argv[1:]
+        account = _account_argument(name, arguments) or account
+        started = inner
+    return account.lstrip("#:").partition(":")[0]
+
+
+def _account_argument(wrapper: str, arguments: Sequence[str]) -> str:
+    words = iter(arguments)
+    for word in words:
+        option, _, value = word.partition("=")
+        if option in _ACCOUNT_OPTIONS.get(wrapper, ()):
+            return value or next(words, "")
+        if wrapper in _ACCOUNT_OPERAND:
+            if word in _SU_OPTIONS:
+                next(words, "")
+            elif not word.startswith("-"):
+                return word
+    return ""
 
 
 def _is_etcd_binary(started: Started, scripts: Container[str]) -> bool:

@@ -16,7 +16,7 @@ from etcdtui.providers.settings.node_files import FileEdit
 from etcdtui.providers.ssh.connection.commands.shell import HostCommand
 from etcdtui.providers.ssh.host.detect.detection import DetectedService, ServiceManager
 from etcdtui.providers.ssh.host.detect.probe import ProbeResult
-from etcdtui.providers.ssh.host.detect.shell_command import is_server, unwrap_command
+from etcdtui.providers.ssh.host.detect.shell_command import is_server, switched_account, unwrap_command
 from etcdtui.providers.ssh.host.detect.supervision import Action
 from etcdtui.providers.ssh.host.files import Files
 from etcdtui.providers.ssh.host.host import Host
@@ -72,7 +72,10 @@ class PlainProcess(Manager):
         return [FileEdit(COMMAND_LINE, before, "\n".join(command_of(source, changes)), needs_stop=True)]
 
     def data_owner(self, source: Source) -> str:
-        return str(self.host.etcd.uid) if Files(self.host).need_root else ""
+        if Files(self.host).need_root:
+            return str(self.host.etcd.uid)
+        # Without a process, only the command shows that etcd will not run as the login account.
+        return switched_account(source.argv)
 
     def plan_retire(self) -> tuple[str, Sequence[HostCommand]]:
         return "forget its command line", ()

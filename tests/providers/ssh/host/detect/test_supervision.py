@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import shlex
 import shutil
 import subprocess
 from pathlib import Path
@@ -18,7 +19,7 @@ from etcdtui.model.settings.environment import read_environment_file
 from etcdtui.providers.ssh.host.detect.detection import DetectedService, ServiceManager, detect, with_unit
 from etcdtui.providers.ssh.host.detect.manifest import command_in, find_manifest
 from etcdtui.providers.ssh.host.detect.probe import bus_path, parse_probe
-from etcdtui.providers.ssh.host.detect.shell_command import unwrap_command
+from etcdtui.providers.ssh.host.detect.shell_command import switched_account, unwrap_command
 from etcdtui.providers.ssh.host.detect.status import describe
 from etcdtui.providers.ssh.host.detect.supervision import Action
 from etcdtui.providers.ssh.host.detect.tools import PROGRAM
@@ -463,3 +464,19 @@ def test_stopped_container_is_detected_as_the_service() -> None:
     assert unit.unit == "kv.service"
     two = detect(parse_probe(text + inspected("other", *words)), SshHost(), DetectedService(), lambda _: "")
     assert "several etcd clusters" in two.why
+
+
+@pytest.mark.parametrize(
+    ("command", "account"),
+    [
+        ("/usr/bin/setpriv --reuid=etcd --regid=staff prlimit --nofile=9 etcd", "etcd"),
+        ("nice sudo -u '#998' -- /bin/etcd --name a", "998"),
+        ("sudo env -u HOME etcd", ""),
+        ("su -s /bin/sh -c 'etcd --name a' store", "store"),
+        ("runuser -u store -- etcd", "store"),
+        ("sh -c 'cd /; exec gosu store:staff etcd'", "store"),
+        ("etcd --name sudo -u store", ""),
+    ],
+)
+def test_account_of_a_command_that_drops_privileges(command, account):
+    assert switched_account(shlex.split(command)) == account
