@@ -457,6 +457,9 @@ class DataLoss(NamedTuple):
         if not self.keeper:
             return f"the cluster has lost its data (revision {self.revision}){now}: no node has a copy"
         has = f"{sanitize(self.keeper, 60)} {'has' if self.is_verified else 'may have'}"
+        if self.is_verified and self.current == self.revision:
+            # The other databases may be intact too, if only the WALs were lost.
+            return f"{has} data (revision {self.revision}) from a raft log that the cluster has lost"
         return f"{has} the only copy of the data (revision {self.revision}): the cluster has lost it{now}"
 
 

@@ -89,7 +89,7 @@ def summarize(
 def _scope(report: HealthReport, has_logs: bool) -> tuple[str, ...]:
     passed = dict.fromkeys(finding.check for finding in report.findings if finding.severity is Severity.OK)
     lines = [f"checked: {sanitize(', '.join(passed))}" + "; the last hour of the logs" * has_logs]
-    unseen = ["requests that do not reach etcd", "hashes of the data (--data)"]
+    unseen = ["requests that do not reach etcd or use a disabled v2 API", "hashes of the data (--data)"]
     if periods := [own.traffic for own in report.measures if len(own.traffic) > 1]:
         watched, longest, uptime = (min(own[n].seconds for own in periods) for n in (0, -2, -1))
         earlier = f", compared with {duration(longest)} ago" if longest > watched + 1 else ""

@@ -86,6 +86,7 @@ class Code(StrEnum):
     PERMISSION_DENIED = "permission-denied", "startup"
     ADDRESS_UNAVAILABLE = "address-unavailable", "startup"
     PORT_IN_USE = "port-in-use", "startup"
+    DATA_DIR_INVALID = "data-dir-invalid", "startup"
     DATA_DIR_LOCKED = "data-dir-locked", "startup"
     VERSION_INCOMPATIBLE = "version-incompatible", "startup"
     JOINS_WITHOUT_DATA = "joins-without-data", "startup", "although it has run before"

@@ -99,6 +99,8 @@ FAILURES = (
     Failure(r"has already been bootstrapped|failed to purge|/member/\S*: no such file or directory|"
             r"/member/\.touch: not a directory",
             Code.MEMBER_DATA_LOST, "its WAL or its whole data directory is gone"),
+    Failure(r"tocommit\(\d+\) is out of range \[lastIndex\(0\)", Code.MEMBER_DATA_LOST,
+            "it has started with an empty WAL, although it has acknowledged writes before", has_files=True),
     Failure(r"tocommit\(\d+\) is out of range", Code.MEMBER_DATA_LOST,
             "its data is older than what it has acknowledged: its disk was rolled back, or has lost writes",
             has_files=True),
@@ -118,6 +120,9 @@ FAILURES = (
     Failure(r"file already locked|flocked by another process|another etcd process is using",
             Code.DATA_DIR_LOCKED, "another process has locked its data", "stop that process",
             while_running=True, in_pod="give each pod its own volume, with `volumeClaimTemplates`"),
+    Failure(r"(?i:both) member and proxy", Code.DATA_DIR_INVALID,
+            "its data directory also has the files of a v2 proxy",
+            "move the directory `proxy` out of its data directory"),
     Failure(r"conflicting environment variable", Code.SETTING_BLOCKS_START,
             "a setting is both a flag and a variable", REMOVE_ONE, is_in_facts=True),
     Failure(r"flag provided but not defined|invalid (boolean )?value .* for |"

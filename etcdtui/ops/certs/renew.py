@@ -204,7 +204,8 @@ def add_repairs(request: Request, inventory: Inventory, sources: Sources) -> lis
             if problem.is_renewable and is_permitted:
                 source.names += names
                 source.usages += [problem.usage] if problem.usage else []
-                notes.append(effect(f"repairs {file}, which {problem.text}"))
+                delay = "; the gateway may need two minutes to reconnect" * problem.breaks_gateway
+                notes.append(effect(f"repairs {file}, which {problem.text}{delay}"))
             else:
                 notes.append(warning(f"the current {file} {problem.text}; check it again afterwards"))
         until = renewed_until(leaf.chain[0], DaysOption.of(request).days or 0).timestamp()

@@ -44,7 +44,13 @@ def _renew_for_the_gateway(world: World) -> None:
     wait_until(lambda: not failing_gateways(world), "the gateways reconnect", 180, 5)
 
 
+def _move_proxy_directory(world: World) -> None:
+    world.sh("n2", f"mv {DATA}/proxy /var/tmp", check=True)
+    _run(world, "start n2")
+
+
 BY_HAND = {
+    "proxy_directory_beside_the_member": ("move the directory `proxy`", _move_proxy_directory),
     "server_certificate_without_client_usage": ("certs renew", _renew_for_the_gateway),
     "expired_ca": ("certs rotate-ca", _rotate_ca),
     "each_node_restored_alone": ("restore that one on all nodes", _restore_on_all_nodes),

@@ -52,7 +52,7 @@ def login_for_each_request(world: World) -> None:
     _run_application(["sh", "-c", f"for _ in 1 2 3 4; do while :; do {put}; done & done; wait"], "OK", 100)
 
 
-@incident("patroni/patroni#2249", "3.5", r"\bv2\b", symptom=_application_output)
+@incident("patroni/patroni#2249", "3.5", r"(warning|evidence): .*\bv2\b", symptom=_application_output)
 def client_of_the_v2_api(world: World) -> None:
     request = f"curl -sS {world.layout.url('n1')}/v2/machines"
     _run_application(["sh", "-c", f"while :; do {request}; sleep 2; done"], "404 page not found", 3)

@@ -38,7 +38,7 @@ def empty_raft_snapshots(world: World) -> None:
     fail_to_start(world, "n3", "wal: file not found")
 
 
-@incident("etcd-io/etcd#8892", "3.4", r"\bWAL\b|consistent.index")
+@incident("etcd-io/etcd#8892", "3.4", r"\bWAL\b|consistent.index|raft log")
 def wal_deleted_on_all_members(world: World) -> None:
     """Raft starts again at index 1, and etcd skips the entries below the database's index."""
     puts = (

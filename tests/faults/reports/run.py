@@ -1,6 +1,7 @@
 """Runs one incident, as the first process of new namespaces. Arguments: NAME RESULT."""
 
 import json
+import re
 import shlex
 import sys
 from pathlib import Path
@@ -23,6 +24,8 @@ def _follow(world: World, name: str, finding: dict) -> str:
         return words
     if command := finding.get("fix"):
         result = world.etcdtui(*shlex.split(command.removeprefix("etcdtui ")), "--yes")
+        if scale := re.search(r"^next: .*`etcdtui (scale \d)`", result.stdout + result.stderr, re.M):
+            result = world.etcdtui(*scale[1].split(), "--yes")
         return f"{result.stdout}{result.stderr}exit code {result.returncode}"
     manual = finding.get("manual")
     return manual if manual and advice.follow(world, manual) else ""

@@ -1,9 +1,9 @@
 about: the data directory of n2 also has a proxy directory
 expected:
-  first: warning start-failed likely
+  first: critical data-dir-invalid confirmed
   members:
   - n2
-  manual: on n2, correct the cause of this error; then run `etcdtui start n2`
+  manual: move the directory `proxy` out of its data directory; then run `etcdtui start n2`
 
 incident: !incident.Incident
   state: !cluster.ClusterState
@@ -261,7 +261,6 @@ incident: !incident.Incident
         logs_flags: true
         revision: 1
         highest_revision: 1
-      log: []
       log_command: tail -n 100 /var/log/etcd/etcd.log
       http_api: [200, '{"header":{"cluster_id":"1304362393596158856","member_id":"11961080604765263257","revision":"16","raft_term":"2"}}']
       warnings: [!evidence.LogGroup {key: 'peer down: : ', topic: !evidence.LogTopic PEER_DOWN, text: 'failed to get version: Get "http://192.0.2.12:2380/version": dial tcp 192.0.2.12:2380: connect: connection refused (remote-member-id=9987f7644c4ed758)', error: 'Get "http://192.0.2.12:2380/version": dial tcp 192.0.2.12:2380: connect: connection refused', example: &id024 '{"level":"warn","ts":"2026-12-31T15:23:42.408132Z","caller":"etcdserver/cluster_util.go:160","msg":"failed to get version","remote-member-id":"9987f7644c4ed758","error":"Get \"http://192.0.2.12:2380/version\": dial tcp 192.0.2.12:2380: connect: connection refused"}', times: 19, first: 1798730606.7259, last: 1798730622.4081}]
@@ -435,7 +434,6 @@ incident: !incident.Incident
         logs_flags: true
         revision: 1
         highest_revision: 1
-      log: []
       log_command: tail -n 100 /var/log/etcd/etcd.log
       http_api: [200, '{"header":{"cluster_id":"1304362393596158856","member_id":"15710769204203240913","revision":"16","raft_term":"2"}}']
       warnings: [!evidence.LogGroup {key: 'peer down: : ', topic: !evidence.LogTopic PEER_DOWN, text: 'prober detected unhealthy status: dial tcp 192.0.2.12:2380: connect: connection refused (round-tripper-name=ROUND_TRIPPER_SNAPSHOT remote-peer-id=9987f7644c4ed758 rtt=0s)', error: 'dial tcp 192.0.2.12:2380: connect: connection refused', example: '{"level":"warn","ts":"2026-12-31T15:23:40.541369Z","caller":"rafthttp/probing_status.go:68","msg":"prober detected unhealthy status","round-tripper-name":"ROUND_TRIPPER_SNAPSHOT","remote-peer-id":"9987f7644c4ed758","rtt":"0s","error":"dial tcp 192.0.2.12:2380: connect: connection refused"}', times: 11, first: 1798730606.7349, last: 1798730620.5414}]

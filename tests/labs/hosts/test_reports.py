@@ -13,11 +13,11 @@ from tests.labs.hosts.base import can_run
 from tests.support.tools import missing
 
 SCREEN_LINES = 24
-UNSEEN = {"keepalive_pings_without_requests": "etcd does not log that it closes these connections"}
-UNREPAIRED = {
-    "login_for_each_request": "make the client log in once",
-    "proxy_directory_beside_the_member": "correct the cause of this error",
+UNSEEN = {
+    "keepalive_pings_without_requests": "etcd does not log that it closes these connections",
+    "client_of_the_v2_api": "etcd neither logs nor counts these requests",
 }
+UNREPAIRED = {"login_for_each_request": "make the client log in once"}
 """The advice that a test cannot carry out."""
 
 

@@ -9,7 +9,7 @@ from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.findings.base import on_node
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running
 from etcdtui.model.findings.codes import Code
-from etcdtui.model.health import Step
+from etcdtui.model.health import Remedy, Step
 from etcdtui.model.observed.evidence import FileStatus
 from etcdtui.model.observed.facts import Flaw
 
@@ -136,7 +136,7 @@ def lost_wal(incident: Incident, row: EndpointRow) -> Cause | None:
             text = f"{own.message}, so it has started without its data"
             return Cause(Code.DISK_NOT_MOUNTED, "", (row,), text, own.cause, own.manual, explains=(own,))
     data = incident.settings(row).get("data-dir")
-    return Cause(
+    return _kept_database(incident, row) or Cause(
         Code.STARTED_WITHOUT_WAL,
         "",
         (row,),
@@ -144,4 +144,26 @@ def lost_wal(incident: Incident, row: EndpointRow) -> Cause | None:
         "It has served before, so its data was deleted or is not mounted. This is reported for one hour.",
         ("stop all members and copy their data; then mount the old disks, or restore a snapshot",),
         is_warning=incident.serves(row),
+    )
+
+
+def _kept_database(incident: Incident, row: EndpointRow) -> Cause | None:
+    """Each revision needs a raft entry, so a revision above the raft index is from before the new WAL."""
+    answers = [(other.node, status) for other, status in incident.state.answering if other.node]
+    if not answers:
+        return None
+    node, status = max(answers, key=lambda answer: answer[1].revision)
+    if status.revision <= status.raft_index or any(
+        start.had_data for start in incident.node(row).starts[-1:]
+    ):
+        return None
+    return Cause(
+        Code.STARTED_WITHOUT_WAL,
+        "database",
+        (row,),
+        f"all members have started without their WAL, but the database of {node.name} still has the keys",
+        "The raft log has started again. etcd skips its entries as already applied, so writes time out.",
+        (f"save a snapshot from {node.name}, and restore it on all nodes",),
+        remedies=(Remedy("recover-quorum", options=(("node", node.name),), override=True),),
+        proof=f"it is at revision {status.revision}, and its raft log only at index {status.raft_index}",
     )

@@ -167,11 +167,22 @@ def cluster_id(incident: Incident, row: EndpointRow) -> str:
 def other_cluster(incident: Incident, row: EndpointRow) -> Cause | None:
     """Report a member whose peer port has another cluster ID. Both sides log the mismatch."""
     reference, odd = sides(incident, lambda other: cluster_id(incident, other))
-    if row not in odd or row.reading.answered or not (incident.is_member(row) or is_running(row)):
+    if row not in odd or not (incident.is_member(row) or is_running(row)):
+        return None
+    # An endpoint that answers may just be a mistake in the profile, or have keys that somebody needs.
+    was_added = row.member is not None and not row.member.started
+    if row.reading.answered and (not was_added or _has_writes(incident, row)):
         return None
     ids = f"{cluster_id(incident, row)}, and {cluster_id(incident, reference[0])} on {names(reference)}"
     has_quorum = quorum_status(incident.state).has_quorum and all(map(incident.serves, reference))
     keep = f"stop {row.name}, and keep the data of {names(reference)}; then diagnose again"
+    remedies = (Remedy("replace-member", row.key),) * has_quorum
+    explains = incident.problems("cluster ID")
+    started = [other for other in incident.rows if other.member and other.member.started]
+    if was_added and not has_quorum and started == [reference[0]] and (keeper := reference[0].node):
+        # The only member that has ever run has all writes, and waits for the vote of this one.
+        remedies = (Remedy("recover-quorum", options=(("node", keeper.name),), override=True),)
+        explains += incident.problems("quorum", "leader agreement")
     return Cause(
         Code.OTHER_CLUSTER,
         row.name,
@@ -179,8 +190,8 @@ def other_cluster(incident: Incident, row: EndpointRow) -> Cause | None:
         f"{row.name}: it belongs to another cluster (cluster ID mismatch: {ids})",
         "It has other data, or was bootstrapped with another initial-cluster or initial-cluster-token.",
         (replace_manually(row) if has_quorum else keep,),
-        remedies=(Remedy("replace-member", row.key),) * has_quorum,
-        explains=tuple(incident.problems("cluster ID")),
+        remedies=remedies,
+        explains=tuple(explains),
         proof=f"the cluster IDs differ, and {names(reference)} "
         + ("has the data" if any(_has_writes(incident, own) for own in reference) else "has the quorum"),
     )

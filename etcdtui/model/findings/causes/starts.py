@@ -4,10 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from etcdtui.model.findings.causes.incident import Cause
+from etcdtui.model.cluster import EndpointRow
+from etcdtui.model.findings.causes.differences import DATA_SETTINGS, since_good_start
+from etcdtui.model.findings.causes.incident import Cause, Incident
 from etcdtui.model.findings.causes.search import Search
 from etcdtui.model.findings.codes import Code
+from etcdtui.model.health import Remedy
 from etcdtui.model.observed.facts import DAY
+from etcdtui.model.settings.values import is_same
 from etcdtui.model.text import duration
 
 
@@ -37,3 +41,30 @@ def restored_snapshot(search: Search) -> Iterator[Cause]:
                 proof=f"the log of {row.name} has the earlier revision, and then a start from restored data",
             )
             return
+
+
+def outdated_settings(incident: Incident, row: EndpointRow) -> Cause | None:
+    """Report a failing process whose settings have been corrected since it started."""
+    node = incident.node(row)
+    if incident.serves(row) or not node.starts or any(since_good_start(incident, row)):
+        return None
+    start = node.starts[-1]
+    outdated = [
+        setting
+        for name, setting in incident.settings(row).values.items()
+        if name in start.settings and not is_same(name, setting.value, start.settings[name])
+        if (file := node.files.get(setting.where)) and 0 < start.began_at < file.changed
+    ]
+    if not outdated or any(setting.name in DATA_SETTINGS for setting in outdated):
+        return None
+    first = outdated[0]
+    return Cause(
+        Code.SETTING_BREAKS_MEMBER,
+        f"outdated {row.name}",
+        (row,),
+        f"{row.name} runs with outdated settings: it started with {first.name}={start.settings[first.name]}, "
+        f"and {first.where} now has {first.value}",
+        steps=(f"restart etcd on {row.name}",),
+        remedies=(Remedy("restart-node", row.key),),
+        proof="the file is newer than the process, which has logged the other value",
+    )
