@@ -133,9 +133,12 @@ def before_3_4(readings: Iterable[Reading]) -> bool:
 
 
 def outnumbered_clusters(readings: Iterable[Reading]) -> set[int]:
-    """Return the cluster IDs that fewer endpoints report than another ID."""
-    counts = Counter(status.cluster_id for status in _answers(readings))
-    return {cluster for cluster, count in counts.items() if count < max(counts.values())}
+    """Return the cluster IDs that fewer endpoints report than another ID. An empty cluster loses a tie."""
+    answers = _answers(readings)
+    counts = Counter(status.cluster_id for status in answers)
+    written = {status.cluster_id for status in answers if status.revision > 1}
+    ranks = {cluster: (count, cluster in written) for cluster, count in counts.items()}
+    return {cluster for cluster, rank in ranks.items() if rank < max(ranks.values())}
 
 
 def applied_last(readings: Collection[Reading]) -> tuple[int, int]:

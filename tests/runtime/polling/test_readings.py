@@ -2,7 +2,7 @@
 
 from etcdtui.model.cluster import Reading
 from etcdtui.model.text import coarse_rtt
-from etcdtui.runtime.polling.readings import alarms_in, answered, before_3_4
+from etcdtui.runtime.polling.readings import alarms_in, answered, before_3_4, outnumbered_clusters
 from tests.model.build import down, status, up
 
 
@@ -37,3 +37,9 @@ def test_alarms_are_read_from_the_errors_in_decimal() -> None:
 def test_old_servers_need_the_alarm_list() -> None:
     assert before_3_4([up(1, raft_applied_index=None)])
     assert not before_3_4([up(1), down(2)])
+
+
+def test_empty_cluster_loses_a_tie_but_keeps_a_majority() -> None:
+    readings = [up(1, cluster_id=7, revision=1), up(2, cluster_id=8, revision=2)]
+    assert outnumbered_clusters(readings) == {7}
+    assert outnumbered_clusters([*readings, up(3, cluster_id=7, revision=1)]) == {8}
