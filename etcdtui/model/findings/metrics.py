@@ -81,7 +81,11 @@ def _current(state: ClusterState, row: EndpointRow) -> Measures | None:
 
 def _measured(state: ClusterState) -> Iterator[tuple[EndpointRow, Measures]]:
     for row in state.rows:
-        if (row.reading.answered or row.reading.is_slow) and (stats := _current(state, row)) is not None:
+        if (stats := _current(state, row)) is None:
+            continue
+        # An overloaded member may fail all requests, and still return metrics and commit entries.
+        is_overloaded = row.reading.timed_out and stats.proposals and stats.failed_calls
+        if row.reading.answered or row.reading.is_slow or is_overloaded:
             yield row, stats
 
 

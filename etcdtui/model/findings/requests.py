@@ -107,7 +107,9 @@ def judge_requests(state: ClusterState, row: EndpointRow, stats: Measures) -> It
     for method in sorted(_JUDGED & total.methods.keys()):
         for code in total.errors(method):
             yield from _errors(member, method, code)
-    if row.reading.is_slow or (row.reading.answer and row.reading.answer.leader):
+    # The load may keep etcdtui from logging in. Commits then show that the member has a leader.
+    has_leader = row.reading.answer.leader if row.reading.answer else stats.proposals
+    if row.reading.is_slow or has_leader:
         # Without a leader, all requests wait.
         load = [*_logins(member), *_large_reads(member), *_fan_out(member)]
         yield from load
