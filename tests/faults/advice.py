@@ -85,6 +85,7 @@ STEPS = (
     (rf"remove `([\w-]+)` from {CONFIG}", World.remove_setting),
     (r"(?:then )?run (`etcdtui .*`)", _run_etcdtui),
     (r"then restart etcd on (.*), one at a time", _restart),
+    (r"stop etcd", World.stop),
     (r"run `([^`]*)`", World.sh),
     (r"copy (\S+) from (n\d) to (\S+) on (n\d)", _copy),
     (r"allow TCP from (.*) to (\S+):(\d+)", _allow),

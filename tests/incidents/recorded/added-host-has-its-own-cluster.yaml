@@ -3,7 +3,7 @@ expected:
   first: critical other-cluster confirmed
   members:
   - n2
-  fix: recover-quorum node=n1 --override
+  manual: on n2, stop etcd; then run `etcdtui recover-quorum --override=prod --node n1`
 
 incident: !incident.Incident
   state: !cluster.ClusterState
@@ -11,13 +11,13 @@ incident: !incident.Incident
     rows:
     - !cluster.EndpointRow
       endpoint: http://192.0.2.11:2379
-      reading: !cluster.Reading {outcome: null, status: !cluster.EndpointStatus {cluster_id: 843642746245622503, member_id: 11961080604765263257, revision: 2, raft_term: 2, version: 3.5.36, db_size: 106496, leader: 0, raft_index: 6, raft_applied_index: 6, errors: ['etcdserver: no leader'], db_size_in_use: 106496}, reason: '', rtt: 0.0156, read_at: 3237.5008, answered_at: 3237.5008, mean_rtt: 0.0324, rtt_step: 0.05, answering_since: 3230.5596}
+      reading: !cluster.Reading {outcome: null, status: !cluster.EndpointStatus {cluster_id: 843642746245622503, member_id: 11961080604765263257, revision: 2, raft_term: 2, version: 3.5.36, db_size: 106496, leader: 0, raft_index: 6, raft_applied_index: 6, errors: ['etcdserver: no leader'], db_size_in_use: 106496}, reason: '', rtt: 0.0147, read_at: 3720.4516, answered_at: 3720.4516, mean_rtt: 0.0172, rtt_step: 0.05, answering_since: 3716.5497}
       member: &id001 !cluster.Member {id: 11961080604765263257, name: n1, peer_urls: ['http://192.0.2.11:2380'], client_urls: ['http://192.0.2.11:2379']}
       node: &id003 !cluster.Node
         name: n1
         run_state: !cluster.RunState RUNNING
-        detail: pid 45; pid file /run/etcd/etcd.pid
-        pid: 45
+        detail: pid 46; pid file /run/etcd/etcd.pid
+        pid: 46
         member_name: n1
         peer_urls: ['http://192.0.2.11:2380']
         client_urls: ['http://192.0.2.11:2379']
@@ -28,8 +28,8 @@ incident: !incident.Incident
         machine: 192.0.2.11
     - !cluster.EndpointRow
       endpoint: http://192.0.2.12:2379
-      reading: !cluster.Reading {outcome: null, status: !cluster.EndpointStatus {cluster_id: 11013511575783449081, member_id: 11063083019807938392, revision: 1, raft_term: 2, version: 3.5.36, db_size: 36864, leader: 11063083019807938392, raft_index: 4, raft_applied_index: 4, db_size_in_use: 24576}, reason: '', rtt: 0.0142, read_at: 3237.4953, answered_at: 3237.4953, mean_rtt: 0.0267, rtt_step: 0.05, answering_since: 3230.6372}
-      member: &id002 !cluster.Member {id: 7519201537739488022, peer_urls: ['http://192.0.2.12:2380']}
+      reading: !cluster.Reading {outcome: null, status: !cluster.EndpointStatus {cluster_id: 11013511575783449081, member_id: 11063083019807938392, revision: 1, raft_term: 2, version: 3.5.36, db_size: 36864, leader: 11063083019807938392, raft_index: 4, raft_applied_index: 4, db_size_in_use: 24576}, reason: '', rtt: 0.0158, read_at: 3720.4561, answered_at: 3720.4561, mean_rtt: 0.0173, rtt_step: 0.05, answering_since: 3716.401}
+      member: &id002 !cluster.Member {id: 11686386238176132011, peer_urls: ['http://192.0.2.12:2380']}
       node: &id004 !cluster.Node
         name: n2
         run_state: !cluster.RunState RUNNING
@@ -49,47 +49,25 @@ incident: !incident.Incident
     nodes:
     - *id003
     - *id004
-    taken_at: 3237.5153
-    wall_time: 1798743842.4126
-    seq: 39
-    history: [[3230.5596, 2]]
+    taken_at: 3720.4855
+    wall_time: 1798744325.3828
+    seq: 45
+    history: [[3716.401, 1]]
     measures:
-      http://192.0.2.12:2379: !measures.Measures
-        at: 3237.2686
-        member: 9987f7644c4ed758
-        started: 1798743826.97
-        uptime: 15.0534
-        seconds: 6.4971
-        proposals: 0.0
-        calls: 77.0
-        size: 36864.0
-        in_use: 24576.0
-        quota: 2147483648.0
-        memory: 35819520.0
-        own_memory: 17676552.0
-        files: 21.0
-        max_files: 20000.0
-        received: 0.0
-        watchers: 0.0
-        slow_watchers: 0.0
-        keys: 0.0
-        compact_revision: -1.0
-        clock: [-0.1424, 0.2568]
-        traffic: [!traffic.Traffic {seconds: 6.4971, methods: {Status: !traffic.Calls {codes: {OK: 77}, ours: {OK: 77}}}, held: {!traffic.Held WATCHERS: 0, !traffic.Held STREAMS: 0, !traffic.Held LEASES: 0, !traffic.Held CONNECTIONS: 0}, sent: 4697.0, cpu: 0.38}, !traffic.Traffic {seconds: 15.0534, methods: {Status: !traffic.Calls {codes: {OK: 80}, ours: {OK: 80}}}, held: &id005 {!traffic.Held WATCHERS: 0, !traffic.Held STREAMS: 0, !traffic.Held LEASES: 0, !traffic.Held CONNECTIONS: 21}, sent: 4880.0, cpu: 0.57}]
       http://192.0.2.11:2379: !measures.Measures
-        at: 3237.1417
+        at: 3720.2964
         member: a5fe4b7000d91599
-        started: 1798743826.9
-        uptime: 15.0349
-        seconds: 6.3979
-        lost_messages: {685991f5cb887b16: 0.7815}
+        started: 1798744313.25
+        uptime: 11.7081
+        seconds: 3.7114
+        lost_messages: {a22e625dd2807bab: 0.8083}
         proposals: 0.0
-        calls: 70.0
+        calls: 55.0
         size: 106496.0
         in_use: 106496.0
         quota: 2147483648.0
-        memory: 38895616.0
-        own_memory: 22898968.0
+        memory: 38060032.0
+        own_memory: 22493448.0
         files: 21.0
         max_files: 20000.0
         received: 0.0
@@ -97,18 +75,42 @@ incident: !incident.Incident
         slow_watchers: 0.0
         keys: 20.0
         compact_revision: -1.0
-        clock: [-0.104, 0.0377]
+        clock: [-0.2356, 0.0992]
         traffic:
-        - !traffic.Traffic {seconds: 6.3979, methods: {MemberList: !traffic.Calls {codes: {OK: 1}, ours: {OK: 1}}, Status: !traffic.Calls {codes: {OK: 69}, ours: {OK: 69}}}, held: {!traffic.Held WATCHERS: 0, !traffic.Held STREAMS: 0, !traffic.Held LEASES: 0, !traffic.Held CONNECTIONS: -1}, sent: 5094.0, cpu: 0.36}
+        - !traffic.Traffic {seconds: 3.7114, methods: {MemberList: !traffic.Calls {codes: {OK: 1}, ours: {OK: 1}}, Status: !traffic.Calls {codes: {OK: 54}, ours: {OK: 53}}}, held: &id005 {!traffic.Held WATCHERS: 0, !traffic.Held STREAMS: 0, !traffic.Held LEASES: 0, !traffic.Held CONNECTIONS: 0}, sent: 4015.0, cpu: 0.23}
         - !traffic.Traffic
-          seconds: 15.0349
-          methods: {MemberAdd: !traffic.Calls {codes: {OK: 1}}, MemberList: !traffic.Calls {codes: {OK: 2}, ours: {OK: 2}}, Status: !traffic.Calls {codes: {OK: 74}, ours: {OK: 74}}, Txn: !traffic.Calls {codes: {OK: 1}, timed: 1, spent: 0.0003, is_apply_time: true}, Put: !traffic.Calls {codes: {Unknown: 1}}}
-          held: *id005
+          seconds: 11.7081
+          methods: {MemberAdd: !traffic.Calls {codes: {OK: 1}}, MemberList: !traffic.Calls {codes: {OK: 2}, ours: {OK: 2}}, Status: !traffic.Calls {codes: {OK: 56}, ours: {OK: 56}}, Txn: !traffic.Calls {codes: {OK: 1}, timed: 1, spent: 0.0005, is_apply_time: true}, Put: !traffic.Calls {codes: {Unknown: 1}}}
+          held: &id006 {!traffic.Held WATCHERS: 0, !traffic.Held STREAMS: 0, !traffic.Held LEASES: 0, !traffic.Held CONNECTIONS: 21}
           received: 40883.0
-          sent: 5931.0
-          cpu: 0.65
-    facts: !facts.ClusterFacts {settings: {n1: !facts.MemberSettings {values: {}, is_verified: true}, n2: !facts.MemberSettings {values: {}, is_verified: true}}, valid_since: 1798743834.6487, storage: &id007 {n1: &id006 !mounts.NodeStorage {has_data: true}, n2: *id006}}
-    location: !location.Location {sites: [['http://192.0.2.11:2380', n1#70afdfbb26b9 /var/lib/etcd/data], ['http://192.0.2.11:2380', 'n1#70afdfbb26b9 http://192.0.2.11:2379'], ['http://192.0.2.12:2380', n2#32ef6e713c90 /var/lib/etcd/data], ['http://192.0.2.12:2380', 'n2#32ef6e713c90 http://192.0.2.12:2379']], addresses: [[host, '192.0.2.11:22 /run/etcd/etcd.pid'], [host, '192.0.2.12:22 /run/etcd/etcd.pid']]}
+          sent: 4639.0
+          cpu: 0.5
+      http://192.0.2.12:2379: !measures.Measures
+        at: 3720.3594
+        member: 9987f7644c4ed758
+        started: 1798744313.29
+        uptime: 11.7339
+        seconds: 3.8222
+        proposals: 0.0
+        calls: 56.0
+        size: 36864.0
+        in_use: 24576.0
+        quota: 2147483648.0
+        memory: 35307520.0
+        own_memory: 16611592.0
+        files: 21.0
+        max_files: 20000.0
+        received: 0.0
+        watchers: 0.0
+        slow_watchers: 0.0
+        keys: 0.0
+        compact_revision: -1.0
+        clock: [-0.2327, 0.2416]
+        traffic:
+        - !traffic.Traffic {seconds: 3.8222, methods: {Status: !traffic.Calls {codes: {OK: 56}, ours: {OK: 56}}}, held: *id005, sent: 3416.0, cpu: 0.22}
+        - !traffic.Traffic {seconds: 11.7339, methods: {MemberList: !traffic.Calls {codes: {OK: 1}, ours: {OK: 1}}, Status: !traffic.Calls {codes: {OK: 58}, ours: {OK: 59}}}, held: *id006, sent: 3629.0, cpu: 0.42}
+    facts: !facts.ClusterFacts {settings: {n1: !facts.MemberSettings {values: {}, is_verified: true}, n2: !facts.MemberSettings {values: {}, is_verified: true}}, valid_since: 1798744320.6392, storage: &id008 {n1: &id007 !mounts.NodeStorage {has_data: true}, n2: *id007}}
+    location: !location.Location {sites: [['http://192.0.2.11:2380', n1#729aac833529 /var/lib/etcd/data], ['http://192.0.2.11:2380', 'n1#729aac833529 http://192.0.2.11:2379'], ['http://192.0.2.12:2380', n2#54e42d652da8 /var/lib/etcd/data], ['http://192.0.2.12:2380', 'n2#54e42d652da8 http://192.0.2.12:2379']], addresses: [[host, '192.0.2.11:22 /run/etcd/etcd.pid'], [host, '192.0.2.12:22 /run/etcd/etcd.pid']]}
     emptied_nodes: !set []
   facts: !facts.ClusterFacts
     settings:
@@ -136,53 +138,53 @@ incident: !incident.Incident
           listen-peer-urls: !setting.Setting {name: listen-peer-urls, value: 'http://192.0.2.12:2380', where: /etc/etcd/etcd.yaml}
           name: !setting.Setting {name: name, value: n2, where: /etc/etcd/etcd.yaml}
         is_verified: true
-    valid_since: 1798743834.6487
-    storage: *id007
+    valid_since: 1798744320.6392
+    storage: *id008
   evidence:
     n1: !evidence.NodeEvidence
-      probes: &id013
+      probes: &id014
         http://192.0.2.11:2379: !evidence.Probe {passed: !network.Layer TCP, error: 'TCP works; TLS needs curl or openssl, and access to the peer key', addresses: [192.0.2.11]}
-        http://192.0.2.11:2380: !evidence.Probe {passed: !network.Layer IDENTITY, addresses: [192.0.2.11], cluster_id: bb5389b9f4e2ae7, members: [!cluster.Member {id: 7519201537739488022, peer_urls: ['http://192.0.2.12:2380']}, !cluster.Member {id: 11961080604765263257, name: n1, peer_urls: ['http://192.0.2.11:2380'], client_urls: ['http://192.0.2.11:2379']}]}
+        http://192.0.2.11:2380: !evidence.Probe {passed: !network.Layer IDENTITY, addresses: [192.0.2.11], cluster_id: bb5389b9f4e2ae7, members: [!cluster.Member {id: 11686386238176132011, peer_urls: ['http://192.0.2.12:2380']}, !cluster.Member {id: 11961080604765263257, name: n1, peer_urls: ['http://192.0.2.11:2380'], client_urls: ['http://192.0.2.11:2379']}]}
         http://192.0.2.12:2380: !evidence.Probe {passed: !network.Layer IDENTITY, addresses: [192.0.2.12], cluster_id: 98d7da6d1439a1f9, members: [!cluster.Member {id: 11063083019807938392, name: n2, peer_urls: ['http://192.0.2.12:2380'], client_urls: ['http://192.0.2.12:2379']}]}
       addresses: [192.0.2.11]
-      loopbacks: [127.0.0.1, '::1', 'fe80::6050:d4ff:fef0:f7cd']
-      sockets: [!evidence.Address {scheme: '', host: 192.0.2.11, port: 2379}, !evidence.Address {scheme: '', host: 192.0.2.11, port: 2380}, !evidence.Address {scheme: '', host: 0.0.0.0, port: 22}, !evidence.Address {scheme: '', host: '::', port: 22}]
+      loopbacks: [127.0.0.1, '::1', 'fe80::1c6c:89ff:fefe:5e99']
+      sockets: [!evidence.Address {scheme: '', host: 0.0.0.0, port: 22}, !evidence.Address {scheme: '', host: 192.0.2.11, port: 2379}, !evidence.Address {scheme: '', host: 192.0.2.11, port: 2380}, !evidence.Address {scheme: '', host: '::', port: 22}]
       account: etcd
       binary: /usr/local/bin/etcd
       sources: [/etc/etcd/etcd.yaml]
       files:
-        /usr/local/bin/etcd: &id014 !evidence.FileStatus {is_directory: false, size: 26886306, mode: 493, owner: root, group: root, changed: 1798741023.3621}
-        /usr/local/bin: !evidence.FileStatus {is_directory: true, size: 40, mode: 493, owner: root, group: root, changed: 1798743816.014}
-        /etc/etcd/etcd.yaml: !evidence.FileStatus {is_directory: false, size: 316, mode: 420, owner: root, group: root, changed: 1798743827.7696}
-        /etc/etcd: !evidence.FileStatus {is_directory: true, size: 80, mode: 493, owner: root, group: root, changed: 1798743817.662}
-        /var/lib/etcd/data: !evidence.FileStatus {is_directory: true, size: 60, mode: 448, owner: etcd, group: etcd, changed: 1798743828.002}
-        /var/lib/etcd/data/member: !evidence.FileStatus {is_directory: true, size: 80, mode: 448, owner: etcd, group: etcd, changed: 1798743828.01}
-        /var/lib/etcd/data/member/snap: !evidence.FileStatus {is_directory: true, size: 60, mode: 448, owner: etcd, group: etcd, changed: 1798743828.0071}
-        /var/lib/etcd/data/member/snap/db: !evidence.FileStatus {is_directory: false, size: 16801792, mode: 384, owner: etcd, group: etcd, changed: 1798743828.626}
-        /var/lib/etcd/data/member/wal: !evidence.FileStatus {is_directory: true, size: 80, mode: 448, owner: etcd, group: etcd, changed: 1798743828.018}
-        &id015 /var/lib/etcd/data/member/wal/0000000000000000-0000000000000000.wal: !evidence.FileStatus {is_directory: false, size: 64000000, mode: 384, owner: etcd, group: etcd, changed: 1798743828.658}
+        /usr/local/bin/etcd: &id015 !evidence.FileStatus {is_directory: false, size: 26886306, mode: 493, owner: root, group: root, changed: 1798741023.3621}
+        /usr/local/bin: !evidence.FileStatus {is_directory: true, size: 40, mode: 493, owner: root, group: root, changed: 1798744304.506}
+        /etc/etcd/etcd.yaml: !evidence.FileStatus {is_directory: false, size: 316, mode: 420, owner: root, group: root, changed: 1798744314.1427}
+        /etc/etcd: !evidence.FileStatus {is_directory: true, size: 80, mode: 493, owner: root, group: root, changed: 1798744305.478}
+        /var/lib/etcd/data: !evidence.FileStatus {is_directory: true, size: 60, mode: 448, owner: etcd, group: etcd, changed: 1798744314.2401}
+        /var/lib/etcd/data/member: !evidence.FileStatus {is_directory: true, size: 80, mode: 448, owner: etcd, group: etcd, changed: 1798744314.2504}
+        /var/lib/etcd/data/member/snap: !evidence.FileStatus {is_directory: true, size: 60, mode: 448, owner: etcd, group: etcd, changed: 1798744314.2404}
+        /var/lib/etcd/data/member/snap/db: !evidence.FileStatus {is_directory: false, size: 16801792, mode: 384, owner: etcd, group: etcd, changed: 1798744314.87}
+        /var/lib/etcd/data/member/wal: &id016 !evidence.FileStatus {is_directory: true, size: 80, mode: 448, owner: etcd, group: etcd, changed: 1798744314.2671}
+        &id017 /var/lib/etcd/data/member/wal/0000000000000000-0000000000000000.wal: !evidence.FileStatus {is_directory: false, size: 64000000, mode: 384, owner: etcd, group: etcd, changed: 1798744315.266}
       surroundings: !surroundings.Surroundings
         variables: {GOMAXPROCS: '1'}
-        limits: &id016 [!surroundings.Limit {resource: !surroundings.Resource OPEN_FILES, value: 20000, used: 20}, !surroundings.Limit {resource: !surroundings.Resource PROCESSES, value: 96345}, !surroundings.Limit {resource: !surroundings.Resource CONNECTIONS, value: 262144, used: 0, where: sysctl net.netfilter.nf_conntrack_max}]
-        unlimited: &id017 !set [!surroundings.Resource ADDRESS_SPACE, !surroundings.Resource DATA_SIZE, !surroundings.Resource FILE_SIZE]
-        resident: 41234432
-        file_systems: {/var/lib/etcd/data: !surroundings.FileSystem {point: /var/lib/etcd, options: !set [mode=755, relatime, rw, size=20971520k], free: 21474684928, size: 21474836480, free_inodes: 3085140, inodes: 3085148}, /usr/local/bin/etcd: &id018 !surroundings.FileSystem {point: /usr/local/bin, options: !set [lowerdir=release, relatime, rw, upperdir=bin, uuid=on, workdir=bin.work], free: 12636585984, size: 12636766208, free_inodes: 3085053, inodes: 3085148}}
-        oom_kills: &id019
-        - !surroundings.OomKill {time: 1798743386.1671, is_own: false, used: 30019584, limit: !surroundings.Limit {resource: !surroundings.Resource MEMORY, value: 31457280, used: 31461376, where: &id008 the cgroup /kubelab-c7b7c216/kubepods/burstable/pod0bc8614d-e9cf-46be-96d1-d58377c1fe46}}
-        - !surroundings.OomKill {time: 1798743388.7343, is_own: false, used: 30035968, limit: &id009 !surroundings.Limit {resource: !surroundings.Resource MEMORY, value: 31457280, used: 31457280, where: *id008}}
-        - !surroundings.OomKill {time: 1798743401.144, is_own: false, used: 30072832, limit: *id009}
+        limits: &id018 [!surroundings.Limit {resource: !surroundings.Resource OPEN_FILES, value: 20000, used: 20}, !surroundings.Limit {resource: !surroundings.Resource PROCESSES, value: 96345}, !surroundings.Limit {resource: !surroundings.Resource CONNECTIONS, value: 262144, used: 0, where: sysctl net.netfilter.nf_conntrack_max}]
+        unlimited: &id019 !set [!surroundings.Resource ADDRESS_SPACE, !surroundings.Resource DATA_SIZE, !surroundings.Resource FILE_SIZE]
+        resident: 40644608
+        file_systems: {/var/lib/etcd/data: !surroundings.FileSystem {point: /var/lib/etcd, options: !set [mode=755, relatime, rw, size=20971520k], free: 21474684928, size: 21474836480, free_inodes: 3085140, inodes: 3085148}, /usr/local/bin/etcd: &id020 !surroundings.FileSystem {point: /usr/local/bin, options: !set [lowerdir=release, relatime, rw, upperdir=bin, uuid=on, workdir=bin.work], free: 12636585984, size: 12636766208, free_inodes: 3085053, inodes: 3085148}}
+        oom_kills: &id021
+        - !surroundings.OomKill {time: 1798743387.1671, is_own: false, used: 30019584, limit: !surroundings.Limit {resource: !surroundings.Resource MEMORY, value: 31457280, used: 31461376, where: &id009 the cgroup /kubelab-c7b7c216/kubepods/burstable/pod0bc8614d-e9cf-46be-96d1-d58377c1fe46}}
+        - !surroundings.OomKill {time: 1798743389.7343, is_own: false, used: 30035968, limit: &id010 !surroundings.Limit {resource: !surroundings.Resource MEMORY, value: 31457280, used: 31457280, where: *id009}}
+        - !surroundings.OomKill {time: 1798743402.144, is_own: false, used: 30072832, limit: *id010}
         mtu: {lo: 65536, eth0: 1500}
-      started: 1798743826.9
+      started: 1798744313.25
       booted: 1798740604
-      clock: [-1.8202, 0.259]
+      clock: [-1.3, 0.8389]
       starts:
       - !evidence.Start
         settings: {etcd-version: 3.5.36, name: n1, data-dir: /var/lib/etcd/data, wal-dir: '', force-new-cluster: 'false', heartbeat-interval: 100ms, election-timeout: 1s, initial-advertise-peer-urls: 'http://192.0.2.11:2380', listen-peer-urls: 'http://192.0.2.11:2380', advertise-client-urls: 'http://192.0.2.11:2379', listen-client-urls: 'http://192.0.2.11:2379', listen-metrics-urls: '', quota-backend-bytes: '2147483648', max-request-bytes: '1572864', max-concurrent-streams: '4294967295'}
-        ready_at: 1798743828.4169
+        ready_at: 1798744314.6528
         had_data: false
         member_id: a5fe4b7000d91599
         cluster_id: bb5389b9f4e2ae7
-        began_at: 1798743827.9924
+        began_at: 1798744314.2392
         version: 3.5.36
         logged:
           max-cpu-set: '1'
@@ -226,13 +228,13 @@ incident: !incident.Incident
         revision: 1
         highest_revision: 1
       log:
-      - &id023 '{"level":"warn","ts":"2026-12-31T19:03:47.992481Z","caller":"embed/config.go:689","msg":"Running http and grpc server on single port. This is not recommended for production."}'
-      - &id024 '{"level":"warn","ts":"2026-12-31T19:03:48.015503Z","caller":"auth/store.go:1243","msg":"simple token is not cryptographically signed"}'
-      - &id011 '{"level":"warn","ts":"2026-12-31T19:03:50.416358Z","logger":"raft","caller":"etcdserver/zap_raft.go:85","msg":"a5fe4b7000d91599 stepped down to follower since quorum is not active"}'
-      - &id012 '{"level":"warn","ts":"2026-12-31T19:03:52.636968Z","caller":"v3rpc/interceptor.go:197","msg":"request stats","start time":"2026-12-31T19:03:48.664461Z","time spent":"3.972088892s","remote":"192.0.2.100:49266","response type":"/etcdserverpb.KV/Put","request count":1,"request size":9,"response count":0,"response size":0,"request content":"key:\"/new\" value_size:1 "}'
-      - '{"level":"warn","ts":"2026-12-31T19:04:03.565352Z","caller":"rafthttp/stream.go:653","msg":"request sent was ignored by remote peer due to cluster ID mismatch","remote-peer-id":"685991f5cb887b16","remote-peer-cluster-id":"98d7da6d1439a1f9","local-member-id":"a5fe4b7000d91599","local-member-cluster-id":"bb5389b9f4e2ae7","error":"cluster ID mismatch"}'
-      - &id010 '{"level":"error","ts":"2026-12-31T19:04:03.617592Z","caller":"rafthttp/util.go:99","msg":"request sent was ignored due to cluster ID mismatch","remote-peer-id":"685991f5cb887b16","remote-peer-cluster-id":"98d7da6d1439a1f9","local-member-cluster-id":"bb5389b9f4e2ae7","stacktrace":"go.etcd.io/etcd/server/v3/etcdserver/api/rafthttp.checkPostResponse\n\tgo.etcd.io/etcd/server/v3@v3.5.36/etcdserver/api/rafthttp/util.go:99\ngo.etcd.io/etcd/server/v3/etcdserver/api/rafthttp.(*pipeline).post\n\tgo.etcd.io/etcd/server/v3@v3.5.36/etcdserver/api/rafthttp/pipeline.go:163\ngo.etcd.io/etcd/server/v3/etcdserver/api/rafthttp.(*pipeline).handle\n\tgo.etcd.io/etcd/server/v3@v3.5.36/etcdserver/api/rafthttp/pipeline.go:100"}'
-      last_logged: 1798743843.6176
+      - &id024 '{"level":"warn","ts":"2026-12-31T19:11:54.239287Z","caller":"embed/config.go:689","msg":"Running http and grpc server on single port. This is not recommended for production."}'
+      - &id025 '{"level":"warn","ts":"2026-12-31T19:11:54.250650Z","caller":"auth/store.go:1243","msg":"simple token is not cryptographically signed"}'
+      - &id012 '{"level":"warn","ts":"2026-12-31T19:11:56.651440Z","logger":"raft","caller":"etcdserver/zap_raft.go:85","msg":"a5fe4b7000d91599 stepped down to follower since quorum is not active"}'
+      - &id013 '{"level":"warn","ts":"2026-12-31T19:11:59.249983Z","caller":"v3rpc/interceptor.go:197","msg":"request stats","start time":"2026-12-31T19:11:55.271178Z","time spent":"3.978539547s","remote":"192.0.2.100:52464","response type":"/etcdserverpb.KV/Put","request count":1,"request size":9,"response count":0,"response size":0,"request content":"key:\"/new\" value_size:1 "}'
+      - &id011 '{"level":"error","ts":"2026-12-31T19:12:06.453789Z","caller":"rafthttp/util.go:99","msg":"request sent was ignored due to cluster ID mismatch","remote-peer-id":"a22e625dd2807bab","remote-peer-cluster-id":"98d7da6d1439a1f9","local-member-cluster-id":"bb5389b9f4e2ae7","stacktrace":"go.etcd.io/etcd/server/v3/etcdserver/api/rafthttp.checkPostResponse\n\tgo.etcd.io/etcd/server/v3@v3.5.36/etcdserver/api/rafthttp/util.go:99\ngo.etcd.io/etcd/server/v3/etcdserver/api/rafthttp.(*pipeline).post\n\tgo.etcd.io/etcd/server/v3@v3.5.36/etcdserver/api/rafthttp/pipeline.go:163\ngo.etcd.io/etcd/server/v3/etcdserver/api/rafthttp.(*pipeline).handle\n\tgo.etcd.io/etcd/server/v3@v3.5.36/etcdserver/api/rafthttp/pipeline.go:100"}'
+      - '{"level":"warn","ts":"2026-12-31T19:12:06.470417Z","caller":"rafthttp/stream.go:653","msg":"request sent was ignored by remote peer due to cluster ID mismatch","remote-peer-id":"a22e625dd2807bab","remote-peer-cluster-id":"98d7da6d1439a1f9","local-member-id":"a5fe4b7000d91599","local-member-cluster-id":"bb5389b9f4e2ae7","error":"cluster ID mismatch"}'
+      last_logged: 1798744326.4704
       log_command: tail -n 100 /var/log/etcd/etcd.log
       data: !evidence.DataSummary {cluster_id: 843642746245622503, member_id: 11961080604765263257, raft_index: 7, revision: 3, has_writes: true}
       http_api: [200, '{"header":{"cluster_id":"843642746245622503","member_id":"11961080604765263257","revision":"2","raft_term":"2"}}']
@@ -240,70 +242,70 @@ incident: !incident.Incident
       - !evidence.LogGroup
         key: 'other: request sent was ignored by remote peer due to cluster ID mismatch: cluster ID mismatch'
         topic: !evidence.LogTopic OTHER
-        text: 'request sent was ignored by remote peer due to cluster ID mismatch: cluster ID mismatch (remote-peer-id=685991f5cb887b16 remote-peer-cluster-id=98d7da6d1439a1f9 local-member-cluster-id=bb5389b9f4e2ae7)'
+        text: 'request sent was ignored by remote peer due to cluster ID mismatch: cluster ID mismatch (remote-peer-id=a22e625dd2807bab remote-peer-cluster-id=98d7da6d1439a1f9 local-member-cluster-id=bb5389b9f4e2ae7)'
         error: cluster ID mismatch
-        example: '{"level":"warn","ts":"2026-12-31T19:04:04.413037Z","caller":"rafthttp/stream.go:653","msg":"request sent was ignored by remote peer due to cluster ID mismatch","remote-peer-id":"685991f5cb887b16","remote-peer-cluster-id":"98d7da6d1439a1f9","local-member-id":"a5fe4b7000d91599","local-member-cluster-id":"bb5389b9f4e2ae7","error":"cluster ID mismatch"}'
-        times: 320
-        first: 1798743828.5593
-        last: 1798743844.413
+        example: '{"level":"warn","ts":"2026-12-31T19:12:07.066294Z","caller":"rafthttp/stream.go:653","msg":"request sent was ignored by remote peer due to cluster ID mismatch","remote-peer-id":"a22e625dd2807bab","remote-peer-cluster-id":"98d7da6d1439a1f9","local-member-id":"a5fe4b7000d91599","local-member-cluster-id":"bb5389b9f4e2ae7","error":"cluster ID mismatch"}'
+        times: 248
+        first: 1798744314.8575
+        last: 1798744327.0663
       - !evidence.LogGroup
         key: 'other: request sent was ignored due to cluster ID mismatch: '
         topic: !evidence.LogTopic OTHER
-        text: request sent was ignored due to cluster ID mismatch (remote-peer-id=685991f5cb887b16 remote-peer-cluster-id=98d7da6d1439a1f9 local-member-cluster-id=bb5389b9f4e2ae7)
+        text: request sent was ignored due to cluster ID mismatch (remote-peer-id=a22e625dd2807bab remote-peer-cluster-id=98d7da6d1439a1f9 local-member-cluster-id=bb5389b9f4e2ae7)
         error: ''
-        example: *id010
-        times: 29
-        first: 1798743828.617
-        last: 1798743843.6176
-      - !evidence.LogGroup {key: 'waiting: # stepped down to follower since quorum is not active: ', topic: !evidence.LogTopic WAITING, text: a5fe4b7000d91599 stepped down to follower since quorum is not active, error: '', example: *id011, times: 1, first: 1798743830.4164, last: 1798743830.4164}
+        example: *id011
+        times: 25
+        first: 1798744314.8587
+        last: 1798744326.4538
+      - !evidence.LogGroup {key: 'waiting: # stepped down to follower since quorum is not active: ', topic: !evidence.LogTopic WAITING, text: a5fe4b7000d91599 stepped down to follower since quorum is not active, error: '', example: *id012, times: 1, first: 1798744316.6514, last: 1798744316.6514}
       - !evidence.LogGroup
         key: 'slow: request stats of a slow call: '
         topic: !evidence.LogTopic SLOW
-        text: request stats of a slow call (start time=2026-12-31T19:03:48.664461Z time spent=3.972088892s remote=192.0.2.100:49266 response type=/etcdserverpb.KV/Put request count=1 request size=9 response count=0 response size=0 request content=key:"/new" value_size:1 )
+        text: request stats of a slow call (start time=2026-12-31T19:11:55.271178Z time spent=3.978539547s remote=192.0.2.100:52464 response type=/etcdserverpb.KV/Put request count=1 request size=9 response count=0 response size=0 request content=key:"/new" value_size:1 )
         error: ''
-        example: *id012
+        example: *id013
         times: 1
-        first: 1798743832.637
-        last: 1798743832.637
-      - !evidence.LogGroup {key: 'waiting: waiting for ReadIndex response took too long, retrying: ', topic: !evidence.LogTopic WAITING, text: 'waiting for ReadIndex response took too long, retrying (sent-request-id=1556454149676478214 retry-timeout=500ms)', error: '', example: '{"level":"warn","ts":"2026-12-31T19:04:04.178669Z","caller":"etcdserver/v3_server.go:1025","msg":"waiting for ReadIndex response took too long, retrying","sent-request-id":1556454149676478214,"retry-timeout":"500ms"}', times: 1, first: 1798743844.1787, last: 1798743844.1787}
+        first: 1798744319.25
+        last: 1798744319.25
+      - !evidence.LogGroup {key: 'waiting: waiting for ReadIndex response took too long, retrying: ', topic: !evidence.LogTopic WAITING, text: 'waiting for ReadIndex response took too long, retrying (sent-request-id=1556454149800954374 retry-timeout=500ms)', error: '', example: '{"level":"warn","ts":"2026-12-31T19:12:06.882828Z","caller":"etcdserver/v3_server.go:1025","msg":"waiting for ReadIndex response took too long, retrying","sent-request-id":1556454149800954374,"retry-timeout":"500ms"}', times: 1, first: 1798744326.8828, last: 1798744326.8828}
     n2: !evidence.NodeEvidence
-      probes: *id013
+      probes: *id014
       addresses: [192.0.2.12]
-      loopbacks: [127.0.0.1, '::1', 'fe80::a453:5cff:fea2:f196']
-      sockets: [!evidence.Address {scheme: '', host: 0.0.0.0, port: 22}, !evidence.Address {scheme: '', host: 192.0.2.12, port: 2380}, !evidence.Address {scheme: '', host: 192.0.2.12, port: 2379}, !evidence.Address {scheme: '', host: '::', port: 22}]
+      loopbacks: [127.0.0.1, '::1', 'fe80::8a0:ff:fe35:b4dd']
+      sockets: [!evidence.Address {scheme: '', host: 0.0.0.0, port: 22}, !evidence.Address {scheme: '', host: 192.0.2.12, port: 2379}, !evidence.Address {scheme: '', host: 192.0.2.12, port: 2380}, !evidence.Address {scheme: '', host: '::', port: 22}]
       account: etcd
       binary: /usr/local/bin/etcd
       sources: [/etc/etcd/etcd.yaml]
       files:
-        /usr/local/bin/etcd: *id014
-        /usr/local/bin: !evidence.FileStatus {is_directory: true, size: 40, mode: 493, owner: root, group: root, changed: 1798743816.758}
-        /etc/etcd/etcd.yaml: !evidence.FileStatus {is_directory: false, size: 316, mode: 420, owner: root, group: root, changed: 1798743827.8211}
-        /etc/etcd: !evidence.FileStatus {is_directory: true, size: 80, mode: 493, owner: root, group: root, changed: 1798743817.8085}
-        /var/lib/etcd/data: !evidence.FileStatus {is_directory: true, size: 60, mode: 448, owner: etcd, group: etcd, changed: 1798743828.0384}
-        /var/lib/etcd/data/member: !evidence.FileStatus {is_directory: true, size: 80, mode: 448, owner: etcd, group: etcd, changed: 1798743828.0443}
-        /var/lib/etcd/data/member/snap: !evidence.FileStatus {is_directory: true, size: 60, mode: 448, owner: etcd, group: etcd, changed: 1798743828.0386}
-        /var/lib/etcd/data/member/snap/db: !evidence.FileStatus {is_directory: false, size: 16801792, mode: 384, owner: etcd, group: etcd, changed: 1798743828.87}
-        /var/lib/etcd/data/member/wal: !evidence.FileStatus {is_directory: true, size: 80, mode: 448, owner: etcd, group: etcd, changed: 1798743828.066}
-        *id015 : !evidence.FileStatus {is_directory: false, size: 64000000, mode: 384, owner: etcd, group: etcd, changed: 1798743843.726}
+        /usr/local/bin/etcd: *id015
+        /usr/local/bin: !evidence.FileStatus {is_directory: true, size: 40, mode: 493, owner: root, group: root, changed: 1798744304.874}
+        /etc/etcd/etcd.yaml: !evidence.FileStatus {is_directory: false, size: 316, mode: 420, owner: root, group: root, changed: 1798744314.17}
+        /etc/etcd: !evidence.FileStatus {is_directory: true, size: 80, mode: 493, owner: root, group: root, changed: 1798744305.5349}
+        /var/lib/etcd/data: !evidence.FileStatus {is_directory: true, size: 60, mode: 448, owner: etcd, group: etcd, changed: 1798744314.2635}
+        /var/lib/etcd/data/member: *id016
+        /var/lib/etcd/data/member/snap: !evidence.FileStatus {is_directory: true, size: 60, mode: 448, owner: etcd, group: etcd, changed: 1798744314.2637}
+        /var/lib/etcd/data/member/snap/db: !evidence.FileStatus {is_directory: false, size: 16801792, mode: 384, owner: etcd, group: etcd, changed: 1798744315.274}
+        /var/lib/etcd/data/member/wal: !evidence.FileStatus {is_directory: true, size: 80, mode: 448, owner: etcd, group: etcd, changed: 1798744314.286}
+        *id017 : !evidence.FileStatus {is_directory: false, size: 64000000, mode: 384, owner: etcd, group: etcd, changed: 1798744326.434}
       surroundings: !surroundings.Surroundings
         variables: {GOMAXPROCS: '1'}
-        limits: *id016
-        unlimited: *id017
-        resident: 36380672
-        file_systems: {/var/lib/etcd/data: !surroundings.FileSystem {point: /var/lib/etcd, options: !set [mode=755, relatime, rw, size=20971520k], free: 21474795520, size: 21474836480, free_inodes: 3085140, inodes: 3085148}, /usr/local/bin/etcd: *id018}
-        oom_kills: *id019
+        limits: *id018
+        unlimited: *id019
+        resident: 35815424
+        file_systems: {/var/lib/etcd/data: !surroundings.FileSystem {point: /var/lib/etcd, options: !set [mode=755, relatime, rw, size=20971520k], free: 21474795520, size: 21474836480, free_inodes: 3085140, inodes: 3085148}, /usr/local/bin/etcd: *id020}
+        oom_kills: *id021
         mtu: {lo: 65536, eth0: 1500}
-      started: 1798743826.97
+      started: 1798744313.29
       booted: 1798740604
-      clock: [-1.8386, 0.3061]
+      clock: [-1.1006, 0.8286]
       starts:
       - !evidence.Start
         settings: {etcd-version: 3.5.36, name: n2, data-dir: /var/lib/etcd/data, wal-dir: '', force-new-cluster: 'false', heartbeat-interval: 100ms, election-timeout: 1s, initial-advertise-peer-urls: 'http://192.0.2.12:2380', listen-peer-urls: 'http://192.0.2.12:2380', advertise-client-urls: 'http://192.0.2.12:2379', listen-client-urls: 'http://192.0.2.12:2379', listen-metrics-urls: '', quota-backend-bytes: '2147483648', max-request-bytes: '1572864', max-concurrent-streams: '4294967295'}
-        ready_at: 1798743828.8473
+        ready_at: 1798744315.2693
         had_data: false
         member_id: 9987f7644c4ed758
         cluster_id: 98d7da6d1439a1f9
-        began_at: 1798743828.0378
+        began_at: 1798744314.2622
         version: 3.5.36
         logged:
           max-cpu-set: '1'
@@ -347,10 +349,10 @@ incident: !incident.Incident
         revision: 1
         highest_revision: 1
       log:
-      - &id021 '{"level":"warn","ts":"2026-12-31T19:03:48.037871Z","caller":"embed/config.go:689","msg":"Running http and grpc server on single port. This is not recommended for production."}'
-      - &id022 '{"level":"warn","ts":"2026-12-31T19:03:48.044494Z","caller":"auth/store.go:1243","msg":"simple token is not cryptographically signed"}'
-      - '{"level":"warn","ts":"2026-12-31T19:04:03.763862Z","caller":"rafthttp/http.go:500","msg":"request cluster ID mismatch","local-member-id":"9987f7644c4ed758","local-member-cluster-id":"98d7da6d1439a1f9","local-member-server-version":"3.5.36","local-member-server-minimum-cluster-version":"3.0.0","remote-peer-server-name":"a5fe4b7000d91599","remote-peer-server-version":"3.5.36","remote-peer-server-minimum-cluster-version":"3.0.0","remote-peer-cluster-id":"bb5389b9f4e2ae7"}'
-      last_logged: 1798743843.7639
+      - &id022 '{"level":"warn","ts":"2026-12-31T19:11:54.262358Z","caller":"embed/config.go:689","msg":"Running http and grpc server on single port. This is not recommended for production."}'
+      - &id023 '{"level":"warn","ts":"2026-12-31T19:11:54.267415Z","caller":"auth/store.go:1243","msg":"simple token is not cryptographically signed"}'
+      - '{"level":"warn","ts":"2026-12-31T19:12:06.470121Z","caller":"rafthttp/http.go:500","msg":"request cluster ID mismatch","local-member-id":"9987f7644c4ed758","local-member-cluster-id":"98d7da6d1439a1f9","local-member-server-version":"3.5.36","local-member-server-minimum-cluster-version":"3.0.0","remote-peer-server-name":"a5fe4b7000d91599","remote-peer-server-version":"3.5.36","remote-peer-server-minimum-cluster-version":"3.0.0","remote-peer-cluster-id":"bb5389b9f4e2ae7"}'
+      last_logged: 1798744326.4701
       log_command: tail -n 100 /var/log/etcd/etcd.log
       data: !evidence.DataSummary {cluster_id: 11013511575783449081, member_id: 11063083019807938392, raft_index: 5, revision: 1, has_writes: false}
       http_api: [200, '{"header":{"cluster_id":"11013511575783449081","member_id":"11063083019807938392","revision":"1","raft_term":"2"}}']
@@ -360,37 +362,37 @@ incident: !incident.Incident
         topic: !evidence.LogTopic OTHER
         text: request cluster ID mismatch (local-member-cluster-id=98d7da6d1439a1f9 local-member-server-version=3.5.36 local-member-server-minimum-cluster-version=3.0.0 remote-peer-server-name=a5fe4b7000d91599 remote-peer-server-version=3.5.36 remote-peer-server-minimum-cluster-version=3.0.0 remote-peer-cluster-id=bb5389b9f4e2ae7)
         error: ''
-        example: '{"level":"warn","ts":"2026-12-31T19:04:04.411321Z","caller":"rafthttp/http.go:500","msg":"request cluster ID mismatch","local-member-id":"9987f7644c4ed758","local-member-cluster-id":"98d7da6d1439a1f9","local-member-server-version":"3.5.36","local-member-server-minimum-cluster-version":"3.0.0","remote-peer-server-name":"a5fe4b7000d91599","remote-peer-server-version":"3.5.36","remote-peer-server-minimum-cluster-version":"3.0.0","remote-peer-cluster-id":"bb5389b9f4e2ae7"}'
-        times: 349
-        first: 1798743828.5565
-        last: 1798743844.4113
+        example: '{"level":"warn","ts":"2026-12-31T19:12:06.967068Z","caller":"rafthttp/http.go:500","msg":"request cluster ID mismatch","local-member-id":"9987f7644c4ed758","local-member-cluster-id":"98d7da6d1439a1f9","local-member-server-version":"3.5.36","local-member-server-minimum-cluster-version":"3.0.0","remote-peer-server-name":"a5fe4b7000d91599","remote-peer-server-version":"3.5.36","remote-peer-server-minimum-cluster-version":"3.0.0","remote-peer-cluster-id":"bb5389b9f4e2ae7"}'
+        times: 271
+        first: 1798744314.8501
+        last: 1798744326.9671
   findings: []
-endpoints: [!health.EndpointHealth {endpoint: 'http://192.0.2.11:2379', name: n1, health: false, took: 5.0563, error: context deadline exceeded}, !health.EndpointHealth {endpoint: 'http://192.0.2.12:2379', name: n2, health: true, took: 0.0622}]
+endpoints: [!health.EndpointHealth {endpoint: 'http://192.0.2.11:2379', name: n1, health: false, took: 5.0179, error: context deadline exceeded}, !health.EndpointHealth {endpoint: 'http://192.0.2.12:2379', name: n2, health: true, took: 0.0383}]
 skipped: []
 of_provider: [!health.Finding {check: drift, severity: !events.Severity OK, message: 'members, units, processes and data agree', code: drift}]
 of_sources: []
 hashes: []
-plans: [[&id020 !health.Remedy {action: recover-quorum, options: [[node, n1]], override: true}, *id020]]
+plans: []
 refused_commands: []
 logs:
-  685991f5cb887b16: !logs.Log
+  a22e625dd2807bab: !logs.Log
     recent:
-    - [1798743828.0379, *id021]
-    - [1798743828.0445, *id022]
-    - [1798743848.7631, '{"level":"warn","ts":"2026-12-31T19:04:08.763066Z","caller":"rafthttp/http.go:500","msg":"request cluster ID mismatch","local-member-id":"9987f7644c4ed758","local-member-cluster-id":"98d7da6d1439a1f9","local-member-server-version":"3.5.36","local-member-server-minimum-cluster-version":"3.0.0","remote-peer-server-name":"a5fe4b7000d91599","remote-peer-server-version":"3.5.36","remote-peer-server-minimum-cluster-version":"3.0.0","remote-peer-cluster-id":"bb5389b9f4e2ae7"}']
+    - [1798744314.2624, *id022]
+    - [1798744314.2674, *id023]
+    - [1798744331.4672, '{"level":"warn","ts":"2026-12-31T19:12:11.467185Z","caller":"rafthttp/http.go:500","msg":"request cluster ID mismatch","local-member-id":"9987f7644c4ed758","local-member-cluster-id":"98d7da6d1439a1f9","local-member-server-version":"3.5.36","local-member-server-minimum-cluster-version":"3.0.0","remote-peer-server-name":"a5fe4b7000d91599","remote-peer-server-version":"3.5.36","remote-peer-server-minimum-cluster-version":"3.0.0","remote-peer-cluster-id":"bb5389b9f4e2ae7"}']
     startup_error: ''
     slow_clients: []
   a5fe4b7000d91599: !logs.Log
     recent:
-    - [1798743827.9925, *id023]
-    - [1798743828.0155, *id024]
-    - [1798743830.4164, *id011]
-    - [1798743832.637, *id012]
-    - - 1798743848.4174
-      - '{"level":"error","ts":"2026-12-31T19:04:08.417384Z","caller":"rafthttp/util.go:99","msg":"request sent was ignored due to cluster ID mismatch","remote-peer-id":"685991f5cb887b16","remote-peer-cluster-id":"98d7da6d1439a1f9","local-member-cluster-id":"bb5389b9f4e2ae7","stacktrace":"go.etcd.io/etcd/server/v3/etcdserver/api/rafthttp.checkPostResponse\n\tgo.etcd.io/etcd/server/v3@v3.5.36/etcdserver/api/rafthttp/util.go:99\ngo.etcd.io/etcd/server/v3/etcdserver/api/rafthttp.(*pipeline).post\n\tgo.etcd.io/etcd/server/v3@v3.5.36/etcdserver/api/rafthttp/pipeline.go:163\ngo.etcd.io/etcd/server/v3/etcdserver/api/rafthttp.(*pipeline).handle\n\tgo.etcd.io/etcd/server/v3@v3.5.36/etcdserver/api/rafthttp/pipeline.go:100"}'
-    - [1798743848.6581, '{"level":"warn","ts":"2026-12-31T19:04:08.658114Z","caller":"etcdserver/util.go:183","msg":"apply request took too long","took":"4.980414648s","expected-duration":"100ms","prefix":"read-only range ","request":"key:\"health\" ","response":"","error":"context canceled"}']
-    - [1798743848.6583, '{"level":"warn","ts":"2026-12-31T19:04:08.658342Z","caller":"v3rpc/interceptor.go:197","msg":"request stats","start time":"2026-12-31T19:04:03.677609Z","time spent":"4.980713611s","remote":"192.0.2.11:37504","response type":"/etcdserverpb.KV/Range","request count":0,"request size":8,"response count":0,"response size":0,"request content":"key:\"health\" "}']
-    - [1798743848.6934, '{"level":"warn","ts":"2026-12-31T19:04:08.693388Z","caller":"etcdserver/v3_server.go:1025","msg":"waiting for ReadIndex response took too long, retrying","sent-request-id":1556454149676478223,"retry-timeout":"500ms"}']
-    - [1798743848.7635, '{"level":"warn","ts":"2026-12-31T19:04:08.763516Z","caller":"rafthttp/stream.go:653","msg":"request sent was ignored by remote peer due to cluster ID mismatch","remote-peer-id":"685991f5cb887b16","remote-peer-cluster-id":"98d7da6d1439a1f9","local-member-id":"a5fe4b7000d91599","local-member-cluster-id":"bb5389b9f4e2ae7","error":"cluster ID mismatch"}']
+    - [1798744314.2393, *id024]
+    - [1798744314.2506, *id025]
+    - [1798744316.6514, *id012]
+    - [1798744319.25, *id013]
+    - - 1798744330.6775
+      - '{"level":"error","ts":"2026-12-31T19:12:10.677474Z","caller":"rafthttp/util.go:99","msg":"request sent was ignored due to cluster ID mismatch","remote-peer-id":"a22e625dd2807bab","remote-peer-cluster-id":"98d7da6d1439a1f9","local-member-cluster-id":"bb5389b9f4e2ae7","stacktrace":"go.etcd.io/etcd/server/v3/etcdserver/api/rafthttp.checkPostResponse\n\tgo.etcd.io/etcd/server/v3@v3.5.36/etcdserver/api/rafthttp/util.go:99\ngo.etcd.io/etcd/server/v3/etcdserver/api/rafthttp.(*pipeline).post\n\tgo.etcd.io/etcd/server/v3@v3.5.36/etcdserver/api/rafthttp/pipeline.go:163\ngo.etcd.io/etcd/server/v3/etcdserver/api/rafthttp.(*pipeline).handle\n\tgo.etcd.io/etcd/server/v3@v3.5.36/etcdserver/api/rafthttp/pipeline.go:100"}'
+    - [1798744331.3836, '{"level":"warn","ts":"2026-12-31T19:12:11.383552Z","caller":"etcdserver/util.go:183","msg":"apply request took too long","took":"5.001617408s","expected-duration":"100ms","prefix":"read-only range ","request":"key:\"health\" ","response":"","error":"context canceled"}']
+    - [1798744331.3837, '{"level":"warn","ts":"2026-12-31T19:12:11.383727Z","caller":"v3rpc/interceptor.go:197","msg":"request stats","start time":"2026-12-31T19:12:06.381862Z","time spent":"5.001852109s","remote":"192.0.2.11:54242","response type":"/etcdserverpb.KV/Range","request count":0,"request size":8,"response count":0,"response size":0,"request content":"key:\"health\" "}']
+    - [1798744331.3962, '{"level":"warn","ts":"2026-12-31T19:12:11.396162Z","caller":"etcdserver/v3_server.go:1025","msg":"waiting for ReadIndex response took too long, retrying","sent-request-id":1556454149800954383,"retry-timeout":"500ms"}']
+    - [1798744331.4676, '{"level":"warn","ts":"2026-12-31T19:12:11.467569Z","caller":"rafthttp/stream.go:653","msg":"request sent was ignored by remote peer due to cluster ID mismatch","remote-peer-id":"a22e625dd2807bab","remote-peer-cluster-id":"98d7da6d1439a1f9","local-member-id":"a5fe4b7000d91599","local-member-cluster-id":"bb5389b9f4e2ae7","error":"cluster ID mismatch"}']
     startup_error: ''
     slow_clients: ['192.0.2.100: /new: 1 request, 0 B returned', '192.0.2.11 (host of n1): health: 1 request, 0 B returned']

@@ -176,12 +176,14 @@ def other_cluster(incident: Incident, row: EndpointRow) -> Cause | None:
     ids = f"{cluster_id(incident, row)}, and {cluster_id(incident, reference[0])} on {names(reference)}"
     has_quorum = quorum_status(incident.state).has_quorum and all(map(incident.serves, reference))
     keep = f"stop {row.name}, and keep the data of {names(reference)}; then diagnose again"
-    remedies = (Remedy("replace-member", row.key),) * has_quorum
+    steps: Manual = (replace_manually(row) if has_quorum else keep,)
     explains = incident.problems("cluster ID")
     started = [other for other in incident.rows if other.member and other.member.started]
     if was_added and not has_quorum and started == [reference[0]] and (keeper := reference[0].node):
         # The only member that has ever run has all writes, and waits for the vote of this one.
-        remedies = (Remedy("recover-quorum", options=(("node", keeper.name),), override=True),)
+        # The runner refuses a recovery while the other cluster answers.
+        recovery = recovery_command(incident.state).with_option("node", keeper.name)
+        steps = (on_node(row.name, "stop etcd"), run("then run", recovery))
         explains += incident.problems("quorum", "leader agreement")
     return Cause(
         Code.OTHER_CLUSTER,
@@ -189,8 +191,8 @@ def other_cluster(incident: Incident, row: EndpointRow) -> Cause | None:
         (row,),
         f"{row.name}: it belongs to another cluster (cluster ID mismatch: {ids})",
         "It has other data, or was bootstrapped with another initial-cluster or initial-cluster-token.",
-        (replace_manually(row) if has_quorum else keep,),
-        remedies=remedies,
+        steps,
+        remedies=(Remedy("replace-member", row.key),) * has_quorum,
         explains=tuple(explains),
         proof=f"the cluster IDs differ, and {names(reference)} "
         + ("has the data" if any(_has_writes(incident, own) for own in reference) else "has the quorum"),
