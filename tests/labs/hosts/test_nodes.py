@@ -5,17 +5,21 @@ from __future__ import annotations
 import shlex
 import threading
 import time
+from contextlib import closing
 from functools import partial
 from pathlib import Path
 
 import pytest
 
+from etcdtui.config.remote import SshProfile
 from etcdtui.errors import GuardRefused
 from etcdtui.model.cluster import ClusterState, Node, RunState
 from etcdtui.model.monitoring.log_line import stamp_of
 from etcdtui.ops.engine.plan import Outcome
 from etcdtui.providers.capabilities import ManagesNodes
 from etcdtui.providers.ssh.connection.commands.shell import Shell
+from etcdtui.providers.ssh.connection.hints import Subjects
+from etcdtui.providers.ssh.host.host import _Detector
 from etcdtui.providers.ssh.provider import SshProvider
 from etcdtui.tasks import Tasks
 from etcdtui.ui.widgets.logfeed import LogFeed
@@ -62,6 +66,30 @@ def collect(
     for line in provider.log_follow(node, stop.is_set):
         lines.append(line)
         came.set()
+
+
+def test_hint_saves_the_second_survey_of_a_unit_and_a_wrong_one_changes_nothing(hosts, monkeypatch):
+    LabCluster(hosts, MIXED).up()
+    surveys = []
+    survey = _Detector._run_survey
+    monkeypatch.setattr(_Detector, "_run_survey", lambda *args: surveys.append(args) or survey(*args))
+
+    def detect(name, hint=None):
+        surveys.clear()
+        with closing(
+            SshProvider(SshProfile(name=name, hosts=(name,), ssh_config=hosts.ssh_config))
+        ) as provider:
+            host = provider.host(name)
+            host.hints.subjects = hint or host.hints.subjects
+            host.connection.wait(scaled_timeout(15))
+            probe = host.probe()
+            return host.etcd, probe.unit.get("Id"), len(surveys)
+
+    for name, unhinted in (("n1", 2), ("n2", 1), ("n3", 1)):
+        service, unit, count = detect(name)
+        assert count == unhinted
+        assert detect(name) == (service, unit, 1)
+        assert detect(name, Subjects("ssh.service", "/tmp")) == (service, unit, unhinted)
 
 
 def test_systemd_static_pod_and_process_are_found_stopped_and_started(hosts: Lab, tmp_path: Path) -> None:
