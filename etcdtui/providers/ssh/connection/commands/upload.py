@@ -9,7 +9,7 @@ from typing import TYPE_CHECKING
 
 from etcdtui.errors import NodeError
 from etcdtui.model.text import sanitize
-from etcdtui.providers.script import Script, script
+from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.ssh.connection.commands.compression import blocks_for, useful_tools
 from etcdtui.providers.ssh.connection.commands.launcher import launch
 from etcdtui.providers.ssh.connection.commands.result import last_line
@@ -21,22 +21,7 @@ IDLE_TIMEOUT = 60.0
 _CHUNK = 256 * 1024
 # It prints the first letter of the offered tool that will unpack its input, or of cat.
 # Several hosts may share the directory, and the command of a lost connection may still be running.
-_RECEIVE = Script(
-    r"""
-umask 077; part=$1.$2.$$
-trap 'rm -f -- "$part"' EXIT; trap 'exit 1' HUP PIPE TERM
-for tool in $4 cat; do ! command -v "$tool" > /dev/null || break; done
-case $tool in
-    zstd) printf z; zstd -dc > "$part";;
-    gzip) printf g; gzip -dc > "$part";;
-    *) printf c; cat > "$part";;
-esac || exit 1
-[ "$(wc -c < "$part")" -eq "$3" ] || { echo "only a part of it arrived" >&2; exit 1; }
-mv -f -- "$part" "$1"
-""",
-    needs="cat mv rm wc",
-    optional="gzip zstd",
-)
+_RECEIVE = Script(script_file(__name__, "upload.sh"), needs="cat mv rm wc", optional="gzip zstd")
 
 
 def upload(
