@@ -86,3 +86,8 @@ def test_status_makes_few_requests_and_loads_no_code_that_changes_hosts(etcdtui,
 def test_first_grid_waits_for_one_probe(etcdtui):
     with closing(Terminal(etcdtui("launch"))) as console:
         console.wait_for("1 of 1 voters? healthy", 90)
+
+
+def test_polled_checks_do_not_import_the_causes() -> None:
+    script = "import sys, etcdtui.model.findings; sys.exit('etcdtui.model.findings.causes' in sys.modules)"
+    subprocess.run([sys.executable, "-c", script], check=True)

@@ -4,8 +4,6 @@ from __future__ import annotations
 
 import inspect
 import re
-import subprocess
-import sys
 from dataclasses import replace
 from pathlib import Path
 
@@ -51,11 +49,6 @@ def test_named_functions_exist_and_take_the_arguments_of_their_kind() -> None:
 def test_each_detector_has_its_own_place() -> None:
     places = [detector.place for detector in detectors(Detector)]
     assert places == sorted(set(places))
-
-
-def test_polled_checks_do_not_import_the_causes() -> None:
-    script = "import sys, etcdtui.model.findings; sys.exit('etcdtui.model.findings.causes' in sys.modules)"
-    subprocess.run([sys.executable, "-c", script], check=True)
 
 
 def test_most_urgent_finding_comes_first() -> None:
