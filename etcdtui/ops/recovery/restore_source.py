@@ -37,7 +37,7 @@ class RestoreSource:
 def restore_source(
     request: Request, path: Path, status: SnapshotStatus, nodes: Sequence[str], held: Mapping[str, StoredData]
 ) -> RestoreSource:
-    """Return how to restore a verified snapshot.
+    """Return the restore source for a verified snapshot.
 
     Args:
         held: the data of the stopped nodes, by name.

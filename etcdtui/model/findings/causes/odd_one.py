@@ -169,7 +169,7 @@ def other_cluster(incident: Incident, row: EndpointRow) -> Cause | None:
     reference, odd = sides(incident, lambda other: cluster_id(incident, other))
     if row not in odd or not (incident.is_member(row) or is_running(row)):
         return None
-    # An endpoint that answers may just be a mistake in the profile, or have keys that somebody needs.
+    # An endpoint that answers may just be a mistake in the profile, or have keys that a client needs.
     was_added = row.member is not None and not row.member.started
     if row.reading.answered and (not was_added or _has_writes(incident, row)):
         return None
