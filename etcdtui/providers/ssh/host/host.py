@@ -544,8 +544,9 @@ class _Detector:
         is_first = first is None and self._known.probe is None
         hinted = self._host.hints.subjects
         subjects = hinted if is_first and hinted.includes(wanted) else wanted
-        # A hint that makes the probe hang, such as a dead mount, is not used again.
-        self._host.hints.subjects = Subjects() if is_first else hinted
+        if is_first:
+            # A hint that makes the probe hang, such as a dead mount, is not used again.
+            self._host.hints.subjects = Subjects()
         result = self._run_survey(script(FULL_PROBE, *self._arguments(subjects, options, full=True)), timeout)
         survey = _Survey(subjects, options, checked(result, f"{self._host.name}: its probe has failed").text)
         if is_first:
