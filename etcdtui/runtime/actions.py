@@ -24,6 +24,7 @@ from etcdtui.ops.engine import action as engine_action
 from etcdtui.ops.engine import guards, resume, runner
 from etcdtui.ops.engine import lock as engine_lock
 from etcdtui.ops.engine.action import Action, Request
+from etcdtui.ops.engine.consent import CHANGE_LOCK, NO_CONSENT, Consent
 from etcdtui.ops.engine.executors import only_reads
 from etcdtui.ops.engine.plan import Check, Mode, Outcome, Plan, Result, Rollback, check_plan
 from etcdtui.ops.engine.records.node_names import find_target, with_current_node_names
@@ -98,7 +99,7 @@ class ActionService:
         self.lock_key = lock.key if lock else ""
         self._asked = ""
         """ID of the plan that the change lock was last checked for."""
-        self._lock_verdict = guards.Verdict(Check("change-lock"), True, "")
+        self._lock_verdict = guards.Verdict(Check(CHANGE_LOCK), True, "")
         self.store = store or PlanStore(paths.plans_dir())
 
     def actions(self) -> tuple[Action, ...]:
@@ -261,18 +262,17 @@ class ActionService:
         self,
         plan: Plan,
         *,
-        override: str | None = None,
-        accept_data_loss: bool = False,
+        consent: Consent = NO_CONSENT,
         progress: Callable[[runner.Progress], None] | None = None,
         cancel: threading.Event | None = None,
     ) -> Result:
         """Run a reviewed plan. Blocks until it finishes."""
         session, before = self._session, self._session.state()
-        overridden = " (safety check overridden)" if override or accept_data_loss else ""
+        overridden = " (safety check overridden)" if consent.is_given else ""
         session.note(Severity.OK, f"{plan.title}: started{overridden}", plan=plan.id)
-        result = self._run(plan, override, progress, cancel, accept_data_loss=accept_data_loss)
+        result = self._run(plan, consent, progress, cancel)
         has_run = result.outcome is Outcome.DONE or bool(result.broken)
-        if has_run and self._gives_up_data(plan, accepted=accept_data_loss):
+        if has_run and self._gives_up_data(plan, accepted=consent.accept_data_loss):
             session.accept_data()
         if result.outcome is Outcome.FAILED and result.steps_done < plan.undone_before:
             result = self._undo_failed(plan, result, progress)
@@ -343,17 +343,14 @@ class ActionService:
     def _run(
         self,
         plan: Plan,
-        override: str | None,
+        consent: Consent,
         progress: Callable[[runner.Progress], None] | None,
         cancel: threading.Event | None = None,
-        *,
-        accept_data_loss: bool = False,
     ) -> Result:
         return runner.run(
             plan,
             self._session,
-            override=override,
-            accept_data_loss=accept_data_loss,
+            consent=consent,
             progress=progress,
             cancel=cancel,
             lock=self._lock,
@@ -383,7 +380,7 @@ class ActionService:
         except EtcdtuiError as error:
             aftermath = (*result.aftermath, f"it was not undone: {error}")
             return replace(result, aftermath=aftermath, rollback=Rollback.FAILED)
-        return _rolled_back(result, self._run(undo, None, progress), Rollback.UNDONE)
+        return _rolled_back(result, self._run(undo, NO_CONSENT, progress), Rollback.UNDONE)
 
     def _remove_learner(
         self, plan: Plan, result: Result, progress: Callable[[runner.Progress], None] | None
@@ -395,7 +392,9 @@ class ActionService:
                 # The task is part of the plan, so that it is also shown after a `resume` of the removal.
                 again = task("fix the cause, then try again", Command("add-member"))
                 removal = replace(removal, notes=(*removal.notes, again))
-                result = _rolled_back(result, self._run(removal, None, progress), Rollback.LEARNER_REMOVED)
+                result = _rolled_back(
+                    result, self._run(removal, NO_CONSENT, progress), Rollback.LEARNER_REMOVED
+                )
                 if result.rollback is Rollback.LEARNER_REMOVED:
                     return replace(result, notes=(again,))
         return result

@@ -41,6 +41,7 @@ if TYPE_CHECKING:
     from etcdtui.etcd.values import KeyValue
     from etcdtui.model.views.charts import Values
     from etcdtui.ops.engine.action import Action, Prompt
+    from etcdtui.ops.engine.consent import Consent
     from etcdtui.ops.engine.guards import Verdict
     from etcdtui.ops.engine.plan import Plan, Result
     from etcdtui.ops.engine.records.audit import AuditLog
@@ -592,21 +593,20 @@ class Session:
         self,
         plan: Plan,
         *,
+        consent: Consent | None = None,
         override: str | None = None,
         accept_data_loss: bool = False,
         progress: Callable[[Progress], None] | None = None,
         cancel: threading.Event | None = None,
     ) -> Result:
+        """Run a reviewed plan. `override` and `accept_data_loss` are short for a `consent` with them."""
+        from etcdtui.ops.engine.consent import Consent
+
+        consent = consent or Consent(override, accept_data_loss)
         self._running_plan = plan.id
         try:
             with lost_terminal.running_plan(cancel):
-                result = self.changes.execute(
-                    plan,
-                    override=override,
-                    accept_data_loss=accept_data_loss,
-                    progress=progress,
-                    cancel=cancel,
-                )
+                result = self.changes.execute(plan, consent=consent, progress=progress, cancel=cancel)
                 lost_terminal.plan_ended(result, shlex.split(self.target))
             return result
         finally:

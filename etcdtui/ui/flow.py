@@ -273,13 +273,7 @@ class ActionFlow:
             )
 
         def work() -> Result:
-            return self._session.execute(
-                plan,
-                override=answer.override,
-                accept_data_loss=answer.accept_data_loss,
-                progress=progress,
-                cancel=cancel,
-            )
+            return self._session.execute(plan, consent=answer.consent, progress=progress, cancel=cancel)
 
         def failed(error: EtcdtuiError) -> None:
             self._finished(panel, Result(plan, Outcome.FAILED, str(error)))

@@ -25,7 +25,7 @@ VIEWS: Mapping[str, str] = {
 COMPARE_DATA = ("--data",)
 """The arguments with which the health check also compares the members' data."""
 _PLAN_COMMANDS = ("resume", "undo", "forget")
-_ASKED_IN_REVIEW = ("override", "accept-data-loss", "yes")
+_ASKED_IN_REVIEW = ("override", "waive", "accept-data-loss", "yes")
 """Flags that a suggestion does not pass on, because the operator must answer them in the review."""
 
 

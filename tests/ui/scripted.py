@@ -26,6 +26,7 @@ from etcdtui.model.cluster import (
 from etcdtui.model.health import EndpointHealth, Finding, HealthReport
 from etcdtui.model.state.events import Event, Severity
 from etcdtui.ops.engine.action import Action, Field, Kind, Prompt, Request, Scope, prompts
+from etcdtui.ops.engine.consent import NO_CONSENT, Consent
 from etcdtui.ops.engine.guards import Verdict
 from etcdtui.ops.engine.plan import Check, Outcome, Plan, Result, Step
 from etcdtui.ops.engine.records.audit import AuditLog
@@ -391,12 +392,12 @@ class ScriptedSession(Session):
         self,
         plan: Plan,
         *,
-        override: str | None = None,
-        accept_data_loss: bool = False,
+        consent: Consent = NO_CONSENT,
         progress: Callable[[Any], None] | None = None,
         cancel: threading.Event | None = None,
     ) -> Result:
-        self.executed.append((plan.action, "data loss" if accept_data_loss else override))
+        waived = consent.override or ",".join(sorted(consent.waived)) or None
+        self.executed.append((plan.action, "data loss" if consent.accept_data_loss else waived))
         for n, step in enumerate(plan.steps):
             if progress:
                 progress(Progress(n, len(plan.steps), StepPhase.RUN, step.call))

@@ -16,6 +16,7 @@ from typing import TYPE_CHECKING, Any
 from etcdtui import exit_codes
 from etcdtui.cli import command_signals
 from etcdtui.cli.commands import bootstrap
+from etcdtui.cli.consent import consent_of, how_to_waive
 from etcdtui.cli.fleet import Reply, Stop, run_on_each
 from etcdtui.cli.output.plan_output import PlanLines
 from etcdtui.cli.output.printing import can_ask, can_redraw, confirm, print_error, table
@@ -31,8 +32,9 @@ from etcdtui.errors import AlreadyDone, EtcdtuiError, UsageError, os_errors
 from etcdtui.model.notes import NoteKind
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.action import Kind
+from etcdtui.ops.engine.consent import NO_CONSENT, Consent, waivable
 from etcdtui.ops.engine.guards import Verdict
-from etcdtui.ops.engine.plan import Outcome, Plan, Result, plan_object, read_file
+from etcdtui.ops.engine.plan import Outcome, Plan, Result, Waiver, plan_object, read_file
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.review import leading_warnings
 from etcdtui.ops.engine.runner import Progress
@@ -81,18 +83,17 @@ def _decide_and_offer(args: argparse.Namespace, session: Session, plan: Plan) ->
         return 0
     verdicts = session.verdicts(plan)
     failed, name = [verdict for verdict in verdicts if not verdict.ok], sanitize(plan.cluster_name)
-    print("\nNext:", _review(args, session, plan, verdicts), file=sys.stderr)
+    # The consent on the command line was meant for the first plan.
+    print("\nNext:", _review(args, session, plan, verdicts, NO_CONSENT), file=sys.stderr)
     if not all(verdict.overridable for verdict in failed):
         return 0
-    # An --override on the command line was meant for the first plan.
     question = f"Type {name} to override, or press Enter to skip:" if failed else "[y/N]"
     print(f"{sanitize(plan.title)}? {question} ", end="", file=sys.stderr, flush=True)
     answer = sys.stdin.readline().strip()
     if answer != name if failed else answer.lower() not in ("y", "yes"):
         print(f"{offer.action} was skipped", file=sys.stderr)
         return 0
-    args.override, args.accept_data_loss = plan.cluster_name if failed else None, False
-    return _run_plan(args, session, plan)
+    return _run_plan(args, session, plan, Consent.to_review(verdicts))
 
 
 def decide(args: argparse.Namespace, session: Session, plan: Plan, **details: Any) -> int:
@@ -107,13 +108,13 @@ def decide(args: argparse.Namespace, session: Session, plan: Plan, **details: An
     if args.dry_run:
         return _dry_run(args, session, plan, verdicts, **details)
     if not args.yes:
-        review = partial(_review, args, session, plan, verdicts)
+        review = partial(_review, args, session, plan, verdicts, _valid_consent(args, plan))
         print(review(Detail.BRIEF if can_ask() else Detail.STEPS), file=sys.stderr)
         confirm(sanitize(plan.title), "--yes or --dry-run", "cancelled", review())
     elif not _refusals(args, plan, verdicts):
         for warning in leading_warnings(plan):
             print(warning.labelled(target_arguments(args)), file=sys.stderr)
-    return _run_plan(args, session, plan, **details)
+    return _run_plan(args, session, plan, consent_of(args), **details)
 
 
 def save(args: argparse.Namespace, plan: Plan, session: Session) -> int:
@@ -140,10 +141,11 @@ def _review(
     session: Session,
     plan: Plan,
     verdicts: Sequence[Verdict],
+    consent: Consent,
     detail: Detail = Detail.STEPS,
 ) -> str:
     detail = Detail.COMMANDS if args.verbose else detail
-    return format_review(plan, verdicts, session.state(), target_arguments(args), detail)
+    return format_review(plan, verdicts, session.state(), target_arguments(args), detail, consent)
 
 
 def _dry_run(
@@ -151,6 +153,7 @@ def _dry_run(
 ) -> int:
     failed = [v for v in verdicts if not v.ok]
     refused = _refusals(args, plan, verdicts)
+    waived = [Waiver(v.check.name, v.reason) for v in failed if v not in refused]
     if args.output == "json":
         print_outcome(
             "refused" if refused else "planned",
@@ -158,19 +161,27 @@ def _dry_run(
             plan=plan,
             state=session.state(),
             overridable=bool(failed) and all(verdict.overridable for verdict in failed),
+            waivable=waivable(refused),
+            waived=[dataclasses.asdict(waiver) for waiver in waived],
             verdicts=[dataclasses.asdict(verdict) for verdict in verdicts],
             refused=bool(refused),
             **details,
         )
     else:
-        print(_review(args, session, plan, verdicts))
+        print(_review(args, session, plan, verdicts, _valid_consent(args, plan)))
     return exit_codes.REFUSED if refused else 0
 
 
 def _refusals(args: argparse.Namespace, plan: Plan, verdicts: Sequence[Verdict]) -> list[Verdict]:
     """Return the failed checks that the command's flags do not lift."""
-    override = bool(args.override) and args.override == plan.cluster_name
-    return [v for v in verdicts if not v.yields(override=override, accept_data_loss=args.accept_data_loss)]
+    consent = _valid_consent(args, plan)
+    return [verdict for verdict in verdicts if not consent.allows(verdict)]
+
+
+def _valid_consent(args: argparse.Namespace, plan: Plan) -> Consent:
+    """Return the consent of the flags, or none if they name another cluster, which the runner refuses."""
+    consent = consent_of(args)
+    return NO_CONSENT if consent.names_other_cluster(plan.cluster_name) else consent
 
 
 def _display(args: argparse.Namespace) -> PlanLines | LivePlan:
@@ -181,7 +192,9 @@ def _display(args: argparse.Namespace) -> PlanLines | LivePlan:
     return LivePlan()
 
 
-def _run_plan(args: argparse.Namespace, session: Session, plan: Plan, **details: Any) -> int:
+def _run_plan(
+    args: argparse.Namespace, session: Session, plan: Plan, consent: Consent, **details: Any
+) -> int:
     stop, display = command_signals.OrderlyStop(plan), _display(args)
 
     def show(progress: Progress) -> None:
@@ -196,13 +209,7 @@ def _run_plan(args: argparse.Namespace, session: Session, plan: Plan, **details:
             closing(display),
             closing(stop),
         ):
-            result = session.execute(
-                plan,
-                override=args.override,
-                accept_data_loss=args.accept_data_loss,
-                progress=show,
-                cancel=stop.cancel,
-            )
+            result = session.execute(plan, consent=consent, progress=show, cancel=stop.cancel)
     except command_signals.Stopped as stopped:
         return _stopped(args, session, plan, stop, stopped)
     if result.outcome is Outcome.DONE and plan.steps and not result.steps_done:
@@ -216,6 +223,8 @@ def _run_plan(args: argparse.Namespace, session: Session, plan: Plan, **details:
             state=session.state(),
             steps_done=result.steps_done,
             overridable=result.overridable,
+            waivable=result.waivable,
+            waived=[dataclasses.asdict(waiver) for waiver in result.waived],
             next_steps=[
                 (note.sentence if note.kind is NoteKind.TASK else note.labelled)(target)
                 for note in next_steps(result)
@@ -271,7 +280,7 @@ def _stopped(
 
 def _hint(result: Result) -> str:
     if result.outcome is Outcome.REFUSED and result.overridable:
-        return f" (override with --override {sanitize(result.plan.cluster_name)})"
+        return f" ({how_to_waive(result.waivable, result.plan.cluster_name)})"
     if result.loses_data:
         return " (to give up the data, add --accept-data-loss)"
     if result.outcome is Outcome.UNKNOWN and not result.can_resume:
@@ -371,6 +380,8 @@ def act_on_each(profiles: Sequence[Profile], args: argparse.Namespace, given: di
     """
     if args.save or args.override:
         raise UsageError("--save and --override work only with one cluster", "specify a single profile")
+    if args.waive:
+        raise UsageError("--waive works only with one cluster", "specify a single profile")
     if args.accept_data_loss:
         raise UsageError("--accept-data-loss works only with one cluster", "specify a single profile")
     if not (args.yes or args.dry_run):

@@ -99,6 +99,9 @@ class LivePlan:
             # A failed plan is being undone.
             self._end_step("stopped")
             self._print(Text(sanitize(progress.plan_title), "bold"))
+        if progress.is_notice:
+            self._print(Text(sanitize(progress.text), "yellow"))
+            return
         if self._running is None:
             self._began = time.monotonic()
         self._running, self._plan_title = progress, progress.plan_title

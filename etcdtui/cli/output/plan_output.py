@@ -27,7 +27,8 @@ class PlanLines:
         bar = f"[{'#' * int(BAR_WIDTH * (progress.fraction or 0)):-<{BAR_WIDTH}}] " if has_bar else ""
         line = f"[{progress.step_index + 1}/{progress.total}] {progress.phase.value}: {bar}{text}"
         key = (progress.step_index, progress.phase.value, "".join(filter(str.isalpha, text)))
-        if line == self._last or (not self._live and key in self._reported):
+        is_repeated = line == self._last or (not self._live and key in self._reported)
+        if is_repeated and not progress.is_notice:
             return
         # On a terminal, a progress bar replaces the previous one.
         replaces = self._live and has_bar and self._has_bar

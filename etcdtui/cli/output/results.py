@@ -76,6 +76,8 @@ def print_outcome(
         "steps": len(plan.steps) if plan is not None else 0,
         "steps_done": steps_done,
         "overridable": overridable,
+        "waivable": [],
+        "waived": [],
         "next_steps": [],
         "summary": None,
         **_ids_as_text(more, ids),

@@ -5,8 +5,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 from enum import IntEnum, auto
 
+from etcdtui.cli.consent import how_to_waive
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.text import plural, sanitize
+from etcdtui.model.text import plural, sanitize, upper_first
+from etcdtui.ops.engine.consent import NO_CONSENT, Consent, waivable
 from etcdtui.ops.engine.guards import Verdict
 from etcdtui.ops.engine.plan import Plan
 from etcdtui.ops.engine.review import MAX_LISTED_STEPS, command_lines, summary
@@ -22,14 +24,21 @@ class Detail(IntEnum):
 
 
 def format_review(
-    plan: Plan, verdicts: Sequence[Verdict], state: ClusterState, target: Sequence[str], detail: Detail
+    plan: Plan,
+    verdicts: Sequence[Verdict],
+    state: ClusterState,
+    target: Sequence[str],
+    detail: Detail,
+    consent: Consent = NO_CONSENT,
 ) -> str:
     """Return the review, safe to print. `target` has the arguments that select the cluster."""
     is_brief = detail is Detail.BRIEF
     lines = [sanitize(plan.title)]
     for remark in summary(plan, verdicts, target, state):
         if not (is_brief and remark.is_detail):
-            lines.append((remark.label or _PREFIXES.get(remark.kind, "  ")) + remark.text)
+            prefix = remark.label or _PREFIXES.get(remark.kind, "  ")
+            suffix = f" [{remark.check}]" if remark.check else ""
+            lines.append(prefix + remark.text + suffix)
             lines += [f"    {line}" for line in remark.lines]
     for number, step in enumerate(() if is_brief and len(plan.steps) > MAX_LISTED_STEPS else plan.steps, 1):
         lines += [f"{number}. {sanitize(step.title)}", f"     {sanitize(step.call)}"]
@@ -38,10 +47,13 @@ def format_review(
         lines.append(f"{plural(len(plan.steps), 'step')}; answer d for the details")
     elif detail is Detail.STEPS and any(step.commands for step in plan.steps):
         lines.append("To see the exact commands, add --verbose")
-    failed = [verdict for verdict in verdicts if not verdict.ok]
+
+    if waived := waivable(filter(consent.allows, verdicts)):
+        lines.append(f"Waived: {sanitize(', '.join(waived))}")
+    failed = [verdict for verdict in verdicts if not consent.allows(verdict)]
     if all(verdict.overridable or verdict.loses_data for verdict in failed):
-        if any(verdict.overridable for verdict in failed):
-            lines.append(f"Override with --override {sanitize(plan.cluster_name)}")
+        if names := waivable(failed):
+            lines.append(upper_first(how_to_waive(names, plan.cluster_name)))
         if any(verdict.loses_data for verdict in failed):
             lines.append("To give up the data, add --accept-data-loss")
     return "\n".join(lines)

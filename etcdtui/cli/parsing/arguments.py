@@ -175,6 +175,12 @@ def span(text: str) -> float:
     return seconds
 
 
+def _checks(text: str) -> list[str]:
+    from etcdtui.cli.consent import parse_checks
+
+    return parse_checks(text)
+
+
 def add_decision(command: argparse.ArgumentParser) -> argparse._ArgumentGroup:
     """Add the options for running a plan, and return their group."""
     group = command.add_argument_group(PLAN_OPTIONS)
@@ -184,9 +190,16 @@ def add_decision(command: argparse.ArgumentParser) -> argparse._ArgumentGroup:
         "--dry-run", action="store_true", help="show the plan and its safety checks, then exit"
     )
     group.add_argument(
+        "--waive",
+        action="extend",
+        type=_checks,
+        metavar="CHECK",
+        help="run although this safety check refuses; its refusal has the name. Can be repeated",
+    )
+    group.add_argument(
         "--override",
         metavar="CLUSTER",
-        help="run although a safety check refuses; type the cluster's name to confirm",
+        help="waive all safety checks that can be waived; type the cluster's name to confirm",
     )
     group.add_argument(
         "--accept-data-loss", action="store_true", help="run even if the only copy of some data is lost"

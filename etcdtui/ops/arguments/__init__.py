@@ -9,6 +9,7 @@ from etcdtui.ops.arguments import (  # noqa: F401
     cluster,
     expectations,
     keys,
+    leases,
     maintenance,
     members,
     nodes,

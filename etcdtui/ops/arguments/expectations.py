@@ -14,6 +14,12 @@ class AsExpected(CheckArgs, frozen=True):
     overridable: bool = False
 
 
+class OwnerReverted(AsExpected, frozen=True):
+    """Refuses, because Helm, Argo CD or Flux has reverted earlier steps of the plan."""
+
+    check = "owner-reverted"
+
+
 class NoLaterWrites(CheckArgs, frozen=True):
     """The serving cluster that a resumed plan replaces has accepted no writes since the review."""
 

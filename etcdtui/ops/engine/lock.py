@@ -31,6 +31,7 @@ from etcdtui.etcd.values import KeyValue
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import sanitize
+from etcdtui.ops.engine.consent import CHANGE_LOCK
 from etcdtui.ops.engine.executors import Context, Lock, required_lock
 from etcdtui.ops.engine.guards import Verdict
 from etcdtui.ops.engine.plan import Check, Plan
@@ -248,7 +249,7 @@ class _Taken(GuardRefused):
 
 def check_lock(lock: ChangeLock, context: Context) -> Verdict:
     """Check for the review whether a plan could take the lock. Read-only; may block for a few seconds."""
-    check = Check("change-lock", {"key": lock.key})
+    check = Check(CHANGE_LOCK, {"key": lock.key})
     if not lock.enabled:
         return Verdict(check, True, f"{UNPROTECTED}: the change lock is disabled", warning=True)
     if problem := _unwritable(context.state()):
@@ -346,6 +347,8 @@ class HeldLock:
         self._holder = holder_of(plan)
         self._nodes = NodeLock(context.provider, plan, self._holder)
         self._founds = plan.founds
+        self.waived: list[str] = []
+        """The refusals that `begin` has passed with the operator's consent."""
         self._began_without = False
         self._lease = 0
         self._renewed_at = 0.0
@@ -365,7 +368,7 @@ class HeldLock:
         problem = _unwritable(state)
         self._began_without = bool(problem)
         if problem or self._nodes.wanted:
-            self._nodes.take(force=overridden)
+            self._take_nodes(overridden)
         if problem and state.leader_id is None:
             self._note_without_etcd(problem)
             return
@@ -374,9 +377,19 @@ class HeldLock:
         except LockUnknown as error:
             if not overridden:
                 raise
+            self.waived.append(error.message)
             self._note(f"{UNPROTECTED}: {error.message}")
         except EtcdError as error:
             self._note_without_etcd(_unwritable(self._context.state()) or _cannot_write(self._lock, error))
+
+    def _take_nodes(self, overridden: bool) -> None:
+        try:
+            self._nodes.take(force=False)
+        except NodeLockHeldError as error:
+            if not (overridden and error.overridable):
+                raise
+            self._nodes.take(force=True)
+            self.waived.append(error.message)
 
     def _note_without_etcd(self, problem: str) -> None:
         if self._nodes.held:

@@ -412,6 +412,17 @@ class Rollback(Enum):
 
 
 @dataclass(frozen=True, slots=True)
+class Waiver:
+    """A refusal that has not stopped a plan, because the operator has consented."""
+
+    check: str
+    reason: str
+
+    def sentence(self) -> str:
+        return sanitize(f"waived {self.check}: {self.reason}")
+
+
+@dataclass(frozen=True, slots=True)
 class Result:
     plan: Plan
     outcome: Outcome
@@ -447,6 +458,9 @@ class Result:
     """See `Closing`."""
     offers_undo: bool = False
     """Whether the plan has broken the cluster's service, and can be undone."""
+    waivable: tuple[str, ...] = ()
+    """For REFUSED: the names of the checks that the operator would have to waive."""
+    waived: tuple[Waiver, ...] = ()
 
     @property
     def message(self) -> str:

@@ -37,6 +37,8 @@ class Remark(NamedTuple):
     """For an answer of `impact`: its padded label, or only the padding for a further answer."""
     is_detail: bool = False
     """Whether a brief review omits it."""
+    check: str = ""
+    """For a refusal that can be waived: the name of its check."""
 
 
 def summary(
@@ -55,7 +57,7 @@ def summary(
     def notes_of(kind: NoteKind) -> list[Note]:
         return [note for note in dict.fromkeys(plan.notes) if note.kind is kind and note.topic not in LABELS]
 
-    remarks = [Remark("refused", sanitize(verdict.reason)) for verdict in verdicts if not verdict.ok]
+    remarks = [_refusal(verdict) for verdict in verdicts if not verdict.ok]
     # A controller that reverts the plan's changes puts all three answers in doubt.
     remarks += [remark(note) for note in leading_warnings(plan) if note.topic is Topic.OWNER]
     for topic, (first, *further) in impact(plan, verdicts, state).items():
@@ -70,6 +72,11 @@ def summary(
     if passed := len(passed_checks(verdicts)):
         remarks.append(Remark("passed", f"{plural(passed, 'safety check')} passed"))
     return list(dict.fromkeys(remarks))
+
+
+def _refusal(verdict: Verdict) -> Remark:
+    check = verdict.check.name if verdict.overridable else ""
+    return Remark("refused", sanitize(verdict.reason), check=sanitize(check))
 
 
 def leading_warnings(plan: Plan) -> list[Note]:

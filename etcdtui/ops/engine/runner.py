@@ -43,6 +43,7 @@ from etcdtui.ops.engine.cancelling import (
     end_if_cancelled,
     stopped_nodes,
 )
+from etcdtui.ops.engine.consent import CHANGE_LOCK, Consent, waivable
 from etcdtui.ops.engine.executors import (
     EXECUTORS,
     Context,
@@ -62,6 +63,7 @@ from etcdtui.ops.engine.plan import (
     Plan,
     Result,
     Step,
+    Waiver,
     bind_member,
 )
 from etcdtui.ops.engine.records.audit import Phase
@@ -139,6 +141,8 @@ class Progress:
     """Whether the text only announces the guards or repeats the step's call."""
     fraction: float | None = None
     """The completed share of the step, from 0 to 1, if the step reports it."""
+    is_notice: bool = False
+    """Whether the text must stay visible after the step, like a refusal that was waived."""
 
 
 @dataclass
@@ -158,6 +162,7 @@ def run(
     plan: Plan,
     context: Context,
     *,
+    consent: Consent | None = None,
     override: str | None = None,
     accept_data_loss: bool = False,
     progress: Callable[[Progress], None] | None = None,
@@ -173,8 +178,9 @@ def run(
     step restarts. See `Progress.end`.
 
     Args:
-        override: the cluster name as typed by the operator, to override guards that allow it. It is logged.
-        accept_data_loss: whether to pass the guards that protect the only copy of data. It is logged.
+        consent: the refusals to waive. Each one is reported and logged.
+        override: short for a `consent` with this field.
+        accept_data_loss: short for a `consent` with this field.
         executors: the executor for each step verb.
         lock: prevents other consoles from changing the cluster at the same time. None disables locking.
         store: persists the plan so that it can be resumed after an interruption. None disables this.
@@ -191,8 +197,10 @@ def run(
         with timed(_LOG, f"{plan.id} {plan.action}") as logged, one_plan_per_cluster(plan):
             log = PlanLog(plan, context, store)
             stop = cancel or threading.Event()
-            run = _Run(plan, context, log, override, progress, stop, executors, accept_data_loss, check_data)
-            result = log.end(run.all(None if only_reads(plan.steps) else lock))
+            consent = consent or Consent(override, accept_data_loss)
+            run = _Run(plan, context, log, consent, progress, stop, executors, check_data)
+            result = run.all(None if only_reads(plan.steps) else lock)
+            result = log.end(replace(result, waivable=run.waivable, waived=tuple(run.waived)))
             logged.outcome = result.outcome
             return result
     except GuardRefused as error:
@@ -206,11 +214,10 @@ class _Run:
     plan: Plan
     context: Context
     log: PlanLog
-    override: str | None
+    consent: Consent
     progress: Callable[[Progress], None] | None
     cancel: threading.Event
     executors: Mapping[str, Executor]
-    accept_data_loss: bool = False
     check_data: Callable[[ClusterState], ClusterState] | None = None
     lock: HeldLock | None = None
     index: int = 0
@@ -225,6 +232,8 @@ class _Run:
     """By index, the outcomes of the later steps that have run together with the current step."""
     closing_check: ClosingCheck | None = None
     closing: Closing = field(default_factory=Closing)
+    waived: list[Waiver] = field(default_factory=list)
+    waivable: tuple[str, ...] = ()
 
     def __post_init__(self) -> None:
         self.state = self.context.state()
@@ -236,8 +245,10 @@ class _Run:
             self._check_override()
             self.log.write(Phase.PLAN, before=self.state)
             self.log.reserve()
-            typed = self.override is not None
-            with held(lock, self.plan, self.context, self._note_lock, overridden=typed) as self.lock:
+            is_waived = self.consent.waives(CHANGE_LOCK)
+            with held(lock, self.plan, self.context, self._note_lock, overridden=is_waived) as self.lock:
+                for reason in self.lock.waived:
+                    self._waive([guards.Verdict(Check(CHANGE_LOCK), False, reason)])
                 self.closing_check = None if only_reads(self.plan.steps) else ClosingCheck(self.context)
                 try:
                     for index in range(len(self.plan.steps)):
@@ -249,6 +260,8 @@ class _Run:
                     self._end_plan(is_done=len(self.results) == len(self.plan.steps))
         except GuardRefused as error:
             self.log.write(Phase.REFUSED, result=str(error))
+            if error.overridable:
+                self.waivable = (CHANGE_LOCK,)
             return Result(self.plan, Outcome.REFUSED, str(error), overridable=error.overridable)
         except _PlanStopped as end:
             return self._failure(end)
@@ -337,7 +350,7 @@ class _Run:
         self.log.write(Phase.LOCK, result=text)
 
     def _check_override(self) -> None:
-        if self.override is not None and (not self.override or self.override != self.plan.cluster_name):
+        if self.consent.names_other_cluster(self.plan.cluster_name):
             text = f"wrong cluster name: type {sanitize(self.plan.cluster_name)!r}"
             self.log.write(Phase.REFUSED, result=text)
             raise _PlanStopped(Outcome.REFUSED, text, overridable=True)
@@ -428,7 +441,7 @@ class _Run:
         deadline = time.monotonic() + (GUARD_WAIT_MIDWAY if self.index else GUARD_WAIT)
         self._report(StepPhase.GUARD, "reading the cluster", is_routine=True)
         while refused := self._refused(step):
-            is_decided = self.override is not None or all(verdict.loses_data for verdict in refused)
+            is_decided = all(v.loses_data or self.consent.waives(v.check.name) for v in refused)
             can_retry = not is_decided and guards.is_in_transition(self.state)
             if not can_retry or time.monotonic() >= deadline:
                 self._refuse_or_override(step, refused)
@@ -480,18 +493,36 @@ class _Run:
         return verdict
 
     def _refuse_or_override(self, step: Step, refused: list[guards.Verdict]) -> None:
-        """Stop the plan, unless the operator has overridden these guards or accepted the loss of data."""
-        reasons, typed = "; ".join(v.reason for v in refused), self.override is not None
-        if left := [
-            v for v in refused if not v.yields(override=typed, accept_data_loss=self.accept_data_loss)
-        ]:
-            can_pass = all(v.overridable or v.loses_data for v in left)
-            loses_data = can_pass and any(v.loses_data for v in left)
-            self._refuse(step, reasons, can_pass and not loses_data, loses_data, any(v.final for v in left))
-        accepted = any(v.loses_data for v in refused)
-        decision = "data loss was accepted" if accepted else f"{self.override!r} was typed"
-        text = f"{decision} to override: {reasons}"
-        self.log.write(Phase.OVERRIDE, self.index, result=text, before=self.state)
+        """Stop the plan, unless the operator's consent covers all of these refusals."""
+        left = [verdict for verdict in refused if not self.consent.allows(verdict)]
+        if not left:
+            self._waive(refused)
+            return
+
+        can_pass = all(v.overridable or v.loses_data for v in left)
+        loses_data = can_pass and any(v.loses_data for v in left)
+        if can_pass:
+            self.waivable = waivable(left)
+        reasons = "; ".join(verdict.reason for verdict in refused)
+        self._refuse(step, reasons, can_pass and not loses_data, loses_data, any(v.final for v in left))
+
+    def _waive(self, refused: Sequence[guards.Verdict]) -> None:
+        """Log refusals that the operator has consented to, and report each one once."""
+        names = list(dict.fromkeys(verdict.check.name for verdict in refused))
+        if any(verdict.loses_data for verdict in refused):
+            decision = "data loss was accepted to override"
+        elif self.consent.override is not None:
+            decision = f"{self.consent.override!r} was typed to override"
+        else:
+            decision = f"waived {', '.join(names)}"
+        text = f"{decision}: {'; '.join(verdict.reason for verdict in refused)}"
+        self.log.write(Phase.OVERRIDE, self.index, result=text, before=self.state, waived=names)
+
+        for verdict in refused:
+            waiver = Waiver(verdict.check.name, verdict.reason)
+            if waiver not in self.waived:
+                self.waived.append(waiver)
+                self._report(StepPhase.GUARD, waiver.sentence(), is_notice=True)
 
     def _refuse(
         self,
@@ -667,13 +698,21 @@ class _Run:
         return f"; {sanitize(node.name)} is {node.run_state} now{guards.node_detail(node)}"
 
     def _report(
-        self, phase: StepPhase, text: str, fraction: float | None = None, *, is_routine: bool = False
+        self,
+        phase: StepPhase,
+        text: str,
+        fraction: float | None = None,
+        *,
+        is_routine: bool = False,
+        is_notice: bool = False,
     ) -> None:
         if self.progress is not None:
             end = end_if_cancelled(self.plan, self.index + (phase is not StepPhase.GUARD), self.idle)
             titles = self.plan.steps[self.index].title, self.plan.title
             total = len(self.plan.steps)
-            self.progress(Progress(self.index, total, phase, text, end, *titles, is_routine, fraction))
+            self.progress(
+                Progress(self.index, total, phase, text, end, *titles, is_routine, fraction, is_notice)
+            )
 
 
 def _without_old_stops(state: ClusterState) -> ClusterState:

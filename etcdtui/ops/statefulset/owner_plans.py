@@ -11,7 +11,7 @@ from etcdtui.model.notes import Note, NoteKind, Topic, effect, task, warning
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.base import Trait
-from etcdtui.ops.arguments.expectations import AsExpected
+from etcdtui.ops.arguments.expectations import OwnerReverted
 from etcdtui.ops.arguments.members import PromoteMember
 from etcdtui.ops.arguments.nodes import OwnerPaused, StartAll, StartNode, StopAll, StopNode
 from etcdtui.ops.arguments.rolling import RestartWithVersion, SwitchVersion
@@ -123,7 +123,7 @@ def _lasting_notes(plan: Plan, owner: Owner, state: ClusterState) -> tuple[Note,
     return owner.revert_warnings(added, removed, versions[-1] if versions else "")
 
 
-def reverts(plan: Plan, provider: Provider) -> Iterator[AsExpected]:
+def reverts(plan: Plan, provider: Provider) -> Iterator[OwnerReverted]:
     """Yield a guard that ends a running plan whose earlier steps an owner has reverted.
 
     A rebuild must stay resumable. Its steps fail if a pod uses the data, and `resume` stops the pods again.
@@ -134,7 +134,15 @@ def reverts(plan: Plan, provider: Provider) -> Iterator[AsExpected]:
         and not is_exempt
         and (reason := provider.orchestration.owner.reverted_reason())
     ):
-        yield AsExpected(f"{sanitize(reason)}: pause it, follow {Command('diagnose')}, and make a new plan")
+        yield OwnerReverted(
+            f"{sanitize(reason)}: pause it, follow {Command('diagnose')}, and make a new plan"
+        )
+
+
+@guard(OwnerReverted)
+def _owner_reverted(args: OwnerReverted, _state: ClusterState) -> Answer:
+    """Always refuse."""
+    return Answer(False, args.reason, final=True)
 
 
 @guard(OwnerPaused)

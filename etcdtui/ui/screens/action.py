@@ -16,6 +16,7 @@ from textual.widgets import Button, Input, Label, Static
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.engine.cancelling import FIRST, End
+from etcdtui.ops.engine.consent import NO_CONSENT, Consent
 from etcdtui.ops.engine.guards import Verdict
 from etcdtui.ops.engine.impact import impact
 from etcdtui.ops.engine.plan import Outcome, Plan, Result
@@ -120,11 +121,9 @@ class Form(Panel[dict[str, str]]):
 class Approval(NamedTuple):
     """The operator's decision to run a plan."""
 
-    override: str | None = None
-    """The cluster name that the operator typed to override a failed check."""
+    consent: Consent = NO_CONSENT
     options: bool = False
     """Return to the form instead of running the plan."""
-    accept_data_loss: bool = False
 
 
 _REMARK_STYLES = {
@@ -275,6 +274,10 @@ class Review(Panel[Approval]):
         if not self.is_attached or (tuple(verdicts) == self._verdicts and not force):
             return
         old, before, self._verdicts = self._verdicts, self.overridable, tuple(verdicts)
+        if not all(map(Consent.to_review(old).allows, verdicts)):
+            # The operator has typed the name for other risks.
+            self.query_one("#override", Input).value = ""
+            force = True
         self._draw()
         self.set_class(self.overridable, "-override")
         run = self.query_one("#run", Button)
@@ -352,9 +355,7 @@ class Review(Panel[Approval]):
     def action_run(self) -> None:
         """Approve the plan if it can run."""
         if self.allowed:
-            overrides = any(v.overridable and not v.ok for v in self._verdicts)
-            name = self.plan.cluster_name if overrides else None
-            self.dismiss(Approval(name, accept_data_loss=self.loses_data))
+            self.dismiss(Approval(Consent.to_review(self._verdicts)))
 
 
 BAR_WIDTH = 20

@@ -40,6 +40,16 @@ def test_move_leader_and_rolling_restart(demo: Cli) -> None:
     assert demo("status", "demo").returncode == 0
 
 
+@pytest.mark.parametrize(
+    ("name", "hint"),
+    [("quorum-loss", "did you mean quorum-"), ("", "--dry-run names"), ("name-typed", "use --override")],
+)
+def test_invalid_check_name_gets_one_line(cli: Cli, name: str, hint: str) -> None:
+    result = cli("stop-all", "demo", "--yes", "--waive", name)
+    assert result.returncode == 2
+    assert hint in one_line(result)
+
+
 def test_stop_that_breaks_quorum_is_refused_unless_overridden(demo: Cli) -> None:
     done = demo.process("stop", "n1", "demo", "--yes", "-o", "json")
     assert (done.returncode, done.stderr) == (0, "")
@@ -51,9 +61,16 @@ def test_stop_that_breaks_quorum_is_refused_unless_overridden(demo: Cli) -> None
     assert "--override demo" in one_line(refused)
     assert demo("stop", "n2", "demo", "--dry-run").returncode == 3
     assert demo("stop", "n2", "demo", "--yes", "--override", "wrong").returncode == 3
+    assert "--waive quorum-after-loss" in one_line(refused)
+    assert demo("stop", "n2", "demo", "--yes", "--waive", "owner-paused").returncode == 3
+    review = demo("stop", "n2", "demo", "--dry-run", "--waive", "settled,quorum-after-loss", "-o", "json")
+    assert review.returncode == 0
+    assert [waiver["check"] for waiver in json.loads(review.stdout)["waived"]] == ["quorum-after-loss"]
     assert states(demo)["n2"] != "down"
 
-    assert demo("stop", "n2", "demo", "--yes", "--override", "demo").returncode == 0
+    overridden = demo("stop", "n2", "demo", "--yes", "--override", "demo")
+    assert overridden.returncode == 0
+    assert "waived quorum-after-loss: stopping n2 would leave" in overridden.stdout
     assert states(demo)["n2"] == "down"
 
     back = demo("start-all", "demo", "--yes")

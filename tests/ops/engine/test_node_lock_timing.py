@@ -12,6 +12,7 @@ import pytest
 from etcdtui.config.profiles import ChangeLock
 from etcdtui.errors import NodeError, NodesLocked
 from etcdtui.ops.engine import executors
+from etcdtui.ops.engine.consent import Consent
 from etcdtui.ops.engine.executors import Lock, executor
 from etcdtui.ops.engine.lock import UNPROTECTED, LockOwner, check_lock, find, held
 from etcdtui.ops.engine.plan import Outcome, Step
@@ -135,6 +136,16 @@ def test_node_lock_scenario(nodes: Nodes, what: str) -> None:
     notes = [record["result"] for record in nodes.audit.read() if record["phase"] == "lock"]
     assert any(text.startswith(message) for text in (result.message, *notes)), (result.message, notes)
     assert result.overridable is (what == "the holder may have disconnected")
+
+
+def test_node_lock_is_taken_over_only_with_its_own_waiver(nodes: Nodes) -> None:
+    plan = planned(taken(without_quorum(nodes), True), "start-node")
+
+    refused = run(plan, nodes, lock=LOCK, consent=Consent(waived=frozenset({"quorum-after-loss"})))
+    assert (refused.waivable, nodes.sent) == (("change-lock",), [])
+
+    result = run(plan, nodes, lock=LOCK, consent=Consent(waived=frozenset(refused.waivable)))
+    assert (result.outcome, [waiver.check for waiver in result.waived]) == (DONE, ["change-lock"])
 
 
 def test_review_shows_the_node_lock_holder_without_a_quorum(nodes: Nodes) -> None:

@@ -8,6 +8,7 @@ from etcdtui.errors import GuardRefused, NodeError
 from etcdtui.model.cluster import RunState
 from etcdtui.model.notes import StepResult, effect, task
 from etcdtui.ops.engine import guards, runner
+from etcdtui.ops.engine.consent import Consent
 from etcdtui.ops.engine.guards import GUARDS, Answer
 from etcdtui.ops.engine.plan import Check, Outcome
 from etcdtui.ops.engine.records.store import PlanStore
@@ -20,6 +21,8 @@ __all__ = ["clock", "cluster"]
 
 ANSWERS = {
     "quorum": Answer(False, "quorum", overridable=True),
+    "space": Answer(False, "disk full", overridable=True),
+    "writes": Answer(False, "writes", loses_data=True),
     "data": Answer(False, "data", loses_data=True),
     "never": Answer(False, "never"),
     "final": Answer(False, "final", final=True),
@@ -69,6 +72,32 @@ def test_audit_log_names_the_gravest_decision(cluster, guarded, names, text):
     assert run(guarded(names), cluster, override="lab", accept_data_loss=True).outcome is Outcome.DONE
     (record,) = logged(cluster, "override")
     assert record["result"].startswith(text)
+
+
+@pytest.mark.parametrize(
+    ("names", "waived", "left"),
+    [("quorum space", "quorum", ("space",)), ("data", "data", ()), ("never", "never", ())],
+)
+def test_waiver_passes_no_other_risk(cluster, guarded, names, waived, left):
+    result = run(guarded(names), cluster, consent=Consent(waived=frozenset({waived})))
+    assert (result.outcome, result.waivable, result.waived) == (Outcome.REFUSED, left, ())
+
+
+@pytest.mark.parametrize("consent", [Consent("lab"), Consent(waived=frozenset({"quorum", "space"}))])
+def test_each_waived_refusal_is_reported_and_logged(cluster, guarded, consent):
+    seen = []
+    result = run(guarded("quorum space"), cluster, consent=consent, progress=seen.append)
+
+    assert result.outcome is Outcome.DONE
+    assert [waiver.check for waiver in result.waived] == ["quorum", "space"]
+    assert [p.text for p in seen if p.is_notice] == ["waived quorum: quorum", "waived space: disk full"]
+    assert [record["waived"] for record in logged(cluster, "override")] == [["quorum", "space"]]
+
+
+@pytest.mark.parametrize(("later", "outcome"), [("", "done"), ("space", "refused"), ("writes", "refused")])
+def test_consent_to_a_review_covers_only_its_refusals(cluster, guarded, later, outcome):
+    consent = Consent.to_review(guards.review(guarded("quorum data"), cluster.state()))
+    assert run(guarded(f"quorum data {later}"), cluster, consent=consent).outcome == outcome
 
 
 @pytest.mark.parametrize(("names", "final"), [("never", False), ("never final", True)])

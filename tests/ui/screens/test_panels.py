@@ -16,7 +16,7 @@ from etcdtui.model.health import EndpointHealth, Finding, HealthReport
 from etcdtui.model.notes import task
 from etcdtui.model.state.events import Severity
 from etcdtui.ops.engine.cancelling import End
-from etcdtui.ops.engine.plan import Outcome, Plan, Step, Summary
+from etcdtui.ops.engine.plan import Check, Outcome, Plan, Step, Summary
 from etcdtui.suggestions import Command
 from etcdtui.ui.screens.action import ProgressPanel, QuitPanel, Review
 from etcdtui.ui.screens.main import MainScreen
@@ -122,7 +122,19 @@ async def test_override_requires_typing_the_cluster_name() -> None:
         assert session.executed == []
         await pilot.press("enter")
         await until(pilot, lambda: session.executed)
-        assert session.executed == [("stop-node", "demo")]
+        assert session.executed == [("stop-node", NO.check.name)]
+
+
+async def test_typed_name_does_not_cover_a_refusal_that_appears_later() -> None:
+    async with console(ScriptedSession(healthy(), verdict=(NO,))) as (app, pilot):
+        await pilot.press("x")
+        await focused(app, pilot, "override")
+        await until(pilot, lambda: app.screen.ready)
+        await pilot.press(*"demo", "enter")
+        await shows(app, pilot, "Enter: override and run")
+
+        app.screen.show_verdicts((replace(NO, check=Check("owner-paused")),))
+        assert not app.screen.allowed
 
 
 async def test_data_loss_has_its_own_question() -> None:

@@ -103,6 +103,8 @@ class Record:
     who: Mapping[str, str | None] = field(default_factory=who)
     commands: tuple[str, ...] = ()
     """Before a step: its reviewed commands. After it: any that it ran instead."""
+    waived: tuple[str, ...] = ()
+    """For `Phase.OVERRIDE`: the names of the checks that have refused."""
 
     def to_json(self) -> dict[str, Any]:
         """Return the record as JSON values, with the time of writing (RFC 3339, UTC)."""
@@ -121,6 +123,7 @@ class Record:
             "phase": str(self.phase),
             "call": without_secrets(self.call),
             "commands": [without_secrets(command) for command in self.commands],
+            "waived": list(self.waived),
             "outcome": self.outcome,
             "result": without_secrets(self.result),
             "duration": None if self.duration is None else round(self.duration, 3),

@@ -67,6 +67,7 @@ class PlanLog:
         after: ClusterState | None = None,
         commands: Sequence[str] = (),
         notes: Sequence[Note] = (),
+        waived: Sequence[str] = (),
     ) -> None:
         """Write a line to the audit log and fsync it. Raises AuditError.
 
@@ -74,6 +75,7 @@ class PlanLog:
             index: the zero-based index of the step; None for the plan as a whole.
             commands: see `Record.commands`.
             notes: see `StepState.notes`.
+            waived: see `Record.waived`.
         """
         if index is not None:
             with self._recording():
@@ -99,6 +101,7 @@ class PlanLog:
                 step=0 if index is None else index + 1,
                 call=plan.title if index is None else plan.steps[index].call,
                 commands=tuple(commands),
+                waived=tuple(waived),
                 outcome=outcome,
                 result=result,
                 duration=now - self._began if phase is Phase.END else None,

@@ -1,0 +1,40 @@
+"""Reads the flags that waive safety checks, and suggests them after a refusal."""
+
+from __future__ import annotations
+
+import argparse
+from collections.abc import Sequence
+
+from etcdtui.config.yaml_tree import did_you_mean
+from etcdtui.model.text import sanitize
+from etcdtui.ops.arguments.bootstrap import NameTyped
+from etcdtui.ops.engine.consent import Consent, check_names
+
+
+def parse_checks(text: str) -> list[str]:
+    """Return the names in a value of --waive. Raises ArgumentTypeError."""
+    names = [name.strip() for name in text.split(",")]
+    known = check_names() - {NameTyped.check}
+
+    for name in names:
+        if name == NameTyped.check:
+            raise argparse.ArgumentTypeError(f"{name} needs the cluster's name; use --override CLUSTER")
+        if name not in known:
+            hint = did_you_mean(name, known, lists_all=False) or "; --dry-run names the checks that refuse"
+            raise argparse.ArgumentTypeError(f"unknown check {sanitize(name, 60)!r}{hint}")
+    return names
+
+
+def consent_of(args: argparse.Namespace) -> Consent:
+    return Consent(args.override, args.accept_data_loss, frozenset(args.waive or ()))
+
+
+def how_to_waive(checks: Sequence[str], cluster: str) -> str:
+    """Return the advice for a plan that these checks have refused."""
+    override = f"--override {sanitize(cluster)}"
+    if not checks or NameTyped.check in checks:
+        return f"override with {override}"
+
+    return (
+        f"to accept the risk, add --waive {sanitize(','.join(checks))}; {override} also waives other checks"
+    )

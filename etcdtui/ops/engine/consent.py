@@ -1,0 +1,63 @@
+"""The refusals that the operator has decided to waive."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import dataclass
+
+from etcdtui.ops.arguments.base import CHECKS
+from etcdtui.ops.engine.guards import GUARDS, Verdict
+
+CHANGE_LOCK = "change-lock"
+"""The name of the check for other consoles. No step stores it, so it is not in `CHECKS`."""
+
+
+@dataclass(frozen=True, slots=True)
+class Consent:
+    """The operator's decisions for one plan."""
+
+    override: str | None = None
+    """The cluster's name as typed. It waives every check that can be waived."""
+    accept_data_loss: bool = False
+    """Whether to pass the checks that protect the only copy of data."""
+    waived: frozenset[str] = frozenset()
+    """The names of single checks to waive."""
+    shown_losses: frozenset[str] | None = None
+    """If set, `accept_data_loss` passes only the checks with these names."""
+
+    @classmethod
+    def to_review(cls, verdicts: Iterable[Verdict]) -> Consent:
+        """Return the consent to the refusals that a review has shown, and to no other check."""
+        refusals = [verdict for verdict in verdicts if not verdict.ok]
+        losses = frozenset(verdict.check.name for verdict in refusals if verdict.loses_data)
+        return cls(accept_data_loss=bool(losses), waived=frozenset(waivable(refusals)), shown_losses=losses)
+
+    @property
+    def is_given(self) -> bool:
+        return bool(self.override or self.waived or self.accept_data_loss)
+
+    def names_other_cluster(self, cluster: str) -> bool:
+        return self.override is not None and (not self.override or self.override != cluster)
+
+    def waives(self, check: str) -> bool:
+        return self.override is not None or check in self.waived
+
+    def allows(self, verdict: Verdict) -> bool:
+        """Return whether a plan may run with this result of a check."""
+        name = verdict.check.name
+        is_shown = self.shown_losses is None or name in self.shown_losses
+        return verdict.yields(override=self.waives(name), accept_data_loss=self.accept_data_loss and is_shown)
+
+
+NO_CONSENT = Consent()
+
+
+def waivable(verdicts: Iterable[Verdict]) -> tuple[str, ...]:
+    """Return the names of the checks that have refused and can be waived, each once."""
+    names = (verdict.check.name for verdict in verdicts if not verdict.ok and verdict.overridable)
+    return tuple(dict.fromkeys(names))
+
+
+def check_names() -> frozenset[str]:
+    """Return the names of all checks. Each refusal decides whether it can be waived."""
+    return frozenset((*CHECKS, *GUARDS, CHANGE_LOCK))
