@@ -81,6 +81,7 @@ def running(
         on_failure.callback(provider.close)
         # The logins proceed during the imports.
         provider.observer.start_connecting()
+        from etcdtui.config.record_names import take_announcement
         from etcdtui.runtime.session import Session
 
         session = Session.of(provider, profile, settings, read_only=read_only)
@@ -96,6 +97,8 @@ def running(
         _print_warnings(provider)
         session.start(began)
         yield session
+    if text := take_announcement(session.profile):
+        print_error(f"warning: {text}")
 
 
 def _print_warnings(provider: Provider) -> None:

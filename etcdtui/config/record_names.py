@@ -1,7 +1,7 @@
 """Keeps the state files of clusters apart that share a profile name or a cluster ID.
 
 The first cluster uses the plain name, and so inherits the files of earlier versions. Others get ``2~NAME``
-and so on. A file in ``clusters/`` lists the clusters of each name.
+and so on. A file in ``clusters/`` lists the routes over which the clusters of each name were seen.
 """
 
 from __future__ import annotations
@@ -10,24 +10,38 @@ import contextlib
 import fcntl
 import json
 import os
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator
 from dataclasses import asdict
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 from etcdtui import paths
 from etcdtui.config.state_file import read_record
 from etcdtui.debug_log import suppress
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.identity import Identity, Relation
+from etcdtui.model.identity import Identity, Process, Relation, share_address, share_site
 from etcdtui.model.location import Location
+from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown
 from etcdtui.polling import attempts
 
 FORMAT = 1
+SPLIT_EVENT = "identity"
+"""The kind of the event with the text of `take_announcement`."""
 _LOCK_TIMEOUT = 0.5
-_Owners = Mapping[tuple[int, str], Location]
-"""By the cluster's number and the name of the profile through which it was seen."""
+_MAX_ROUTES = 20
+"""For each cluster. A tunnel may have a new port every time."""
+
+
+class _Route(NamedTuple):
+    """A cluster as it was last seen under one name and address."""
+
+    number: int
+    cluster: Identity
+    news: str = ""
+    """The evidence for a split that has not been announced yet."""
+    is_checked: bool = True
+    """False if an earlier version chose the number, which took a new address for a new cluster."""
 
 
 def record_name(shared: str, state: ClusterState | None) -> str:
@@ -38,53 +52,180 @@ def record_name(shared: str, state: ClusterState | None) -> str:
     """
     if state is None or not state.location:
         return shared
-    cluster = Identity.of(state)
+
     with _locked(_file(shared).parent):
-        if isinstance(owners := _read(shared), Unknown):
+        if isinstance(stored := _read(shared), Unknown):
             return shared
-        number = _number_of(cluster, owners)
-        known = owners.get((number, cluster.name), Location())
-        if (location := known.updated(cluster.location)) != known:
-            _write(shared, {**owners, (number, cluster.name): location})
-    return shared if number == 1 else f"{number}~{shared}"
+        routes = _reunite(shared, stored)
+        number = _enter(routes, Identity.of(state))
+        if routes != stored:
+            _write(shared, routes)
+    return _numbered(shared, number)
+
+
+def take_announcement(name: str) -> str:
+    """Return the message that a profile has led to a second cluster. Later calls return an empty string."""
+    if not is_shared(name):
+        return ""
+
+    with _locked(_file(name).parent):
+        routes = _read(name)
+        if isinstance(routes, Unknown) or not (news := [route.news for route in routes if route.news]):
+            return ""
+        _write(name, [route._replace(news="") for route in routes])
+        if _read(name) == routes:
+            # The disk is full or read-only, so the message would never end.
+            return ""
+    return sanitize(f"two clusters are named {name}: {news[-1]}. Each has its own history and alerts")
 
 
 def is_shared(name: str) -> bool:
     """Return whether several clusters were seen under a name, so that only a poll finds the right files."""
-    return not isinstance(owners := _read(name), Unknown) and any(number > 1 for number, _ in owners)
+    return not isinstance(routes := _read(name), Unknown) and any(route.number > 1 for route in routes)
+
+
+def has_other_routes(state: ClusterState) -> bool:
+    """Return whether the cluster's name has also been used with other addresses."""
+    if isinstance(routes := _read(state.name), Unknown):
+        return False
+    return any(not share_address(state.location, route.cluster.location) for route in routes)
 
 
 def unreadable_owners(shared: str) -> Unknown | None:
     """Return the error from reading the list of the clusters with this name, if any."""
-    return owners if isinstance(owners := _read(shared), Unknown) else None
+    return routes if isinstance(routes := _read(shared), Unknown) else None
 
 
-def _number_of(cluster: Identity, owners: _Owners) -> int:
-    relations: dict[int, list[Relation]] = {}
-    for (number, name), location in sorted(owners.items(), key=lambda item: item[0]):
-        relations.setdefault(number, []).append(cluster.relation(Identity(name, location=location)))
-    # A guess from one profile's entry does not outweigh the sites in another's.
-    candidates = {
-        number: best
-        for number, found in relations.items()
-        if (best := max(found)).is_plausible and not (best is Relation.LIKELY and Relation.OTHER in found)
-    }
-    return max(candidates, key=candidates.__getitem__, default=max(relations, default=0) + 1)
+def _numbered(shared: str, number: int) -> str:
+    return shared if number == 1 else f"{number}~{shared}"
 
 
-def _read(shared: str) -> _Owners | Unknown:
-    def parse(data: Any) -> _Owners:
-        return {
-            (int(entry["number"]), str(entry["name"])): Location.from_json(entry)
-            for entry in data["clusters"]
-        }
+def _enter(routes: list[_Route], cluster: Identity) -> int:
+    """Add or update the route of a cluster, and return the cluster's number."""
+    chosen = _choose(routes, cluster)
+    same = [at for at, route in enumerate(routes) if route.number == chosen.number]
+    at = next((at for at in same if _is_same_route(cluster, routes[at].cluster)), None)
 
-    return read_record(_file(shared), parse, dict[tuple[int, str], Location]())
+    if at is not None:
+        known = routes[at].cluster
+        cluster = Identity(
+            cluster.name,
+            cluster.cluster_id or known.cluster_id,
+            known.location.updated(cluster.location),
+            processes=cluster.processes or known.processes,
+        )
+        routes[at] = routes[at]._replace(cluster=cluster)
+    elif same and not (cluster.cluster_id or cluster.location.sites):
+        # Nothing has answered on this route yet, so the number is a guess.
+        return chosen.number
+    else:
+        if len(same) >= _MAX_ROUTES:
+            del routes[same[0]]
+        at = len(routes)
+        routes.append(chosen)
+
+    _split_twins(routes, at)
+    return routes[at].number
 
 
-def _write(shared: str, owners: _Owners) -> None:
+def _is_same_route(one: Identity, other: Identity) -> bool:
+    if not one.location.addresses:
+        return one.name == other.name
+    return one.name == other.name and share_address(one.location, other.location)
+
+
+def _choose(routes: list[_Route], cluster: Identity) -> _Route:
+    """Return a route with the number of the known cluster that fits best, or with a new number."""
+    ranks = {}
+    evidence = ""
+    for number in sorted({route.number for route in routes}):
+        known = [route.cluster for route in routes if route.number == number]
+        # A restore changes the ID, and `_split_twins` compares the processes.
+        same = [one for one in known if cluster.owns(Identity(one.name, location=one.location))]
+        rank = (
+            any(share_site(cluster.location, one.location) for one in same),
+            any(cluster.shares_process(one) and cluster.owns(one) for one in known),
+            any(share_address(cluster.location, one.location) for one in same),
+        )
+
+        ids = {one.cluster_id for one in known if one.cluster_id}
+        if any(rank):
+            ranks[number] = rank
+        elif any(map(cluster.has_unrelated_site, known)):
+            evidence = "they run in different places"
+        elif ids and cluster.cluster_id and cluster.cluster_id not in ids:
+            evidence = "they have different cluster IDs and addresses"
+        elif same:
+            ranks[number] = rank
+
+    if ranks:
+        return _Route(max(ranks, key=ranks.__getitem__), cluster)
+    return _Route(_free_number(routes), cluster, evidence)
+
+
+def _free_number(routes: list[_Route]) -> int:
+    return max((route.number for route in routes), default=0) + 1
+
+
+def _split_twins(routes: list[_Route], changed: int) -> None:
+    """If two routes of a cluster prove to lead to two clusters, give the later route a new number."""
+    for at, route in enumerate(routes):
+        if route.number == routes[changed].number and route.cluster.ran_beside(routes[changed].cluster):
+            later = max(at, changed)
+            routes[later] = _Route(_free_number(routes), routes[later].cluster, "both ran at the same time")
+
+
+def _reunite(shared: str, stored: list[_Route]) -> list[_Route]:
+    """Merge the clusters that an earlier version has split without evidence."""
+    routes = [route._replace(is_checked=True) for route in stored]
+    for number in sorted({route.number for route in stored if not route.is_checked}):
+        ours = [route.cluster for route in routes if route.number == number]
+        for lower in sorted({route.number for route in routes if route.number < number}):
+            theirs = [route.cluster for route in routes if route.number == lower]
+            relations = {one.relation(other) for one in ours for other in theirs}
+            if Relation.SAME not in relations or Relation.OTHER in relations:
+                continue
+
+            from etcdtui.config.reunion import merge_files  # noqa: PLC0415  # few accounts ever need it
+
+            try:
+                is_merged = merge_files(_numbered(shared, number), _numbered(shared, lower))
+            except OSError:
+                # The next call tries again.
+                routes = [one._replace(is_checked=False) if one.number == number else one for one in routes]
+                break
+            if is_merged:
+                routes = [one._replace(number=lower) if one.number == number else one for one in routes]
+                break
+    return routes
+
+
+def _read(shared: str) -> list[_Route] | Unknown:
+    return read_record(_file(shared), lambda data: list(map(_parse, data["clusters"])), list[_Route]())
+
+
+def _parse(entry: Any) -> _Route:
+    processes = tuple(
+        Process(str(member), float(started), float(seen))
+        for member, started, seen in entry.get("processes", ())
+    )
+    location = Location.from_json(entry)
+    cluster = Identity(str(entry["name"]), str(entry.get("cluster_id", "")), location, processes=processes)
+    return _Route(int(entry["number"]), cluster, str(entry.get("news", "")), bool(entry.get("is_checked")))
+
+
+def _write(shared: str, routes: list[_Route]) -> None:
     entries = [
-        {"number": number, "name": name, **asdict(location)} for (number, name), location in owners.items()
+        {
+            "number": route.number,
+            "name": route.cluster.name,
+            "cluster_id": route.cluster.cluster_id,
+            **asdict(route.cluster.location),
+            "processes": route.cluster.processes,
+            "news": route.news,
+            "is_checked": route.is_checked,
+        }
+        for route in routes
     ]
     paths.save_record(_file(shared), json.dumps({"format": FORMAT, "clusters": entries}))
 

@@ -503,7 +503,7 @@ class ClusterState:
     provider_note: str = ""
     """A short status text from the provider, or empty. Untrusted text."""
     place: str = ""
-    """Identifies where the members run, to tell apart clusters with the same name; empty if unknown."""
+    """A copy of `Location.uid` for the stored history."""
     members_denied: bool = False
     """Whether `members_error` is a missing permission, so that a retry cannot help."""
     # Fully qualified, so that the history can resolve the type and startup does not have to import it.
@@ -537,6 +537,11 @@ class ClusterState:
     """Tells it apart from clusters with the same ID; compare it with `etcdtui.model.identity`."""
     emptied_nodes: frozenset[str] | None = None
     """The stopped nodes whose member has lost its data. None before the first `Session.check_data`."""
+
+    def __post_init__(self) -> None:
+        if self.place != self.location.uid:
+            object.__setattr__(self, "location", self.location.with_place(self.place))
+            object.__setattr__(self, "place", self.location.uid)
 
     def timeout_sentence(self) -> str:
         """Describe `timed_out`. Empty if nothing has timed out."""

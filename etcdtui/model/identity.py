@@ -1,14 +1,14 @@
 """Decides whether a snapshot, a plan or another record belongs to a cluster.
 
-The cluster ID cannot decide that. etcd derives it from the peer URLs and the token, so all default single
-members share one, and so do all installations of one manifest. See docs/decisions/0019-cluster-identity.md.
+The same name and cluster ID mean the same cluster, unless evidence shows two: an unrelated site, or one
+member with two processes at once. A route is no evidence. See docs/decisions/0019-cluster-identity.md.
 """
 
 from __future__ import annotations
 
 from collections.abc import Collection
 from dataclasses import replace
-from enum import IntEnum, auto
+from enum import Enum, auto
 from typing import NamedTuple
 from urllib.parse import urlsplit
 
@@ -21,23 +21,39 @@ ENDPOINT = "endpoint"
 STATEFULSET = "StatefulSet"
 """The subject of a site that has a UID, which no copy of the installation shares."""
 _DEFAULT_PEER_PORT = 2380
+_START_ERROR = 1.0
+"""Linux rounds the boot time down to seconds, so a process seems up to this much older than it is."""
 
 
-class Relation(IntEnum):
-    """A record's relation to a cluster, ordered by the evidence that it is the cluster's own."""
+class Relation(Enum):
+    """A record's relation to a cluster."""
 
-    OTHER = auto()
-    UNSURE = auto()
-    """Nothing but the cluster ID connects them."""
-    MOVED = auto()
-    """The same name and address lead to another site: the hosts or the StatefulSet were recreated."""
-    LIKELY = auto()
     SAME = auto()
-    """A deletion needs this, and the proof of `etcdtui.ops.backups.ownership`."""
+    UNSURE = auto()
+    """The names differ, and nothing shows whether they mean one cluster."""
+    OTHER = auto()
 
-    @property
-    def is_plausible(self) -> bool:
-        return self >= Relation.MOVED
+
+class Process(NamedTuple):
+    """An etcd process. The times are Unix seconds on its own clock."""
+
+    member: str
+    """The member ID in hex."""
+    started: float
+    """It has two decimals."""
+    seen: float
+
+    def is_same(self, other: Process) -> bool:
+        return self.member == other.member and self.started == other.started
+
+    def ran_beside(self, other: Process) -> bool:
+        """Return whether one member ID had both processes at the same time, which takes two clusters."""
+        if self.member != other.member:
+            return False
+        # Setting the clock shifts the start of a process by whole seconds.
+        if round((self.started - other.started) * 100) % 100 == 0:
+            return False
+        return max(self.started, other.started) + _START_ERROR < min(self.seen, other.seen)
 
 
 class Identity(NamedTuple):
@@ -49,6 +65,7 @@ class Identity(NamedTuple):
     location: Location = Location()
     has_distinct_peers: bool = False
     """Whether its peer URLs, and so its ID, are unlikely to be shared with another installation."""
+    processes: tuple[Process, ...] = ()
 
     @classmethod
     def of(cls, state: ClusterState) -> Identity:
@@ -60,26 +77,66 @@ class Identity(NamedTuple):
             urls = (row.endpoint for row, _ in state.answering if _is_distinct(row.endpoint))
             reached = {(ENDPOINT, urlsplit(url).netloc) for url in urls if not is_loopback(url)}
             location = replace(location, addresses=tuple(sorted({*location.addresses, *reached})))
-        return cls(state.name, f"{state.cluster_id:x}" if state.cluster_id else "", location, is_distinct)
+
+        cluster_id = f"{state.cluster_id:x}" if state.cluster_id else ""
+        return cls(state.name, cluster_id, location, is_distinct, processes_of(state))
+
+    def owns(self, record: Identity) -> bool:
+        return self.relation(record) is Relation.SAME
 
     def relation(self, record: Identity) -> Relation:
         """Return a record's relation to this cluster."""
         if self.cluster_id and record.cluster_id and self.cluster_id != record.cluster_id:
             return Relation.OTHER
-        same_name = self.name == record.name
-        same_site = _agree(self.location.sites, record.location.sites)
-        same_address = _agree(self.location.addresses, record.location.addresses)
-        if same_site is False:
-            return Relation.MOVED if same_name and same_address else Relation.OTHER
-        if same_site or same_address:
+        if share_uid(self.location, record.location):
             return Relation.SAME
-        if same_address is False:
-            return Relation.UNSURE
-        # The record is from an earlier version or another provider, or this provider reports no location.
-        trusts_id = self.has_distinct_peers or not self.location
-        if same_name and trusts_id:
+        if self.has_unrelated_site(record) or self.ran_beside(record):
+            return Relation.OTHER
+        if self.name == record.name or self.shares_process(record):
             return Relation.SAME
-        return Relation.LIKELY if same_name or trusts_id else Relation.UNSURE
+
+        # A common site is not enough, because a clone has the name and the ID of its machine.
+        is_same = _agree(self.location.addresses, record.location.addresses)
+        if is_same is None:
+            # The record is from an earlier version or another provider, or this provider reports no location.
+            is_same = self.has_distinct_peers or not self.location
+        return Relation.SAME if is_same else Relation.UNSURE
+
+    def has_unrelated_site(self, record: Identity) -> bool:
+        """New sites behind the same name and address are rebuilt hosts, or a recreated StatefulSet."""
+        if self.name == record.name and share_address(self.location, record.location):
+            return False
+        return sites_differ(self.location, record.location)
+
+    def shares_process(self, record: Identity) -> bool:
+        return any(ours.is_same(theirs) for ours in self.processes for theirs in record.processes)
+
+    def ran_beside(self, record: Identity) -> bool:
+        if self.shares_process(record) or share_uid(self.location, record.location):
+            return False
+        return any(ours.ran_beside(theirs) for ours in self.processes for theirs in record.processes)
+
+
+def processes_of(state: ClusterState) -> tuple[Process, ...]:
+    """Return the processes whose metrics were read."""
+    return tuple(
+        Process(measures.member, measures.started, measures.started + (measures.uptime or 0))
+        for measures in state.measures.values()
+        if measures.member and measures.started
+    )
+
+
+def was_recreated(uid: str, location: Location) -> bool:
+    """Return whether the objects that had this `Location.uid` are not the ones at a location."""
+    return bool(uid and location.uid) and uid != location.uid
+
+
+def share_site(one: Location, other: Location) -> bool:
+    return bool(_agree(one.sites, other.sites))
+
+
+def sites_differ(one: Location, other: Location) -> bool:
+    return _agree(one.sites, other.sites) is False
 
 
 def share_address(one: Location, other: Location) -> bool:

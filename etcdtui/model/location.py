@@ -17,12 +17,15 @@ class Location:
     """
     addresses: tuple[tuple[str, str], ...] = ()
     """Pairs of a kind of connection and its destination. They are known even if nothing is reachable."""
+    uid: str = ""
+    """Changes if the StatefulSet or the local cluster is recreated. Stored files also have it as `place`."""
 
     @classmethod
     def from_json(cls, data: Any) -> Location:
         """Raises KeyError, TypeError or ValueError if it is invalid."""
         sites = tuple((str(subject), str(site)) for subject, site in data["sites"])
-        return cls(sites, tuple((str(kind), str(address)) for kind, address in data["addresses"]))
+        addresses = tuple((str(kind), str(address)) for kind, address in data["addresses"])
+        return cls(sites, addresses, str(data.get("uid", "")))
 
     def __bool__(self) -> bool:
         return bool(self.sites or self.addresses)
@@ -32,4 +35,12 @@ class Location:
         subjects = dict(newer.sites)
         unseen = (pair for pair in self.sites if pair[0] not in subjects)
         addresses = {*self.addresses, *newer.addresses}
-        return Location(tuple(sorted({*newer.sites, *unseen})), tuple(sorted(addresses)))
+        return Location(
+            tuple(sorted({*newer.sites, *unseen})), tuple(sorted(addresses)), newer.uid or self.uid
+        )
+
+    def with_place(self, place: str) -> Location:
+        """Add the `place` of a stored plan or state. Earlier versions stored the UID only there."""
+        if not place or place == self.uid:
+            return self
+        return Location(self.sites, self.addresses, place)

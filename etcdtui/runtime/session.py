@@ -10,15 +10,16 @@ import time
 from collections import deque
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import replace
-from functools import cache
+from functools import lru_cache
 from typing import TYPE_CHECKING, Any, cast
 
 from etcdtui import paths
 from etcdtui.config.profiles import ChangeLock, OnFinding, Profile, Snapshots, UiSettings
-from etcdtui.config.record_names import record_name
+from etcdtui.config.record_names import SPLIT_EVENT, has_other_routes, record_name, take_announcement
 from etcdtui.errors import EtcdtuiError, Unreachable, UsageError
 from etcdtui.etcd.api import EtcdReader, EtcdWriter
 from etcdtui.model.cluster import DEFAULT_TIMEOUT, BackupState, ClusterState, DataLoss, EndpointRow
+from etcdtui.model.identity import processes_of
 from etcdtui.model.state.availability import Service, service_of
 from etcdtui.model.state.events import Event, ReplacementDetector, Severity, between, initial_event
 from etcdtui.model.state.quorum import voters_agree
@@ -127,6 +128,7 @@ class Session:
         self._replacement = ReplacementDetector()
         self._started = False
         self._opened = False
+        self._may_be_twin = False
         self._reported_interrupted = False
         self._began = time.monotonic()
         self._events: deque[Event] = deque(maxlen=MAX_EVENTS)
@@ -291,20 +293,25 @@ class Session:
         def trouble(text: str) -> None:
             self.note(Severity.WARNING, f"no history is kept: {text}", "provider")
 
-        @cache
-        def choose_file() -> None:
-            """Only a poll tells the cluster from another one that was opened under its name."""
+        @lru_cache(maxsize=1)
+        def choose_file(_processes: tuple[float, ...]) -> None:
+            """Only a poll, or the metrics after it, tell the cluster from another one with its name."""
             history.move_to(history_file(record_name(self.profile, self._latest)))
+            if text := take_announcement(self.profile):
+                self.note(Severity.WARNING, text, SPLIT_EVENT)
+
+        def follow_cluster() -> None:
+            choose_file(tuple(process.started for process in processes_of(self._latest)))
 
         def note(event: Event) -> None:
             if self._opened:
-                choose_file()
+                follow_cluster()
             history.note(event)
 
         def record(state: ClusterState) -> None:
             # The state is incomplete until all endpoints have been polled.
             if self._opened:
-                choose_file()
+                follow_cluster()
                 history.record(state)
 
         try:
@@ -331,6 +338,8 @@ class Session:
         if self._is_watching:
             return
         self._is_watching = True
+        seen = replace(self._latest, location=self.provider.observer.location())
+        self._may_be_twin = has_other_routes(seen)
         self.subscribe(self._data.on_poll)
         self.diagnosis.watch_facts()
         if self.snapshots.every:
@@ -501,7 +510,14 @@ class Session:
     def can_judge(self, state: ClusterState) -> bool:
         """Return whether a state is settled, and the cluster is not down on purpose or just starting."""
         is_starting = not state.answers and time.monotonic() - self._began < FIRST_ANSWER_WAIT
-        return not (state.pending or is_starting or _is_planned_outage(state))
+        return not (state.pending or is_starting or _is_planned_outage(state) or self._awaits_process(state))
+
+    def _awaits_process(self, state: ClusterState) -> bool:
+        """Return whether the first metrics must still show whose history and alerts these are."""
+        if not self._may_be_twin or state.location.sites or self._poller.settings.metrics_interval is None:
+            return False
+        is_early = time.monotonic() - self._began < state.scaled(FIRST_ANSWER_WAIT)
+        return is_early and not (state.measures or state.metrics_errors)
 
     def _publish(self, events: list[Event]) -> None:
         if plan := self._running_plan:

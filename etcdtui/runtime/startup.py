@@ -27,9 +27,7 @@ def _half_replaced(provider: Provider) -> str:
     from etcdtui.ops.engine.records.store import PlanStore
     from etcdtui.ops.engine.resume import interrupted_plans
 
-    state = ClusterState(
-        provider.name, place=provider.observer.place(), location=provider.observer.location()
-    )
+    state = ClusterState(provider.name, location=provider.observer.location())
     for plan in interrupted_plans(PlanStore(paths.plans_dir()), state):
         # Some nodes may have the old cluster's data, and others the new cluster's.
         if any(step.has(Trait.FOUNDS | Trait.NEEDS_CLUSTER_DATA) for step in plan.executed):

@@ -5,6 +5,7 @@ from __future__ import annotations
 import contextlib
 import json
 import shutil
+import time
 from pathlib import Path
 
 import psutil
@@ -50,6 +51,22 @@ def twins(tmp_path):
 
 def pid_file(proc: Proc) -> Path:
     return proc.data_dir.with_suffix(".pid")
+
+
+def wait_for_overlap(twins: dict[str, EtcdCluster]) -> None:
+    """Wait until etcd's clocks, which count whole seconds, can show that both run at once."""
+    busy, quiet = (twins[name].procs[0] for name in ("busy", "quiet"))
+
+    def started(proc: Proc) -> float:
+        return psutil.Process(proc.pid).create_time()
+
+    # Starts that are whole seconds apart look like one process whose clock was set.
+    while round((started(busy) - started(quiet)) * 100) % 100 == 0:
+        quiet.kill()
+        quiet.start()
+        pid_file(quiet).write_text(f"{quiet.pid}\n")
+        twins["quiet"].wait_healthy()
+    wait_until(lambda: time.time() > started(quiet) + 4, timeout=10)
 
 
 def kill_restarted(proc: Proc) -> None:
@@ -117,6 +134,37 @@ def test_retention_behind_a_reused_port_forward(cli, twins):
     assert busy.name in save_from("busy", ETCDTUI_MACHINE_ID="clone")[1] and busy.exists()
 
 
+@pytest.mark.long
+def test_retention_is_bounded_until_the_data_is_replaced(cli, twins):
+    """Each save follows a restart and a compaction, and the new data outgrows the old."""
+    cluster = twins["quiet"]
+    (proc,) = cluster.procs
+    configure(cli, "endpoints", prod=cluster)
+
+    def night(key: str, writes: int) -> str:
+        proc.start()
+        cluster.wait_healthy()
+        for _ in range(writes):
+            answer = json.loads(cluster.etcdctl("put", key, "value", "-w", "json"))
+        cluster.etcdctl("compact", str(answer["header"]["revision"]))
+        file, _ = save(cli, "prod", "--accept-data-loss")
+        proc.kill()
+        return str(file)
+
+    proc.kill()
+    old = [night("old", 1) for _ in range(3)]
+    shutil.rmtree(proc.data_dir)
+    new = [night("new", 6) for _ in range(3)]
+
+    listed = json.loads(cli("snapshot", "list", str(cli.root / "backups"), "-o", "json").stdout)
+    assert {item["file"]: item["kept"] for item in listed} == {
+        old[1]: "other data at the same revision",
+        old[2]: "other data at the same revision",
+        new[1]: "the newest whose owner is in doubt",
+        new[2]: "",
+    }
+
+
 def test_snapshot_of_an_earlier_version_stays_if_its_owner_is_in_doubt(cli, twins):
     configure(cli, "endpoints", prod=twins["quiet"])
     old, _ = save(cli, "prod")
@@ -135,6 +183,7 @@ def test_twin_with_the_same_profile_name_has_not_lost_data(cli, twins, kind):
         report = json.loads(cli("diagnose", "prod", "-o", "json").stdout)
         return [one["message"] for one in report if "data" in one["check"].split()]
 
+    wait_for_overlap(twins)
     before = findings("quiet")
     findings("busy")
     assert findings("quiet") == before
@@ -179,15 +228,17 @@ def test_saved_plan_is_refused_by_the_twin(cli, twins, tmp_path):
 
 def test_twins_with_one_name_have_their_own_history_and_alerts(twins, tmp_path, monkeypatch):
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path / "state"))
+    wait_for_overlap(twins)
     alerts, files = tmp_path / "alerts", set()
     for count, cluster in enumerate(twins.values(), 1):
         provider = EndpointsProvider("prod", cluster.urls)
         with contextlib.closing(Session(provider, profile="prod", refresh=0.1)) as session:
             session.on_finding = keeping(alerts)
+            session.read_metrics(0.2)
             session.keep_history()
             session.start_background_tasks()
             session.start()
-            session.settled()
+            wait_until(lambda: session.ready and session.state().measures, timeout=30)
             cluster.close()
             wait_until(lambda: alerts.exists() and len(told(alerts)) >= count, timeout=30, pause=0.1)  # noqa: B023
             files.add(session.history.file)

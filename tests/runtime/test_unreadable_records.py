@@ -14,7 +14,6 @@ from etcdtui.cli.commands.report import Report
 from etcdtui.config.profiles import OnFinding, Snapshots
 from etcdtui.errors import ProviderError, UsageError
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.identity import Identity
 from etcdtui.model.state.events import Severity
 from etcdtui.ops.backups.catalog import backups_in
 from etcdtui.ops.backups.lineage import lost_writes
@@ -128,9 +127,7 @@ def test_retention_stops_at_a_record_that_may_show_a_loss(tmp_path, capsys, text
         own = {**record, "number": number, "revision": revision, "stored": 1}
         (tmp_path / f"{number}.db.age.json").write_text(text if revision == 2 else json.dumps(own))
     with pytest.raises(SnapshotError, match=r"2\.db\.age\.json cannot be read"):
-        SnapshotStore.at(tmp_path).prune(
-            "3.db.age", Identity(record["cluster"], record["cluster_id"]), 1, 0, 0
-        )
+        SnapshotStore.at(tmp_path).prune("3.db.age", 1, 0, 0)
     assert (tmp_path / "1.db.age").exists()
     assert [own.name for own in backups_in(str(tmp_path)) if own.record_problem] == ["2.db.age"]
     assert main(["snapshot", "list", str(tmp_path), "-o", "json"]) == 0

@@ -13,6 +13,7 @@ from etcdtui.cli import command_signals
 from etcdtui.cli.fleet import Reply, Stop, run_on_each
 from etcdtui.cli.session import opened
 from etcdtui.cli.target import choose_several, read_config
+from etcdtui.config.record_names import SPLIT_EVENT
 from etcdtui.debug_log import suppress
 from etcdtui.errors import UsageError
 from etcdtui.model.state.events import Event, Severity
@@ -72,7 +73,7 @@ def _start_recording(session: Session, args: argparse.Namespace) -> History:
         with suppress(OSError):
             # A refused login stops the backups, so the operator has to learn about it.
             is_refusal = event.kind == "provider" and event.severity is Severity.CRITICAL
-            if event.kind == alerts.EVENT_KIND or is_refusal:
+            if event.kind in (alerts.EVENT_KIND, SPLIT_EVENT) or is_refusal:
                 log(event.text)
 
     session.subscribe_events(log_event)

@@ -24,11 +24,12 @@ from etcdtui.model.cluster import ClusterState
 from etcdtui.model.releases.versions import minor_version
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import plural, sanitize, si_bytes
-from etcdtui.ops.backups import save_snapshot
+from etcdtui.ops.backups import retention, save_snapshot
 from etcdtui.ops.backups.address import is_address
-from etcdtui.ops.backups.snapshots import directory_for, origin_of, snapshot_status
+from etcdtui.ops.backups.snapshots import default_location, origin_of, snapshot_status
 from etcdtui.ops.backups.store import SnapshotStore
 from etcdtui.runtime.diagnosis import held_before
+from etcdtui.runtime.identify import note_process
 from etcdtui.runtime.session import Session
 from etcdtui.suggestions import Command
 
@@ -89,6 +90,7 @@ def _save(args: argparse.Namespace, config: Config, session: Session, *, has_bar
     if args.file and recipient:
         raise UsageError("--file cannot be encrypted", "use --to or --directory")
     state = _wait_for_quorum(session, allow_stale=args.allow_stale)
+    note_process(state, session.reader)
     if loss := session.check_data(state).data_loss:
         if not args.accept_data_loss:
             hint = f"see {Command('diagnose')}, or save it anyway with --accept-data-loss"
@@ -97,7 +99,8 @@ def _save(args: argparse.Namespace, config: Config, session: Session, *, has_bar
             session.accept_data()
     row = save_snapshot.source(state, args.member)
     file = Path(args.file).expanduser().absolute() if args.file else None
-    location = file.parent if file else args.to or args.directory or settings.to or directory_for(profile)
+    location = file.parent if file else args.to or args.directory or default_location(settings, profile)
+    keep = args.keep or settings.keep
     api = session.reader(row.endpoint)
     with _progress(save_snapshot.status_of(row).db_size, is_shown=has_bar) as progress:
         saved = save_snapshot.save(
@@ -109,11 +112,13 @@ def _save(args: argparse.Namespace, config: Config, session: Session, *, has_bar
             cluster=profile,
             name=file.name if file else "",
             recipient=recipient,
+            keep=keep,
+            days=args.days,
         )
     for warning in filter(None, (save_snapshot.v2_warning(api, row), *held_before.unreadable(state))):
         print(f"{sanitize(profile)}: warning: {warning}", file=sys.stderr)
     behind = save_snapshot.revisions_behind(state, row, saved.status.revision)
-    deleted, doubt = save_snapshot.apply_retention(api, state, saved, args.keep or settings.keep, args.days)
+    deleted, doubt = save_snapshot.apply_retention(api, saved, keep, args.days)
     if doubt:
         print(f"{sanitize(profile)}: warning: {doubt}", file=sys.stderr)
     text = f"{saved.sentence()}, {save_snapshot.describe_lag(behind)}"
@@ -163,11 +168,13 @@ def _progress(expected: int, *, is_shown: bool) -> AbstractContextManager[Callab
 def list_snapshots(args: argparse.Namespace) -> int:
     store = SnapshotStore.at(_location(args))
     saved, damaged = store.listing()
+    kept = retention.reasons(saved)
     if args.output == "json":
         names = ("cluster", "cluster_id", "member", "time", "revision", "keys", "size", "sha256")
         print_json([
             {"file": f"{store.storage}{item.path.name}", "encrypted": bool(item.origin.stored)}
             | {name: getattr(item.origin, name) for name in names}
+            | {"kept": kept.get(item.path, "")}
             for item in saved
         ])  # fmt: skip
         sys.stderr.writelines(f"etcdtui: warning: {line}\n" for line in damaged)
@@ -181,10 +188,12 @@ def list_snapshots(args: argparse.Namespace) -> int:
                 si_bytes(item.origin.size),
                 sanitize(item.origin.cluster, 40),
                 sanitize(item.origin.member, 40),
+                kept.get(item.path, ""),
             )
             for item in saved
         )
-        print(table(("snapshot", "saved at", "revision", "size", "cluster", "member"), rows))
+        headers = ("snapshot", "saved at", "revision", "size", "cluster", "member", "kept" if kept else "")
+        print(table(headers, rows))
     print(f"{store.storage}: {plural(len(saved), 'snapshot')}")
     print("".join(f"{line}\n" for line in damaged), end="")
     return 0
@@ -200,7 +209,7 @@ def _location(args: argparse.Namespace) -> str:
         raise UsageError(
             "no profile, directory or address given", "name one, as in `etcdtui snapshot list prod`"
         )
-    return profile.snapshots.to or str(directory_for(profile.name))
+    return default_location(profile.snapshots, profile.name)
 
 
 def verify(args: argparse.Namespace) -> int:

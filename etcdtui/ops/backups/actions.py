@@ -8,7 +8,7 @@ from etcdtui.ops.arguments.backups import SaveSnapshot, SaveToStore
 from etcdtui.ops.backups import executors, save_snapshot  # noqa: F401  # registers the executors
 from etcdtui.ops.backups.address import is_address, parse
 from etcdtui.ops.backups.save_snapshot import describe_lag, revisions_behind, status_of
-from etcdtui.ops.backups.snapshots import directory_for
+from etcdtui.ops.backups.snapshots import default_location
 from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, make_plan, option
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.shortcuts import shortcut
@@ -17,7 +17,7 @@ from etcdtui.ops.shortcuts import shortcut
 def plan_save(request: Request) -> Plan:
     """Plan to save a snapshot, which changes nothing in the cluster. Raises UsageError."""
     state, options, recipient = request.state, SaveOptions.of(request), request.kept.recipient
-    location = str(options.directory or directory_for(state.name))
+    location = str(options.directory)
     location = str(parse(location)) if is_address(location) else location
     row = save_snapshot.source(state)
     keep, days = options.keep or 0, options.days or 0
@@ -65,7 +65,7 @@ class SaveOptions(Options):
         "Directory",
         Kind.PATH,
         "on this machine, or an address such as s3://bucket/prod/",
-        default=lambda request: request.kept.to or str(directory_for(request.state.name)),
+        default=lambda request: default_location(request.kept, request.state.name),
     )
     keep = option(
         "Snapshots to keep",

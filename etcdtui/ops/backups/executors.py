@@ -51,7 +51,8 @@ def _save(
         progress = progress_reporter(save_snapshot.status_of(row).db_size, is_estimate=True)
         name = path.name if path else ""
         saved = save_snapshot.save(
-            api, state, row, store, progress, cluster=args.cluster, name=name, recipient=recipient
-        )
-    retention = save_snapshot.apply_retention(api, state, saved, args.keep, args.days)
+            api, state, row, store, progress, cluster=args.cluster, name=name, recipient=recipient,
+            keep=args.keep, days=args.days,
+        )  # fmt: skip
+    retention = save_snapshot.apply_retention(api, saved, args.keep, args.days)
     return "; ".join(filter(None, (saved.sentence(), *retention)))

@@ -8,7 +8,7 @@ from enum import Enum, auto
 from pathlib import Path
 
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.identity import Identity, Relation
+from etcdtui.model.identity import Identity, Relation, sites_differ
 from etcdtui.model.notes import Note, effect, warning
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.arguments.backups import SnapshotOfCluster
@@ -64,7 +64,9 @@ def _by_location(origin: Origin, state: ClusterState) -> Relation:
 
 def _doubt(origin: Origin | None, state: ClusterState) -> list[Note]:
     """Warn if only the IDs or the peer URLs connect a snapshot with the cluster."""
-    if origin is None or _by_location(origin, state) >= Relation.LIKELY:
+    if origin is None:
+        return []
+    if _by_location(origin, state) is Relation.SAME and not sites_differ(origin.location, state.location):
         return []
     source = sanitize(origin.cluster, 80) + (f" at {where}" if (where := _where(origin)) else "")
     return [

@@ -1,37 +1,52 @@
-"""Proves that earlier snapshots are of the cluster that was just saved, so that retention may delete them.
+"""Collects and compares the evidence on whether one snapshot continues another.
 
-An equal location is no proof. A port-forward can be reused, a CronJob can run in two Kubernetes clusters,
-and a clone has the name and the ID of its machine. See docs/decisions/0019-cluster-identity.md.
+Equal names and locations are no proof. A port-forward can be reused, a clone has the name and the ID of its
+machine, and a wiped member keeps all of them. See docs/decisions/0019-cluster-identity.md.
 """
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+import binascii
+from collections.abc import Callable
 from dataclasses import replace
 from email.utils import parsedate_to_datetime
 
 from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError
 from etcdtui.etcd.api import EtcdReader
+from etcdtui.etcd.values import HashKv, prefix_range
 from etcdtui.model.cluster import ClusterState, EndpointRow
-from etcdtui.model.identity import may_be_forwarded, share_address, share_uid
+from etcdtui.model.identity import may_be_forwarded, share_address, share_uid, sites_differ
 from etcdtui.model.monitoring import metrics
-from etcdtui.ops.backups.snapshots import Origin, Saved, Witness
+from etcdtui.model.state.quorum import is_healthy_voter, quorum_status
+from etcdtui.model.state.space import largest_database
+from etcdtui.ops.backups.snapshots import Break, Origin, Witness
 from etcdtui.providers.machine import this_hardware
 
 _METRICS_TIMEOUT = 5.0
-_HASH_TIMEOUT = 60.0
-_START_ERROR = 1.0
-"""Linux rounds the boot time down to seconds, so a process seems up to this much older than it is."""
+_READ_TIMEOUT = 60.0
+_CHEAP_HASH_BYTES = 128 << 20
+"""HashKV reads the whole database. A larger one is hashed only if its route may be a port-forward."""
+_FIRST_KEYS = 16
 
-HashAt = Callable[[int | None], int | None]
+HashAt = Callable[[int | None], HashKv | None]
+"""`hash_at` for the cluster of the later snapshot."""
 
 
 def read_witness(api: EtcdReader, state: ClusterState, row: EndpointRow, revision: int | None) -> Witness:
     """Collect the evidence for the record of a snapshot. Unreadable values are left out."""
     is_direct = not may_be_forwarded(state, row)
-    history = None if is_direct else hash_at(api, revision)
-    witness = Witness(this_hardware(), f"{row.member_id or 0:x}", is_direct=is_direct, history=history)
+    witness = Witness(this_hardware(), f"{row.member_id or 0:x}", is_direct=is_direct)
+    witness = replace(witness, first_keys=_read_first_keys(api, revision))
+
+    needs_hash = not is_direct or largest_database(state) < _CHEAP_HASH_BYTES
+    if needs_hash and (history := hash_at(api, revision)):
+        witness = replace(witness, history=history.hash, compacted=max(0, history.compact_revision))
+
+    status = row.reading.status
+    if status and quorum_status(state).has_quorum and is_healthy_voter(state, row):
+        witness = replace(witness, raft=(status.raft_term, status.raft_index))
+
     with suppress(EtcdtuiError, ValueError):
         response = api.metrics(_METRICS_TIMEOUT)
         started = metrics.parse(response.metrics, 0.0).value(metrics.STARTED)
@@ -39,64 +54,133 @@ def read_witness(api: EtcdReader, state: ClusterState, row: EndpointRow, revisio
     return witness
 
 
-def hash_at(api: EtcdReader, revision: int | None) -> int | None:
-    """Return the hash of all writes up to a revision; None if there are none, or they cannot be read."""
+def _read_first_keys(api: EtcdReader, revision: int | None) -> tuple[tuple[int, int, int], ...] | None:
+    """The checksums have 16 bits, because the record of an encrypted snapshot must not reveal names."""
     with suppress(EtcdtuiError):
         if revision:
-            return api.hash_kv(_HASH_TIMEOUT, revision=revision).hash
+            start, end = prefix_range(b"")
+            page = api.read_range(
+                start,
+                end,
+                _READ_TIMEOUT,
+                revision=revision,
+                limit=_FIRST_KEYS,
+                keys_only=True,
+                serializable=True,
+            )
+            return tuple(
+                (binascii.crc_hqx(kv.key, 0), kv.create_revision, kv.mod_revision) for kv in page.keys
+            )
     return None
 
 
-def proven(new: Origin, read_hash: HashAt, candidates: Sequence[Saved]) -> tuple[Saved, ...]:
-    """Return the candidates that are of the same cluster as the `new` snapshot.
-
-    Args:
-        read_hash: `hash_at` for that cluster.
-        candidates: the snapshots with its ID and location, oldest first.
-    """
-    origins = [saved.origin for saved in candidates]
-    # One process serves one cluster, so its last snapshot speaks for all of them.
-    on_route = {_process(origin): origin for origin in (*origins, new) if _has_same_route(origin, new)}
-    processes = {_process(new)}
-    for process, origin in on_route.items():
-        if process in processes:
-            continue
-        has_rival = any(_ran_side_by_side(origin.witness, other.witness) for other in on_route.values())
-        if not has_rival and _is_continued(origin, new, read_hash):
-            processes.add(process)
-
-    def is_own(origin: Origin) -> bool:
-        if share_uid(origin.location, new.location):
-            return True
-        # Earlier versions recorded no witness.
-        return _process(origin) in processes if origin.witness.saver else new.witness.is_direct
-
-    return tuple(saved for saved in candidates if is_own(saved.origin))
+def hash_at(api: EtcdReader, revision: int | None) -> HashKv | None:
+    """Return the hash of all writes up to a revision; None if there are none, or they cannot be read."""
+    with suppress(EtcdtuiError):
+        if revision:
+            return api.hash_kv(_READ_TIMEOUT, revision=revision)
+    return None
 
 
-def _process(origin: Origin) -> object:
-    """Identify the etcd process that sent a snapshot. An unknown process equals no other."""
-    witness = origin.witness
-    return (witness.member, witness.started) if witness.started else (origin.sha256, origin.time)
+def no_hash(_revision: int | None) -> None:
+    """The `HashAt` for comparing two records without their cluster."""
 
 
-def _has_same_route(origin: Origin, new: Origin) -> bool:
-    is_same_address = not new.location or share_address(origin.location, new.location)
-    return is_same_address and origin.witness.saver == new.witness.saver
+def find_break(earlier: Origin, later: Origin, read_hash: HashAt = no_hash) -> Break | None:
+    """Return the evidence that the later snapshot's data has not grown out of the earlier one's, if any."""
+    if _revision_went_back(earlier, later):
+        return Break.LOSS
+    if _keys_differ(earlier, later) or has_same_history(earlier, later, read_hash) is False:
+        return Break.OTHER_DATA
+    if _raft_went_back(earlier, later):
+        return Break.RESTORE
+    return None
 
 
-def _is_continued(origin: Origin, new: Origin, read_hash: HashAt) -> bool:
-    """Return whether the route of an earlier snapshot still leads to its cluster."""
-    if origin.witness.is_direct and new.witness.is_direct:
+def has_same_history(earlier: Origin, later: Origin, read_hash: HashAt) -> bool | None:
+    """Compare the writes up to the earlier revision. None if that is not possible, as after a compaction."""
+    before = earlier.witness
+    if before.history is None:
+        return None
+
+    if earlier.revision == later.revision and later.witness.history is not None:
+        history = later.witness.history
+        compacted = later.witness.compacted
+    elif answer := read_hash(earlier.revision):
+        history = answer.hash
+        compacted = max(0, answer.compact_revision)
+    else:
+        return None
+
+    if history == before.history:
         return True
-    return origin.witness.history is not None and origin.witness.history == read_hash(origin.revision)
+    # A compaction changes the hash. Earlier versions did not record it.
+    return False if compacted == (before.compacted or 0) else None
 
 
-def _ran_side_by_side(one: Witness, other: Witness) -> bool:
-    """Return whether one member ID had two processes at the same time, which takes two clusters."""
-    if one.member != other.member or not (one.started and one.seen and other.started and other.seen):
+def is_same_installation(earlier: Origin, later: Origin) -> bool:
+    """Return whether both came from one StatefulSet, or over one route that cannot lead to a twin."""
+    if share_uid(earlier.location, later.location):
+        return True
+    if sites_differ(earlier.location, later.location) or earlier.witness.saver != later.witness.saver:
         return False
-    # Setting the clock shifts the start of a process by whole seconds.
-    if round((one.started - other.started) * 100) % 100 == 0:
+    if not later.witness.saver:
+        # The first releases recorded only the name.
+        return earlier.cluster == later.cluster
+
+    is_same_address = not later.location or share_address(earlier.location, later.location)
+    return is_same_address and earlier.witness.is_direct and later.witness.is_direct
+
+
+def _revision_went_back(earlier: Origin, later: Origin) -> bool:
+    """Return whether the revision went back by more than the lag of a member explains."""
+    if earlier.revision is None or later.revision is None:
         return False
-    return max(one.started, other.started) + _START_ERROR < min(one.seen, other.seen)
+    # Keys are only counted with a quorum, and not in a store that was never written to.
+    if later.keys is None:
+        return 2 * later.revision < earlier.revision
+    return later.revision < earlier.revision
+
+
+def _raft_went_back(earlier: Origin, later: Origin) -> bool:
+    """A restore starts a new raft log, even if it keeps the IDs and raises the revision."""
+    if not earlier.witness.raft or not later.witness.raft or later.identity.shares_process(earlier.identity):
+        return False
+
+    term_before, index_before = earlier.witness.raft
+    term, index = later.witness.raft
+    if earlier.witness.member != later.witness.member:
+        # Another member may lag.
+        index *= 2
+    return term < term_before or index < index_before
+
+
+def _keys_differ(earlier: Origin, later: Origin) -> bool:
+    """Return whether a key is older than the earlier snapshot, but not in it. This survives compactions."""
+    if not earlier.revision or not later.revision or later.revision < earlier.revision:
+        return False
+    if (
+        earlier.revision == later.revision
+        and None not in (earlier.keys, later.keys)
+        and earlier.keys != later.keys
+    ):
+        return True
+
+    before = earlier.witness.first_keys
+    now = later.witness.first_keys
+    if before is None or now is None:
+        return False
+    if earlier.revision == later.revision:
+        return before != now
+
+    creations = {(name, created) for name, created, _ in before}
+    # The earlier list covers a key if it is complete, or has one that sorts after it.
+    is_covered = len(before) < _FIRST_KEYS
+    for name, created, modified in reversed(now):
+        if (name, created) in creations:
+            is_covered = True
+            if modified <= earlier.revision and (name, created, modified) not in before:
+                return True
+        elif is_covered and 0 < created <= earlier.revision:
+            return True
+    return False

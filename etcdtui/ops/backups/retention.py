@@ -1,52 +1,159 @@
-"""Decides which older snapshots of a cluster are deleted."""
+"""Decides which older snapshots of a cluster are deleted, and why the others stay."""
 
 from __future__ import annotations
 
-import math
-from itertools import accumulate, pairwise
+from collections.abc import Sequence
+from dataclasses import replace
+from enum import StrEnum
+from itertools import accumulate
 from pathlib import Path
+from typing import NamedTuple
 
-from etcdtui.ops.backups.snapshots import Saved
+from etcdtui.ops.backups import encryption
+from etcdtui.ops.backups.ownership import find_break
+from etcdtui.ops.backups.series import Series, group
+from etcdtui.ops.backups.snapshots import Break, Saved
 
+SUFFIXES = (".db", f".db{encryption.SUFFIX}")
+"""The suffixes of generated names. Retention ignores a file that the operator gave another suffix."""
 _DAY = 86400.0
 
 
-def _shows_loss(earlier: Saved, later: Saved) -> bool:
-    """Return whether the revision went back by more than the lag of a member explains."""
-    before, after = earlier.origin.revision, later.origin.revision
-    if before is None or after is None:
-        return False
-    # Keys are only counted with a quorum, and not in a store that was never written to.
-    return after < before if later.origin.keys is not None else 2 * after < before
+class Kept(StrEnum):
+    """The reason why a snapshot stays beyond ``--keep``."""
+
+    LOSS = "from before a data loss"
+    RESTORE = "from before a restore"
+    OTHER_DATA = "other data at the same revision"
+    TWIN = "may be of another cluster with this ID"
+    OTHER_ID = "another cluster ID, as before a restore"
+    DOUBT = "the newest whose owner is in doubt"
+    MARKS_LOSS = "the first after a data loss"
+    HIGHEST = "the highest revision"
+    YOUNG = "younger than --days"
+    NAMED = "its name does not end in .db"
 
 
-def expired(saved: tuple[Saved, ...], written: Path, keep: int, days: float, now: float) -> tuple[Saved, ...]:
-    """Return the snapshots to delete, oldest first.
+_KEPT_FOR = {
+    Break.LOSS: Kept.LOSS,
+    Break.RESTORE: Kept.RESTORE,
+    Break.OTHER_DATA: Kept.OTHER_DATA,
+    Break.TWIN: Kept.TWIN,
+}
 
-    The snapshot that was just written always stays. So does the snapshot with the highest revision, because a
-    later snapshot can contain less data if it was saved without quorum or after a recovery.
 
-    If the cluster has lost data, all earlier snapshots stay, and so does the first later one, which marks
-    the loss. This needs no state outside the store, which a CronJob would not have.
+class Decision(NamedTuple):
+    expired: tuple[Path, ...] = ()
+    """Oldest first."""
+    doubtful: tuple[Path, ...] = ()
+    """The snapshots that stay because they may belong to another cluster with the same ID."""
+    linked: tuple[Saved, ...] = ()
+    """The records of earlier versions to rewrite first. An expired one may be the only sign of a twin."""
+
+
+def decide(saved: Sequence[Saved], written: Path, keep: int, days: float, now: float) -> Decision:
+    """Apply retention after a save. It needs no state outside the store, which a CronJob would not have.
 
     Args:
-        saved: all snapshots of the cluster, oldest first.
+        saved: all snapshots in the store. Nothing expires unless `written` is among them.
         keep: how many to keep in any case; 0 to delete by age only.
         days: the minimum age for deletion; 0 for any age.
         now: Unix seconds.
     """
-    if not keep and not days:
-        return ()
-    best = max(reversed(saved), key=lambda item: item.origin.revision or 0, default=None)
+    new = next((item for item in saved if item.path == written), None)
+    if new is None or not (keep or days):
+        return Decision()
+
+    everything = group([item for item in saved if item.origin.cluster_id == new.origin.cluster_id])
+    ours = next(series for series in everything if new in series.saved)
+
+    expired = []
+    doubtful = []
+    for item, reason in _beyond_keep(ours, keep, days, now):
+        # Another job may have saved a snapshot after this one. That job prunes for itself.
+        if reason is None and item.origin.number < new.origin.number:
+            expired.append(item.path)
+        elif reason in (Kept.DOUBT, Kept.TWIN, Kept.OTHER_DATA):
+            doubtful.append(item.path)
+
+    for series in everything:
+        if series is ours or series.ending(everything) in (Break.LOSS, Break.RESTORE):
+            continue
+        if not new.origin.identity.has_unrelated_site(series.last.identity):
+            doubtful += [item.path for item in series.saved]
+
+    linked = _with_added_links(ours) if expired and len(everything) > 1 else ()
+    return Decision(tuple(expired), tuple(doubtful), linked)
+
+
+def _with_added_links(series: Series) -> tuple[Saved, ...]:
+    linked = []
+    for item in series.saved:
+        if item.origin.link is None:
+            link = replace(series.links[item.path.name], is_added=True)
+            linked.append(Saved(item.path, replace(item.origin, link=link)))
+    # Newest first: after an interruption, the others still get the same links.
+    return tuple(reversed(linked))
+
+
+def reasons(saved: Sequence[Saved]) -> dict[Path, Kept]:
+    """Return the snapshots that stay beyond the retention of the last saves."""
+    kept = {}
+    newest = {item.origin.cluster: item.origin for item in sorted(saved, key=lambda item: item.origin.time)}
+    for cluster_id in {item.origin.cluster_id for item in saved}:
+        everything = group([item for item in saved if item.origin.cluster_id == cluster_id])
+        for series in everything:
+            paths = [item.path for item in series.saved]
+            if ending := series.ending(everything):
+                kept.update(dict.fromkeys(paths, _KEPT_FOR[ending]))
+            elif newest[series.last.cluster].cluster_id != cluster_id:
+                kept.update(dict.fromkeys(paths, Kept.OTHER_ID))
+            elif series is not everything[-1]:
+                kept.update(dict.fromkeys(paths, Kept.TWIN))
+            elif links := [link for link in series.links.values() if link.keep or link.days]:
+                beyond = _beyond_keep(series, links[-1].keep, links[-1].days, series.last.time)
+                kept.update({item.path: reason for item, reason in beyond if reason})
+    return kept
+
+
+def _beyond_keep(series: Series, keep: int, days: float, now: float) -> list[tuple[Saved, Kept | None]]:
+    """Return the snapshots of a series beyond the last `keep`, each with its reason to stay, if any."""
+    counted = [item for item in series.saved if item.path.name.endswith(SUFFIXES) or item is series.saved[-1]]
+    # A later snapshot can contain less data if it was saved without quorum.
+    highest = max(reversed(counted), key=lambda item: item.origin.revision or 0)
     # A clock may have been behind, so a snapshot never counts as older than its predecessor.
-    times = accumulate((item.origin.time for item in saved), max)
-    old = {item.path for item, time in zip(saved, times, strict=True) if now - time > days * _DAY}
-    # Another job may have saved a snapshot after this one. That job prunes for itself.
-    own = next((item.origin.number for item in saved if item.path == written), math.inf)
-    last = max(keep, 1) - (own == math.inf)
-    losses = (at for at, pair in enumerate(pairwise(saved), 2) if _shows_loss(*pair))
-    return tuple(
-        item
-        for item in saved[max(losses, default=0) : max(0, len(saved) - last)]
-        if item.origin.number < own and item is not best and (not days or item.path in old)
-    )
+    times = accumulate((item.origin.time for item in counted), max)
+
+    beyond = []
+    for item, time in zip(counted[: -max(keep, 1)], times, strict=False):
+        reason = _protection(item, series)
+        if reason is None and item is highest:
+            reason = Kept.HIGHEST
+        if reason is None and days and now - time <= days * _DAY:
+            reason = Kept.YOUNG
+        beyond.append((item, reason))
+
+    for at, (item, reason) in reversed(list(enumerate(beyond))):
+        if item.origin.number < series.link.proven_from:
+            beyond[at] = (item, reason or Kept.DOUBT)
+            break
+
+    named = [item for item in series.saved[:-1] if not item.path.name.endswith(SUFFIXES)]
+    return beyond + [(item, Kept.NAMED) for item in named]
+
+
+def _protection(item: Saved, series: Series) -> Kept | None:
+    """Look for evidence that has turned up since a snapshot was continued."""
+    link = series.links[item.path.name]
+    if link.marks_loss:
+        return Kept.MARKS_LOSS
+
+    for ending in series.link.endings:
+        if ending.series in link.series and item.origin.number <= ending.number:
+            return _KEPT_FOR[ending.kind]
+
+    if series.last.identity.ran_beside(item.origin.identity):
+        return Kept.TWIN
+    if found := find_break(item.origin, series.last):
+        return _KEPT_FOR[found]
+    return None

@@ -8,7 +8,7 @@ import time
 from collections.abc import Callable
 from dataclasses import replace
 from email.utils import parsedate_to_datetime
-from functools import partial
+from functools import cache, partial
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -23,8 +23,8 @@ from etcdtui.model.releases.versions import may_have_v2_api
 from etcdtui.model.state.quorum import is_healthy_voter, quorum_status
 from etcdtui.model.state.space import time_for
 from etcdtui.model.text import describe_v2_keys, name_list, plural, sanitize
-from etcdtui.ops.backups import encryption, ownership, snapshots
-from etcdtui.ops.backups.snapshots import Origin, SnapshotError, SnapshotStatus
+from etcdtui.ops.backups import encryption, ownership, series, snapshots
+from etcdtui.ops.backups.snapshots import Link, Origin, Saved, SnapshotError, SnapshotStatus
 from etcdtui.ops.backups.store import Pruned, SnapshotStore
 
 _TRANSFER_TIMEOUT = 3600.0
@@ -116,13 +116,9 @@ class SaveResult(NamedTuple):
         member = f"{sanitize(self.origin.member)} (etcd {sanitize(self.origin.version)})"
         return f"{self.store.location(self.name)}: {self.status.sentence()}{keys}; from {member}"
 
-    def prune(
-        self, api: EtcdReader, state: ClusterState, keep: int, days: float = 0.0, now: float = 0.0
-    ) -> Pruned:
+    def prune(self, keep: int, days: float = 0.0, now: float = 0.0) -> Pruned:
         """Apply retention to the snapshots of the cluster that was saved. Raises SnapshotError."""
-        cluster = Identity.of(state)._replace(name=self.origin.cluster, cluster_id=self.origin.cluster_id)
-        proven = partial(ownership.proven, self.origin, partial(ownership.hash_at, api))
-        return self.store.prune(self.name, cluster, keep, days, now, proven)
+        return self.store.prune(self.name, keep, days, now)
 
     def to_json(self, behind: int | None) -> dict[str, Any]:
         """Return the fields of ``snapshot save -o json``."""
@@ -148,6 +144,8 @@ def save(
     cluster: str,
     name: str = "",
     recipient: str = "",
+    keep: int = 0,
+    days: float = 0,
 ) -> SaveResult:
     """Save a member's database to a store.
 
@@ -156,6 +154,7 @@ def save(
         cluster: the cluster's name, for the record.
         name: of the file; empty to generate one.
         recipient: the public key to encrypt for; empty for no encryption.
+        keep: with `days`, the retention that the caller applies afterwards, for the record.
 
     Raises:
         SnapshotError: the snapshot cannot be written, or is damaged.
@@ -171,8 +170,13 @@ def save(
         )
         return replace(origin, witness=ownership.read_witness(api, state, row, status.revision))
 
+    def link(origin: Origin, earlier: list[Saved]) -> Link:
+        found = series.link_to(earlier, origin, cache(partial(ownership.hash_at, api)))
+        return replace(found, keep=keep, days=days)
+
     chunks = api.snapshot(_TRANSFER_TIMEOUT + time_for(member.db_size))
-    return SaveResult(store, name, *store.save(name, chunks, member.db_size, describe, progress, recipient))
+    status, origin = store.save(name, chunks, member.db_size, describe, progress, recipient, link)
+    return SaveResult(store, name, status, origin)
 
 
 def v2_warning(api: EtcdReader, row: EndpointRow) -> str:
@@ -219,16 +223,14 @@ def _count_keys(api: EtcdReader, revision: int | None) -> int | None:
     return None
 
 
-def apply_retention(
-    api: EtcdReader, state: ClusterState, saved: SaveResult, keep: int, days: float
-) -> tuple[str, str]:
+def apply_retention(api: EtcdReader, saved: SaveResult, keep: int, days: float) -> tuple[str, str]:
     """Delete older snapshots of the same cluster. Return messages on deleted and on doubtful ones.
 
     Raises SnapshotError.
     """
     now = _earliest_clock(api) if days else 0.0
     try:
-        pruned = saved.prune(api, state, keep, days, now)
+        pruned = saved.prune(keep, days, now)
     except SnapshotError as error:
         text = f"{saved.store.location(saved.name)} was saved, but retention failed: {error.message}"
         raise SnapshotError(text, error.hint) from None

@@ -22,19 +22,21 @@ import time
 from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import Future
 from dataclasses import dataclass, field
+from enum import StrEnum
 from pathlib import Path
-from typing import IO, Any
+from typing import IO, Any, NamedTuple
 
 import msgspec
 
 from etcdtui import paths
 from etcdtui.config.etcdctl_environment import tool_environment
+from etcdtui.config.profiles import Snapshots
 from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError, os_errors
 from etcdtui.etcd.storage.database import DAMAGED, Database, read_file
 from etcdtui.etcd.storage.stream_hash import Contents
 from etcdtui.model.formats import newer
-from etcdtui.model.identity import Identity, Relation
+from etcdtui.model.identity import Identity, Process, Relation
 from etcdtui.model.location import Location
 from etcdtui.model.state.space import time_for
 from etcdtui.model.text import sanitize, si_bytes
@@ -131,11 +133,57 @@ class Witness:
     is_direct: bool = False
     """Whether the saver's address for the member cannot have been a port-forward to any cluster."""
     history: int | None = None
-    """The result of HashKV at the snapshot's revision. Not read if `is_direct`."""
+    """The result of HashKV at the snapshot's revision; None if it was not read."""
+    compacted: int | None = None
+    """The revision of the last compaction, on which `history` depends; 0 if there was none."""
+    raft: tuple[int, int] | None = None
+    """The member's raft term and index, if it was a healthy voter of a quorum."""
+    first_keys: tuple[tuple[int, int, int], ...] | None = None
+    """For each of the first keys, a short checksum of its name, its create and its mod revision."""
 
     def __post_init__(self) -> None:
         if not all(abs(moment or 0) < _MAX_TIME for moment in (self.started, self.seen)):
             raise ValueError("not a time")
+
+
+class Break(StrEnum):
+    """The reason why a snapshot does not continue an earlier one."""
+
+    LOSS = "loss"
+    OTHER_DATA = "other-data"
+    RESTORE = "restore"
+    TWIN = "twin"
+
+
+class Ending(NamedTuple):
+    """A series that a cluster has not continued."""
+
+    series: str
+    number: int
+    """The last `Origin.number` of that series."""
+    kind: Break
+
+
+@dataclass(frozen=True, slots=True)
+class Link:
+    """Connects a snapshot with the earlier ones. It is stored, because a compaction destroys the evidence."""
+
+    series: tuple[str, ...]
+    """The ID of its series, then the IDs of the series that have proved to be the same."""
+    proven_from: int = 0
+    """The snapshots of the series with a lower `Origin.number` are in doubt."""
+    endings: tuple[Ending, ...] = ()
+    marks_loss: bool = False
+    """Whether it is the first snapshot after a loss. Earlier versions recognize the loss only by it."""
+    keep: int = 0
+    """This and `days` are the retention of the save, which `snapshot list` explains."""
+    days: float = 0
+    is_added: bool = False
+    """Whether retention has added the link to the record of an earlier version."""
+
+    def __post_init__(self) -> None:
+        if not self.series:
+            raise ValueError("no series")
 
 
 @dataclass(frozen=True, slots=True)
@@ -166,11 +214,24 @@ class Origin:
     """The size of the encrypted file in bytes; 0 if it is not encrypted."""
     location: Location = field(default_factory=Location)
     witness: Witness = field(default_factory=Witness)
+    link: Link | None = None
+    """None in records of earlier versions, and for the data of a stopped member."""
+
+    @property
+    def identity(self) -> Identity:
+        witness = self.witness
+        processes = (Process(witness.member, witness.started, witness.seen or 0),) if witness.started else ()
+        return Identity(self.cluster, self.cluster_id, self.location, processes=processes)
 
     def relation_to(self, cluster: Identity) -> Relation:
         """Without a recorded ID, the snapshot may be from before a restore."""
-        relation = cluster.relation(Identity(self.cluster, self.cluster_id, self.location))
-        return min(relation, Relation.UNSURE) if cluster.cluster_id and not self.cluster_id else relation
+        relation = cluster.relation(self.identity)
+        if relation is Relation.SAME and cluster.cluster_id and not self.cluster_id:
+            return Relation.UNSURE
+        return relation
+
+    def is_of(self, cluster: Identity) -> bool:
+        return self.relation_to(cluster) is Relation.SAME
 
 
 @dataclass(frozen=True, slots=True)
@@ -185,6 +246,11 @@ def directory_for(cluster: str) -> Path:
     """Return the default directory for snapshots of a cluster; it may not exist."""
     name = re.sub(r"[^A-Za-z0-9._-]", "_", cluster).lstrip(".")
     return paths.data_dir() / "snapshots" / (name or "cluster")
+
+
+def default_location(settings: Snapshots, cluster: str) -> str:
+    """Return the directory or address for a cluster's snapshots, unless the operator names another."""
+    return settings.to or str(directory_for(cluster))
 
 
 class Checksum:
@@ -433,6 +499,7 @@ def parse_origin(record: bytes) -> Origin | Unknown | None:
         if "location" in data:
             data["location"] = Location.from_json(data["location"])
         data["witness"] = msgspec.convert(data.get("witness", {}), Witness)
+        data["link"] = msgspec.convert(data.get("link"), Link | None)
         # Ignore fields that a later version has added.
         origin = Origin(**{"format": 0, **{key: data[key] for key in data if key in Origin.__slots__}})
         numbers = (

@@ -15,18 +15,14 @@ from queue import SimpleQueue
 from typing import NamedTuple
 
 from etcdtui.etcd.storage.stream_hash import DatabaseHash
-from etcdtui.model.identity import Identity, Relation
 from etcdtui.model.text import plural, sanitize, si_bytes
 from etcdtui.model.unknown import Unknown
-from etcdtui.ops.backups import encryption, snapshots
-from etcdtui.ops.backups.retention import expired
-from etcdtui.ops.backups.snapshots import Checksum, Origin, Saved, SnapshotError, SnapshotStatus
+from etcdtui.ops.backups import encryption, retention, snapshots
+from etcdtui.ops.backups.snapshots import Checksum, Link, Origin, Saved, SnapshotError, SnapshotStatus
 from etcdtui.ops.backups.storage import AccessDenied, Directory, NotFound, Storage, Write, open_storage
 from etcdtui.tasks import Tasks, parallel
 
 _RECORD_SUFFIX = ".json"
-_SNAPSHOT_SUFFIXES = (".db", f".db{encryption.SUFFIX}")
-"""The suffixes of generated names. Retention ignores a file that the operator gave another suffix."""
 _MAX_RECORD_BYTES = 1 << 16
 _PARALLEL_READS = 16
 _MAX_NAMES = 3
@@ -131,7 +127,7 @@ class SnapshotStore:
                 raise
             sizes = {}
         names = [name for name in sorted(sizes) if f"{name}{_RECORD_SUFFIX}" in sizes]
-        names = [name for name in names if self.is_local or name.endswith(_SNAPSHOT_SUFFIXES)]
+        names = [name for name in names if self.is_local or name.endswith(retention.SUFFIXES)]
 
         def read(name: str) -> Origin | Unknown | None:
             try:
@@ -203,6 +199,7 @@ class SnapshotStore:
         describe: Callable[[SnapshotStatus], Origin],
         progress: Callable[[int], None],
         recipient: str = "",
+        link: Callable[[Origin, list[Saved]], Link] | None = None,
     ) -> tuple[SnapshotStatus, Origin]:
         """Verify a snapshot while it is written, then write its record. Every save goes through here.
 
@@ -212,10 +209,11 @@ class SnapshotStore:
             describe: returns the record for the verified snapshot.
             progress: called with the bytes received so far.
             recipient: the public key to encrypt for; empty for no encryption.
+            link: connects the record with the earlier snapshots in the store.
         """
         key = encryption.parse_recipient(recipient) if recipient else None
         # List first, so that an unreachable storage fails before etcd starts to send.
-        earlier = [saved.origin for saved in self.listing(skip_denied=True).saved if saved.path.name != name]
+        earlier = [saved for saved in self.listing(skip_denied=True).saved if saved.path.name != name]
         checksum, database, stored = Checksum(), DatabaseHash(), 0
 
         def received(add_to_checksum: Write) -> Iterator[bytes]:
@@ -246,11 +244,17 @@ class SnapshotStore:
             figures = snapshots.read_with_etcdutl(self.storage.path / name)
             status = replace(status, **figures._asdict()) if figures is not None else status
         origin = describe(status)
-        last = max((other.number for other in earlier if other.cluster_id == origin.cluster_id), default=0)
+        earlier = [saved for saved in earlier if saved.origin.cluster_id == origin.cluster_id]
+        last = max((saved.origin.number for saved in earlier), default=0)
         origin = replace(origin, number=last + 1, stored=stored)
+        if link is not None:
+            origin = replace(origin, link=link(origin, earlier))
+        self._write_record(name, origin)
+        return status, origin
+
+    def _write_record(self, name: str, origin: Origin) -> None:
         self._records.pop(name, None)
         self.storage.replace(f"{name}{_RECORD_SUFFIX}", json.dumps(asdict(origin), indent=2).encode())
-        return status, origin
 
     def _status(self, name: str, size: int, sha256: str, database: DatabaseHash) -> SnapshotStatus:
         try:
@@ -296,41 +300,23 @@ class SnapshotStore:
         self.storage.delete(name)
         self.storage.delete(f"{name}{_RECORD_SUFFIX}")
 
-    def prune(
-        self,
-        written: str,
-        cluster: Identity,
-        keep: int,
-        days: float,
-        now: float,
-        proven: Callable[[list[Saved]], tuple[Saved, ...]] = tuple,
-    ) -> Pruned:
-        """Delete the `expired` snapshots that are certainly the cluster's, after `written` was saved.
-
-        Args:
-            proven: selects the cluster's own among the snapshots that have its ID and location.
-        """
+    def prune(self, written: str, keep: int, days: float, now: float) -> Pruned:
+        """Delete the expired snapshots of the cluster whose snapshot `written` was just saved."""
         if not keep and not days:
             return Pruned()
+
         listing, unreadable = self._list(skip_denied=self.is_local)
-        relations = [
-            (saved, saved.origin.relation_to(cluster))
-            for saved in listing.saved
-            if saved.origin.cluster_id == cluster.cluster_id and saved.path.name.endswith(_SNAPSHOT_SUFFIXES)
-        ]
-        candidates = proven([saved for saved, relation in relations if relation is Relation.SAME])
-        own_paths = {saved.path for saved in candidates}
-        doubtful = [
-            saved.path.name
-            for saved, relation in relations
-            if relation > Relation.OTHER and saved.path not in own_paths
-        ]
-        names = [saved.path.name for saved in expired(candidates, Path(written), keep, days, now)]
+        decision = retention.decide(listing.saved, Path(written), keep, days, now)
+        names = [path.name for path in decision.expired]
+        doubtful = [path.name for path in decision.doubtful]
         if names and unreadable:
             # That record may be the only sign of a loss of data, after which all earlier snapshots must stay.
             raise SnapshotError(
                 unreadable[0], "nothing was deleted; move that record away to resume retention"
             )
+
+        for saved in decision.linked:
+            self._write_record(saved.path.name, saved.origin)
         for name in names:
             self.delete(name)
         return Pruned(tuple(map(sanitize, names)), tuple(map(sanitize, doubtful)))

@@ -86,7 +86,9 @@ class Field:
     """A short hint next to the label in the form."""
     required: bool = False
     default: Any = None
-    """The default value, or a function that computes it from the request. None for no default."""
+    """The value of an omitted option, or a function that computes it from the request. None for none."""
+    proposal: Callable[[Request], Any] | None = None
+    """Fills the form with a value that applies only if the operator submits it."""
     choices: Callable[[Request], tuple[str, ...]] | tuple[str, ...] = ()
     """The choices of a `Kind.CHOICE` field, or a function that computes them from the request."""
     beside: str = ""
@@ -126,7 +128,12 @@ class Options:
 
     @classmethod
     def of(cls, request: Request) -> Self:
-        return cls(request.options)
+        """Return the options of a request. The console and the commands both get their defaults here."""
+        given = dict(request.options)
+        for spec in cls.fields:
+            if given.get(spec.name) is None and not spec.required:
+                given[spec.name] = _resolve(request, spec.default)
+        return cls(given)
 
 
 def _value_if_omitted(field: Field) -> Any:
@@ -153,7 +160,7 @@ def option(label: str, kind: Literal[Kind.DURATION], hint: str = "", **details: 
 def option(label: str, kind: Kind, hint: str = "", **details: Any) -> Any:
     """Declare a member of `Options`. Its kind gives its type, and `details` are attributes of `Field`.
 
-    An omitted option has its default, or is empty, False or None. A computed default only fills the form.
+    An omitted option has its default, or is empty, False or None.
     """
     return Field("", label, kind, hint, **details)
 
@@ -254,7 +261,6 @@ def make_plan(
         member_ids=tuple(row.member.id for row in rows if row.member is not None),
         dangerous=dangerous,
         members=member_ids(request.state),
-        place=request.state.place,
         location=Identity.of(request.state).location,
     )
 
@@ -291,7 +297,7 @@ def prompts(action: Action, request: Request, typed: Mapping[str, str] | None = 
             field.kind,
             field.help,
             field.required,
-            typed.get(field.name, as_typed(field, _resolve(request, field.default))),
+            typed.get(field.name, as_typed(field, _resolve(request, field.proposal or field.default))),
             _resolve(request, field.choices),
         )
         for field in action.fields

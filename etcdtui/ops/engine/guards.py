@@ -12,6 +12,7 @@ from functools import partial, wraps
 from typing import Any, TypeVar, overload
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState, State
+from etcdtui.model.identity import was_recreated
 from etcdtui.model.notes import warning
 from etcdtui.model.state.quorum import QuorumStatus, after_losing, is_responding, quorum_status
 from etcdtui.model.text import sanitize
@@ -118,7 +119,7 @@ def cluster_checks(plan: Plan, done: int = 0) -> tuple[Check, ...]:
     """
     gone = removed_by(plan.steps[:done])
     present = MembersPresent(tuple(mid for mid in plan.member_ids if mid not in gone))
-    always = checks(SameCluster(plan.cluster_id, plan.founds, plan.place), present)
+    always = checks(SameCluster(plan.cluster_id, plan.founds, plan.location.uid), present)
     if done or plan.members is None or not plan.has(Trait.CHANGES_MEMBERS):
         return always
     return checks(*always, SameMembers(plan.members))
@@ -246,16 +247,11 @@ def _records_readable(args: RecordsReadable, _state: ClusterState) -> Answer:
 # -- the cluster ---------------------------------------------------------------------------
 
 
-def is_elsewhere(place: str, state: ClusterState) -> bool:
-    """Return whether a plan was created for a different `ClusterState.place`, if both are known."""
-    return bool(place and state.place) and place != state.place
-
-
 @guard(SameCluster)
 def _same_cluster(args: SameCluster, state: ClusterState) -> Answer:
     """Check the cluster's identity."""
     planned, seen = args.cluster_id, state.cluster_id
-    if is_elsewhere(args.place, state):
+    if was_recreated(args.place, state.location):
         return Answer(False, f"the plan is for another cluster named {sanitize(state.name)}")
     if seen is not None and seen == args.founds:
         return Answer(True, f"cluster {seen:x} is the one that the plan creates")

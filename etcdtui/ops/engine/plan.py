@@ -33,7 +33,7 @@ import msgspec
 from etcdtui import exit_codes
 from etcdtui.errors import PlanStale, UsageError, os_errors
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.identity import Identity
+from etcdtui.model.identity import Identity, was_recreated
 from etcdtui.model.location import Location
 from etcdtui.model.notes import Note, NoteKind, StepResult
 from etcdtui.model.state.service import Condition
@@ -256,7 +256,7 @@ class Plan:
     members: tuple[int, ...] | None = None
     """IDs of all members at planning time; None if the member list was unknown."""
     place: str = ""
-    """`ClusterState.place`, which distinguishes clusters with the same name even while they are down."""
+    """A copy of `Location.uid` for the JSON output. Plans of earlier releases have only this."""
     clusters: tuple[int, ...] = ()
     """IDs of the clusters whose data the nodes held at planning time. The plan touches no other data."""
     target: str = ""
@@ -278,6 +278,8 @@ class Plan:
     """`ClusterState.location`, which distinguishes clusters with the same ID."""
 
     def __post_init__(self) -> None:
+        object.__setattr__(self, "location", self.location.with_place(self.place))
+        object.__setattr__(self, "place", self.location.uid)
         object.__setattr__(self, "undoes", self.mode in (Mode.UNDO, Mode.RESUMED_UNDO))
         object.__setattr__(self, "subject", self.subject if self.origin and self.subject else self.title)
         object.__setattr__(self, "notes", self.notes or notes_of(self.consequences))
@@ -285,11 +287,19 @@ class Plan:
 
     def is_elsewhere(self, state: ClusterState) -> bool:
         """Return whether the plan is for a cluster in another place, whatever its ID."""
-        if self.place and state.place and self.place != state.place:
+        if was_recreated(self.location.uid, state.location):
             return True
         # Plans of earlier releases have no location.
         planned = Identity(self.cluster_name, location=self.location)
-        return bool(self.location) and not Identity.of(state).relation(planned).is_plausible
+        return bool(self.location) and not Identity.of(state).owns(planned)
+
+    def is_for(self, state: ClusterState) -> bool:
+        """Return whether the plan was made for this cluster, or creates it."""
+        if self.is_elsewhere(state):
+            return False
+        if self.cluster_id is None or state.cluster_id is None:
+            return self.cluster_name == state.name
+        return state.cluster_id in (self.cluster_id, self.founds)
 
     def performs(self, *actions: str) -> bool:
         """Return whether the plan carries out one of these actions. An undo keeps `action`, but does not."""

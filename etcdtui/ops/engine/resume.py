@@ -146,7 +146,7 @@ def interrupted_plans(store: PlanStore, state: ClusterState) -> tuple[Interrupte
     """
     plans = []
     for entry in store.entries():
-        is_ours = _same_cluster(entry.plan, state)
+        is_ours = entry.plan.is_for(state)
         if entry.running or not (is_ours or entry.plan.cluster_name == state.name):
             continue
         if all(step.mark is StepStatus.DONE for step in entry.states) or _is_superseded(entry, store):
@@ -171,9 +171,7 @@ def _is_superseded(entry: StoredPlan, store: PlanStore) -> bool:
     continued = {other.plan.origin for other in finished + PlanStore(store.directory).entries()}
     for other in finished:
         later = other.plan
-        is_elsewhere = plan.is_elsewhere(
-            ClusterState(later.cluster_name, place=later.place, location=later.location)
-        )
+        is_elsewhere = plan.is_elsewhere(ClusterState(later.cluster_name, location=later.location))
         if later.cluster_name != plan.cluster_name or is_elsewhere or other.saved <= entry.saved:
             continue
         # If a clock was set back, the "later" plan may in fact have created this plan's cluster.
@@ -200,14 +198,6 @@ def _updated(entry: StoredPlan, state: ClusterState) -> StoredPlan:
     plan = with_current_node_names(replace(entry.plan, steps=steps), state)
     count = len(entry.before)
     return replace(entry, plan=replace(plan, steps=plan.steps[count:]), before=plan.steps[:count])
-
-
-def _same_cluster(plan: Plan, state: ClusterState) -> bool:
-    if plan.is_elsewhere(state):
-        return False
-    if plan.cluster_id is None or state.cluster_id is None:
-        return plan.cluster_name == state.name
-    return state.cluster_id in (plan.cluster_id, plan.founds)
 
 
 def _describe_interruption(entry: StoredPlan) -> str:

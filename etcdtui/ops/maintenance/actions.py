@@ -136,7 +136,7 @@ def _after_snapshot(request: Request, compact: Step) -> tuple[Step, ...]:
         return (compact,)
     # Use the profile's snapshot location and encryption, but not its retention, so no old snapshot is
     # deleted.
-    (save,) = plan_save(replace(request, options={"directory": request.kept.to})).steps
+    (save,) = plan_save(replace(request, options={"keep": 0})).steps
     return replace(save, guards=(*save.guards, *compact.guards)), compact
 
 

@@ -145,7 +145,7 @@ class AddOptions(Options):
         "Add as voter",
         Kind.BOOL,
         "skip the learner phase; needed for etcd 3.3 and 3.6.0 to 3.6.3",
-        default=lambda request: not members_steps.learners(request.state),
+        proposal=lambda request: not members_steps.learners(request.state),
         flag_help="add the member as a voter at once, without the learner phase. etcd 3.3 and 3.6.0 to "
         "3.6.3 need this",
     )

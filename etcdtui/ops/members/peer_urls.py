@@ -72,7 +72,7 @@ class PeerUrlOptions(Options):
         Kind.TEXT,
         "comma-separated, for example http://10.0.0.4:2380",
         required=True,
-        default=lambda request: (
+        proposal=lambda request: (
             ",".join(request.row.member.peer_urls) if request.row and request.row.member else None
         ),
         flag_help="the new URLs, separated by commas, such as http://10.0.0.4:2380",

@@ -155,7 +155,7 @@ class ScaleOptions(Options):
         Kind.INT,
         "1, 3, 5 or 7; an even number does not tolerate more failures",
         required=True,
-        default=lambda request: len(request.state.voters) + 2,
+        proposal=lambda request: len(request.state.voters) + 2,
         flag_help="the number of voters: 1, 3, 5 or 7. An even number tolerates no more failures than the "
         "odd one below it",
     )

@@ -65,7 +65,7 @@ def newest(request: Request) -> str | None:
     except snapshots.SnapshotError:
         return None
     cluster = Identity.of(request.state)
-    ours = [entry for entry in saved if entry.origin.relation_to(cluster).is_plausible]
+    ours = [entry for entry in saved if entry.origin.is_of(cluster)]
     return str(ours[-1].path) if ours else None
 
 
@@ -81,7 +81,7 @@ def _last_before_loss(request: Request, loss: DataLoss) -> str | None:
     ours = [
         saved
         for saved in candidates
-        if saved.origin.relation_to(cluster).is_plausible and saved.origin.time < loss.since
+        if saved.origin.is_of(cluster) and saved.origin.time < loss.since
         if (saved.origin.revision or 0) > 1
     ]
     ours = [saved for saved in ours if (saved.origin.revision or 0) > (loss.current or 0)] or ours
@@ -224,7 +224,7 @@ class RestoreOptions(LostOption):
         Kind.PATH,
         "a local file, or a URL in object storage",
         required=True,
-        default=newest,
+        proposal=newest,
         flag_help="the snapshot: a local file, or an address in object storage such as "
         "s3://bucket/prod/NAME.db",
     )
@@ -590,7 +590,7 @@ class RecoverOptions(LostOption, FencedOption):
         "Node",
         Kind.CHOICE,
         "the node with the newest data",
-        default=best,
+        proposal=best,
         choices=survivors,
         flag_help="rebuild the cluster from the data of this node (default: the node with the newest data)",
     )

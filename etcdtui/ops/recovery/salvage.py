@@ -117,7 +117,7 @@ def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan
     provider, all_names = request.provider, [node.name for _, node in pairs]
     names = [named] if SalvageOptions.of(request).only else list(dict.fromkeys((named, *all_names)))
     default_directory = snapshots.directory_for(request.state.name)
-    directory = Path(SalvageOptions.of(request).directory or default_directory).absolute()
+    directory = Path(SalvageOptions.of(request).directory).absolute()
     # Lost writes had revisions that clients have seen, so the bump must not depend on the restore tool.
     tool_bump = REVISION_BUMP if recovery_steps.tools_can_bump(provider, all_names) is True else 0
     with work_directory(directory) as work:

@@ -125,9 +125,7 @@ def compare_with_backup(
         except EtcdtuiError as error:
             notes.append(warning(f"backups were not compared: {sanitize(error.message, 200)}"))
             continue
-        saved = tuple(
-            entry for entry in saved if cluster is None or entry.origin.relation_to(cluster).is_plausible
-        )
+        saved = tuple(entry for entry in saved if cluster is None or entry.origin.is_of(cluster))
         any_id = locations is not None and not rescued.cluster_id
         backups += [(store, entry) for entry in saved if any_id or entry.origin.cluster_id == cluster_id]
     if not backups:

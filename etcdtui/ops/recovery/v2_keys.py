@@ -74,14 +74,14 @@ class V2Transfer:
 
 
 def directory_option(hint: str, **details: object) -> str:
-    def proposal(request: Request) -> str:
+    def default(request: Request) -> str:
         return str(snapshots.directory_for(request.state.name))
 
     return option(
         "Snapshot directory",
         Kind.PATH,
         hint,
-        default=proposal,
+        default=default,
         flag_help="save the recovered database as a snapshot in this directory (default: the cluster's "
         "folder in ~/.local/share/etcdtui/snapshots)",
         **details,
@@ -107,7 +107,7 @@ def plan_transfer(request: Request, nodes: Sequence[str], *, is_recovery: bool =
         versions = versions or [lifecycle_of(provider).node_release(nodes[0])]
     if versions and not any(map(may_have_v2_api, versions)):
         return V2Transfer()
-    directory = Path(DirectoryOption.of(request).directory or snapshots.directory_for(state.name)).absolute()
+    directory = Path(DirectoryOption.of(request).directory).absolute()
     path = directory / f"{request.plan_id}.v2"
     save = SaveV2Keys(tuple(nodes), str(path), request.plan_id if is_recovery else "")
     if _has_pods(request):

@@ -87,7 +87,7 @@ def _version_fields(
     def proposal(request: Request) -> str | None:
         return (choices(request) or (fallback(request),))[-1]
 
-    return replace(version, help=hint, default=proposal, choices=choices), *others
+    return replace(version, help=hint, proposal=proposal, choices=choices), *others
 
 
 def _pause(request: Request) -> float:

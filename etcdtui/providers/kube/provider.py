@@ -29,6 +29,7 @@ from etcdtui.model.findings.statefulset import drift
 from etcdtui.model.health import Finding
 from etcdtui.model.location import Location
 from etcdtui.model.observed.surroundings import public_variables
+from etcdtui.model.state.advertised import is_loopback
 from etcdtui.model.state.dependents import Dependent
 from etcdtui.model.state.events import Event, Severity
 from etcdtui.model.text import sanitize
@@ -280,10 +281,6 @@ class KubePods(PodLogs, Provider):
             return ()
         return tuple(state.etcd.client_url(p, tls=self._uses_tls()) for p in state.node_names)
 
-    def place(self) -> str:
-        """Return the cluster's identity, based on the StatefulSet's UID. Empty if there is no StatefulSet."""
-        return f"kube:{self._state.etcd.uid}" if self._state is not None and self._state.etcd.uid else ""
-
     def location(self) -> Location:
         if self._state is None or self._reader is None:
             return Location()
@@ -291,7 +288,11 @@ class KubePods(PodLogs, Provider):
         server = urlsplit(self._reader.api.host)
         path = f"{server.netloc.rpartition('@')[2]}{server.path} {etcd.namespace}/{etcd.name}"
         sites = (("StatefulSet", f"{etcd.namespace}/{etcd.name} {etcd.uid}"),) if etcd.uid else ()
-        return Location(sites, (("kube", qualified(path, server.hostname or "", self.name)),))
+        addresses = [("kube", qualified(path, server.hostname or "", self.name))]
+        if is_loopback(self._reader.api.host) and self._reader.api.ca_digest:
+            # The port of a tunnel changes, but the CA behind it does not.
+            addresses.append(("kube", f"CA {self._reader.api.ca_digest} {etcd.namespace}/{etcd.name}"))
+        return Location(sites, tuple(addresses), f"kube:{etcd.uid}" if etcd.uid else "")
 
     def profile_keys(self) -> Mapping[str, object]:
         if self._state is None:

@@ -109,13 +109,10 @@ class LocalProvider(Provider, Observer):
         self._tasks = IoTasks(self.name)
         self._site = f"{this_machine()} {self.directory.resolve()}"
 
-    def place(self) -> str:
-        """Identify the cluster by its random token."""
-        return f"local:{self._cluster.spec.token}"
-
     def location(self) -> Location:
         """A copy of the directory has the same token."""
-        return Location((("directory", self._site),), (("local", self._cluster.spec.token),))
+        token = self._cluster.spec.token
+        return Location((("directory", self._site),), (("local", token),), f"local:{token}")
 
     def node_names(self) -> tuple[str, ...]:
         return tuple(self._cluster.nodes)

@@ -84,10 +84,6 @@ class Observer:
         """Return the events since the last call, oldest first. Must not block."""
         return ()
 
-    def place(self) -> str:
-        """Return a unique cluster identity such as a UID, or "" while it is unknown. Must not block."""
-        return ""
-
     def warnings(self) -> tuple[str, ...]:
         """Return the warnings about the connection that every command prints. Must not block."""
         return ()

@@ -9,6 +9,7 @@ from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING, Literal
 
+from etcdtui.config.record_names import has_other_routes
 from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError, NotPermitted
 from etcdtui.etcd.api import EtcdReader
@@ -101,6 +102,10 @@ class DataLossWatcher:
             # Both sides of a split brain accept writes. It has its own finding.
             return state.data_loss
         self._timeout = state.scaled(REQUEST_TIMEOUT)
+        if depth == "thorough" or has_other_routes(state):
+            from etcdtui.runtime.identify import note_process
+
+            note_process(state, self._reader_of)
         evidence = self._collect(state, depth)
         loss = evidence.loss()
         emptied = self._find_emptied(evidence)

@@ -10,7 +10,7 @@ from typing import NamedTuple
 from etcdtui.model.cluster import ClusterState
 from etcdtui.ops.arguments.nodes import KillNode
 from etcdtui.ops.engine.executors import only_reads
-from etcdtui.ops.engine.plan import Outcome, Plan
+from etcdtui.ops.engine.plan import Outcome
 from etcdtui.ops.engine.records.store import PlanStore, StoredPlan
 
 MAX_AGE = 900.0
@@ -41,7 +41,7 @@ def failed_fixes(plans: Iterable[StoredPlan], state: ClusterState, changed_at: f
     responding = {row.key for row, _ in state.answering}
     for stored in sorted(plans, key=lambda stored: stored.saved, reverse=True):
         plan, ended = stored.plan, _end_time(stored)
-        if not _is_for(plan, state):
+        if not plan.is_for(state):
             continue
         if stored.outcome is Outcome.DONE and not only_reads(plan.steps):
             return
@@ -58,15 +58,10 @@ def killed_members(directory: Path, state: ClusterState) -> dict[str, float]:
     return {
         step.node: _end_time(stored)
         for stored in PlanStore(directory).finished()
-        if stored.outcome is Outcome.DONE and _is_for(stored.plan, state)
+        if stored.outcome is Outcome.DONE and stored.plan.is_for(state)
         for step in stored.plan.steps
         if step.is_a(KillNode)
     }
-
-
-def _is_for(plan: Plan, state: ClusterState) -> bool:
-    is_other = None not in (plan.cluster_id, state.cluster_id) and plan.cluster_id != state.cluster_id
-    return plan.cluster_name == state.name and not plan.is_elsewhere(state) and not is_other
 
 
 def _end_time(stored: StoredPlan) -> float:

@@ -51,7 +51,10 @@ def _read(state: ClusterState) -> HeldBefore | Unknown:
             tuple(map(int, data["leadership"])),
             {name: int(revision) for name, revision in data["keepers"].items()},
         )
-        is_same = data["place"] == state.place and state.cluster_id in (None, record.cluster_id)
+        if state.cluster_id is None:
+            is_same = data["place"] == state.location.uid
+        else:
+            is_same = state.cluster_id == record.cluster_id
         return record if is_same else HeldBefore()
 
     return read_record(_file(state), parse, HeldBefore())
@@ -77,7 +80,7 @@ def save(state: ClusterState, record: HeldBefore) -> None:
     """Store a record if it has changed. An unreadable file is kept, and disk errors are ignored."""
     record = record._replace(cluster_id=state.cluster_id or record.cluster_id)
     if not isinstance(stored := _read(state), Unknown) and record != stored:
-        text = json.dumps({"format": FORMAT, "place": state.place, **record._asdict()})
+        text = json.dumps({"format": FORMAT, "place": state.location.uid, **record._asdict()})
         paths.save_record(_file(state), text)
 
 

@@ -17,7 +17,7 @@ from etcdtui.config.state_file import read_record
 from etcdtui.debug_log import log_error, suppress
 from etcdtui.errors import EtcdtuiError, GuardRefused
 from etcdtui.model.cluster import BackupState
-from etcdtui.model.identity import Identity, Relation
+from etcdtui.model.identity import Identity
 from etcdtui.model.state.events import Severity
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import sanitize
@@ -144,7 +144,7 @@ class Backups:
         latest = -math.inf
         # A recorder must keep saving in a directory that also has snapshots of other users.
         for saved in self._store.listing(skip_denied=self._log is not None and self._store.is_local).saved:
-            if saved.origin.relation_to(cluster) >= Relation.LIKELY:
+            if saved.origin.is_of(cluster):
                 now, age = time.monotonic(), time.time() - saved.origin.time
                 first_seen = self._first_seen.setdefault(saved.path.name, now)
                 # A time in the future comes from a different clock, so use the time when it was first listed.
@@ -183,7 +183,7 @@ class Backups:
         row = save_snapshot.source(state)
         saved = save_snapshot.save(
             self._session.reader(row.endpoint), state, row, store, self._raise_if_stopped,
-            cluster=self._session.profile, recipient=self._settings.recipient,
+            cluster=self._session.profile, recipient=self._settings.recipient, keep=self._settings.keep,
         )  # fmt: skip
         self._error, self._saved_at = "", time.monotonic()
         needs = save_snapshot.restore_needs(self._session.reader(row.endpoint), state)
@@ -192,7 +192,7 @@ class Backups:
         for warning in filter(None, (v2_warning, *held_before.unreadable(state))):
             self._report(Severity.WARNING, warning)
         try:
-            doubt = saved.prune(self._session.reader(row.endpoint), state, self._settings.keep).doubt()
+            doubt = saved.prune(self._settings.keep).doubt()
             if doubt and not self._has_reported_doubt:
                 self._has_reported_doubt = True
                 self._report(Severity.WARNING, doubt)

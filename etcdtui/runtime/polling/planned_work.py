@@ -197,13 +197,10 @@ def _with_rows(state: ClusterState, rows: Sequence[EndpointRow], stopped: set[st
 
 def _is_for(entry: StoredPlan, state: ClusterState) -> bool:
     plan = entry.plan
-    if plan.is_elsewhere(state):
-        return False
-    if plan.place and state.place:
-        return True
-    if plan.cluster_id is None or state.cluster_id is None:
-        return plan.cluster_name == state.name
-    return state.cluster_id in (plan.cluster_id, plan.founds)
+    if plan.location.uid and state.location.uid:
+        # The plan stops these nodes, whichever cluster ID they have meanwhile.
+        return not plan.is_elsewhere(state)
+    return plan.is_for(state)
 
 
 def _subject(row: EndpointRow) -> str:

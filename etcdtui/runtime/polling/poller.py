@@ -154,7 +154,6 @@ class Poller:
             self._provider.name,
             nodes=self._observer.mark_terminating(self._state.known.nodes),
             provider_note=self._observer.note(),
-            place=self._observer.place(),
             location=self._observer.location(),
             taken_at=time.monotonic(),
             wall_time=time.time(),

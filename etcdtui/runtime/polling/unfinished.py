@@ -25,7 +25,7 @@ def with_unfinished(state: ClusterState, plans: Path) -> ClusterState:
         stamp = file_stamp(plans / name)
         stored = _read_plan(plans, record.plan, stamp) if stamp else None
         if stored is not None and not stored.running:
-            unfinished.append(replace(record, is_own=True))
+            unfinished.append(replace(record, is_own=not stored.plan.is_elsewhere(state)))
         # A poll can be older than the end of the plan, and a host may have missed that end.
         elif stored is None and not os.path.lexists(plans / "finished" / name):
             unfinished.append(record)

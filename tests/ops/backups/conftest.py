@@ -35,7 +35,7 @@ class SavedMember:
     def read_range(self, *_: object, **__: object) -> Any:
         raise Refused("not for a snapshot")
 
-    metrics = read_range
+    metrics = hash_kv = read_range
 
 
 def save(

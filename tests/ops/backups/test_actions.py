@@ -17,6 +17,7 @@ from etcdtui.ops.backups.snapshots import origin_of
 from etcdtui.ops.backups.store import SnapshotStore
 from etcdtui.ops.engine.action import Request, prompts
 from etcdtui.ops.engine.executors import EXECUTORS
+from etcdtui.ops.recovery import stopped_node  # noqa: F401  # registers its executor
 from etcdtui.providers.base import Provider
 from etcdtui.providers.operation import Operation
 from tests.model.build import snapshot, up
@@ -38,6 +39,12 @@ def test_form_proposes_the_settings_of_the_profile() -> None:
         "s3://bucket/prod/",
         "14",
     ]
+
+
+@pytest.mark.parametrize(("options", "keep"), [({}, 14), ({"keep": 0}, 0)])
+def test_plan_without_a_form_uses_the_settings_of_the_profile(options, keep) -> None:
+    (step,) = SNAPSHOT_SAVE.plan(request(Snapshots("s3://bucket/prod/", keep=14), **options)).steps
+    assert (step.args["place"], step.args["keep"]) == ("s3://bucket/prod/", keep)
 
 
 def test_action_saves_to_an_address_and_prunes(any_s3: None, saved: Path) -> None:

@@ -3,15 +3,18 @@
 from __future__ import annotations
 
 import json
+import random
 from dataclasses import asdict, replace
 from pathlib import Path
 
 import pytest
 
+from etcdtui.etcd.values import HashKv
 from etcdtui.model.identity import STATEFULSET
 from etcdtui.model.location import Location
 from etcdtui.model.unknown import Unknown
-from etcdtui.ops.backups.ownership import proven
+from etcdtui.ops.backups.retention import Kept, decide, reasons
+from etcdtui.ops.backups.series import link_to
 from etcdtui.ops.backups.snapshots import Origin, Saved, Witness, parse_origin
 from etcdtui.providers import machine
 
@@ -25,55 +28,172 @@ def record(started: float | None, seen: float, location: Location = HOST, **chan
     return Origin("prod", "c1", "n1", "3.6.0", seen, 1, "00", revision=9, location=location, witness=witness)
 
 
-def are_own(new: Origin, *earlier: Origin) -> list[bool]:
-    saved = [Saved(Path(f"{number}.db"), origin) for number, origin in enumerate(earlier)]
-    return [one in proven(new, lambda _revision: 77, saved) for one in saved]
+class Folder:
+    """Saves records as the store does. A snapshot is known by its position, counted from 0."""
+
+    def __init__(self, *of_earlier_versions: Origin) -> None:
+        self.saved = [
+            Saved(Path(f"{n}.db"), replace(o, number=n + 1)) for n, o in enumerate(of_earlier_versions)
+        ]
+        self.count = len(self.saved)
+
+    def save(self, origin: Origin, keep: int = 1, history: HashKv | None = None) -> dict[int, Kept | None]:
+        origin = replace(origin, number=self.count + 1)
+        link = replace(link_to(self.saved, origin, lambda _revision: history), keep=keep)
+        stored = parse_origin(json.dumps(asdict(replace(origin, link=link))).encode())
+        self.saved.append(Saved(Path(f"{self.count}.db"), stored))
+        self.count += 1
+
+        decision = decide(self.saved, self.saved[-1].path, keep, 0, 0)
+        files = {item.path: item for item in (*self.saved, *decision.linked)}
+        self.saved = [item for path, item in files.items() if path not in decision.expired]
+        kept = reasons(self.saved)
+        return {int(item.path.stem): kept.get(item.path) for item in self.saved}
+
+
+def night(number: int, revision: int = 0, name: str = "prod", **changes) -> Origin:
+    """A save after a restart and a compaction, through a new tunnel."""
+    tunnel = Location(addresses=(("endpoint", f"127.0.0.1:{number}"),))
+    origin = record(number * 1000.01 + 1, number * 1000 + 500, tunnel, is_direct=False, **changes)
+    return replace(origin, cluster=name, revision=revision or 100 + number, keys=1)
 
 
 NEW = record(500.25, 900)
 
 
+@pytest.mark.parametrize("has_link", [True, False])
 @pytest.mark.parametrize(
-    ("earlier", "is_own"),
+    ("earlier", "reason"),
     [
-        pytest.param(record(500.25, 600, CLONE, saver="colleague"), True, id="same process"),
-        pytest.param(record(100.5, 400), True, id="restarted"),
-        pytest.param(record(100.5, 501), True, id="restarted within a second"),
-        pytest.param(record(100.5, 600, member="b2"), True, id="other member"),
-        pytest.param(record(499.25, 600), True, id="clock was set"),
-        pytest.param(record(None, 400), True, id="no metrics"),
-        pytest.param(record(100.5, 400, is_direct=False, history=77), True, id="forwarded, same history"),
-        pytest.param(record(100.5, 400, is_direct=False, history=78), False, id="forwarded, other history"),
-        pytest.param(record(100.5, 400, is_direct=False), False, id="forwarded, unknown history"),
-        pytest.param(record(100.5, 600), False, id="ran at the same time"),
-        pytest.param(record(100.5, 400, CLONE), False, id="clone at another address"),
-        pytest.param(record(100.5, 400, saver="clone"), False, id="saved from elsewhere"),
+        pytest.param(record(500.25, 600, CLONE, saver="colleague"), None, id="same process"),
+        pytest.param(
+            replace(record(500.25, 600, CLONE), cluster="alias"), None, id="same process, other name"
+        ),
+        pytest.param(record(100.5, 400), None, id="restarted"),
+        pytest.param(record(100.5, 501), None, id="restarted within a second"),
+        pytest.param(record(100.5, 600, member="b2"), None, id="other member"),
+        pytest.param(record(499.25, 600), None, id="clock was set"),
+        pytest.param(record(None, 400), None, id="no metrics"),
+        pytest.param(record(100.5, 400, is_direct=False, history=77), None, id="forwarded, same history"),
+        pytest.param(record(100.5, 400, history=78), Kept.OTHER_DATA, id="other history"),
+        pytest.param(record(100.5, 400, is_direct=False), Kept.DOUBT, id="forwarded, unknown history"),
+        pytest.param(record(100.5, 600), Kept.TWIN, id="ran at the same time"),
+        pytest.param(record(100.5, 400, CLONE), Kept.DOUBT, id="another address"),
+        pytest.param(replace(record(100.5, 400, CLONE, history=77), cluster="vm2"), Kept.TWIN, id="clone"),
+        pytest.param(record(100.5, 400, saver="clone"), Kept.DOUBT, id="saved from elsewhere"),
+        pytest.param(replace(NEW, witness=Witness()), Kept.DOUBT, id="no witness"),
     ],
 )
-def test_proof(earlier, is_own):
-    assert are_own(NEW, earlier) == [is_own]
+def test_proof(earlier, reason, has_link):
+    folder = Folder() if has_link else Folder(earlier)
+    if has_link:
+        folder.save(earlier)
+    assert folder.save(NEW, history=HashKv(77, -1, 9)) == ({0: reason, 1: None} if reason else {1: None})
 
 
-def test_verdict_on_a_process_covers_all_its_snapshots():
-    assert are_own(NEW, record(100.5, 200), record(100.5, 600)) == [False, False]
-    assert are_own(NEW, record(100.5, 200, saver="colleague"), record(100.5, 300)) == [True, True]
+def test_twin_keeps_all_snapshots_of_its_process():
+    assert list(Folder(record(100.5, 200), record(100.5, 600)).save(NEW)) == [0, 1, 2]
 
 
 def test_restart_does_not_settle_which_of_two_twins_runs_now():
-    assert are_own(NEW, record(100.5, 300), record(200.75, 400)) == [False, False]
+    assert list(Folder(record(100.5, 300), record(200.75, 400)).save(NEW)) == [0, 1, 2]
+
+
+def test_twin_stays_after_the_old_record_that_showed_it_is_deleted():
+    twin = record(100.5, 200, CLONE), record(100.5, 300, CLONE)
+    folder = Folder(*twin, record(200.75, 400), record(500.25, 600))
+    for seen in (700, 800, 900):
+        kept = folder.save(record(500.25, seen), keep=2)
+    assert kept == {0: Kept.TWIN, 1: Kept.TWIN, 5: None, 6: None}
 
 
 def test_unknown_processes_are_not_equal():
-    assert are_own(record(None, 900), record(None, 400, saver="clone")) == [False]
+    assert list(Folder(record(None, 400, saver="clone")).save(record(None, 900))) == [0, 1]
 
 
 def test_uid_of_a_statefulset_is_enough():
-    assert are_own(record(500.25, 900, PODS), record(100.5, 400, PODS, saver="colleague")) == [True]
+    assert list(Folder(record(100.5, 400, PODS, saver="colleague")).save(record(500.25, 900, PODS))) == [1]
 
 
-@pytest.mark.parametrize("is_direct", [True, False])
-def test_record_of_an_earlier_version_needs_a_direct_route(is_direct):
-    assert are_own(record(500.25, 900, is_direct=is_direct), replace(NEW, witness=Witness())) == [is_direct]
+@pytest.mark.parametrize("name", ["prod", "127.0.0.1:310{}"])
+def test_lasting_doubt_costs_one_snapshot(name):
+    folder = Folder(*(night(n, name=name.format(n)) for n in range(5)))
+    for n in range(5, 15):
+        kept = folder.save(night(n, name=name.format(n), saver=f"job-{n}"), keep=2)
+        assert kept == {n - 2: Kept.DOUBT, n - 1: None, n: None}
+
+
+def test_hosts_replaced_in_turn_keep_one_series():
+    folder = Folder()
+    for n, hosts in enumerate(("abc", "xbc", "xyc", "xyz", "xyz")):
+        location = Location(tuple(zip("123", hosts, strict=True)), tuple(("host", host) for host in hosts))
+        kept = folder.save(record(100.5, 200 + n, location, member=str(n)), keep=3)
+    assert list(kept) == [2, 3, 4]
+
+
+def test_other_name_behind_the_same_tunnel_is_not_pruned():
+    folder = Folder(night(0), night(1), night(2))
+    assert list(folder.save(replace(night(3, name="staging"), location=night(2).location))) == [0, 1, 2, 3]
+
+
+@pytest.mark.parametrize(
+    ("after", "reason"),
+    [
+        (night(3, revision=5), Kept.LOSS),
+        (night(3, raft=(2, 4)), Kept.RESTORE),
+        (night(3, first_keys=((8, 2, 2),)), Kept.OTHER_DATA),
+        (night(3, first_keys=((7, 2, 50),)), Kept.OTHER_DATA),
+        (night(3, revision=102, history=2, compacted=50), Kept.OTHER_DATA),
+    ],
+)
+def test_protection_outlasts_its_evidence(after, reason):
+    folder = Folder()
+    for n in range(3):
+        folder.save(night(n, raft=(5, 200), first_keys=((7, 2, 2),), history=1, compacted=50), keep=3)
+    folder.save(after)
+    folder.save(night(4))
+    # The operator deletes the first snapshot after the incident, and the last one before it.
+    folder.saved = [item for item in folder.saved if item.path.stem not in ("2", "3")]
+    for n in range(5, 9):
+        kept = folder.save(night(n))
+    assert kept == {0: reason, 1: reason, 7: Kept.DOUBT, 8: None}
+
+
+def test_twin_among_the_records_of_an_earlier_version_is_found_by_its_hash():
+    folder = Folder(night(0, history=78), night(1, history=77), night(2, history=77))
+    assert folder.save(night(3), history=HashKv(77, -1, 9)) == {0: Kept.OTHER_DATA, 1: Kept.DOUBT, 3: None}
+    for n in range(4, 8):
+        assert folder.save(night(n))[0] is Kept.OTHER_DATA
+
+
+@pytest.mark.parametrize("twins", [1, 2, 3])
+def test_random_months_lose_no_data_and_stay_bounded(twins):
+    """The clusters have one name and ID. Each has an early key of its own, and is compacted all the time."""
+    for seed in range(15):
+        rng = random.Random(seed)
+        folder = Folder()
+        clusters = [{"data": at, "revision": 9, "started": 1 + at / 7} for at in range(twins)]
+        saves: dict[int, list[int]] = {}
+        for n in range(40):
+            at = rng.randrange(twins)
+            cluster = clusters[at]
+            event = rng.choices(["nothing", "restart", "wipe"], [12, 6, 1])[0]
+            if event != "nothing":
+                cluster["started"] = night(n).witness.started + 0.5
+            if event == "wipe":
+                cluster.update(data=10 + n, revision=9)
+            cluster["revision"] += rng.choice([0, 5, 500])
+
+            origin = night(n, cluster["revision"], first_keys=((cluster["data"], 2, 2),))
+            origin = replace(origin, witness=replace(origin.witness, started=cluster["started"]))
+            has_own_address = seed % 2
+            kept = folder.save(replace(origin, location=night(at if has_own_address else n).location), keep=2)
+
+            saves.setdefault(cluster["data"], []).append(n)
+            assert all(set(numbers[-2:]) <= kept.keys() for numbers in saves.values()), seed
+            assert list(kept.values()).count(None) <= 2, seed
+            if twins == 1 or has_own_address:
+                assert len(kept) <= 4 * len(saves), seed
 
 
 @pytest.mark.parametrize("witness", [None, [], {"started": "x"}, {"started": 1e308}, {"member": []}])

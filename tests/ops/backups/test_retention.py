@@ -4,7 +4,7 @@ from pathlib import Path
 
 import pytest
 
-from etcdtui.ops.backups.retention import expired
+from etcdtui.ops.backups.retention import decide
 from etcdtui.ops.backups.snapshots import Origin, Saved
 
 DAY = 86400.0
@@ -21,7 +21,7 @@ def deleted(revisions, *, keep=1, days=0, ages=None, keys=1, written=None):
         for n, (rev, age) in enumerate(zip(revisions, ages or [0] * len(revisions), strict=True), 1)
     )
     own = Path(f"{written or len(saved)}.db")
-    return [item.origin.number for item in expired(saved, own, keep, days, NOW)]
+    return [int(path.stem) for path in decide(saved, own, keep, days, NOW).expired]
 
 
 @pytest.mark.parametrize(
@@ -38,8 +38,8 @@ def deleted(revisions, *, keep=1, days=0, ages=None, keys=1, written=None):
         ({"keep": 0, "days": 2, "ages": [9, 1, 50, 0]}, [1]),
         # Another job has saved two snapshots since, and prunes for itself.
         ({"written": 2}, [1]),
-        # The new snapshot is not listed yet, but counts as one of those to keep.
-        ({"keep": 2, "written": 5}, [1, 2, 3]),
+        # The new snapshot is not listed yet, so nothing is known to replace the others.
+        ({"keep": 2, "written": 5}, []),
     ],
 )
 def test_snapshots_expire_by_count_and_by_age(options, numbers):

@@ -9,7 +9,6 @@ from datetime import UTC, datetime
 import pytest
 
 from etcdtui.errors import UsageError
-from etcdtui.model.identity import Identity
 from etcdtui.ops.backups.credentials import options
 from etcdtui.ops.backups.snapshots import SnapshotError
 from etcdtui.ops.backups.store import SnapshotStore
@@ -29,7 +28,7 @@ def test_unreadable_record_fails_list_and_retention(fake_s3, member, cli, answer
     listed = cli("snapshot", "list", PROD)
     assert listed.returncode == 1 and f"{PROD}{second}.json: " in one_line(listed)
     with pytest.raises(SnapshotError, match=f"{second}.json"):
-        SnapshotStore.at(PROD).prune(third, Identity("prod", "c1"), 1, 0, 0)
+        SnapshotStore.at(PROD).prune(third, 1, 0, 0)
     fake_s3.fault = lambda _request: None
     assert names(SnapshotStore.at(PROD)) == [first, second, third]
 
@@ -51,7 +50,7 @@ def test_foreign_keys_are_ignored(fake_s3, member, key):
     fake_s3.objects |= foreign
     store = SnapshotStore.at(PROD)
     first, second = (save(store, member)[0] for _ in range(2))
-    assert store.prune(second, Identity("prod", "c1"), 1, 0, 0).deleted == (first,)
+    assert store.prune(second, 1, 0, 0).deleted == (first,)
     assert names(store) == [second]
     assert foreign.keys() <= fake_s3.objects.keys()
 

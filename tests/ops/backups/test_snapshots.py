@@ -16,7 +16,6 @@ from pathlib import Path
 
 import pytest
 
-from etcdtui.model.identity import Identity
 from etcdtui.ops.backups import snapshots
 from etcdtui.ops.backups.snapshots import Origin, SnapshotError, origin_of, snapshot_status
 from etcdtui.ops.backups.store import SnapshotStore
@@ -116,12 +115,8 @@ def record(path: Path, **fields: object) -> Origin:
     return SnapshotStore.at(path.parent).save(path.name, [path.read_bytes()], 0, describe, print)[1]
 
 
-def prune(written: Path, cluster_id: str, keep: int, days: float, now: float) -> tuple[str, ...]:
-    return (
-        SnapshotStore.at(written.parent)
-        .prune(written.name, Identity("lab", cluster_id), keep, days, now)
-        .deleted
-    )
+def prune(written: Path, keep: int, days: float, now: float) -> tuple[str, ...]:
+    return SnapshotStore.at(written.parent).prune(written.name, keep, days, now).deleted
 
 
 def write(path: Path, chunks) -> None:
@@ -194,16 +189,16 @@ def test_retention_keeps_the_newest_snapshots(
     saved: Path, tmp_path: Path, records: list[tuple[float, int]], keep: int, days: float, kept: str
 ) -> None:
     files = save_several(saved, tmp_path / "s", *records)
-    gone = prune(files[-1], "c1", keep, days, NOW)
+    gone = prune(files[-1], keep, days, NOW)
     assert remaining(tmp_path / "s") == list(kept)
     assert len(gone) == len(records) - len(kept)
 
 
 def test_retention_keeps_the_snapshot_of_a_concurrent_job(saved: Path, tmp_path: Path) -> None:
     first, mine, theirs = save_several(saved, tmp_path / "s", (NOW, 1), (NOW, 2), (NOW, 2))
-    prune(mine, "c1", 1, 0, NOW)
+    prune(mine, 1, 0, NOW)
     assert remaining(tmp_path / "s") == [mine.stem, theirs.stem]
-    prune(theirs, "c1", 1, 0, NOW)
+    prune(theirs, 1, 0, NOW)
     assert remaining(tmp_path / "s") == [theirs.stem]
     assert not first.exists()
 
@@ -213,7 +208,7 @@ def test_new_file_without_db_suffix_counts_towards_keep(saved: Path, tmp_path: P
     save_several(saved, tmp_path / "s", (NOW, 1), (NOW, 2), (NOW, 3))
     named = Path(shutil.copy(saved, tmp_path / "s" / "daily"))
     record(named, revision=4)
-    prune(named, "c1", 2, 0, NOW)
+    prune(named, 2, 0, NOW)
     assert remaining(tmp_path / "s") == ["2"]
     assert named.exists()
 
@@ -223,7 +218,7 @@ def test_snapshots_of_an_emptied_store_never_displace_earlier_ones(saved: Path, 
     for number, revision in enumerate((0, 20, 60, 70, 80), 2):
         new = Path(shutil.copy(saved, tmp_path / "s" / f"{number}.db"))
         record(new, revision=revision)
-        prune(new, "c1", 2, 0, NOW)
+        prune(new, 2, 0, NOW)
     assert remaining(tmp_path / "s") == ["0", "1", "2", "5", "6"]
 
 
@@ -238,14 +233,14 @@ def test_records_of_earlier_versions_are_ordered_by_revision(saved: Path, tmp_pa
     new = Path(shutil.copy(saved, tmp_path / "s" / "3.db"))
     assert record(new, time=0, revision=6).number == 1
     assert snapshots.list_snapshots(tmp_path / "s")[-1].path == new
-    prune(new, "c1", 2, 0, NOW)
+    prune(new, 2, 0, NOW)
     assert remaining(tmp_path / "s") == ["1", "3"]
 
 
 def test_file_that_another_tool_overwrote_is_not_deleted(saved: Path, tmp_path: Path) -> None:
     first, last = save_several(saved, tmp_path / "s", (NOW, 1), (NOW, 2))
     first.write_bytes(first.read_bytes()[:-32] + bytes(32))
-    assert not prune(last, "c1", 1, 0, NOW)
+    assert not prune(last, 1, 0, NOW)
 
 
 def test_record_of_another_user_fails_a_listing_but_not_a_save(saved, tmp_path, monkeypatch) -> None:
@@ -261,7 +256,7 @@ def test_record_of_another_user_fails_a_listing_but_not_a_save(saved, tmp_path, 
     monkeypatch.setattr(Path, "open", guarded_open)
     ours = Path(shutil.copy(saved, tmp_path / "s" / "ours.db"))
     record(ours)
-    assert not prune(ours, "c1", 1, 0, NOW)
+    assert not prune(ours, 1, 0, NOW)
     with pytest.raises(SnapshotError, match=r"0\.db\.json: Permission denied"):
         SnapshotStore.at(tmp_path / "s").listing()
 
@@ -276,7 +271,7 @@ def test_snapshot_that_cannot_be_deleted_is_named(
 
     monkeypatch.setattr(Path, "unlink", unlink)
     with pytest.raises(SnapshotError, match=f"{first}: cannot be deleted: not permitted"):
-        prune(last, "c1", 1, 0, NOW)
+        prune(last, 1, 0, NOW)
 
 
 # -- writing ----------------------------------------------------------------------------------

@@ -15,7 +15,6 @@ from pathlib import Path
 import pytest
 
 from etcdtui.errors import EtcdError, UsageError
-from etcdtui.model.identity import Identity
 from etcdtui.ops.backups.credentials import options
 from etcdtui.ops.backups.files import local_file, readable
 from etcdtui.ops.backups.snapshots import SnapshotError, origin_of, snapshot_status
@@ -59,10 +58,10 @@ def test_prune_deletes_only_the_oldest_snapshots_of_the_cluster(
     first, second, third = (save(store, member)[0] for _ in range(3))
     assert [item.origin.number for item in store.listing().saved] == [1, 1, 2, 3]
     # Another job has saved the third snapshot in the meantime.
-    assert store.prune(second, Identity("prod", "c1"), 1, 0, 0).deleted == (first,)
+    assert store.prune(second, 1, 0, 0).deleted == (first,)
     assert sorted(names(store)) == sorted([other, second, third])
     store.storage.replace("notes.txt", b"of the operator")
-    assert store.prune(third, Identity("prod", "c1"), 1, 0, 0).deleted == (second,)
+    assert store.prune(third, 1, 0, 0).deleted == (second,)
     assert sorted(store.storage.sizes()) == sorted(
         [other, f"{other}.json", third, f"{third}.json", "notes.txt"]
     )
@@ -95,7 +94,7 @@ def test_truncated_snapshot_is_reported_and_not_counted(store: SnapshotStore, me
     with pytest.raises(SnapshotError, match=f"{second}: .*(empty|incomplete|damaged)"):
         store.verify(second)
     third, _ = save(store, member)
-    assert not store.prune(third, Identity("prod", "c1"), 2, 0, 0).deleted
+    assert not store.prune(third, 2, 0, 0).deleted
 
 
 def test_records_of_later_versions_are_left_alone(store: SnapshotStore, member: SavedMember) -> None:
@@ -104,7 +103,7 @@ def test_records_of_later_versions_are_left_alone(store: SnapshotStore, member: 
     store.storage.replace(f"{first}.json", json.dumps({**record, "format": 2, "more": []}).encode())
     second, _ = save(store, member)
     assert names(store) == [second]
-    assert not store.prune(second, Identity("prod", "c1"), 1, 0, 0).deleted
+    assert not store.prune(second, 1, 0, 0).deleted
     assert first in store.storage.sizes()
 
 
@@ -121,7 +120,7 @@ def test_concurrent_saves_do_not_prune_each_other(store: SnapshotStore, member: 
     def job() -> None:
         name, _ = save(store, Slow(member.whole))
         both.wait(scaled_timeout(20))
-        store.prune(name, Identity("prod", "c1"), 1, 0, 0)
+        store.prune(name, 1, 0, 0)
         done.append(name)
 
     jobs = [threading.Thread(target=job) for _ in range(2)]

@@ -7,13 +7,15 @@ Kubernetes version are read.
 from __future__ import annotations
 
 import contextlib
+import hashlib
 import json
 import ssl
 import threading
 import time
 from collections.abc import Callable, Collection, Iterator, Mapping
 from dataclasses import dataclass, field
-from functools import partial
+from functools import cached_property, partial
+from pathlib import Path
 from typing import Any
 from urllib.parse import urlencode, urlsplit
 
@@ -180,6 +182,15 @@ class Api:
         self.on_patch: Callable[[str, Json, Json], None] = lambda _path, _patch, _result: None
         """Called after each patch that is not a dry run."""
         access.tasks.own(self, Api.close)
+
+    @cached_property
+    def ca_digest(self) -> str:
+        """Identifies the server's CA. Empty if the kubeconfig has none."""
+        try:
+            certificate = Path(self.access.configuration.ssl_ca_cert or "").read_bytes()
+        except OSError:
+            return ""
+        return hashlib.sha256(certificate.strip()).hexdigest()[:12]
 
     @property
     def where(self) -> str:

@@ -143,10 +143,10 @@ class SnapshotsScreen(ListScreen[Backup, None]):
     def _cluster(self, backup: Backup) -> str:
         if (relation := self._relation(backup)) is None:
             return "-"
-        return "same" if relation >= Relation.LIKELY else "other" if relation is Relation.OTHER else "unsure"
+        return relation.name.lower()
 
     def _cluster_tone(self, backup: Backup) -> str:
-        return "warn" if (self._relation(backup) or Relation.SAME) < Relation.LIKELY else ""
+        return "warn" if self._relation(backup) in (Relation.UNSURE, Relation.OTHER) else ""
 
     def details(self, item: Backup) -> Sequence[tuple[str, str]]:
         result, origin = self._verified.get(item.location), item.origin
