@@ -192,8 +192,10 @@ def list_snapshots(args: argparse.Namespace) -> int:
             )
             for item in saved
         )
-        headers = ("snapshot", "saved at", "revision", "size", "cluster", "member", "kept" if kept else "")
-        print(table(headers, rows))
+        headers = ["snapshot", "saved at", "revision", "size", "cluster", "member"]
+        if kept:
+            headers.append("kept")
+        print(table(headers, (row[: len(headers)] for row in rows)))
     print(f"{store.storage}: {plural(len(saved), 'snapshot')}")
     print("".join(f"{line}\n" for line in damaged), end="")
     return 0
