@@ -160,7 +160,9 @@ class OrderlyStop:
         self.cancel = threading.Event()
         self.number = 0
         """Number of the first signal received, or 0."""
-        self._plan = plan
+        self.plan = plan
+        """The running plan, or its automatic undo."""
+        self._reviewed = plan.id
         self._end: End | None = None
         """The point at which the plan would stop if cancelled. None before its first step."""
         self._begun = 0
@@ -178,15 +180,19 @@ class OrderlyStop:
         if self.number:
             raise Stopped(number)
         self.request(number)
-        where = "before the first step" if self._end is None else self._end.sentence(self._plan)
-        text = (
-            f"etcdtui: {SIGNALS[signal.Signals(number)]}: stopping {where}; a second signal stops at once\n"
-        )
+        text = f"etcdtui: {SIGNALS[signal.Signals(number)]}: {self._next()}; a second signal stops at once\n"
         # Do not use print(), because the signal may have interrupted another print().
         with suppress(OSError, ValueError):
             # On a terminal, the cursor may be at the end of the running step's line.
             start = "\r\x1b[K" if can_redraw(sys.stderr) else ""
             os.write(sys.stderr.fileno(), f"{start}{text}".encode())
+
+    def _next(self) -> str:
+        if self._end is None:
+            return "stopping before the first step"
+        if self.plan.id != self._reviewed:
+            return "stopping once the plan is undone"
+        return self._end.announcement(self.plan)
 
     def request(self, number: int) -> None:
         self.number = self.number or number
@@ -223,10 +229,15 @@ class OrderlyStop:
                     self.request(signal.SIGPIPE)
 
     def follow(self, progress: Progress) -> None:
+        plan = progress.plan or self.plan
+        if plan.id != self.plan.id and progress.phase == "guard":
+            # An undo is stored, and takes the place of the plan, only with its first step.
+            return
+        self.plan = plan
         self._begun = progress.step_index + (progress.phase != "guard")
         self._end = progress.end
 
     def where(self) -> str:
         """Describe the most recently started step. Empty before the first step."""
-        at, steps = self._begun, self._plan.steps
+        at, steps = self._begun, self.plan.steps
         return f"step {at} of {len(steps)} ({steps[at - 1].title})" if at else ""

@@ -83,7 +83,12 @@ def _interruption(result: Result) -> str:
     if result.outcome is Outcome.REFUSED:
         return f"Refused {title}: nothing was changed"
     if result.outcome is Outcome.CANCELLED:
-        return f"Cancelled {title} after {result.steps_done} of {plural(total, 'step')}"
+        progress = f"after {result.steps_done} of {plural(total, 'step')}"
+        if result.is_too_late:
+            return f"Too late to cancel {title}: the data is replaced. Stopped {progress}"
+        return f"Cancelled {title} {progress}" + (f"; {result.rollback.value}" if result.rollback else "")
+    if result.goes_back:
+        return f"Cancelled {title}, but could not go back"
     text = f"The result of {title} is unknown" if result.outcome is Outcome.UNKNOWN else f"Failed {title}"
     return f"{text} at {step}" + (f"; {result.rollback.value}" if result.rollback else "")
 

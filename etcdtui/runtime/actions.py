@@ -274,7 +274,9 @@ class ActionService:
         has_run = result.outcome is Outcome.DONE or bool(result.broken)
         if has_run and self._gives_up_data(plan, accepted=consent.accept_data_loss):
             session.accept_data()
-        if result.outcome is Outcome.FAILED and result.steps_done < plan.undone_before:
+        if result.goes_back:
+            result = self._go_back(result, progress)
+        elif result.outcome is Outcome.FAILED and result.steps_done < plan.undone_before:
             result = self._undo_failed(plan, result, progress)
         elif result.outcome in (Outcome.FAILED, Outcome.UNKNOWN) and adds_on_hosts(plan, session.provider):
             result = self._remove_learner(plan, result, progress)
@@ -308,7 +310,8 @@ class ActionService:
         has_broken = bool(result.broken) or (failed_wait and result.outcome is Outcome.FAILED)
         with suppress(EtcdtuiError, StopIteration):
             own = next(own for own in self.interrupted() if own.id == result.plan.id)
-            offers_undo = has_broken and not result.plan.undoes and resume.can_undo(own, state)
+            wants_undo = has_broken or result.goes_back or result.is_too_late
+            offers_undo = wants_undo and not result.plan.undoes and resume.can_undo(own, state)
             return replace(result, can_resume=resume.can_finish(own, state), offers_undo=offers_undo)
         return result
 
@@ -368,10 +371,26 @@ class ActionService:
         # Reading the volumes can take a while, and the quorum guards need a recent state.
         return replace(self._session.settled(fresh=True), data_loss=loss)
 
+    def _go_back(self, result: Result, progress: Callable[[runner.Progress], None] | None) -> Result:
+        """Undo a cancelled rebuild, or drop it if it has only run checks."""
+        plan = result.plan
+        done = plan.steps[: result.steps_done]
+        if plan.origin or any(step.own_undo for step in done):
+            result = self._undo_failed(plan, result, progress)
+            if result.rollback is Rollback.UNDONE:
+                return replace(result, completed="", aftermath=(Rollback.UNDONE.value,))
+            # Members may be stopped, which an orderly cancel never leaves.
+            return replace(result, outcome=Outcome.FAILED)
+
+        for interrupted in self.interrupted():
+            if interrupted.id == plan.id:
+                self.dismiss(interrupted)
+        return replace(result, aftermath=(*result.aftermath, "no data was changed"))
+
     def _undo_failed(
         self, plan: Plan, result: Result, progress: Callable[[runner.Progress], None] | None
     ) -> Result:
-        """Undo the completed steps of a failed plan, if possible."""
+        """Undo the completed steps of a failed or cancelled plan, if possible."""
         try:
             interrupted = next(candidate for candidate in self.interrupted() if candidate.id == plan.id)
             undo = self.undo(interrupted)

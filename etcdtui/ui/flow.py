@@ -24,6 +24,7 @@ if TYPE_CHECKING:
     from etcdtui.ops.engine.guards import Verdict
     from etcdtui.ops.engine.plan import Plan, Result
     from etcdtui.ops.engine.resume import InterruptedPlan
+    from etcdtui.ops.engine.runner import Progress
     from etcdtui.ui.screens.action import Approval, ProgressPanel, Review
 
 T = TypeVar("T")
@@ -265,12 +266,8 @@ class ActionFlow:
         self.running = panel = ProgressPanel(plan, cancel, self._session.target)
         self._app.push_screen(panel, lambda answer: self._follow_up(panel.result, answer))
 
-        def progress(report: Any) -> None:
-            at, note = int(report.step_index), "" if report.is_routine else report.text
-            done = str(report.phase) == "done"
-            post(
-                self._app, lambda: panel.advance(at + done, "" if done else note, report.end, report.fraction)
-            )
+        def progress(report: Progress) -> None:
+            post(self._app, lambda: panel.follow(report))
 
         def work() -> Result:
             return self._session.execute(plan, consent=answer.consent, progress=progress, cancel=cancel)
@@ -288,8 +285,10 @@ class ActionFlow:
         self.running = None
         self.suggested = (*result.summary.warnings, *result.summary.tasks)
         offer, lines = self._offer_after(result), result_lines(result, self._session.target)
-        needs_attention = result.summary.warnings or any(
-            note.topic is not Topic.ARCHIVE for note in result.notes
+        needs_attention = (
+            result.is_too_late
+            or result.summary.warnings
+            or any(note.topic is not Topic.ARCHIVE for note in result.notes)
         )
         fits = self._app.fits_toast(lines)
         is_done = str(result.outcome) == "done"

@@ -24,7 +24,7 @@ from etcdtui.errors import Refused, Unreachable
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.values import HashKv, KeyValue
 from etcdtui.model.cluster import ClusterState, Member, Node, Reading, RunState
-from etcdtui.ops.engine import lock, runner, waiting
+from etcdtui.ops.engine import link, lock, runner, waiting
 from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.engine.records import plan_log
 from etcdtui.ops.engine.records.audit import AuditLog
@@ -424,7 +424,7 @@ TTL = 15
 @pytest.fixture
 def clock(monkeypatch: pytest.MonkeyPatch) -> Clock:
     made = Clock()
-    for module in (runner, waiting, closing, plan_log, lock, membership):
+    for module in (runner, link, waiting, closing, plan_log, lock, membership):
         monkeypatch.setattr(module, "time", made)
         monkeypatch.setattr(module, "threading", made, raising=False)
     monkeypatch.setattr(lock, "Tasks", lambda _owner: ClockTasks(made))

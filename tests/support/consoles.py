@@ -12,6 +12,7 @@ from etcdtui.config.profiles import ChangeLock
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.findings import findings
 from etcdtui.model.state.events import Severity
+from etcdtui.ops.engine.consent import Consent
 from etcdtui.ops.engine.plan import Outcome, Plan, Result
 from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ops.engine.records.store import PlanStore
@@ -140,6 +141,18 @@ def cut_off(session: Session, plan: Plan, steps: int, override: str | None = Non
     assert result.outcome is Outcome.CANCELLED, result.message
     assert result.steps_done == steps
     return result
+
+
+def cancel_in(session: Session, plan: Plan, verb: str) -> Result:
+    """Execute a plan with the consent of its review, and cancel it in its first step with this verb."""
+    cancel = threading.Event()
+
+    def watch(report: Progress) -> None:
+        if not cancel.is_set() and report.phase == "run" and plan.steps[report.step_index].verb == verb:
+            cancel.set()
+
+    consent = Consent.to_review(session.verdicts(plan))
+    return session.execute(plan, consent=consent, progress=watch, cancel=cancel)
 
 
 def _into(told: list[str] | None) -> Any:

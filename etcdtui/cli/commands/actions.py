@@ -270,8 +270,12 @@ def _stopped(
     outcome, text = "cancelled", f"{stopped} before the first step"
     if where := stop.where():
         outcome = "unknown"
-        finish, undo = Command("resume", (plan.id,)), Command("undo", (plan.id,))
-        text = f"{stopped} in {sanitize(where)} ({finish} or {undo})"
+        ways = str(Command("resume", (stop.plan.id,)))
+        if stop.plan.id == plan.id:
+            ways += f" or {Command('undo', (plan.id,))}"
+        else:
+            where += " of the undo"
+        text = f"{stopped} in {sanitize(where)} ({ways})"
     if args.output == "json":
         print_outcome(outcome, text, plan=plan, state=session.state())
     print_error(f"{outcome}: {text}")

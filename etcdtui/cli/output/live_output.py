@@ -96,7 +96,7 @@ class LivePlan:
 
     def show(self, progress: Progress) -> None:
         if self._plan_title not in ("", progress.plan_title):
-            # A failed plan is being undone.
+            # The plan is being undone.
             self._end_step("stopped")
             self._print(Text(sanitize(progress.plan_title), "bold"))
         if progress.is_notice:

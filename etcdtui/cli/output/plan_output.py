@@ -19,10 +19,18 @@ class PlanLines:
         self._live = sys.stdout.isatty()
         self._reported: set[tuple[int, str, str]] = set()
         self._last = ""
+        self._plan_title = ""
         self._has_bar = False
 
     def show(self, progress: Progress) -> None:
         """Print new progress. If stdout is not a terminal, skip lines that differ only in their numbers."""
+        if self._plan_title not in ("", progress.plan_title):
+            # The plan is being undone, and the numbers of the steps start again.
+            self._reported.clear()
+            self._has_bar = False
+            print(sanitize(progress.plan_title), flush=True)
+        self._plan_title = progress.plan_title
+
         text, has_bar = sanitize(progress.text), progress.fraction is not None
         bar = f"[{'#' * int(BAR_WIDTH * (progress.fraction or 0)):-<{BAR_WIDTH}}] " if has_bar else ""
         line = f"[{progress.step_index + 1}/{progress.total}] {progress.phase.value}: {bar}{text}"

@@ -1,4 +1,8 @@
-"""Determines where a cancelled plan stops: at the next step that leaves no previously running node down."""
+"""Determines how a cancelled plan ends.
+
+A rebuild goes back until its new data starts. Any other plan stops at the next step that leaves no previously
+running node down.
+"""
 
 from __future__ import annotations
 
@@ -10,6 +14,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.cluster import Wait
 from etcdtui.ops.arguments.members import ReplaceVolume
+from etcdtui.ops.arguments.recovery import AbandonVolume
 from etcdtui.ops.engine.plan import Plan, Step
 
 ALL_NODES = ""
@@ -23,6 +28,18 @@ class End(NamedTuple):
     """Number of steps completed at that point."""
     down: str = ""
     """The nodes that would stay down if the plan stopped earlier. Empty if it can stop right away."""
+    goes_back: bool = False
+    """Whether the completed steps are undone then."""
+    is_too_late: bool = False
+    """Whether the plan is a rebuild that can no longer go back."""
+
+    def announcement(self, plan: Plan) -> str:
+        """Describe what happens after a cancel."""
+        if self.goes_back:
+            return "going back after this step; the old data is kept"
+        if self.is_too_late:
+            return f"too late to go back, the data is replaced; stopping {self.sentence(plan, why=False)}"
+        return f"stopping {self.sentence(plan)}"
 
     def sentence(self, plan: Plan, *, why: bool = True) -> str:
         """Describe when the plan stops and why it cannot stop earlier."""
@@ -66,8 +83,35 @@ def down_after(plan: Plan, count: int, idle: Collection[str]) -> tuple[str, ...]
 
 def end_if_cancelled(plan: Plan, begun: int, idle: Collection[str]) -> End:
     """Return the stopping point of a plan that is cancelled after `begun` steps have started."""
-    count = next(n for n in range(begun, len(plan.steps) + 1) if not down_after(plan, n, idle))
-    return End(count, ", ".join(sanitize(name) or "all nodes" for name in down_after(plan, begun, idle)))
+    down = ", ".join(sanitize(name) or "all nodes" for name in down_after(plan, begun, idle))
+    count = begun
+    is_too_late = False
+
+    if begun and plan.rebuilds and plan.has(Trait.FOUNDS):
+        if any(map(_commits, plan.steps[:begun])):
+            is_too_late = True
+            count = max(begun, _steps_until_started(plan))
+        elif down or not plan.is_mid_rebuild:
+            # A resume that has stopped no node only pauses again.
+            return End(begun, down, goes_back=True)
+
+    while down_after(plan, count, idle):
+        count += 1
+    return End(count, down, is_too_late=is_too_late)
+
+
+def _commits(step: Step) -> bool:
+    """Return whether a step of a rebuild gives up old data, or lets clients write to the new data."""
+    return step.final or step.has(Trait.STARTS) or step.is_a(AbandonVolume)
+
+
+def _steps_until_started(plan: Plan) -> int:
+    """Return the number of steps after which a rebuild has started each of its nodes once."""
+    counts: dict[str, int] = {}
+    for count, step in enumerate(plan.steps, 1):
+        if step.has(Trait.STARTS):
+            counts.setdefault(_node_of(step), count)
+    return max(counts.values(), default=0)
 
 
 def can_end_wait(plan: Plan, index: int) -> bool:

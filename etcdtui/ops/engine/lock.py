@@ -113,7 +113,8 @@ class NodeLockHeldError(GuardRefused):
 
     def __init__(self, taken: NodesLocked) -> None:
         hint = "if it has lost its connection, type the cluster's name to take over" if taken.forcible else ""
-        super().__init__(LockOwner.decode(taken.holder.encode()).sentence(), hint or "wait until it finishes")
+        self.holder = LockOwner.decode(taken.holder.encode())
+        super().__init__(self.holder.sentence(), hint or "wait until it finishes")
         self.overridable = taken.forcible
 
 
@@ -347,6 +348,7 @@ class HeldLock:
         self._holder = holder_of(plan)
         self._nodes = NodeLock(context.provider, plan, self._holder)
         self._founds = plan.founds
+        self._origin = plan.origin
         self.waived: list[str] = []
         """The refusals that `begin` has passed with the operator's consent."""
         self._began_without = False
@@ -386,10 +388,13 @@ class HeldLock:
         try:
             self._nodes.take(force=False)
         except NodeLockHeldError as error:
-            if not (overridden and error.overridable):
+            # A host keeps the lock of a lost connection until its sshd notices the loss.
+            is_left_over = error.holder.is_stale and error.holder.plan == self._origin
+            if not (error.overridable and (overridden or is_left_over)):
                 raise
             self._nodes.take(force=True)
-            self.waived.append(error.message)
+            if not is_left_over:
+                self.waived.append(error.message)
 
     def _note_without_etcd(self, problem: str) -> None:
         if self._nodes.held:

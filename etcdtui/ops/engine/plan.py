@@ -414,7 +414,7 @@ class Summary:
 
 
 class Rollback(Enum):
-    """The automatic undo after a failure. The values are for display."""
+    """The automatic undo after a failure or a cancel. The values are for display."""
 
     UNDONE = "everything was undone"
     LEARNER_REMOVED = "the learner was removed again"
@@ -471,6 +471,10 @@ class Result:
     waivable: tuple[str, ...] = ()
     """For REFUSED: the names of the checks that the operator would have to waive."""
     waived: tuple[Waiver, ...] = ()
+    goes_back: bool = False
+    """For CANCELLED: see `End`."""
+    is_too_late: bool = False
+    """For CANCELLED: see `End`."""
 
     @property
     def message(self) -> str:

@@ -1,7 +1,7 @@
 """Executes a plan step by step. Only one plan runs per cluster at a time.
 
 Each step is written to the audit log before it runs, but a failed write never keeps members down.
-A step that may have taken effect is never sent again.
+A step that may have taken effect is sent again only after a lost connection, with the checks of a resume.
 After the last step, the closing check decides whether the plan has succeeded.
 """
 
@@ -55,6 +55,7 @@ from etcdtui.ops.engine.executors import (
 )
 from etcdtui.ops.engine.fan_out import companions
 from etcdtui.ops.engine.idle import IdleBreaker
+from etcdtui.ops.engine.link import MAX_LOSSES, Link, LinkTimeout
 from etcdtui.ops.engine.lock import HeldLock, held
 from etcdtui.ops.engine.plan import (
     AnyCheck,
@@ -143,6 +144,8 @@ class Progress:
     """The completed share of the step, from 0 to 1, if the step reports it."""
     is_notice: bool = False
     """Whether the text must stay visible after the step, like a refusal that was waived."""
+    plan: Plan | None = None
+    """The running plan, which is an undo once the reviewed plan goes back."""
 
 
 @dataclass
@@ -174,8 +177,8 @@ def run(
 ) -> Result:
     """Execute a reviewed plan, blocking until it finishes.
 
-    Cancellation takes effect between steps. It is deferred while the plan has stopped a node that a later
-    step restarts. See `Progress.end`.
+    Cancellation takes effect between steps; see `Progress.end`. If `Result.goes_back`, nodes may be stopped,
+    and the caller must undo the plan.
 
     Args:
         consent: the refusals to waive. Each one is reported and logged.
@@ -234,10 +237,14 @@ class _Run:
     closing: Closing = field(default_factory=Closing)
     waived: list[Waiver] = field(default_factory=list)
     waivable: tuple[str, ...] = ()
+    phase: StepPhase = StepPhase.GUARD
+    losses_before: int = 0
+    """`Link.losses` when the current step and its companions began."""
 
     def __post_init__(self) -> None:
         self.state = self.context.state()
         self.idle = stopped_nodes(self.state)
+        self.link = Link(self.plan, self.context, self._report_link)
 
     def all(self, lock: ChangeLock | None) -> Result:
         """Execute the steps in order until all are done or one stops the plan."""
@@ -264,6 +271,8 @@ class _Run:
                 self.waivable = (CHANGE_LOCK,)
             return Result(self.plan, Outcome.REFUSED, str(error), overridable=error.overridable)
         except _PlanStopped as end:
+            if self.cancel.is_set() and end.outcome is Outcome.CANCELLED:
+                return self._cancelled(end)
             return self._failure(end)
         except AuditError as error:
             # If steps have already completed, return a result that lists them instead of raising.
@@ -272,6 +281,13 @@ class _Run:
             text = f"stopped before step {self.index + 1} of {len(self.plan.steps)}: {error}"
             return self._failure(_PlanStopped(Outcome.FAILED, text))
         return self._success()
+
+    def _cancelled(self, stopped: _PlanStopped) -> Result:
+        end = end_if_cancelled(self.plan, self.index, self.idle)
+        result = replace(self._failure(stopped), goes_back=end.goes_back, is_too_late=end.is_too_late)
+        if end.is_too_late:
+            return replace(result, cause=f"too late to go back, the data is replaced; {result.cause}")
+        return result
 
     def _failure(self, end: _PlanStopped) -> Result:
         """Return the result of a plan that stops at the current step."""
@@ -368,6 +384,7 @@ class _Run:
         self.log.write(Phase.BEGIN, self.index, before=self.state, commands=step.commands)
         self.log.is_optional |= self._owes_start(self.index + 1)
         self.has_begun = True
+        self.losses_before = self.link.losses
         self.notes += node_records.before_step(self.plan, self.index, self.context)
 
     def _step(self, step: Step) -> None:
@@ -428,7 +445,7 @@ class _Run:
     @property
     def _should_cancel(self) -> bool:
         """Return whether the plan was cancelled and can safely stop before the current step."""
-        return self.cancel.is_set() and not down_after(self.plan, self.index, self.idle)
+        return self.cancel.is_set() and end_if_cancelled(self.plan, self.index, self.idle).steps == self.index
 
     def _check_cancel(self, step: Step) -> None:
         if self._should_cancel:
@@ -436,20 +453,35 @@ class _Run:
             self.log.write(Phase.CANCELLED, self.index, result=text)
             raise _PlanStopped(Outcome.CANCELLED, text)
 
-    def _guard(self, step: Step) -> None:
+    def _guard(self, step: Step, *, can_cancel: bool = True) -> None:
         """Evaluate the guards until they pass, the retry time runs out, or the operator overrides them."""
-        deadline = time.monotonic() + (GUARD_WAIT_MIDWAY if self.index else GUARD_WAIT)
         self._report(StepPhase.GUARD, "reading the cluster", is_routine=True)
-        while refused := self._refused(step):
+        deadline = self.link.clock() + (GUARD_WAIT_MIDWAY if self.index else GUARD_WAIT)
+        while refused := self._refused_while_connected(step):
             is_decided = all(v.loses_data or self.consent.waives(v.check.name) for v in refused)
             can_retry = not is_decided and guards.is_in_transition(self.state)
-            if not can_retry or time.monotonic() >= deadline:
+            if not can_retry or self.link.clock() >= deadline:
                 self._refuse_or_override(step, refused)
                 return
             time.sleep(CHECK_INTERVAL)
-            if self._should_cancel:
+            if can_cancel and self._should_cancel:
                 return
             self._report(StepPhase.GUARD, f"checking again: {refused[0].reason}")
+
+    def _refused_while_connected(self, step: Step) -> list[guards.Verdict]:
+        """Like `_refused`, but the guards run again if they have run without a connection."""
+        for _ in range(MAX_LOSSES):
+            try:
+                refused = self._refused(step)
+            except _PlanStopped as stopped:
+                if stopped.final or not self._wait_for_link(step):
+                    raise
+                continue
+
+            is_in_doubt = bool(refused) or self.link.is_in_doubt(step, self.state)
+            if not (is_in_doubt and self._wait_for_link(step)):
+                return refused
+        return self._refused(step)
 
     def _refused(self, step: Step) -> list[guards.Verdict]:
         """Return the guards that fail on a fresh state. Raises if the plan cannot continue at all."""
@@ -548,8 +580,7 @@ class _Run:
                 cancellable_by(self.cancel),
                 reporting_to(partial(self._report, StepPhase.RUN), self._register),
             ):
-                outcome = self.ahead.pop(self.index, None)
-                result = outcome.result() if outcome is not None else self._run_with_companions()
+                result = self._run_across_losses(step)
             if result.args:
                 step = self.plan.steps[self.index]
                 updated = replace(step, args={**step.args, **result.args})
@@ -558,8 +589,48 @@ class _Run:
             raise self._stopped_by(error, step) from error
         return result
 
+    def _run_across_losses(self, step: Step) -> StepResult:
+        """Run the current step. If it fails and the connection was lost, wait for that, and finish it."""
+        attempt = self._run_with_companions
+        losses = self.losses_before
+        for _ in range(MAX_LOSSES):
+            try:
+                return attempt()
+            except EtcdtuiError as error:
+                if error.final or isinstance(error, StepCancelled) or not self._needs_link:
+                    raise
+                self._wait_for_link(step, Outcome.UNKNOWN)
+                if self.link.losses == losses:
+                    raise
+            losses = self.link.losses
+            attempt = partial(self._finish_interrupted, step)
+        return attempt()
+
+    def _finish_interrupted(self, step: Step) -> StepResult:
+        """Repeat a step unless it has taken effect. As in a resume, its executor checks before it acts."""
+        self.state = self._fresh(settled=True)
+        if step.verify is not None and not step.again and run_check(step.verify, self.state).done:
+            return StepResult("it took effect although the connection was lost")
+
+        step = self.plan.steps[self.index]
+        step = replace(step, guards=tuple(g for g in step.guards if not g.has(Trait.FAILS_WHEN_DONE)))
+        self._update((*self.plan.steps[: self.index], step, *self.plan.steps[self.index + 1 :]))
+        try:
+            self._guard(step, can_cancel=False)
+        except (_PlanStopped, PlanStale) as refusal:
+            # A refusal of the first step would claim that nothing was changed.
+            cause = refusal.cause if isinstance(refusal, _PlanStopped) else refusal.message
+            raise _PlanStopped(Outcome.FAILED, f"after a lost connection: {cause}") from None
+
+        self.log.write(Phase.BEGIN, self.index, before=self.state, commands=step.commands)
+        self._report(StepPhase.RUN, step.call, is_routine=True)
+        return self._run_executor(self.index)
+
     def _run_with_companions(self) -> StepResult:
         """Run the current step and its `companions`. Even after a failure, wait until all have ended."""
+        if (outcome := self.ahead.pop(self.index, None)) is not None:
+            return outcome.result()
+
         indexes = companions(self.plan, self.index, self.state)
         if not indexes or not has_hosts(self.context.provider):
             return self._run_executor(self.index)
@@ -638,7 +709,10 @@ class _Run:
         idle = IdleBreaker(self.context)
 
         def evaluate() -> CheckResult:
-            state = self.state = self._fresh()
+            self.state = self._fresh()
+            if self.link.is_in_doubt(step, self.state) and self._wait_for_link(step, Outcome.UNKNOWN):
+                self.state = self._fresh()
+            state = self.state
             if split := stop_foreign_nodes(self.context.provider, self.plan, self.index + 1, state):
                 raise _PlanStopped(Outcome.FAILED, f"{step.title}: {split}", final=True)
             idle.observe(state)
@@ -651,6 +725,7 @@ class _Run:
                 lambda text: self._report(StepPhase.VERIFY, text),
                 lambda error: f"the cluster could not be read: {sanitize(str(error))}",
                 lambda: self.cancel.is_set() and can_end_wait(self.plan, self.index),
+                self.link.clock,
             )
             logged.outcome = end.name.lower()
         if end is WaitEnd.DONE:
@@ -660,6 +735,30 @@ class _Run:
         but = f"{did}, but " if did else ""
         later = f"{step.verify_timeout:g} s later: " if end is WaitEnd.TIMED_OUT else ""
         raise _PlanStopped(Outcome.FAILED, f"{step.title}: {but}{later}{result.text}", final=result.final)
+
+    # -- a lost connection -----------------------------------------------------------------
+
+    @property
+    def _needs_link(self) -> bool:
+        """Return whether giving up in the current step could leave members stopped."""
+        if not self.has_begun:
+            return False
+        if self.plan.mode.continues and any(s.has(Trait.STARTS) for s in self.plan.steps[self.index :]):
+            return True
+        return self._owes_start(self.index) or self._owes_start(self.index + 1)
+
+    def _wait_for_link(self, step: Step, outcome: Outcome = Outcome.FAILED) -> bool:
+        """Return whether the plan has waited for a lost connection. It ends with `outcome` on a timeout."""
+        try:
+            return self._needs_link and self.link.wait(step)
+        except LinkTimeout as timeout:
+            self.log.write(Phase.LINK, self.index, result=str(timeout))
+            raise _PlanStopped(outcome, f"{step.title}: {timeout}") from None
+
+    def _report_link(self, text: str, is_notice: bool) -> None:
+        if is_notice:
+            self.log.write(Phase.LINK, self.index, result=text)
+        self._report(self.phase, text, is_notice=is_notice)
 
     # -- helpers ---------------------------------------------------------------------------
 
@@ -706,12 +805,15 @@ class _Run:
         is_routine: bool = False,
         is_notice: bool = False,
     ) -> None:
+        self.phase = phase
         if self.progress is not None:
             end = end_if_cancelled(self.plan, self.index + (phase is not StepPhase.GUARD), self.idle)
             titles = self.plan.steps[self.index].title, self.plan.title
             total = len(self.plan.steps)
             self.progress(
-                Progress(self.index, total, phase, text, end, *titles, is_routine, fraction, is_notice)
+                Progress(
+                    self.index, total, phase, text, end, *titles, is_routine, fraction, is_notice, self.plan
+                )
             )
 
 

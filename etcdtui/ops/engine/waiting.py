@@ -32,20 +32,22 @@ def wait_for(
     report: Callable[[str], None],
     describe_error: Callable[[EtcdtuiError], str],
     is_cancelled: Callable[[], bool] = lambda: False,
+    clock: Callable[[], float] | None = None,
 ) -> tuple[WaitEnd, CheckResult]:
     """Return the reason for the end of the wait, and the last result.
 
     A check that passes when the time is up may still complete its `stable_for` period.
     """
-    since = time.monotonic()
+    clock = clock or time.monotonic
+    since = clock()
     deadline, kind, crashes = since + timeout, (False, False), 0
     while True:
-        began = time.monotonic()
+        began = clock()
         try:
             result = check()
         except EtcdtuiError as error:
             result = CheckResult(False, describe_error(error))
-        now = time.monotonic()
+        now = clock()
         if (result.done, result.lost) != kind:
             kind, since = (result.done, result.lost), now
             crashes += result.lost and result.counts_as_crash

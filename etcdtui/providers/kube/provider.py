@@ -8,7 +8,7 @@ import re
 import shlex
 import time
 from abc import abstractmethod
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from concurrent import futures
 from dataclasses import replace
 from functools import cached_property
@@ -343,6 +343,13 @@ class KubePods(PodLogs, Provider):
         if is_tls(url) or self._credentials is not None:
             return None
         return etcdctl_endpoint(self.container(pod), url)
+
+    def lost_link(self, nodes: Collection[str]) -> str:
+        del nodes
+        return self.api().outage()
+
+    def link_failures(self) -> int:
+        return self._reader.api.failures if self._reader is not None else 0
 
     def nodes(self) -> tuple[Node, ...]:
         """Return the pods, including stopped ones.

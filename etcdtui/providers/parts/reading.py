@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING, NamedTuple, Protocol
 
 from etcdtui.model.location import Location
@@ -51,6 +51,15 @@ class Observer:
 
     def connect_now(self) -> None:
         """Retry failed connections immediately and repeat declined prompts. Must not block."""
+
+    def lost_link(self, nodes: Collection[str]) -> str:
+        """Test the connection to these nodes, and return its error. Empty unless waiting may help."""
+        del nodes
+        return ""
+
+    def link_failures(self) -> int:
+        """Return a number that has grown once a broken connection works again. Must not block."""
+        return 0
 
     def use_timeout(self, seconds: float) -> None:
         """Extend the provider's own timeouts in proportion to this request timeout."""

@@ -7,7 +7,7 @@ import math
 import threading
 import time
 import weakref
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cached_property
 from pathlib import Path
@@ -256,6 +256,21 @@ class SshProvider(Provider, LoggedIn):
         """Make room for a plan's lock, its step, and etcdctl if it is used. Raises ProviderError."""
         if not host.connection.is_local:
             host.connection.sessions.reserve(2 + self.uses_etcdctl(host))
+
+    def lost_link(self, nodes: Collection[str]) -> str:
+        for name, host in self.hosts().items():
+            connection = host.connection
+            if name not in nodes or any(hop.needs_operator for hop in connection.chain()):
+                continue
+            if connection.answers(connection.hop.alive_interval * self._time_factor):
+                continue
+            if connection.status is Status.UP:
+                return f"no answer from {connection.hop.label}"
+            return connection.why()
+        return ""
+
+    def link_failures(self) -> int:
+        return sum(host.connection.reconnects for host in self.hosts().values())
 
     def connect_now(self) -> None:
         with self._lock:

@@ -14,7 +14,7 @@ from textual.content import Content
 from textual.widgets import Button, Input, Label, Static
 
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.text import plural, sanitize
+from etcdtui.model.text import plural, sanitize, upper_first
 from etcdtui.ops.engine.cancelling import FIRST, End
 from etcdtui.ops.engine.consent import NO_CONSENT, Consent
 from etcdtui.ops.engine.guards import Verdict
@@ -31,6 +31,7 @@ from etcdtui.ui.widgets.listing import Entry
 if TYPE_CHECKING:
     from etcdtui.ops.engine.action import Prompt
     from etcdtui.ops.engine.resume import InterruptedPlan
+    from etcdtui.ops.engine.runner import Progress
 
 _SWITCH = ("no", "yes")
 
@@ -363,6 +364,7 @@ BAR_WIDTH = 20
 
 
 MAX_NEXT_STEPS = 9
+_MAX_NOTICES = 3
 
 
 class ProgressPanel(Panel[bool | Command]):
@@ -383,6 +385,10 @@ class ProgressPanel(Panel[bool | Command]):
     def __init__(self, plan: Plan, cancel: threading.Event, target: str = "") -> None:
         super().__init__(f"{sanitize(plan.title)}: running", "c: cancel after this step")
         self.plan = plan
+        """The running plan, or its automatic undo."""
+        self._reviewed = plan
+        self._notices: list[str] = []
+        self._last_hint = ""
         self._cancel = cancel
         self._target = target
         self._at = 0
@@ -395,6 +401,18 @@ class ProgressPanel(Panel[bool | Command]):
 
     def on_mount(self) -> None:
         self._draw()
+
+    def follow(self, report: Progress) -> None:
+        """Show a report of the plan, or of its automatic undo."""
+        if report.plan is not None and report.plan.id != self.plan.id:
+            self.plan = report.plan
+            self.heading((Span(f"{sanitize(self.plan.title)}: running"),))
+        if report.is_notice:
+            self._notices.append(sanitize(report.text))
+
+        is_done = report.phase == "done"
+        note = "" if is_done or report.is_routine or report.is_notice else report.text
+        self.advance(report.step_index + is_done, note, report.end, report.fraction)
 
     def advance(self, at: int, note: str = "", end: End = FIRST, fraction: float | None = None) -> None:
         """Mark step `at` (0-based) as running.
@@ -415,9 +433,10 @@ class ProgressPanel(Panel[bool | Command]):
             next_steps: the suggested commands that the keys 1 to 9 start.
         """
         self.result, self._next = result, next_steps[:MAX_NEXT_STEPS]
+        self.plan = self._reviewed
         if not self.is_attached:
             return
-        word = result.outcome.value.capitalize()
+        word = "Stopped" if result.is_too_late else result.outcome.value.capitalize()
         title = cut(sanitize(self.plan.title), self.app.size.width - len(word) - 4)
         self.heading((Span(f"{title}: "), Span(word, TONES[result.outcome])))
         keys = f"Enter: review {offer} · " if offer else "r: resume · " if result.can_resume else ""
@@ -450,18 +469,43 @@ class ProgressPanel(Panel[bool | Command]):
             # The completed steps would push the current one off the screen.
             lines[:done] = [(Span("✔ ", "ok"), Span(f"{done} of {len(self.plan.steps)} steps done"))]
         if self.result is not None:
-            steps = [] if self.result.outcome is Outcome.DONE else lines
+            has_gone_back = self.result.goes_back and self.result.outcome is Outcome.CANCELLED
+            steps = [] if self.result.outcome is Outcome.DONE or has_gone_back else lines
             lines = [*result_lines(self.result, self._target, self._next), *steps]
-        elif self._cancel.is_set() and self.end.down:
-            lines.append((Span(f"Cancelling {self.end.sentence(self.plan)}", "warn"),))
-            self.hint(f"Cancelling {self.end.sentence(self.plan, why=False)}")
+        else:
+            lines = [*((Span(text, "warn"),) for text in self._warnings()), *lines]
+            if (hint := self._cancel_hint()) != self._last_hint:
+                self._last_hint = hint
+                self.hint(hint)
         self.show(lines)
+
+    def _warnings(self) -> list[str]:
+        warnings = self._notices[-_MAX_NOTICES:]
+        if self._cancel.is_set() and self.plan is self._reviewed:
+            if self.end.goes_back or self.end.is_too_late:
+                warnings.append(upper_first(self.end.announcement(self.plan)))
+            elif self.end.down:
+                warnings.append(f"Cancelling {self.end.sentence(self.plan)}")
+        return warnings
+
+    def _cancel_hint(self) -> str:
+        if self.plan is not self._reviewed:
+            return "Going back"
+        if self.end.goes_back:
+            return "Going back after this step" if self._cancel.is_set() else "c: cancel and go back"
+        if self.end.is_too_late:
+            verb = "Stopping" if self._cancel.is_set() else "c: stop"
+            return f"{verb} {self.end.sentence(self.plan, why=False)} (too late to go back)"
+        if not self._cancel.is_set():
+            return "c: cancel after this step"
+        if self.end.down:
+            return f"Cancelling {self.end.sentence(self.plan, why=False)}"
+        return "Cancelling after this step"
 
     def action_cancel_run(self) -> None:
         """Cancel after the current step."""
         if self.result is None:
             self._cancel.set()
-            self.hint("Cancelling after this step")
             self._draw()
 
     def action_take(self) -> None:
@@ -486,7 +530,7 @@ class ProgressPanel(Panel[bool | Command]):
         if self.result is not None:
             self.dismiss(None)
         else:
-            self.hint("Still running · c: cancel after this step")
+            self.hint(f"Still running · {self._cancel_hint()}")
 
 
 _KEYS = "r: resume · u: undo · D: dismiss · Esc: later"
@@ -515,12 +559,15 @@ class QuitPanel(Panel[str]):
             (Span(f"{sanitize(plan.title)} is still running.", "strong"),),
             (Span("If you quit, it can be resumed or undone at the next launch."),),
         ]
+        when = "quit after this step"
+        if end.goes_back:
+            when = "go back, then quit"
+            lines[1] = (Span("If you quit now, it can be resumed or undone at the next launch."),)
         if end.down:
-            text = (
-                f"If you quit now, {end.down} stays stopped. It runs again {end.sentence(plan, why=False)}."
-            )
+            again = "if you go back" if end.goes_back else end.sentence(plan, why=False)
+            text = f"If you quit now, {end.down} stays stopped. It runs again {again}."
             lines.append((Span(text, "warn"),))
-        super().__init__("Quit?", "y: quit after this step · Q: quit now · Esc: keep running", lines)
+        super().__init__("Quit?", f"y: {when} · Q: quit now · Esc: keep running", lines)
 
     def action_quit(self, when: str) -> None:
         self.dismiss(when)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from contextlib import ExitStack
 from pathlib import Path
 
 import pytest
@@ -12,12 +13,14 @@ from etcdtui.errors import GuardRefused, NotOffered
 from etcdtui.model.bootstrap.plan import Tls
 from etcdtui.model.cluster import RunState
 from etcdtui.model.findings.rules import ranked
-from etcdtui.ops.engine.plan import Outcome, Plan
+from etcdtui.ops.engine.consent import Consent
+from etcdtui.ops.engine.plan import Outcome, Plan, Rollback
 from etcdtui.providers.kube.provider import KubeProvider
 from tests.labs.kube.scenes import Combination, carried_out, no_helper_is_left, saved, session_for
 from tests.labs.kube.support import as_somebody, console_on, documented_rules, names
 from tests.providers.kube.sets import Shape, objects
-from tests.support.consoles import bring_up, cut_off, done
+from tests.support.consoles import bring_up, cancel_in, cut_off, done
+from tests.support.gate import gated
 from tests.support.kube import Place, image
 from tests.support.waiting import wait_until
 
@@ -62,6 +65,45 @@ def test_snapshot_is_restored_where_the_image_has_no_shell(place: Place, tmp_pat
         console.from_now()
         console.ready(3)
         console.do("restart-node", "etcd-2")
+
+
+@pytest.mark.long
+def test_restore_goes_back_on_cancel_and_waits_for_the_api_server(place: Place, tmp_path: Path) -> None:
+    place.config_files(3)
+    place.wait_ready(3)
+    config = tmp_path / "kubeconfig"
+    with (
+        gated(place.kube, config) as gate,
+        console_on(place, tmp_path, helper_image=HELPER, kubeconfig=config) as console,
+        ExitStack() as outage,
+    ):
+        console.ready(3)
+        place.etcdctl("put", "color", "blue")
+        file = saved(console, tmp_path / "saved")
+        place.etcdctl("put", "color", "red")
+
+        result = cancel_in(console.session, console.prepare("restore", snapshot=file), "data.shelve")
+        assert (result.outcome, result.rollback) == (Outcome.CANCELLED, Rollback.UNDONE), result.message
+        place.wait_ready(3)
+        no_helper_is_left(place)
+        assert place.etcdctl("get", "color", "--print-value-only").strip() == "red"
+
+        console.from_now()
+        console.ready(3)
+        plan = console.prepare("restore", snapshot=file)
+        cuts = [("run", "data.shelve"), ("guard", "node.restore")]
+
+        def watch(report) -> None:
+            if cuts and (report.phase, report.plan.steps[report.step_index].verb) == cuts[0]:
+                del cuts[0]
+                outage.enter_context(gate.shut())
+            elif report.text.startswith("waiting for the connection"):
+                outage.close()
+
+        consent = Consent(waived=frozenset({"quorum-after-loss"}))
+        done(console.session.execute(plan, consent=consent, progress=watch))
+        assert not cuts
+        assert place.etcdctl("get", "color", "--print-value-only").strip() == "blue"
 
 
 @pytest.mark.long

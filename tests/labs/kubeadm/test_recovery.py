@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 import signal
 import subprocess
@@ -57,13 +58,17 @@ def test_undo_of_a_cancelled_restore_with_anonymous_auth_disabled(cluster, cli, 
     cluster.reboot(node, disable_anonymous_auth)
     cluster.wait_ready()
     assert "--anonymous-auth=false" in node.run("pgrep", "-ax", "kube-apiserver")
+    steps = json.loads(cli("restore", file, *YES, "--dry-run", "-o", "json").stdout)["plan"]["steps"]
+    start = [step["verb"] for step in steps].index("node.start") + 1
     with subprocess.Popen(
         [sys.executable, "-m", "etcdtui", "restore", file, *YES], env=cli.environ(), text=True,
         stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, stderr=subprocess.STDOUT,
     ) as restore:  # fmt: skip
         plan_id = next(match[1] for line in restore.stdout if (match := re.search(r"shelf-(\w+)", line)))
+        # An earlier signal would make the restore go back by itself.
+        assert any(f"[{start}/" in line and "run:" in line for line in restore.stdout)
         restore.send_signal(signal.SIGINT)
-        assert "cancelled" in restore.stdout.read()
+        assert "cancelled: too late to go back" in restore.stdout.read()
     cluster.wait_ready()
     assert_serves(cluster, set())
     assert "kube-apiserver on n1 is ready" in cli.done("undo", plan_id, *YES, "--accept-data-loss")

@@ -7,6 +7,7 @@ from pathlib import Path
 import pytest
 
 from etcdtui.model.cluster import ClusterState, RunState
+from etcdtui.ops.arguments.recovery import AbandonVolume
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.cancelling import ALL_NODES, can_end_wait, down_after, end_if_cancelled
 from etcdtui.ops.engine.plan import Outcome, Plan, Step
@@ -84,6 +85,24 @@ def test_cancelled_plan_continues_to_the_next_safe_step(what: str) -> None:
     decisions = [end_if_cancelled(plan, begun, {"idle"}) for begun in range(len(steps) + 1)]
     assert [end.steps for end in decisions] == ends
     assert next((end.down for end in decisions if end.down), "") == down
+
+
+@pytest.mark.parametrize(
+    ("text", "back", "too_late"),
+    [
+        (ENDS["restore of hosts"][0], [1, 2, 3, 4], [6, 6, 7]),
+        (ENDS["restore of pods"][0], [1, 2, 3, 4], [5, 6]),
+        ("node.restore n1, node.restore n2, node.start n1, node.start n2, wait", [1, 2], [4, 4, 5]),
+        (f"nodes.stop, {AbandonVolume.verb} n1, node.restore n1, nodes.start", [1], [4, 4, 4]),
+    ],
+)
+def test_rebuild_goes_back_until_data_is_started_or_given_up(text, back, too_late) -> None:
+    steps = tuple(on(*step.split()) for step in text.split(", "))
+    plan = Plan("p", "restore", "restore", "demo", None, steps)
+    ends = [end_if_cancelled(plan, begun, ()) for begun in range(len(steps) + 1)]
+
+    assert [end.steps for end in ends if end.goes_back] == back
+    assert [end.steps for end in ends if end.is_too_late] == too_late
 
 
 @pytest.mark.parametrize(

@@ -17,6 +17,7 @@ from etcdtui.model.notes import task
 from etcdtui.model.state.events import Severity
 from etcdtui.ops.engine.cancelling import End
 from etcdtui.ops.engine.plan import Check, Outcome, Plan, Step, Summary
+from etcdtui.ops.engine.runner import Progress, StepPhase
 from etcdtui.suggestions import Command
 from etcdtui.ui.screens.action import ProgressPanel, QuitPanel, Review
 from etcdtui.ui.screens.main import MainScreen
@@ -227,6 +228,22 @@ async def test_cancel_shows_the_remaining_steps_and_the_reason() -> None:
         await shows(app, pilot, "Cancelling after step 2 of 3, as n2 would stay stopped")
         app.push_screen(QuitPanel(panel.plan, panel.end))
         await shows(app, pilot, "If you quit now, n2 stays stopped", "runs again after step 2 of 3")
+
+
+async def test_cancelled_rebuild_shows_its_way_back() -> None:
+    async with console(ScriptedSession(healthy())) as (app, pilot):
+        plan = Plan("p", "restore", "Restore", "demo", 1, (Step("wait", {}, "stop n2", ""),))
+        panel = ProgressPanel(plan, threading.Event())
+        app.push_screen(panel)
+        await shows(app, pilot, "stop n2")
+        panel.advance(0, "", End(1, "n2", goes_back=True))
+        await shows(app, pilot, "c: cancel and go back")
+        await pilot.press("c")
+        await shows(app, pilot, "Going back after this step; the old data is kept")
+
+        undo = replace(plan, id="u", title="undo: Restore", steps=(Step("wait", {}, "start n2", ""),))
+        panel.follow(Progress(0, 1, StepPhase.RUN, "connection lost", is_notice=True, plan=undo))
+        await shows(app, pilot, "undo: Restore: running", "▶ start n2", "connection lost")
 
 
 async def test_remaining_tasks_stay_on_the_screen(monkeypatch) -> None:

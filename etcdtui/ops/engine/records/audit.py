@@ -30,6 +30,8 @@ class Phase(StrEnum):
     PLAN = "plan"
     LOCK = "lock"
     """Records whether the plan holds the change lock, and the reason if it does not."""
+    LINK = "link"
+    """The connection to the nodes was lost, or has returned."""
     OVERRIDE = "override"
     BEGIN = "begin"
     """A step is about to run. If no `END` follows, the console exited during the step."""

@@ -181,6 +181,8 @@ class Api:
         """The connection pools, and the certificates they were created with."""
         self.on_patch: Callable[[str, Json, Json], None] = lambda _path, _patch, _result: None
         """Called after each patch that is not a dry run."""
+        self.failures = 0
+        """The number of requests that got no response."""
         access.tasks.own(self, Api.close)
 
     @cached_property
@@ -200,6 +202,18 @@ class Api:
     def get(self, path: str, query: Query = None, timeout: float = TIMEOUT) -> Json:
         """Send a GET for a path such as ``/api/v1/namespaces/x/pods``. Raises ApiError."""
         return self._json("GET", path, query, timeout=self.access.timeout(timeout))
+
+    def outage(self) -> str:
+        """Return the error if the server does not respond, or only its load balancer does."""
+        try:
+            self._json("GET", "/version", None, timeout=TIMEOUT)
+        except ApiError as error:
+            if error.status in (0, 502, 503, 504) and not isinstance(error, ApiUntrusted):
+                return error.message
+        except ProviderError as error:
+            # A credential plugin needs the network too.
+            return error.message
+        return ""
 
     def find(self, path: str) -> Json | None:
         """Return an object; None if it does not exist. Raises ApiError."""
@@ -375,6 +389,7 @@ class Api:
             text = f"{self.where}: {reason_of(error)}"
             if isinstance(error.args[0] if error.args else None, ssl.SSLCertVerificationError):
                 raise ApiUntrusted(text) from None
+            self.failures += 1
             ended = isinstance(error, urllib3.exceptions.ProtocolError)
             if not _is_write(method, path, query):
                 raise (ApiInterrupted if ended else ApiError)(text) from None
