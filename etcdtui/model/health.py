@@ -46,7 +46,9 @@ class Remedy(NamedTuple):
     options: tuple[tuple[str, str], ...] = ()
     """Names of the action's fields and their values, as an operator would type them."""
     override: bool = False
-    """Before planning: whether ``--override`` is allowed. After planning: whether it is required."""
+    """Before planning: whether checks may be waived. After planning: whether that is required."""
+    waived: tuple[str, ...] = ()
+    """After planning: the names of the checks to waive."""
 
     @property
     def key(self) -> str:

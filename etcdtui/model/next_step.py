@@ -12,6 +12,7 @@ from etcdtui.model.state.availability import Absence, presumed_voters
 from etcdtui.model.state.quorum import quorum_of
 from etcdtui.model.state.unfinished import OperationRecord
 from etcdtui.model.text import name_list, sanitize
+from etcdtui.model.waivers import WAIVE_ABSENT_MEMBERS
 from etcdtui.suggestions import Command, is_plain_word
 
 _PRESENT = (Absence.LEADERLESS, Absence.WAITING)
@@ -173,4 +174,4 @@ def recovery_command(state: ClusterState) -> Command:
     command = Command.action("recover-quorum")
     if pods := [node.name for node in state.nodes if node.unreachable and node.describe_command]:
         command = command.with_option("lost", ",".join(pods))
-    return replace(command, flags=(*command.flags, f"--override={state.name}"))
+    return replace(command, flags=(*command.flags, WAIVE_ABSENT_MEMBERS))

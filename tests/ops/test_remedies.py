@@ -9,6 +9,7 @@ from random import Random
 from etcdtui.cli.parsing.action_arguments import options, remedy_line
 from etcdtui.cli.parsing.parser import build_parser
 from etcdtui.config.profiles import Snapshots
+from etcdtui.model import waivers
 from etcdtui.model.findings import findings
 from etcdtui.model.findings.rules import manual_of
 from etcdtui.model.state.quorum import quorum_status
@@ -40,10 +41,8 @@ def test_every_offered_remedy_can_be_planned():
             row = state.find(args.node) if "node" in args else None
             plan = actions[args.action].plan(Request(state, provider, row, options(args), "plan"))
             refusals = [verdict for verdict in guards.review(plan, state) if not verdict.ok]
-            assert all(verdict.overridable and args.override == "lab" for verdict in refusals), (
-                seed,
-                finding,
-            )
+            assert all(verdict.overridable for verdict in refusals), (seed, finding)
+            assert set(args.waive or ()) == {verdict.check.name for verdict in refusals}, (seed, finding)
             if finding.remedy in ("remove-member", "replace-member", "promote"):
                 assert quorum_status(state).has_quorum and len(state.members) + len(state.nodes) > 2, seed
     assert offered.keys() >= {
@@ -62,3 +61,8 @@ def test_read_only_profile_is_offered_no_remedy():
     chosen = RemedyPlanner(state, GrowingProvider(), Snapshots(), read_only=True).choose_all(findings(state))
     assert not any(finding.remedy for finding in chosen)
     assert any("read-only" in refusal for finding in chosen for refusal in finding.refusals)
+
+
+def test_advice_waives_only_guards_that_exist() -> None:
+    flags = [flag for name, flag in vars(waivers).items() if name.startswith("WAIVE_")]
+    assert set(build_parser().parse_args(["stop-all", *flags]).waive) <= guards.GUARDS.keys()

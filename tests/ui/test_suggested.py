@@ -27,6 +27,7 @@ N2 = f"{IDS[1]:x}"
     ("command", "step", "remedy"),
     [
         (Command("start", ("n2",)), "press s on n2", Remedy("start-node", N2)),
+        (Command("stop-all", ("--waive=quorum-after-loss",)), "press X", Remedy("stop-all")),
         (Command("stop-all", ("--override=demo",)), "press X", Remedy("stop-all")),
         (Command("replace-member", ("n2", "--accept-data-loss")), "press R on n2",
          Remedy("replace-member", N2)),

@@ -67,7 +67,7 @@ def check_verdict(world, state):
     if isinstance(step.last_resort, Instruction) and not verdict.serves:
         line = step.last_resort.commands[0].line(["prod"])
         pods = ",".join(f"n{number}" for number in is_unknown if world.provider == "pods")
-        assert line == f"etcdtui recover-quorum prod {f'--lost {pods} ' if pods else ''}--override=prod"
+        assert line == f"etcdtui recover-quorum prod {f'--lost {pods} ' if pods else ''}--waive=quorum-gone"
 
 
 def check_commands(world, state):

@@ -42,6 +42,11 @@ def _opened(args: argparse.Namespace) -> Iterator[tuple[Session, ClusterState]]:
 def _execute(args: argparse.Namespace, session: Session, plan: Plan) -> None:
     """Run a plan without asking for confirmation, like etcdctl. Raises LineError if it fails."""
     result = session.execute(plan, override=args.override, accept_data_loss=bool(args.accept_data_loss))
+    # The defragmentation of a single member is overridden without the flag, and prints what etcdctl does.
+    if not (plan.performs("defrag-member") and len(session.state().voters) == 1):
+        for waiver in result.waived:
+            print(waiver.sentence(), file=sys.stderr)
+
     if result.outcome is not Outcome.DONE:
         hint = f"; override with --override={plan.cluster_name}" if result.overridable else ""
         hint = "; or give the data up with --accept-data-loss" if result.loses_data else hint

@@ -13,6 +13,7 @@ from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.state.events import Severity
 from etcdtui.model.text import name_list, plural, sanitize
+from etcdtui.model.waivers import WAIVE_OUTAGE
 from etcdtui.suggestions import Command, is_plain_word
 
 APPLY_LAG_CRITICAL = 5000
@@ -116,13 +117,13 @@ def revisions(state: ClusterState) -> Iterator[Finding]:
     row = state.row_of_member(next(iter(by_member)))
     if row is None or sum(voter.member_id in newest for voter in state.voters) * 2 <= len(state.voters):
         keeper = state.label(newest[0]) if newest else ""
-        yield _diverged(state, Code.REVISION_GAP, text, named, None, keeper)
+        yield _diverged(Code.REVISION_GAP, text, named, None, keeper)
     elif len(by_member) > 1:
         # A new member copies the leader's data, so a replacement requires that all other members agree.
         remove = Remedy("remove-member", row.key)
         yield critical(Code.REVISION_GAP, text, remove, about=named, manual=replace_manually(row))
     else:
-        yield _diverged(state, Code.REVISION_GAP, text, named, row)
+        yield _diverged(Code.REVISION_GAP, text, named, row)
 
 
 @observing
@@ -140,21 +141,19 @@ def compare_hashes(state: ClusterState, revision: int, hashes: Mapping[str, int]
     if count * 2 <= len(hashes) or not odd:
         members = sanitize(name_list(hashes), 200)
         text = f"the data of {members} differs at revision {revision}: no majority agrees"
-        return _diverged(state, Code.HASH_MISMATCH, text, hashes, None)
+        return _diverged(Code.HASH_MISMATCH, text, hashes, None)
     text = f"{names(odd)} has different data than the majority at revision {revision}"
-    return _diverged(state, Code.HASH_MISMATCH, text, (row.name for row in odd), odd[0])
+    return _diverged(Code.HASH_MISMATCH, text, (row.name for row in odd), odd[0])
 
 
 @observing
-def with_hashes_of_others(
-    state: ClusterState, finding: Finding, revision: int, hashes: Mapping[str, int]
-) -> Finding:
+def with_hashes_of_others(finding: Finding, revision: int, hashes: Mapping[str, int]) -> Finding:
     """Withdraw the replacement of a member that has lost writes, if the others differ among themselves."""
     if finding.code is not Code.REVISION_GAP or len(set(hashes.values())) < 2:
         return finding
     others = sanitize(name_list(hashes), 200)
     text = f"{finding.message}; the data of {others} differs too, at revision {revision}"
-    return _diverged(state, finding.code, text, finding.members, None)
+    return _diverged(finding.code, text, finding.members, None)
 
 
 def add_hashes(findings: list[Finding], hashes: Finding, *, is_requested: bool) -> list[Finding]:
@@ -166,7 +165,6 @@ def add_hashes(findings: list[Finding], hashes: Finding, *, is_requested: bool) 
 
 
 def _diverged(
-    state: ClusterState,
     code: Code,
     message: str,
     about: Iterable[str],
@@ -183,7 +181,7 @@ def _diverged(
         return critical(code, message, replace_diverged(row), about=about, manual=replace_manually(row))
     name = newest if is_plain_word(newest) else "NAME"
     save = Command("snapshot save", flags=(f"--member={name}", f"--file={name}.db"))
-    restore = Command("restore", (f"{name}.db",), (f"--override={state.name}",))
+    restore = Command("restore", (f"{name}.db",), (WAIVE_OUTAGE,))
     choice = f"To keep the data of {name}, which has the most writes," if name == newest else "Then"
     return critical(
         code,

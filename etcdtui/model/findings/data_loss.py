@@ -12,6 +12,7 @@ from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.observed.facts import DAY
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import as_sentence, duration, sanitize
+from etcdtui.model.waivers import WAIVE_ABSENT_MEMBERS, WAIVE_OUTAGE
 from etcdtui.suggestions import Command
 
 
@@ -72,10 +73,8 @@ def unread_volume(state: ClusterState, row: EndpointRow) -> Iterator[Finding]:
             cause="If the other pods lost their volumes, they have founded an empty cluster.",
             manual=run(
                 "if keys are missing, compare the volumes and keep the best one with",
-                *(
-                    Command(name, flags=(f"--override={state.name}",), options=())
-                    for name in ("stop-all", "recover-quorum")
-                ),
+                Command("stop-all", flags=(WAIVE_OUTAGE,), options=()),
+                Command("recover-quorum", flags=(WAIVE_ABSENT_MEMBERS,), options=()),
             ),
         )
 

@@ -11,6 +11,7 @@ from etcdtui.model.health import Finding, Step
 from etcdtui.model.observed.mounts import MissingMount, NodeStorage, describe_missing, mount_step
 from etcdtui.model.state.quorum import quorum_status, runs
 from etcdtui.model.text import sanitize
+from etcdtui.model.waivers import WAIVE_OUTAGE
 from etcdtui.suggestions import Command
 
 CHECK = "mounts"
@@ -85,7 +86,7 @@ def _steps(
     if running := [row for rows in groups.values() for row in rows if runs(row)]:
         stop_all = run(
             "run",
-            Command("stop-all", (f"--override={state.name}",), options=()),
+            Command("stop-all", (WAIVE_OUTAGE,), options=()),
             otherwise="stop etcd on all members",
         )
         is_serving = quorum_status(state).has_quorum and state.data_loss is None

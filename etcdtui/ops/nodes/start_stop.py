@@ -328,7 +328,7 @@ def plan_stop_all(request: Request) -> Plan:
 STOP_ALL = Action(
     **shortcut("stop-all"),
     help="Stop all nodes gracefully, the leader last; requires the cluster name",
-    examples=("stop-all prod --override prod",),
+    examples=("stop-all prod --waive quorum-after-loss",),
     scope=Scope.CLUSTER,
     plan=plan_stop_all,
 )

@@ -16,6 +16,7 @@ from etcdtui.model.state.quorum import quorum_of
 from etcdtui.model.state.unfinished import OperationRecord
 from etcdtui.model.text import name_list, sanitize
 from etcdtui.model.unknown import Unknown, attempt, split
+from etcdtui.model.waivers import WAIVE_OUTAGE
 from etcdtui.ops.arguments.cluster import ClusterHealthy, HasQuorum
 from etcdtui.ops.arguments.recovery import ConfirmCopies, EndOperation, NoQuorum
 from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, make_plan, option
@@ -150,7 +151,7 @@ def _require_enough_read(
     """Raise GuardRefused if the new cluster could be on the nodes that were not read."""
     reasons = sanitize("; ".join(f"{name}: {why.reason}" for name, why in unread.items()), 400)
     if unread and request.provider.inspector.needs_helper_pod:
-        stop = Command("stop-all", (f"--override={request.state.name}",), options=())
+        stop = Command("stop-all", (WAIVE_OUTAGE,), options=())
         raise GuardRefused(f"not all volumes can be read: {reasons}", "stop the pods first", command=stop)
     involved = sum(
         copy.is_archived or any(own.id == record.id for own in copy.node.operations)

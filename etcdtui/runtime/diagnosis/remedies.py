@@ -18,6 +18,7 @@ from etcdtui.ops.arguments.cluster import OnlyCopy
 from etcdtui.ops.arguments.nodes import DataIsNewer, DataIsOlder, KeepsData
 from etcdtui.ops.engine import guards
 from etcdtui.ops.engine.action import Kind, Request, Scope, prompts, values
+from etcdtui.ops.engine.consent import waivable
 from etcdtui.ops.nodes.restart_check import without_trials
 from etcdtui.ops.reach import plan_within_reach
 from etcdtui.ops.registry import ACTIONS, actions_for
@@ -90,7 +91,9 @@ class RemedyPlanner:
             if (failed.action, failed.row) == (action.id, row.key if row else ""):
                 text = f"it failed {duration(failed.age)} ago, and no change was seen since: {failed.reason}"
                 raise _JustFailed(text)
-        return Remedy(action.id, row.key if row else "", tuple(options.items()), bool(refusals))
+        return Remedy(
+            action.id, row.key if row else "", tuple(options.items()), bool(refusals), waivable(refusals)
+        )
 
     def choose_all(self, findings: Iterable[Finding]) -> tuple[Finding, ...]:
         """Leave each finding its first candidate that can be planned within `PLANNING_TIMEOUT`, or none."""

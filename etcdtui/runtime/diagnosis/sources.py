@@ -162,7 +162,7 @@ def _compare_those_ahead(session: OpenCluster, state: ClusterState, findings: li
         revision, hashes = hash_data(session, partial=True, without=behind.pop())
     except EtcdtuiError as error:
         return [*findings, not_checked("data", f"the members that are ahead were not compared: {error}")]
-    return [consistency.with_hashes_of_others(state, finding, revision, hashes) for finding in findings]
+    return [consistency.with_hashes_of_others(finding, revision, hashes) for finding in findings]
 
 
 def compare_data(session: OpenCluster) -> Finding:

@@ -3,7 +3,7 @@ expected:
   first: critical other-cluster confirmed
   members:
   - n2
-  manual: on n2, stop etcd; then run `etcdtui recover-quorum --override=prod --node n1`
+  manual: on n2, stop etcd; then run `etcdtui recover-quorum --waive=quorum-gone --node n1`
 
 incident: !incident.Incident
   state: !cluster.ClusterState

@@ -5,7 +5,7 @@ expected:
   - n1
   - n2
   - n3
-  manual: if the cluster has never stored data, give all members the same values, move their data directories away and start them; otherwise keep the member NAME that has the data, with `etcdtui recover-quorum --override=prod --node NAME`
+  manual: if the cluster has never stored data, give all members the same values, move their data directories away and start them; otherwise keep the member NAME that has the data, with `etcdtui recover-quorum --waive=quorum-gone --node NAME`
 
 incident: !incident.Incident
   state: !cluster.ClusterState

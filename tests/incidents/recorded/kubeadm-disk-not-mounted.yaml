@@ -3,7 +3,7 @@ expected:
   first: critical disk-not-mounted confirmed
   members:
   - n1
-  manual: run `etcdtui stop-all --override=prod`; on n1, run `systemctl start var-lib-etcd.mount`; then run `etcdtui start-all`
+  manual: run `etcdtui stop-all --waive=quorum-after-loss`; on n1, run `systemctl start var-lib-etcd.mount`; then run `etcdtui start-all`
 
 incident: !incident.Incident
   state: !cluster.ClusterState

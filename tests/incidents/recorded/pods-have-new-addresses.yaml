@@ -5,7 +5,7 @@ expected:
   - etcd-0
   - etcd-1
   - etcd-2
-  manual: in StatefulSet etcd (`kubectl -n etcdtui-90f56d edit sts etcd`), put the names `POD.etcd.etcdtui-90f56d.svc` into etcd's initial-advertise-peer-urls and initial-cluster; the member list cannot change without a quorum, so then run `etcdtui recover-quorum --node=etcd-0 --override=kube-lab/etcdtui-90f56d`
+  manual: in StatefulSet etcd (`kubectl -n etcdtui-90f56d edit sts etcd`), put the names `POD.etcd.etcdtui-90f56d.svc` into etcd's initial-advertise-peer-urls and initial-cluster; the member list cannot change without a quorum, so then run `etcdtui recover-quorum --node=etcd-0 --waive=quorum-gone`
 
 incident: !incident.Incident
   state: !cluster.ClusterState

@@ -5,7 +5,7 @@ expected:
   - n1
   - n2
   - n3
-  manual: on n1, n2, n3, add 192.0.2.11,192.0.2.12,192.0.2.13 to NO_PROXY, or remove HTTP_PROXY, in its start command; then run `etcdtui stop-all --override=prod` and `etcdtui start-all`
+  manual: on n1, n2, n3, add 192.0.2.11,192.0.2.12,192.0.2.13 to NO_PROXY, or remove HTTP_PROXY, in its start command; then run `etcdtui stop-all --waive=quorum-after-loss` and `etcdtui start-all`
 
 incident: !incident.Incident
   state: !cluster.ClusterState

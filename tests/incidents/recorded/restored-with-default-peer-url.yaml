@@ -3,7 +3,7 @@ expected:
   first: critical peer-url-mismatch confirmed
   members:
   - n1
-  manual: bring back a quorum; if this member is needed for it, run `etcdtui recover-quorum --override=prod`; run `etcdctl member update 8e9e05c52164694d --peer-urls=http://192.0.2.11:2380`
+  manual: bring back a quorum; if this member is needed for it, run `etcdtui recover-quorum --waive=quorum-gone`; run `etcdctl member update 8e9e05c52164694d --peer-urls=http://192.0.2.11:2380`
   others:
   - node-without-member
   - host-mismatch

@@ -5,7 +5,7 @@ expected:
   - n1
   - n2
   - n3
-  manual: on n1, set `listen-peer-urls=http://192.0.2.11:2380` in /etc/etcd/etcd.yaml; on n2, set `listen-peer-urls=http://192.0.2.12:2380` in /etc/etcd/etcd.yaml; on n3, set `listen-peer-urls=http://192.0.2.13:2380` in /etc/etcd/etcd.yaml; then run `etcdtui stop-all --override=prod` and `etcdtui start-all`
+  manual: on n1, set `listen-peer-urls=http://192.0.2.11:2380` in /etc/etcd/etcd.yaml; on n2, set `listen-peer-urls=http://192.0.2.12:2380` in /etc/etcd/etcd.yaml; on n3, set `listen-peer-urls=http://192.0.2.13:2380` in /etc/etcd/etcd.yaml; then run `etcdtui stop-all --waive=quorum-after-loss` and `etcdtui start-all`
 
 incident: !incident.Incident
   state: !cluster.ClusterState

@@ -5,7 +5,7 @@ expected:
   - n1
   - n2
   - n3
-  manual: on n1, n2, n3, remove `wal-dir` from /etc/etcd/etcd.yaml; then run `etcdtui stop-all --override=prod` and `etcdtui start-all --override=prod`
+  manual: on n1, n2, n3, remove `wal-dir` from /etc/etcd/etcd.yaml; then run `etcdtui stop-all --waive=quorum-after-loss` and `etcdtui start-all --waive=data-is-older`
 
 incident: !incident.Incident
   state: !cluster.ClusterState

@@ -34,14 +34,14 @@ def test_member_is_replaced_only_if_all_others_agree(revisions, remedy):
 def test_without_a_majority_the_newest_member_is_offered_for_a_restore():
     manual = manual_of(diverged(5, 7, 9), ["prod"])
     assert "`etcdtui snapshot save prod --member=n3 --file=n3.db`" in manual
-    assert manual.endswith("`etcdtui restore n3.db prod --override=test`")
+    assert manual.endswith("`etcdtui restore n3.db prod --waive=quorum-after-loss`")
 
 
 @pytest.mark.parametrize(
     ("hashes", "remedy"), [({"n2": 1, "n3": 1}, "replace-member"), ({"n2": 1, "n3": 2}, "")]
 )
 def test_equal_revisions_of_the_others_are_not_enough(hashes, remedy):
-    assert consistency.with_hashes_of_others(snapshot(), diverged(5, 9, 9), 9, hashes).remedy == remedy
+    assert consistency.with_hashes_of_others(diverged(5, 9, 9), 9, hashes).remedy == remedy
 
 
 def test_fix_that_needs_a_quorum_is_listed_after_the_quorum():

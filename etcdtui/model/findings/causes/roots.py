@@ -19,6 +19,7 @@ from etcdtui.model.observed.facts import DAY
 from etcdtui.model.state.events import Severity
 from etcdtui.model.state.quorum import quorum_of, quorum_status
 from etcdtui.model.text import duration, sanitize
+from etcdtui.model.waivers import WAIVE_OLDER_DATA, WAIVE_OUTAGE
 from etcdtui.suggestions import Command
 
 _EFFECT = Trait.OUTAGE | Trait.SYMPTOM
@@ -214,12 +215,11 @@ def _restart(incident: Incident, rows: Sequence[EndpointRow]) -> list[Step]:
         return [f"then restart etcd on {names(rows)}, one at a time"]
     if is_new_cluster or not quorum.has_quorum:
         # The cluster is out of service, so the guard of the quorum cannot pass.
-        override = (f"--override={incident.state.name}",)
-        stop_all = Command("stop-all", override, options=())
+        stop_all = Command("stop-all", (WAIVE_OUTAGE,), options=())
         commands = [] if all(node.run_state.has_ended for node in nodes) else [stop_all]
         # The new cluster has the IDs of the old one, whose data may look older by now.
         is_replaced = is_new_cluster and len(rows) == len(incident.rows)
-        commands.append(Command("start-all", override if is_replaced else (), options=()))
+        commands.append(Command("start-all", (WAIVE_OLDER_DATA,) if is_replaced else (), options=()))
         manually = "then stop etcd on all members, and start them together"
     return [run("then run", *commands, otherwise=manually)]
 

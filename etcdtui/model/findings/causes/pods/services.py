@@ -27,6 +27,7 @@ from etcdtui.model.settings.effective import split_urls
 from etcdtui.model.state.advertised import parse_ip
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.unknown import Unknown
+from etcdtui.model.waivers import WAIVE_ABSENT_MEMBERS
 from etcdtui.suggestions import Command
 
 _LOOKUP = re.compile(r"lookup ([\w.-]*\w)\.?(?: on \S+)?: ")
@@ -172,7 +173,7 @@ def earlier_address(incident: Incident, row: EndpointRow, pod: Pod) -> Cause | N
     if not quorum_status(incident.state).has_quorum:
         # Without an answer it needs a node to start from. Its guards compare the volumes.
         node = () if incident.state.answers else (f"--node={pods_of(incident)[0].name}",)
-        recover = Command("recover-quorum", flags=(*node, f"--override={incident.state.name}"), options=())
+        recover = Command("recover-quorum", flags=(*node, WAIVE_ABSENT_MEMBERS), options=())
         steps = (steps[1], run("the member list cannot change without a quorum, so then run", recover))
     return Cause(
         Code.PEER_URL_MISMATCH,
