@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 import shutil
+import threading
 from collections.abc import Callable, Iterator
-from contextlib import closing, contextmanager
+from contextlib import ExitStack, closing, contextmanager
 from functools import partial
 from pathlib import Path
 from unittest import mock
@@ -25,6 +26,7 @@ from tests.labs.hosts.scenes import KINDS, NODES, colors, put
 from tests.support.consoles import bring_up, cut_off, do, done, prepare, ready
 from tests.support.tools import release
 from tests.support.waiting import wait_until
+from tests.verdict.staged import dropped
 
 pytestmark = pytest.mark.timeout(600)
 
@@ -110,6 +112,35 @@ def test_half_a_restore_survives_a_power_cut(hosts: Lab, tmp_path: Path, way: st
         assert colors(seen) == {color}
     for machine in hosts.nodes:
         assert not machine.run("sh", "-c", f"ls -d {DATA['systemd']}[./]etcdtui-* 2>/dev/null || :")
+
+
+@pytest.mark.long
+@pytest.mark.parametrize(("outcome", "color"), [(Outcome.DONE, "blue"), (Outcome.CANCELLED, "red")])
+def test_restore_waits_for_a_lost_link(hosts: Lab, tmp_path: Path, outcome: Outcome, color: str) -> None:
+    LabCluster(hosts, ("systemd",) * 3).up()
+    with opened(hosts, tmp_path) as seen, ExitStack() as outage:
+        seen.settled()
+        put(seen, b"blue")
+        seen.done("snapshot-save", directory=str(tmp_path / "saved"))
+        (file,) = (tmp_path / "saved").glob("*.db")
+        put(seen, b"red")
+        plan = prepare(seen.session, "restore", options={"snapshot": str(file)})
+        cuts = [("run", "data.shelve")]
+        cancel = threading.Event()
+
+        def watch(report) -> None:
+            if (report.phase, report.plan.steps[report.step_index].verb) in cuts:
+                cuts.clear()
+                outage.enter_context(dropped(hosts.jump.init(), "tcp dport 22"))
+            elif report.text.startswith("waiting for the connection"):
+                outage.close()
+                if outcome is Outcome.CANCELLED:
+                    cancel.set()
+
+        result = seen.session.execute(plan, override="lab", progress=watch, cancel=cancel)
+        assert (result.outcome, cuts) == (outcome, []), result.message
+        seen.settled()
+        assert colors(seen) == {color}
 
 
 IN_AN_IMAGE = f"""

@@ -148,6 +148,14 @@ def test_node_lock_is_taken_over_only_with_its_own_waiver(nodes: Nodes) -> None:
     assert (result.outcome, [waiver.check for waiver in result.waived]) == (DONE, ["change-lock"])
 
 
+@pytest.mark.parametrize(("owner", "outcome"), [(store.current(), DONE), (OTHER.owner, REFUSED)])
+def test_undo_takes_over_only_the_lock_of_its_own_lost_connection(nodes: Nodes, owner, outcome) -> None:
+    plan = replace(planned(without_quorum(nodes), "start-node"), origin=OTHER.plan)
+    nodes.holder = replace(OTHER, owner=owner).encode().decode()
+    nodes.forcible = True
+    assert run(plan, nodes, lock=LOCK).outcome is outcome
+
+
 def test_review_shows_the_node_lock_holder_without_a_quorum(nodes: Nodes) -> None:
     assert check_lock(LOCK, without_quorum(nodes)).reason == "no other console is changing the nodes"
     verdict = check_lock(LOCK, taken(nodes, True))
