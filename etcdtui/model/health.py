@@ -47,8 +47,8 @@ class Remedy(NamedTuple):
     """Names of the action's fields and their values, as an operator would type them."""
     override: bool = False
     """Before planning: whether checks may be waived. After planning: whether that is required."""
-    waived: tuple[str, ...] = ()
-    """After planning: the names of the checks to waive."""
+    waived: str = ""
+    """After planning: the checks to waive, as the value of ``--waive``."""
 
     @property
     def key(self) -> str:

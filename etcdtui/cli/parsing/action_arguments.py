@@ -125,7 +125,8 @@ def remedy_line(finding: Finding, state: ClusterState, target: Sequence[str]) ->
             flags.append(_flag(field) if given[field.name] == "yes" else f"--no-{_flag(field)[2:]}")
         else:
             flags.append(f"{_flag(field)}={given[field.name]}")
-    flags += [f"--waive={check}" for check in remedy.waived]
+    if remedy.waived:
+        flags.append(f"--waive={remedy.waived}")
     return sanitize(shlex.join([*Invocation.program, *words, *target, *flags]), 4000)
 
 

@@ -91,9 +91,8 @@ class RemedyPlanner:
             if (failed.action, failed.row) == (action.id, row.key if row else ""):
                 text = f"it failed {duration(failed.age)} ago, and no change was seen since: {failed.reason}"
                 raise _JustFailed(text)
-        return Remedy(
-            action.id, row.key if row else "", tuple(options.items()), bool(refusals), waivable(refusals)
-        )
+        waived = ",".join(waivable(refusals))
+        return Remedy(action.id, row.key if row else "", tuple(options.items()), bool(refusals), waived)
 
     def choose_all(self, findings: Iterable[Finding]) -> tuple[Finding, ...]:
         """Leave each finding its first candidate that can be planned within `PLANNING_TIMEOUT`, or none."""

@@ -24,7 +24,7 @@ def line_for(remedy: Remedy, state=None, target=("prod",)):
     [
         (Remedy("start-node", "n2"), "etcdtui start n2 prod"),
         (Remedy("free-space"), "etcdtui free-space prod"),
-        (Remedy("free-space", waived=("defrag-target",)), "etcdtui free-space prod --waive=defrag-target"),
+        (Remedy("free-space", waived="defrag-target"), "etcdtui free-space prod --waive=defrag-target"),
         (Remedy("replace-member", "n2", (("diverged", "yes"),)), "etcdtui replace-member n2 prod --diverged"),
         (
             Remedy("update-peer-urls", "n2", (("peer_urls", "http://[::1]:2380"),)),
