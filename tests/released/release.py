@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+import contextlib
 import json
 import os
 import pty
 import signal
+import sqlite3
 import subprocess
 import sys
 import threading
@@ -61,10 +63,17 @@ class Release:
             "demo", keep, "--dir", str(self.data), stdin=slave, stdout=slave, stderr=slave
         ) as console:
             threading.Thread(target=lambda: list(_chunks(master)), daemon=True).start()
-            while self.cluster("status")[0]:
+            while self.cluster("status")[0] or self._has_empty_history():
                 time.sleep(1)
             console.send_signal(signal.SIGTERM)
         os.close(slave)
+
+    def _has_empty_history(self) -> bool:
+        for file in self.state("history/*.sqlite"):
+            with contextlib.closing(sqlite3.connect(file)) as database:
+                if not database.execute("SELECT 1 FROM snapshots").fetchone():
+                    return True
+        return False
 
     def interrupt(self, step: int, *words: str) -> Any:
         """Run an action, kill it once this step or a later one has begun, and take its stored plan."""

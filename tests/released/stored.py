@@ -79,7 +79,7 @@ def record_held(release, write) -> None:
 
         def held(name, code):
             assert release.run("status", "--local", "--dir", str(provider.directory))[0] == code
-            write(f"held-{name}.json", release.state("held/demo.json")[0].read_text())
+            write(f"held-{name}.json", release.state("held/*demo.json")[0].read_text())
 
         statuses = json.loads(etcdctl(provider.seeds(), "endpoint", "status", "-w", "json"))
         write("held-served.json", [status["Status"]["header"] for status in statuses])

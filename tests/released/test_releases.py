@@ -22,13 +22,14 @@ from etcdtui.cli.target import default_keys
 from etcdtui.config.load import load
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.cluster import Member, RunState, State
+from etcdtui.model.location import Location
 from etcdtui.model.notes import task
 from etcdtui.model.state.events import Severity
 from etcdtui.model.views.tables import member_objects, printed_columns, status_objects
 from etcdtui.ops.backups.snapshots import Origin
 from etcdtui.ops.engine import plan as plans
 from etcdtui.ops.engine.guards import Verdict
-from etcdtui.ops.engine.plan import Check, Outcome, Plan, Step, Summary, read_file
+from etcdtui.ops.engine.plan import Check, Expected, Outcome, Plan, Step, Summary, read_file
 from etcdtui.ops.engine.records import store
 from etcdtui.ops.engine.records.audit import AuditLog, Phase, Record, members_of
 from etcdtui.ops.engine.records.store import PlanStore, StepState, StoredPlan
@@ -119,9 +120,11 @@ def test_released_configurations_still_load(release: Path, name: str) -> None:
 def test_released_json_fields_keep_their_types(release: Path, capsys: pytest.CaptureFixture[str]) -> None:
     snapshot = healthy()
     check = Check("quorum")
-    step = Step("wait", {}, "", "", (check,), check, undo=Step("wait", {}, "", "", (check,), check))
+    step = Step("wait", {}, "", "", (check,), check, expects=Expected(members=(1,)))
+    step = replace(step, undo=step)
     plan = Plan("1", "stop-node", "", "c", 1, (step,), ("so",), (1,), members=(1,), clusters=(1,))
     plan = replace(plan, notes=(replace(task("so", Command("start", ("n1",))), lines=("a",)),))
+    plan = replace(plan, location=Location((("directory", "a"),), (("local", "b"),)))
     verdicts, summary = (
         [asdict(Verdict(check, True, ""))],
         Summary("", "", ("a",), (task("b"),), (task("c"),)).to_json(),

@@ -94,7 +94,7 @@ def test_ssh_hints_are_found_for_their_host(release):
     paths.save_record(paths.of_profile("hints", "prod", ".json"), json.dumps(stored))
     hints = HintFile("prod").of(Hop("etcd-a", "192.0.2.1", 2222, "root"))
     assert hints.keys
-    assert asdict(hints).items() >= stored["root@etcd-a:2222 192.0.2.1"].items()
+    assert json.loads(json.dumps(asdict(hints))).items() >= stored["root@etcd-a:2222 192.0.2.1"].items()
 
 
 def test_rotation_keeps_its_progress_and_cas(release, tmp_path, monkeypatch):
