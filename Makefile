@@ -201,7 +201,7 @@ $(DEV): pyproject.toml requirements/build.txt requirements/dev.txt | $(BIN)/pyth
 LOCK := uv pip compile --quiet --universal --python-version 3.11 --generate-hashes --no-annotate --custom-compile-command "make lock"
 lock:
 	$(LOCK) pyproject.toml requirements/build.in --extra dev $(MORE) -o requirements/dev.txt
-	$(LOCK) pyproject.toml --extra backup --extra socks -c requirements/dev.txt -o requirements/release.txt
+	$(LOCK) pyproject.toml --extra backup --extra notify --extra socks -c requirements/dev.txt -o requirements/release.txt
 	$(LOCK) requirements/build.in -c requirements/dev.txt -o requirements/build.txt
 
 # Packages in dist/: a wheel, a single file that needs no Python (built with micromamba), and the manual page.

@@ -92,7 +92,7 @@ def locked(name: str) -> set[tuple[str, str]]:
 def test_lock_files_satisfy_pyproject_and_agree():
     config = tomllib.loads((ROOT / "pyproject.toml").read_text())
     extras = config["project"]["optional-dependencies"]
-    release = config["project"]["dependencies"] + extras["backup"] + extras["socks"]
+    release = config["project"]["dependencies"] + extras["backup"] + extras["notify"] + extras["socks"]
     needs = {"build": config["build-system"]["requires"], "release": release, "dev": chain(*extras.values())}
     for file, requirements in needs.items():
         pins = locked(file)
