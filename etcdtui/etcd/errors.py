@@ -26,6 +26,7 @@ from etcdtui.errors import (
 )
 from etcdtui.etcd.access import Target
 from etcdtui.model.monitoring.log_line import read_logrus
+from etcdtui.model.redaction import without_secrets
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import read_json
 
@@ -526,7 +527,7 @@ def exit_reason(lines: Iterable[str], *, fatal_only: bool = False) -> str:
         rank, reason = _rank(line) if line.strip() else (0, "")
         if rank >= best[0] and reason:
             best = (rank, reason)
-    return best[1]
+    return without_secrets(best[1])
 
 
 def _rank(line: str) -> tuple[int, str]:

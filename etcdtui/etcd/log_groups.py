@@ -11,7 +11,7 @@ from etcdtui.debug_log import suppress
 from etcdtui.etcd.starts import BEGIN, SHUTDOWN, parse_time
 from etcdtui.model.monitoring.log_line import is_warning, read_line
 from etcdtui.model.observed.evidence import LogGroup, LogTopic
-from etcdtui.model.observed.surroundings import without_credentials
+from etcdtui.model.redaction import without_secrets
 from etcdtui.model.untrusted import read_json
 
 WINDOW = 3600.0
@@ -62,7 +62,6 @@ _ERROR_OF_3_4 = re.compile(
     r'(?:could not connect: |err is |\(error "|\((?!stream |message send|\d|http))(.*?)(?:", Server.*|\))?$'
 )
 _VARIABLE = re.compile(r'"(?:[^"\\]|\\.)*"|\b[\da-f]*\d[\w.]*|\d+')
-_SECRET = re.compile(r'(?i)((?:password|secret|token)\w*(?:=|\\*":\\*"|:\\*")|invalid auth token: )[^"\\]+')
 _UNSHOWN = ("ts", "level", "msg", "caller", "logger", "stacktrace", "error", "local-member-id")
 
 
@@ -138,7 +137,7 @@ def _warnings(entries: Iterable[_Entry]) -> list[_Entry]:
 
 
 def _group_of(entry: _Entry) -> LogGroup:
-    raw = _SECRET.sub(r"\1(hidden)", without_credentials(entry.raw))
+    raw = without_secrets(entry.raw)
     subject, error, text = (part[:_MAX_LINE] for part in _parts(raw))
     topic = next((topic for topic, pattern in _TOPICS.items() if pattern.search(text[:600])), LogTopic.OTHER)
     # The last part of a Go error is its cause. The other parts have addresses and paths.

@@ -9,7 +9,7 @@ from itertools import pairwise
 
 from etcdtui.debug_log import suppress
 from etcdtui.model.observed.evidence import Start
-from etcdtui.model.observed.surroundings import without_credentials
+from etcdtui.model.redaction import public_value, without_secrets
 from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.model.untrusted import read_json
 
@@ -65,7 +65,7 @@ def read_starts(lines: Iterable[str], zone: str = "Z") -> list[Start]:
     """Return the starts, oldest first. `zone` is the UTC offset of timestamps that have none."""
     starts = [start := Start()]
     variables: dict[str, str] = {}
-    for line in map(without_credentials, filter(re.compile(RELEVANT_LINES).search, lines)):
+    for line in map(without_secrets, filter(re.compile(RELEVANT_LINES).search, lines)):
         if _VARIABLE in line:
             # etcd logs its variables before the first line of the start.
             for name, value in re.findall(r'ETCD_(\w+)(?:=|","variable-value":")(.*?)(?:"})?$', line):
@@ -90,7 +90,9 @@ def _begin(line: str, variables: dict[str, str], zone: str) -> Start:
         began_at=parse_time(line, zone),
         version="".join(re.findall(r"etcd Version: (\S+)", line)),
         given={
-            name: value for name, value in (variables | flags).items() if not _NOT_SETTINGS.fullmatch(name)
+            name: public_value(name, value)
+            for name, value in (variables | flags).items()
+            if not _NOT_SETTINGS.fullmatch(name)
         },
         logs_flags=argv is not None,
     )

@@ -15,6 +15,7 @@ from typing import TYPE_CHECKING, Any, ClassVar, NamedTuple
 from etcdtui import paths
 from etcdtui.config.state_file import read_record
 from etcdtui.debug_log import suppress
+from etcdtui.model.redaction import without_secrets
 from etcdtui.model.text import sanitize
 
 if TYPE_CHECKING:
@@ -133,8 +134,6 @@ def _directory() -> Path:
 
 
 def _store(plan_id: str, result: MissedResult) -> None:
-    from etcdtui.ops.engine.records.audit import without_secrets  # noqa: PLC0415  # slow to import
-
     record = {"format": 1, **result._asdict(), "lines": [without_secrets(line) for line in result.lines]}
     # The audit log has the outcome too.
     with suppress(OSError):

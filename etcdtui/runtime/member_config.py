@@ -10,6 +10,7 @@ from typing import Any, NamedTuple
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.observed.facts import COMPARED_SETTINGS, ClusterFacts
+from etcdtui.model.redaction import public_value
 from etcdtui.model.releases.versions import minor_version
 from etcdtui.model.settings.values import DEFAULT_QUOTA, MODE, QUOTA, RETENTION, TYPES, is_per_member, is_same
 from etcdtui.model.text import name_list, sanitize
@@ -141,7 +142,7 @@ def _settings_of(session: Session, row: EndpointRow) -> tuple[dict[str, dict[str
     own = read_settings(provider, row.node.name)
     for name, setting in own.values.items():
         settings[name] = {
-            "value": "(hidden)" if "password" in name else setting.value,
+            "value": public_value(name, setting.value, "(hidden)"),
             "source": setting.where,
         }
     running = provider.inspector.running_settings(row.node.name) or {}

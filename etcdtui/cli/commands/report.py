@@ -20,6 +20,7 @@ from etcdtui.model.cluster import ClusterState
 from etcdtui.model.findings import findings
 from etcdtui.model.findings.rules import ranked, unchecked
 from etcdtui.model.health import Finding
+from etcdtui.model.redaction import without_secrets
 from etcdtui.model.state.quorum import quorum_status, voters_agree
 from etcdtui.model.text import duration, sanitize
 from etcdtui.model.views.charts import CHARTS, Values, sparkline
@@ -43,10 +44,23 @@ def report(args: argparse.Namespace) -> int:
             clues = session.diagnosis.read_clues(now, (*findings(now), *gathered))
             result = Report(now, history, now.wall_time - args.since, gathered, clues)
     if args.output == "json":
-        print_json(result.object())
+        document = result.object()
+        _redact(document)
+        print_json(document)
     else:
         print("\n".join(result.lines()))
     return 0
+
+
+def _redact(document: dict[Any, Any] | list[Any]) -> None:
+    """Cover every field, because the history also has errors and events as they were seen."""
+    items = document.items() if isinstance(document, dict) else enumerate(document)
+    for key, value in items:
+        if isinstance(value, str):
+            document[key] = without_secrets(value)
+        elif isinstance(value, dict | list | tuple):
+            document[key] = dict(value) if isinstance(value, dict) else list(value)
+            _redact(document[key])
 
 
 def _history(profile: str) -> History:
@@ -211,7 +225,7 @@ _MARKUP = re.compile(r"[\\`*~\[<&]|(?<![^\W_])_|_(?![^\W_])")
 
 def _escape(text: str) -> str:
     """Escape untrusted text so that Markdown shows it literally, without tags, links or styles."""
-    return _MARKUP.sub(r"\\\g<0>", sanitize(text)).replace("|", "&#124;")
+    return _MARKUP.sub(r"\\\g<0>", sanitize(without_secrets(text))).replace("|", "&#124;")
 
 
 def _format_utc(moment: float) -> str:

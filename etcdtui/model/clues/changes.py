@@ -8,7 +8,7 @@ from etcdtui.model.clues.clue import Change, Clue, Kind
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.observed.evidence import Evidence, Start
 from etcdtui.model.observed.facts import DAY, ClusterFacts
-from etcdtui.model.observed.surroundings import without_credentials
+from etcdtui.model.redaction import without_secrets
 from etcdtui.model.settings.effective import hosts_of, with_hosts
 from etcdtui.model.settings.values import TYPES, is_per_member, is_same
 from etcdtui.model.text import name_list
@@ -121,4 +121,4 @@ def setting_clues(facts: ClusterFacts) -> Iterator[Clue]:
             values = (f"{value or 'unset'} on {name_list(members)}" for value, members in sides)
             texts.append(f"{name} is {' and '.join(values)}")
     if texts:
-        yield Clue(Kind.SETTING, tuple(odd), without_credentials("; ".join(texts)))
+        yield Clue(Kind.SETTING, tuple(odd), without_secrets("; ".join(texts)))

@@ -14,7 +14,6 @@ from etcdtui.model.state.advertised import parse_ip
 _PROXY = re.compile(r"(?i)https?_proxy")
 _NO_PROXY = re.compile(r"(?i)no_proxy")
 _RUNTIME = re.compile(r"GO(MAXPROCS|MEMLIMIT|GC|DEBUG)")
-_USER_INFO = re.compile(r'(?<=://)[^\s"]*@')
 
 
 class Resource(StrEnum):
@@ -106,11 +105,6 @@ def public_variables(variables: Mapping[str, str]) -> dict[str, str]:
         return value if _NO_PROXY.fullmatch(name) or _RUNTIME.fullmatch(name) else ""
 
     return {name: public(name, value) for name, value in variables.items() if re.fullmatch(r"\w+", name)}
-
-
-def without_credentials(text: str) -> str:
-    """Remove the user and the password from each URL. Go's errors can quote the URL of a proxy."""
-    return _USER_INFO.sub("", text) if "@" in text else text
 
 
 def proxy_variable(variables: Mapping[str, str], scheme: str, host: str, port: int) -> str:

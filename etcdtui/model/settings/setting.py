@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass
 
+from etcdtui.model.redaction import public_value
 from etcdtui.model.text import sanitize
 
 Changes = Mapping[str, str | None]
@@ -38,4 +39,5 @@ def flag_name(word: str) -> str:
 
 def describe(setting: Setting) -> str:
     """Return a setting for a message, such as ``election-timeout=100 (/etc/etcd.env)``."""
-    return f"{sanitize(setting.name, 60)}={sanitize(setting.value, 120)} ({sanitize(setting.where, 120)})"
+    value = public_value(setting.name, setting.value)
+    return f"{sanitize(setting.name, 60)}={sanitize(value, 120)} ({sanitize(setting.where, 120)})"

@@ -9,13 +9,13 @@ from typing import NamedTuple
 from etcdtui.errors import UsageError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import Note, effect, task, warning
+from etcdtui.model.redaction import without_secrets
 from etcdtui.model.releases.versions import Version, parse_version
 from etcdtui.model.text import name_list, sanitize
 from etcdtui.ops.arguments.rolling import RestartWithVersion, SharesBinary, SwitchVersion
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Plan, with_guard
-from etcdtui.ops.engine.records.audit import without_secrets
 from etcdtui.ops.rolling.options import VersionOptions
 from etcdtui.providers.capabilities import on_hosts
 from etcdtui.tasks import parallel

@@ -16,6 +16,7 @@ from etcdtui.etcd.errors import last_run
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.notes import Note, effect, warning
 from etcdtui.model.observed.facts import MemberSettings
+from etcdtui.model.redaction import without_secrets
 from etcdtui.model.releases.versions import parse_version
 from etcdtui.model.settings import values
 from etcdtui.model.settings.pasted import split_assignments
@@ -42,7 +43,6 @@ from etcdtui.providers.settings.node_files import FileEdit
 from etcdtui.suggestions import Command
 
 LOG_LINES = 500
-_PASSWORD = re.compile(r"""([-_]password"?[=:\s]\s*(?:- )?)("[^"\n]*"|'[^'\n]*'|\S+)""", re.IGNORECASE)
 _LOGGED = ("snapshot-count", "heartbeat-interval", "election-timeout", "max-request-bytes", "pre-vote", MODE)
 """Settings that etcd's log line ``starting an etcd server`` reports in a comparable form."""
 
@@ -253,7 +253,7 @@ def diff_notes(edits: Mapping[str, Sequence[FileEdit]]) -> Iterator[Note]:
 
 def _diff(edit: FileEdit) -> Iterable[str]:
     """Return only the changed lines. Other lines may hold passwords, and the review is stored in the plan."""
-    before, after = (_PASSWORD.sub(r"\1(hidden)", text).splitlines() for text in (edit.before, edit.after))
+    before, after = (without_secrets(text, "(hidden)").splitlines() for text in (edit.before, edit.after))
     lines = list(difflib.unified_diff(before, after, n=0, lineterm=""))
     return (f"{line[0]} {line[1:].strip()}" for line in lines[2:] if not line.startswith("@@"))
 

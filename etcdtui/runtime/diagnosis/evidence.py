@@ -30,7 +30,7 @@ from etcdtui.model.findings.rules import rule_for
 from etcdtui.model.observed.evidence import DataSummary, Evidence, NodeEvidence, Start, parse_address
 from etcdtui.model.observed.facts import DAY, ClusterFacts, MemberSettings
 from etcdtui.model.observed.network import Layer
-from etcdtui.model.observed.surroundings import without_credentials
+from etcdtui.model.redaction import without_secrets
 from etcdtui.model.state.advertised import is_loopback
 from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.providers.inspection import TIMEOUT, NodeAccess
@@ -219,7 +219,7 @@ class _Node:
         if not node or not logs or node.unreachable or is_serving(self._state, self.row):
             return
         evidence, lines = self.evidence, logs.log_tail(node.name, EXIT_LOG_LINES)
-        evidence.log = run = relevant_run(self.row, list(map(without_credentials, lines)))
+        evidence.log = run = relevant_run(self.row, list(map(without_secrets, lines)))
         evidence.exit_error = error = exit_error(run)
         evidence.has_crashed, evidence.was_shut_down = has_crashed(run, error), was_shut_down(run)
         if self._session.provider.inspector.needs_helper_pod:
@@ -257,7 +257,7 @@ class _Node:
         provider, settings = self._session.whole_provider, self._settings
         is_needed = settings.is_verified and not settings.problems and not self.evidence.has_crashed
         if is_needed and not self._session.changes_forbidden and provider.inspector.try_settings is not None:
-            self.evidence.trial = without_credentials(provider.inspector.try_settings(node.name, {}))
+            self.evidence.trial = without_secrets(provider.inspector.try_settings(node.name, {}))
 
     def read_firewall(self) -> None:
         if self._access is not None and not self._access.is_pod:

@@ -36,7 +36,7 @@ from etcdtui.model.findings.logs import LINES, log_findings, slow_requests
 from etcdtui.model.health import Finding, HealthReport
 from etcdtui.model.observed.evidence import Evidence
 from etcdtui.model.observed.facts import ClusterFacts
-from etcdtui.model.observed.surroundings import without_credentials
+from etcdtui.model.redaction import without_secrets
 from etcdtui.model.state.dependents import Readiness
 from etcdtui.model.state.quorum import cut_off
 from etcdtui.model.unknown import Unknown
@@ -297,7 +297,7 @@ def _member_lists(session: OpenCluster, state: ClusterState) -> Iterable[Finding
 def _log(session: OpenCluster, state: ClusterState, row: EndpointRow) -> Iterable[Finding]:
     source = session.logs
     if source is not None and row.node is not None:
-        lines = list(map(without_credentials, source.log_tail(row.node.name, LINES)))
+        lines = list(map(without_secrets, source.log_tail(row.node.name, LINES)))
         yield from log_findings(state, row, read_log(state, row, lines))
 
 

@@ -14,9 +14,11 @@ from urllib.request import urlopen
 
 from etcdtui.errors import ProviderError
 from etcdtui.model.cluster import ClusterState, EndpointRow
+from etcdtui.model.redaction import without_secrets
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import read_json
 from etcdtui.model.views.charts import CHARTS, Values
+from etcdtui.runtime.monitoring.http_login import request_for
 
 _TIMEOUT = 10.0
 _MAX_RESPONSE_BYTES = 4 << 20
@@ -78,7 +80,7 @@ class Prometheus:
             if any(value is not None for values in samples.values() for value in values):
                 return samples
         raise ProviderError(
-            f"{self.url} has no metrics for {sanitize(row.name, 60)}",
+            f"{self._public_url} has no metrics for {sanitize(row.name, 60)}",
             "check that the member is a scrape target",
         )
 
@@ -95,16 +97,21 @@ class Prometheus:
                 values[place] = value
         return values
 
+    @property
+    def _public_url(self) -> str:
+        return without_secrets(self.url)
+
     def _query_range(self, query: bytes) -> list[tuple[float, float]]:
         try:
-            with urlopen(f"{self.url.rstrip('/')}/api/v1/query_range", query, _TIMEOUT) as answer:  # noqa: S310
+            request = request_for(f"{self.url.rstrip('/')}/api/v1/query_range", query)
+            with urlopen(request, timeout=_TIMEOUT) as answer:  # noqa: S310
                 result = read_json(answer.read(_MAX_RESPONSE_BYTES).decode())["data"]["result"]
             return [(float(moment), float(value)) for series in result for moment, value in series["values"]]
         except HTTPError as error:
-            raise ProviderError(f"{self.url}: HTTP status {error.code}: {_reason(error)}") from None
+            raise ProviderError(f"{self._public_url}: HTTP status {error.code}: {_reason(error)}") from None
         except (OSError, HTTPException, ValueError, KeyError, TypeError) as error:
             reason = sanitize(str(getattr(error, "reason", error)), 200)
-            raise ProviderError(f"{self.url} returned no metrics: {reason}") from None
+            raise ProviderError(f"{self._public_url} returned no metrics: {reason}") from None
 
 
 def _labels(state: ClusterState, row: EndpointRow, namespace: str) -> Iterator[str]:

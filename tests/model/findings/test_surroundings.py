@@ -16,7 +16,8 @@ from etcdtui.model.findings.rules import certainty_of, manual_of
 from etcdtui.model.health import Remedy
 from etcdtui.model.observed.evidence import Address, DataSummary, Probe, Start
 from etcdtui.model.observed.network import Layer
-from etcdtui.model.observed.surroundings import proxy_variable, without_credentials
+from etcdtui.model.observed.surroundings import proxy_variable
+from etcdtui.model.redaction import without_secrets
 from etcdtui.providers.inspection import NodeAccess
 from etcdtui.providers.inspection.surroundings import parse_surroundings
 from tests.model.build import member, up
@@ -206,7 +207,7 @@ def test_no_proxy_follows_the_rules_of_go(host, exempt, is_direct):
 
 
 def test_credentials_are_removed_from_a_log_line():
-    assert without_credentials('bad proxy "http://u:p@ss@p:80"') == 'bad proxy "http://p:80"'
+    assert without_secrets('bad proxy "http://u:p@ss@p:80"') == 'bad proxy "http://***@p:80"'
 
 
 def test_blocked_path_explains_a_member_that_cannot_join():

@@ -12,6 +12,7 @@ from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.findings.base import names
 from etcdtui.model.findings.causes.incident import Incident, peer_urls
 from etcdtui.model.observed.evidence import parse_address
+from etcdtui.model.redaction import is_harmless
 from etcdtui.model.settings.effective import split_urls
 from etcdtui.model.settings.values import TYPES, is_per_member, is_same, parse_value
 
@@ -87,7 +88,8 @@ def from_references(incident: Incident, row: EndpointRow) -> Iterator[Difference
         value, expected = _value(incident, row, name), values[0]
         is_agreed = len(set(values)) == 1 and (len(others) > 1 or not is_per_member(name))
         is_known = (value is not None or own.is_complete) and "password" not in name
-        if is_agreed and is_known and not _are_equal(name, value, expected):
+        can_be_shown = expected is None or is_harmless(name)
+        if is_agreed and is_known and can_be_shown and not _are_equal(name, value, expected):
             source = f"it is not set on {names(others)}"
             if expected is not None:
                 source = f"{expected} would match {names(others)}"

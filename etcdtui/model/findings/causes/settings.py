@@ -26,6 +26,7 @@ from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.observed.evidence import parse_address
 from etcdtui.model.observed.facts import Flaw
 from etcdtui.model.observed.network import Layer
+from etcdtui.model.redaction import is_harmless, public_value
 from etcdtui.model.settings.effective import is_enabled, moved_peer_urls, split_urls
 from etcdtui.model.settings.values import QUOTA, TYPES, WORKING_RANGES, is_per_member, parse_value
 from etcdtui.model.state.advertised import advertises_loopback, is_loopback
@@ -345,7 +346,7 @@ def _terms(finding: Finding) -> str:
 
 def _is_named(error: str, name: str, value: str | None) -> bool:
     """Return whether an error has the name of a setting, also as a Go field, or a distinctive value."""
-    words = [re.sub(r"^\w+://", "", part) for part in split_urls(value or "") if "password" not in name]
+    words = [re.sub(r"^\w+://", "", part) for part in split_urls(value or "") if is_harmless(name)]
     text = error.replace("://", " ")
     if any(len(word) > 3 and word not in ("true", "false") and mentions(text, word) for word in words):
         return True
@@ -369,7 +370,7 @@ def _cause(
     values, texts, steps = incident.settings(row).values, [], []
     for name, value, expected, source in suspects:
         where = (values.get(name) or [*values.values()][-1]).where if values else "its configuration"
-        text = f"{name} is not set" if value is None else f"it has {name}={value}"
+        text = f"{name} is not set" if value is None else f"it has {name}={public_value(name, value)}"
         texts.append(source if f"{name}={value}" in error else f"{text}, but {source}" if source else text)
         edit = f"remove `{name}` from" if expected is None else f"set `{name}={expected}` in"
         steps.append(on_node(row.name, f"{edit} {where}"))

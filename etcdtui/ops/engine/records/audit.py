@@ -6,7 +6,6 @@ import errno
 import getpass
 import json
 import os
-import re
 import socket
 import sys
 import time
@@ -19,6 +18,7 @@ from typing import Any
 
 from etcdtui.errors import AuditError
 from etcdtui.model.cluster import ClusterState
+from etcdtui.model.redaction import without_secrets
 from etcdtui.model.text import plural
 from etcdtui.polling import acquire_flock
 
@@ -132,22 +132,6 @@ class Record:
             "members_before": self.members_before,
             "members_after": self.members_after,
         }
-
-
-_SECRETS = (
-    (re.compile(r'(?i)("[^"]*(?:password|passwd|token|secret)"\s*:\s*)"(?:[^"\\]|\\.)*"'), r'\1"***"'),
-    (re.compile(r"(?i)(\b(?:authorization\W{1,3})?(?:bearer|basic)\s+)[\w.~+/=-]{6,}"), r"\1***"),
-    (re.compile(r"(?i)(\bauthorization\W{1,3})(?!bearer|basic)[^\s\"']+"), r"\1***"),
-    (re.compile(r"(\w+://)[^/@\s]+@"), r"\1***@"),
-    (re.compile(r"(?i)((?:password|passwd|token|secret)[=: ]\s*|--user[= ][^:\s]+:)\S+"), r"\1***"),
-)
-
-
-def without_secrets(text: str) -> str:
-    """Mask anything that looks like a secret, for example in a URL or an error message."""
-    for pattern, instead in _SECRETS:
-        text = pattern.sub(instead, text)
-    return text
 
 
 class AuditLog:

@@ -24,10 +24,11 @@ from etcdtui import __version__
 from etcdtui.debug_log import suppress
 from etcdtui.errors import PlanStale, StoreError
 from etcdtui.model.notes import Note
+from etcdtui.model.redaction import without_secrets
 from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.engine.plan import Outcome, Plan, Step, damaged, read_steps
-from etcdtui.ops.engine.records.audit import sync_directory, who, without_secrets
+from etcdtui.ops.engine.records.audit import sync_directory, who
 from etcdtui.ops.engine.records.plan_migration import interrupted_plan
 from etcdtui.ops.engine.records.reserve import Reserve
 from etcdtui.paths import read_private, replace_file

@@ -12,6 +12,7 @@ from functools import cache, partial
 
 from etcdtui.model.cluster import ClusterState, Member
 from etcdtui.model.notes import warning
+from etcdtui.model.redaction import without_secrets
 from etcdtui.model.settings.values import is_same
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown, attempt
@@ -21,7 +22,6 @@ from etcdtui.ops.arguments.rolling import RestartWithVersion, SwitchVersion
 from etcdtui.ops.arguments.settings import Reconfigure
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Expected, Plan, Step, all_args, with_guard
-from etcdtui.ops.engine.records.audit import without_secrets
 from etcdtui.ops.statefulset.nodes import has_member_scripts
 from etcdtui.ops.statefulset.owner_plans import reverts
 from etcdtui.providers.base import Provider

@@ -19,7 +19,7 @@ from etcdtui.model.kubernetes.pods import (
     Service,
     Workload,
 )
-from etcdtui.model.observed.surroundings import without_credentials
+from etcdtui.model.redaction import without_secrets
 from etcdtui.model.state.quorum import quorum_of
 from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.providers.kube.connection.websocket import execute
@@ -170,7 +170,7 @@ def _events(events: Sequence[Json], subject: Json) -> tuple[PodEvent, ...]:
         if is_eviction or about.get("uid") == meta.get("uid"):
             series = (event.get("series") or {}).get("lastObservedTime")
             at = timestamp_of(series or event.get("lastTimestamp") or event.get("eventTime")) or 0.0
-            message = without_credentials(" ".join(str(event.get("message", "")).split()))
+            message = without_secrets(" ".join(str(event.get("message", "")).split()))
             own.append(PodEvent(event.get("reason", ""), message, at))
     return tuple(sorted(own, key=lambda event: event.at))
 
@@ -272,7 +272,7 @@ def _with_logs(provider: KubeProviderBase, pod: Pod) -> Pod:
                 query: dict[str, str | int] = {"container": container.name, "tailLines": _LOG_LINES}
                 lines = reader.api.lines(f"{reader.core}/pods/{pod.name}/log", query, _EXEC_TIMEOUT)
                 last = [line.decode(errors="replace").strip() for line in lines if line.strip()][-1:]
-                return container._replace(last_line=without_credentials("".join(last)))
+                return container._replace(last_line=without_secrets("".join(last)))
         return container
 
     return replace(pod, containers=tuple(map(with_line, pod.containers)))

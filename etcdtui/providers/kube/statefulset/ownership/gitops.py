@@ -7,7 +7,7 @@ import shlex
 from fnmatch import fnmatchcase
 
 from etcdtui.errors import ProviderError
-from etcdtui.model.observed.surroundings import without_credentials
+from etcdtui.model.redaction import without_secrets
 from etcdtui.model.unknown import Unknown
 from etcdtui.providers.kube.connection.api import Api, ApiForbidden, api_errors
 from etcdtui.providers.kube.statefulset.observe.resources import Json
@@ -95,7 +95,7 @@ def _argo_policy(owner: Owner, app: Json, data: Json) -> Manager:
     source = spec.get("source") or (spec.get("sources") or [{}])[0]
     place = " ".join(filter(None, (source.get("repoURL"), source.get("path"))))
     manager = describe(owner)._replace(
-        source="its Helm values" if source.get("chart") else without_credentials(place)
+        source="its Helm values" if source.get("chart") else without_secrets(place)
     )
     automated = (spec.get("syncPolicy") or {}).get("automated")
     if (app["metadata"].get("annotations") or {}).get(f"{ARGO}/skip-reconcile") == "true":
