@@ -8,6 +8,7 @@ from collections.abc import Callable
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
+from urllib.parse import urlsplit
 
 from etcdtui.debug_log import suppress
 from etcdtui.errors import ProviderError
@@ -32,15 +33,32 @@ class KubeContext:
     """Obtains credentials. The second argument is the login that the server rejected, if any."""
     private: bool
     """Whether credentials may be sent to the server."""
+    authority: bytes = field(default=b"", repr=False)
+    """The content of the CA file; empty if there is none."""
+
+    @property
+    def route(self) -> tuple[str | None, ...]:
+        return self.configuration.host, self.configuration.proxy, self.configuration.tls_server_name
+
+    def is_same_cluster(self, other: KubeContext) -> bool:
+        """A cluster keeps its CA at a new address. A gateway such as Rancher has a path for each cluster."""
+        ours = urlsplit(self.configuration.host)
+        theirs = urlsplit(other.configuration.host)
+        if ours == theirs:
+            return True
+        return bool(self.authority) and self.authority == other.authority and ours.path == theirs.path
 
 
 @dataclass(frozen=True, slots=True)
 class RequestCredentials:
-    """The credentials sent with a request. Two instances are equal if the credentials and the CA match."""
+    """The credentials sent with a request. Instances are equal if credentials, CA and route match."""
 
     headers: list[tuple[str, str]] = field(repr=False)
     files: tuple[bytes, ...] = field(repr=False)
     """Contents of the client certificate and the CA file."""
+    route: tuple[str | None, ...]
+    configuration: Any = field(repr=False, compare=False)
+    """The server that these credentials are for."""
 
 
 class Access:
@@ -60,6 +78,9 @@ class Access:
         self._renewing = threading.Lock()
         """Held during a renewal, so that the exec plugin runs only once for all waiting threads."""
         self._renewed_at = float("-inf")
+        self._reread_at = float("-inf")
+        self.ignored_server = ""
+        """The server that the kubeconfig names now, if it may belong to another cluster."""
         self._failure: ProviderError | None = None
         self._opened = opened
         self._login = opened.log_in(self.tasks, None)
@@ -102,6 +123,26 @@ class Access:
             self._renewed_at = time.monotonic()
             return self._shown != refused
 
+    def follow_kubeconfig(self) -> None:
+        """Take a new route to the cluster for later requests. An exec plugin runs only if there is one."""
+        with self._renewing:
+            if time.monotonic() - self._reread_at < RENEWAL_INTERVAL:
+                return
+            with suppress(ProviderError):
+                if self._reread().route != self._opened.route:
+                    self._log_in(None)
+            self._reread_at = time.monotonic()
+
+    def _reread(self) -> KubeContext:
+        """Keep the old settings if the context may lead to another cluster, where no plan must continue."""
+        with suppress(ProviderError):
+            current = self._read()
+            if current.is_same_cluster(self._opened):
+                self.ignored_server = ""
+                return current
+            self.ignored_server = current.configuration.host
+        return self._opened
+
     def _replace_expired(self) -> None:
         """Replace an expired login. A ProviderError is cached and re-raised for `RENEWAL_INTERVAL`."""
         if self._failure is not None and time.monotonic() - self._renewed_at < RENEWAL_INTERVAL:
@@ -115,15 +156,8 @@ class Access:
             self._login = replace(self._login, expires=time.time() + RENEWAL_INTERVAL)
 
     def _log_in(self, refused: Login | None) -> None:
-        """Reread the kubeconfig and log in, because the user may have refreshed the login or edited the file.
-
-        If the context now points to a different server, the old settings are kept. This prevents sending the
-        new server's credentials to the old server.
-        """
-        opened = self._opened
-        with suppress(ProviderError):
-            current = self._read()
-            opened = current if current.configuration.host == self.configuration.host else opened
+        """Reread the kubeconfig and log in, because the user may have refreshed the login."""
+        opened = self._reread()
         self._login, self._opened, self._failure = opened.log_in(self.tasks, refused), opened, None
         self._shown = self._build_credentials()
 
@@ -137,4 +171,6 @@ class Access:
             with suppress(OSError):
                 files.append(Path(name).read_bytes() if name else b"")
         token = [("authorization", login.authorization)] if login.authorization and opened.private else []
-        return RequestCredentials([*token, *opened.impersonation], tuple(files))
+        return RequestCredentials(
+            [*token, *opened.impersonation], tuple(files), opened.route, opened.configuration
+        )

@@ -141,6 +141,8 @@ def with_retries(access: Access, send: Callable[[RequestCredentials], Any], *, i
         try:
             return send(shown)
         except ApiError as error:
+            if error.status in (0, 502, 503):
+                access.follow_kubeconfig()
             wait = error.retry_after
             if error.status == 401 or isinstance(error, ApiUntrusted):
                 # The request was not processed, and the kubeconfig may now have new credentials or a new CA.
@@ -166,6 +168,10 @@ def retry_after(status: int, header: str | None) -> float | None:
     return float(header) if asks and header else None
 
 
+def _address_of(server: str) -> str:
+    return urlsplit(server).netloc.rpartition("@")[2]
+
+
 class Api:
     """Thread-safe client for one API server."""
 
@@ -174,11 +180,9 @@ class Api:
 
         urllib3.disable_warnings()
         self.access = access
-        self.host = str(access.configuration.host).rstrip("/")
-        self._name = urlsplit(self.host).netloc.rpartition("@")[2]
         self._lock = threading.Lock()
-        self._pools: tuple[Any, tuple[bytes, ...]] | None = None
-        """The connection pools, and the certificates they were created with."""
+        self._pools: tuple[Any, object] | None = None
+        """The connection pools, and the certificates and the route they were created with."""
         self.on_patch: Callable[[str, Json, Json], None] = lambda _path, _patch, _result: None
         """Called after each patch that is not a dry run."""
         self.failures = 0
@@ -195,9 +199,20 @@ class Api:
         return hashlib.sha256(certificate.strip()).hexdigest()[:12]
 
     @property
+    def host(self) -> str:
+        return str(self.access.configuration.host)
+
+    @property
+    def _name(self) -> str:
+        return _address_of(self.host)
+
+    @property
     def where(self) -> str:
         """Description of the server and context for error messages."""
-        return f"API server {sanitize(self.host, 100)} (context {sanitize(self.access.context, 80)})"
+        context = f"context {sanitize(self.access.context, 80)}"
+        if server := self.access.ignored_server:
+            context += f", now at {sanitize(server, 100)}: restart etcdtui if that is the same cluster"
+        return f"API server {sanitize(self.host, 100)} ({context})"
 
     def get(self, path: str, query: Query = None, timeout: float = TIMEOUT) -> Json:
         """Send a GET for a path such as ``/api/v1/namespaces/x/pods``. Raises ApiError."""
@@ -337,12 +352,12 @@ class Api:
         return with_retries(self.access, send, is_write=_is_write(method, path, query))
 
     def _connections(self, shown: RequestCredentials) -> Any:
-        """Return the connection pools, recreating them if the certificates have changed."""
+        """Return the connection pools, recreating them if the certificates or the route have changed."""
         with self._lock:
-            if self._pools is None or self._pools[1] != shown.files:
-                configuration = self.access.configuration
+            if self._pools is None or self._pools[1] != (shown.files, shown.route):
+                configuration = shown.configuration
                 configuration.connection_pool_maxsize = 8
-                self._pools = (connection_pools(configuration, self.access.tasks), shown.files)
+                self._pools = (connection_pools(configuration, self.access.tasks), (shown.files, shown.route))
             return self._pools[0]
 
     def _send_once(
@@ -357,12 +372,13 @@ class Api:
     ) -> Any:
         import urllib3
 
-        url = f"{self.host}{path}" + (f"?{urlencode(query)}" if query else "")
+        server = shown.configuration.host
+        url = f"{server}{path}" + (f"?{urlencode(query)}" if query else "")
         # http.client encodes headers as Latin-1, kubectl as UTF-8.
         own = [(name, value.encode().decode("latin-1")) for name, value in shown.headers]
         # Set Host explicitly: behind a proxy, http.client in some Python versions mangles the brackets of an
         # IPv6 address.
-        own += [("Host", self._name), ("Accept", "application/json"), ("User-Agent", "etcdtui")]
+        own += [("Host", _address_of(server)), ("Accept", "application/json"), ("User-Agent", "etcdtui")]
         headers = urllib3.HTTPHeaderDict(own)
         if body is not None:
             headers["Content-Type"] = kind or "application/json"

@@ -10,6 +10,7 @@ from pathlib import Path
 from typing import Any
 from urllib.parse import quote, urlsplit
 
+from etcdtui.debug_log import suppress
 from etcdtui.errors import ProviderError
 from etcdtui.etcd.sockets import IoTasks
 from etcdtui.model.text import sanitize
@@ -129,6 +130,10 @@ def _open(stanzas: Stanzas, name: str, keys: Path) -> KubeContext:
             reason = "there are several with this name and different settings"
             raise ProviderError(f"{stanza}: {reason}", "rename or remove one")
     configuration = _server(cluster, keys)
+    authority = b""
+    if configuration.ssl_ca_cert:
+        with suppress(OSError):
+            authority = Path(configuration.ssl_ca_cert).read_bytes()
     return KubeContext(
         configuration=configuration,
         context=name,
@@ -136,6 +141,7 @@ def _open(stanzas: Stanzas, name: str, keys: Path) -> KubeContext:
         impersonation=_impersonation(user),
         log_in=partial(log_in, user, cluster, keys),
         private=_may_send_credentials(configuration.host),
+        authority=authority,
     )
 
 

@@ -48,11 +48,11 @@ def open_websocket(access: Access, path: str, query: Sequence[tuple[str, str]]) 
 def _open_once(access: Access, shown: RequestCredentials, path: str, call: timed) -> Any:
     import websocket
 
-    host = str(access.configuration.host)
+    host = str(shown.configuration.host)
     server = f"API server {sanitize(host, 100)}"
     headers = [f"{name}: {value}" for name, value in shown.headers]
     try:
-        connected = connected_socket(access.configuration, access.tasks, access.timeout(CONNECT_TIMEOUT))
+        connected = connected_socket(shown.configuration, access.tasks, access.timeout(CONNECT_TIMEOUT))
     except connection_errors() as error:
         untrusted = isinstance(error.args[0] if error.args else None, ssl.SSLCertVerificationError)
         raise (ApiUntrusted if untrusted else ApiError)(f"{server}: {reason_of(error)}") from None

@@ -95,7 +95,7 @@ def test_plan_step_uses_a_longer_timeout(tmp_path: Path) -> None:
 
 
 def test_write_that_was_never_sent_is_a_plain_failure(api: Api) -> None:
-    api.host = "http://127.0.0.1:1"
+    api.access.configuration.host = "http://127.0.0.1:1"
     with pytest.raises(ProviderError) as caught:
         api.delete("/api/v1/namespaces/etcd/pods/etcd-0")
     assert not isinstance(caught.value, OutcomeUnknown)

@@ -25,6 +25,7 @@ from etcdtui.providers.kube.connection.websocket import Container, execute, open
 from etcdtui.providers.kube.provider import KubeProvider
 from etcdtui.providers.kube.statefulset.observe.reader import PodWatch
 from etcdtui.tasks import Tasks
+from tests.support.etcd import free_ports
 from tests.support.https import serving
 from tests.support.leaks import no_leaks
 from tests.support.pki import make_pki
@@ -158,6 +159,26 @@ def test_renewed_ca_is_reloaded(tmp_path: Path) -> None:
         asked.ca = right
         asked.kubeconfig(file, {"token": "good"})
         assert api.get("/version") == {}
+
+
+@pytest.mark.parametrize("is_same_cluster", [True, False])
+def test_new_address_is_followed_only_with_the_same_ca(tmp_path: Path, is_same_cluster: bool) -> None:
+    with server(tmp_path / "pki") as new:
+        ca = new.ca if is_same_cluster else make_pki(tmp_path / "other").ca
+        old = Server(f"https://127.0.0.1:{free_ports(1)[0]}", ca)
+        file = old.kubeconfig(tmp_path / "config", {"token": "old"})
+        api = Api(open_access("", file, keys=tmp_path))
+        new.kubeconfig(file, {"token": "good"})
+        with pytest.raises(ProviderError, match="refused"):
+            api.get("/version")
+
+        if is_same_cluster:
+            assert api.get("/version") == {}
+            assert new.tokens == ["Bearer good"]
+        else:
+            with pytest.raises(ProviderError, match=f"now at {new.url}: restart etcdtui"):
+                api.get("/version")
+            assert not new.tokens
 
 
 def test_endless_response_is_aborted(tmp_path: Path) -> None:
