@@ -335,6 +335,8 @@ class Node:
     """The host or the Kubernetes node that it runs on; empty if unknown. Untrusted text."""
     operations: tuple[OperationRecord, ...] = ()
     """The records that plans have left beside its data, or on its StatefulSet."""
+    is_restart_planned: bool = False
+    """Whether the last of its `restarts` was a stop and a start by etcdtui."""
 
     @property
     def host(self) -> str:
@@ -470,6 +472,8 @@ class BackupState(NamedTuple):
     """Unix time of the last good snapshot; None if there is none."""
     trouble: str = ""
     """The error of the last attempt; empty if it succeeded."""
+    missing_since: float | None = None
+    """Unix time at which the first snapshot was due; None once there is one."""
 
 
 @dataclass(frozen=True, eq=False)

@@ -226,7 +226,7 @@ def _growth(_: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Find
 
 def _restarts(state: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Finding]:
     node, since = row.node, state.wall_time - (stats.started or 0)
-    if node is None or not node.restarts or since > TREND_WINDOW:
+    if node is None or not node.restarts or node.is_restart_planned or since > TREND_WINDOW:
         return
     if node.was_oom_killed:
         text = f"{_name(row)} ran out of memory and was killed {duration(since)} ago"

@@ -31,6 +31,8 @@ IN_USE_PERCENT, IN_USE_BYTES = 50, 100 * 1024 * 1024
 
 SNAPSHOT_LATE, SNAPSHOT_MISSED = 13 / 12, 2
 """Multiples of the snapshot interval. For daily snapshots: a warning after 26 hours, critical after 48."""
+FIRST_SNAPSHOT_TIMEOUT = 900.0
+"""Seconds for which a schedule that has never worked may fail. That allows for a few retries."""
 _FREE_SPACE = (
     "etcdctl compact with the current revision, etcdctl defrag on each member, then etcdctl alarm disarm. "
     "If live keys fill the quota, delete some, or raise the quota"
@@ -153,7 +155,12 @@ def snapshots(state: ClusterState) -> Iterator[Finding]:
         return
     why = f": {sanitize(backups.trouble, 200)}" if backups.trouble else ""
     if backups.saved_at is None:
-        yield warning(Code.NO_SNAPSHOT, f"no snapshot has been saved yet{why}")
+        limit = backups.every * SNAPSHOT_MISSED
+        if backups.trouble:
+            limit = min(backups.every, FIRST_SNAPSHOT_TIMEOUT)
+        is_missed = backups.missing_since is not None and state.wall_time - backups.missing_since > limit
+        make = critical if is_missed else warning
+        yield make(Code.NO_SNAPSHOT, f"no snapshot has been saved yet{why}")
         return
     age = max(0.0, state.wall_time - backups.saved_at)
     if age > backups.every * SNAPSHOT_LATE:

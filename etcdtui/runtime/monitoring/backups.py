@@ -53,7 +53,10 @@ def read_state(profile: str, every: float) -> BackupState | Unknown | None:
         if saved_at is not None and saved_at > time.time() + 60:
             # The clock was ahead when the file was written.
             saved_at = None
-        return BackupState(every, saved_at, sanitize(str(data["trouble"]), 300))
+        missing_since = data.get("missing_since")
+        if missing_since is not None:
+            missing_since = float(missing_since)
+        return BackupState(every, saved_at, sanitize(str(data["trouble"]), 300), missing_since)
 
     return read_record(state_file(profile), parse, None)
 
@@ -84,6 +87,7 @@ class Backups:
         self._claim: Claim | None = None
         self._error = self._waiting_for = ""
         self._has_reported_doubt = False
+        self._started_at = time.time()
         # These times are monotonic.
         self._first_seen: dict[str, float] = {}
         self._saved_at = self._listed_at = self._failed_at = -math.inf
@@ -229,10 +233,24 @@ class Backups:
         stored = last_state(profile, self._settings.every)
         if stored is not None and stored.saved_at is not None:
             saved_at = max(stored.saved_at, saved_at or 0.0)
+
+        missing_since = None
+        if saved_at is None:
+            missing_since = self._started_at
+            if stored is not None and stored.missing_since is not None:
+                missing_since = min(missing_since, stored.missing_since)
+
         if self._log is None:
             # Only the recorder knows whether the last attempt failed.
             self._error = stored.trouble if stored is not None else ""
         else:
-            state = {"format": _STATE_FORMAT, "saved_at": saved_at, "trouble": self._error}
+            state = {
+                "format": _STATE_FORMAT,
+                "saved_at": saved_at,
+                "trouble": self._error,
+                "missing_since": missing_since,
+            }
             paths.save_record(state_file(profile), json.dumps(state), durable=True)
-        self._session.know_backups(BackupState(self._settings.every, saved_at, sanitize(self._error, 300)))
+        self._session.know_backups(
+            BackupState(self._settings.every, saved_at, sanitize(self._error, 300), missing_since)
+        )

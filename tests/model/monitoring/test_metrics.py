@@ -138,3 +138,9 @@ def test_oom_killed_member_is_reported() -> None:
     started = healthy().wall_time - 60
     (finding,) = performing(Measures(0, started=started), restarts=2, was_oom_killed=True)
     assert finding == "n1 ran out of memory and was killed 1m00s ago, 2 restarts in total"
+
+
+def test_only_an_unplanned_restart_is_a_warning() -> None:
+    measures = Measures(0, started=healthy().wall_time - 60)
+    assert "was restarted" in "".join(performing(measures, restarts=1))
+    assert "was restarted" not in "".join(performing(measures, restarts=1, is_restart_planned=True))

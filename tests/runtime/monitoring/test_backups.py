@@ -138,6 +138,18 @@ def test_failed_save_is_logged_and_becomes_a_finding(start: Any, saved: Path, tm
     assert severity == "warning" and f"no snapshot has been saved yet: {tmp_path}/file" in text
 
 
+def test_time_without_any_snapshot_outlasts_a_restart(start: Any, saved: Path, tmp_path: Path) -> None:
+    (tmp_path / "file").write_text("in the way")
+    times = []
+    for location in ("file", "file", "folder"):
+        session = FakeSession(saved.read_bytes())
+        start(session, tmp_path / location)
+        assert session.known.wait(scaled_timeout(20))
+        session.tasks.close(None)
+        times.append(session.backup_states[0].missing_since)
+    assert times[0] and times == [times[0], times[0], None]
+
+
 def test_nothing_is_saved_without_quorum(start: Any, saved: Path, tmp_path: Path) -> None:
     session = FakeSession(saved.read_bytes(), snapshot([up(1), down(2), down(3)]))
     lines = start(session, tmp_path / "kept")

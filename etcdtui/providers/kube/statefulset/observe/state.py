@@ -32,6 +32,8 @@ pod's own member. etcd ignores this key.
 """
 NODE_LOST = "NodeLost"
 """The status reason that the reader gives a pod whose Kubernetes node is not Ready."""
+PLANNED_RUN = "etcdtui/started"
+"""Pod annotation with the run (`run_of`) that etcdtui has started. Kubernetes counts it as a restart."""
 _NOT_READ = Unknown("not read yet")
 
 
@@ -150,6 +152,17 @@ def run_of(pod: Json, container: str) -> str:
     """Return an ID that changes whenever etcd restarts: the pod UID and the container's restart count."""
     restarts = _container_status(pod, container).get("restartCount", 0)
     return f"{pod['metadata'].get('uid', '')}/{restarts}"
+
+
+def next_run_of(pod: Json, container: str) -> str:
+    """Return `run_of` after the container's next start."""
+    restarts = _container_status(pod, container).get("restartCount", 0)
+    return f"{pod['metadata'].get('uid', '')}/{restarts + 1}"
+
+
+def _is_planned_run(pod: Json, container: str) -> bool:
+    annotations = pod["metadata"].get("annotations") or {}
+    return annotations.get(PLANNED_RUN) == run_of(pod, container)
 
 
 @dataclass(frozen=True, slots=True)
@@ -312,6 +325,7 @@ class StatefulSetState:
             detail=self._detail(name, pod, state),
             run=run_of(pod, self.etcd.container),
             restarts=state.restarts,
+            is_restart_planned=_is_planned_run(pod, self.etcd.container),
             unreachable=bool(state.node_problem),
             machine=state.machine,
             last_end=state.last_exit,

@@ -15,7 +15,13 @@ from etcdtui.polling import attempts
 from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.connection.api import STRATEGIC_PATCH, ApiRequest, api_errors, lines_of
 from etcdtui.providers.kube.statefulset.observe.resources import Json
-from etcdtui.providers.kube.statefulset.observe.state import image_of, run_of, waiting_reason
+from etcdtui.providers.kube.statefulset.observe.state import (
+    PLANNED_RUN,
+    image_of,
+    next_run_of,
+    run_of,
+    waiting_reason,
+)
 from etcdtui.providers.kube.statefulset.provider_base import OBJECT_POLL_INTERVAL, KubeProviderBase
 from etcdtui.providers.operation import Operation
 
@@ -149,7 +155,9 @@ class Halting:
             reader, before = self._client.reader(), self._client.refresh().pods.get(node)
             if before is None or not self.is_stopped(node):
                 return f"{node}: the StatefulSet is already starting it"
-            reader.api.patch(request.path, request.body, kind=STRATEGIC_PATCH)
+            annotations = {CONFIRMED_HALT: None, PLANNED_RUN: next_run_of(before, container)}
+            body = {**request.body, "metadata": {"annotations": annotations}}
+            reader.api.patch(request.path, body, kind=STRATEGIC_PATCH)
             for _ in attempts(RESUME_TIMEOUT, OBJECT_POLL_INTERVAL):
                 pod = reader.pods().get(node)
                 if pod is None or run_of(pod, container) != run_of(before, container):
