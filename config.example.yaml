@@ -65,10 +65,16 @@ profiles:
     #   every: 6h
     #   # Encrypt the snapshots with this age or SSH public key.
     #   recipient: age1...
-    # Notified when a critical finding appears or is resolved: a command, and a webhook that receives JSON.
+    # Notified when a problem lasts or is resolved. `etcdtui alerts test` tries each target.
     # on_finding:
     #   command: [/usr/local/bin/page, ops]
+    #   # A webhook that receives JSON.
     #   url: https://chat.example/hooks/ops
+    #   alertmanager: [http://alertmanager.example:9093]
+    #   # Teams, Discord, mail and others. Needs the extra `notify`.
+    #   apprise: ["discord://ID/TOKEN"]
+    #   # The time that a check must fail before it alerts.
+    #   after: {members: 10m, network: 1m}
     # Data directory. Default: the directory of `etcdtui demo`.
     directory: ~/.local/share/etcdtui/lab
     # Number of members of a new cluster, 1 to 9.

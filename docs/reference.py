@@ -22,11 +22,12 @@ from etcdtui.config.profiles import EndpointsProfile
 from etcdtui.config.remote import KubeProfile, SshProfile
 from etcdtui.model.bootstrap.plan import HostsBootstrap, KubeBootstrap
 from etcdtui.model.findings.codes import Code
-from etcdtui.model.findings.rules import RULES
+from etcdtui.model.findings.rules import RULES, Rule
 from etcdtui.model.text import as_sentence, lower_first, upper_first
 from etcdtui.ops.registry import ACTIONS
 from etcdtui.providers.factory import open_provider
 from etcdtui.providers.local.demo import open_demo
+from etcdtui.runtime.monitoring.exporter import METRICS
 from etcdtui.ui.keymap import KEYS, format_key
 
 Rows = Iterator[tuple[str, ...]]
@@ -52,6 +53,21 @@ def _findings() -> Rows:
     for rule in (rule for rule in RULES if not isinstance(rule.name, Code)):
         yield f"[{rule.name}]({rule.link})" if rule.page else rule.name, rule.limit, codes(rule.name)
     yield "any", "a requested check could not run", codes("")
+
+
+def _alert_durations() -> Rows:
+    usual = Rule("").alert_after
+    yield "alert after", "checks"
+    for seconds in sorted({rule.alert_after for rule in RULES} - {usual}):
+        checks = (f"`{rule.name}`" for rule in RULES if rule.limit and rule.alert_after == seconds)
+        yield f"{seconds / 60:g} min" if seconds else "two polls", ", ".join(checks)
+    yield f"{usual / 60:g} min", "all others"
+
+
+def _metrics() -> Rows:
+    yield "metric", "value"
+    for name, text in METRICS.items():
+        yield f"`etcdtui_{name}`", text
 
 
 def _commands() -> Rows:
@@ -132,6 +148,8 @@ def _flags() -> Iterator[str]:
 TABLES: dict[str, Callable[[], Iterator[str]]] = {
     "commands": lambda: _table(_commands()),
     "findings": lambda: _table(_findings()),
+    "alert-durations": lambda: _table(_alert_durations()),
+    "metrics": lambda: _table(_metrics()),
     "flags": _flags,
     "action-keys": lambda: _table(_action_keys()),
     "view-keys": lambda: _table(_view_keys()),

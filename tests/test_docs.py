@@ -148,12 +148,13 @@ ELSEWHERE = {
     "auth-enable",
     "auth-disable",
     "record",
+    "alerts test",
     "certs",
     "certs list",
     "change-address",
     "harden",
 }
-"""Commands that need a terminal, hosts or Kubernetes, or that run until they are stopped."""
+"""Commands that need a terminal, alert targets, hosts or Kubernetes, or that run until they are stopped."""
 PREPARED = {"resume", "finish", "undo", "forget", "run", "upgrade", "downgrade", "free-space", "defrag"}
 """Commands that need a stored plan, another etcd version, or a full database."""
 

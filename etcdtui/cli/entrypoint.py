@@ -35,6 +35,8 @@ COMMANDS = {
     "diagnose": "diagnose:diagnose",
     "certs list": "certs:list_certificates",
     "record": "record:record",
+    "alerts test": "alerts:send_test",
+    "alerts rules": "alerts:print_rules",
     "report": "report:report",
     "doctor": "status:doctor",
     "rights": "rights:rights",

@@ -5,8 +5,10 @@ from __future__ import annotations
 import dataclasses
 import re
 from collections.abc import Callable, Mapping
+from importlib.util import find_spec
 from pathlib import Path
 from typing import TYPE_CHECKING, TypedDict
+from urllib.parse import urlsplit
 
 import yaml
 
@@ -36,6 +38,7 @@ from etcdtui.config.yaml_tree import Tree, did_you_mean
 from etcdtui.errors import ConfigError
 from etcdtui.model.text import sanitize
 from etcdtui.model.views.column_choice import STATUS_COLUMN_KEYS, is_column
+from etcdtui.paths import install_command
 
 if TYPE_CHECKING:
     from etcdtui.model.bootstrap.plan import HostsBootstrap, KubeBootstrap
@@ -226,9 +229,18 @@ def profile(name: str, tree: Tree) -> Profile:
 
 def _http_url(tree: Tree, name: str) -> str:
     url = tree.text(name, EXPECTED_URL)
-    if url and not re.match(r"https?://[^/\s]+", url):
-        tree.fail(f"expected {EXPECTED_URL}", name=name, got=True)
+    if url:
+        _check_http_url(tree, name, url)
     return url
+
+
+def _check_http_url(tree: Tree, name: str, url: str) -> None:
+    if not re.match(r"https?://[^/\s]+", url):
+        tree.fail(f"expected {EXPECTED_URL}", name=name, got=True)
+    try:
+        _ = urlsplit(url).port
+    except ValueError:
+        tree.warn(name, "the host or port is invalid; in a password, write / ? # as %2F %3F %23")
 
 
 def _change_lock(tree: Tree) -> ChangeLock:
@@ -266,7 +278,42 @@ def _on_finding(tree: Tree) -> OnFinding:
     return OnFinding(
         tree.command("command", "a command, or a list of a command and its arguments", one=True),
         _http_url(tree, "url"),
+        _alertmanager_urls(tree),
+        _apprise_urls(tree),
+        _alert_durations(after) if (after := tree.child("after")) else (),
     )
+
+
+def _alertmanager_urls(tree: Tree) -> tuple[str, ...]:
+    urls = tree.texts("alertmanager", "a URL, or a list of URLs", one=True)
+    for url in urls:
+        _check_http_url(tree, "alertmanager", url)
+    return urls
+
+
+def _apprise_urls(tree: Tree) -> tuple[str, ...]:
+    expected = "Apprise URLs such as discord://ID/TOKEN"
+    urls = tree.texts("apprise", expected, one=True)
+    if not all(re.match(r"\w+://", url) for url in urls):
+        tree.fail(f"expected {expected}", name="apprise")
+    if urls and find_spec("apprise") is None:
+        tree.warn("apprise", f"these alerts cannot be sent until you run {install_command('apprise')}")
+    return urls
+
+
+def _alert_durations(tree: Tree) -> tuple[tuple[str, float], ...]:
+    from etcdtui.model.findings.rules import RULES
+
+    tree.only([rule.name for rule in RULES if rule.limit], "check")
+    expected = "a time such as 0s, 90s, 10m or 1h"
+
+    durations = []
+    for check, (_, node) in tree.items.items():
+        span = re.fullmatch(r"(\d{1,5})([smhd]?)", node.value) if isinstance(node.value, str) else None
+        if span is None:
+            tree.fail(f"expected {expected}", name=check)
+        durations.append((check, float(span[1]) * _SECONDS_PER_UNIT.get(span[2], 1)))
+    return tuple(durations)
 
 
 def _local(tree: Tree, common: _Common) -> Profile:

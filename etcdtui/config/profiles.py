@@ -100,6 +100,16 @@ class OnFinding(NamedTuple):
     """A command and its arguments. No shell is used."""
     url: str = ""
     """Webhook URL that receives the finding as JSON."""
+    alertmanager: tuple[str, ...] = ()
+    """The base URL of each instance."""
+    apprise: tuple[str, ...] = ()
+    """Service URLs in Apprise's format."""
+    after: tuple[tuple[str, float], ...] = ()
+    """Checks, each with the seconds that its problem must last before it alerts."""
+
+    @property
+    def has_targets(self) -> bool:
+        return bool(self.command or self.url or self.alertmanager or self.apprise)
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

@@ -296,7 +296,7 @@ class Fleet:
         session.subscribe(lambda state: self._seen(cluster, state))
         session.start_background_tasks()
         # Alerts measure how long a problem has lasted.
-        if not (session.on_finding.command or session.on_finding.url):
+        if not session.on_finding.has_targets:
             session.skip_repeats(QUIET_INTERVAL)
         with self._lock:
             closed = self.tasks.closed.is_set()

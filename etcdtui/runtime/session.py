@@ -346,7 +346,7 @@ class Session:
             from etcdtui.runtime.monitoring.backups import Backups
 
             self._own(Backups(self, self.snapshots, on_saved).join)
-        if self.on_finding.command or self.on_finding.url:
+        if self.on_finding.has_targets:
             from etcdtui.runtime.monitoring.alerts import Alerts
 
             self._own(Alerts(self, self.on_finding).close)

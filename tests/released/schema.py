@@ -429,7 +429,11 @@ def documents():
         for node in walk(scope.function):
             if called(node) in WRITERS:
                 yield place, scope.each(*node.args[WRITERS[called(node)] :][:1])
-            elif isinstance(node, ast.Dict) and scope.module.endswith(".alerts") and len(node.keys) > 4:
+            elif (
+                isinstance(node, ast.Dict)
+                and scope.module.endswith((".alerts", ".alert_targets"))
+                and len(node.keys) > 4
+            ):
                 yield place, scope.infer(node)
 
 

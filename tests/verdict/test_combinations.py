@@ -13,8 +13,9 @@ from etcdtui.cli.output import diagnosis
 from etcdtui.cli.output.verdict import exit_code, next_step, problems
 from etcdtui.model.cluster import NO_ANSWER, ClusterState
 from etcdtui.model.findings import findings
+from etcdtui.model.findings.alert_timers import AlertTimers
 from etcdtui.model.findings.preconditions import PRECONDITIONS
-from etcdtui.model.findings.resolution import Sighting, alerting, is_gone
+from etcdtui.model.findings.resolution import Sighting, is_gone
 from etcdtui.model.findings.rules import manual_of
 from etcdtui.model.health import EndpointHealth, HealthReport, Instruction
 from etcdtui.model.state.availability import Absence
@@ -87,7 +88,7 @@ def check_commands(world, state):
     assert (result.exit_code == exit_codes.NO_QUORUM) != world.serves_us
     assert is_whole or result.exit_code
     if not world.serves_us:
-        assert "quorum" in alerting(state)
+        assert "quorum" in AlertTimers({}).advance(state).due
         first = result.findings[0]
         assert first.severity is Severity.CRITICAL
         assert first.remedy or manual_of(first)
@@ -145,7 +146,7 @@ def test_change_from_one_outage_to_another_resolves_no_alert(history):
     sightings = {
         sighting
         for state in states.values()
-        for key, finding in alerting(state).items()
+        for key, finding in AlertTimers({}).advance(state).present.items()
         for sighting in (Sighting.of(state, finding), Sighting.of_key(key))
     }
     assert sightings
@@ -168,4 +169,4 @@ def test_empty_member_with_a_repairable_cause_is_neither_started_nor_given_up():
 def test_console_that_cannot_list_any_node_says_why():
     state = ClusterState("prod", provider_error="API server: no route to host", members_error=NO_ANSWER)
     assert "no route to host" in "".join(span.text for span in header_lines(state, False, 80)[1])
-    assert list(alerting(state)) == ["quorum"]
+    assert list(AlertTimers({}).advance(state).due) == ["quorum"]

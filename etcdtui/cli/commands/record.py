@@ -6,6 +6,7 @@ It records a cluster's history, saves scheduled snapshots, sends alerts, and def
 from __future__ import annotations
 
 import argparse
+import contextlib
 import time
 
 from etcdtui import exit_codes
@@ -13,6 +14,7 @@ from etcdtui.cli import command_signals
 from etcdtui.cli.fleet import Reply, Stop, run_on_each
 from etcdtui.cli.session import opened
 from etcdtui.cli.target import choose_several, read_config
+from etcdtui.config.profiles import Config, Profile
 from etcdtui.config.record_names import SPLIT_EVENT
 from etcdtui.debug_log import suppress
 from etcdtui.errors import UsageError
@@ -26,24 +28,45 @@ from etcdtui.runtime.session import Session
 METRICS_INTERVAL = 5.0
 
 
+_Sessions = dict[str, Session | None]
+
+
 def record(args: argparse.Namespace) -> int:
-    config, read_only = read_config(args), args.defrag_every is None
-    if profiles := choose_several(args, config):
-        stop = Stop()
+    config = read_config(args)
+    profiles = choose_several(args, config)
+    sessions: _Sessions = {profile.name: None for profile in profiles or ()}
 
-        def keep(session: Session) -> Reply:
-            history = _start_recording(session, args)
-            while not history.trouble and not stop.wait(1):
-                pass
-            return (
-                Reply(exit_codes.INVALID, history.trouble) if history.trouble else Reply(0, _summary(history))
-            )
+    with contextlib.ExitStack() as stack:
+        if args.listen:
+            from etcdtui.runtime.monitoring.exporter import exporting
 
-        return run_on_each(
-            profiles, args, keep, at_once=len(profiles), read_only=read_only, patient=True, stop=stop
-        )
-    with opened(args, config, read_only=read_only, patient=True) as session:
+            stack.enter_context(exporting(sessions, *args.listen))
+
+        if profiles:
+            return _record_several(args, profiles, sessions)
+        return _record_one(args, config, sessions)
+
+
+def _record_several(args: argparse.Namespace, profiles: tuple[Profile, ...], sessions: _Sessions) -> int:
+    stop = Stop()
+
+    def keep(session: Session) -> Reply:
         history = _start_recording(session, args)
+        sessions[session.profile] = session
+        while not history.trouble and not stop.wait(1):
+            pass
+        return Reply(exit_codes.INVALID, history.trouble) if history.trouble else Reply(0, _summary(history))
+
+    read_only = args.defrag_every is None
+    return run_on_each(
+        profiles, args, keep, at_once=len(profiles), read_only=read_only, patient=True, stop=stop
+    )
+
+
+def _record_one(args: argparse.Namespace, config: Config, sessions: _Sessions) -> int:
+    with opened(args, config, read_only=args.defrag_every is None, patient=True) as session:
+        history = _start_recording(session, args)
+        sessions[session.profile] = session
         try:
             while not history.trouble:
                 time.sleep(1)

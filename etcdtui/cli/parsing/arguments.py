@@ -181,6 +181,14 @@ def _checks(text: str) -> list[str]:
     return parse_checks(text)
 
 
+def listen_address(text: str) -> tuple[str, int]:
+    """Parse ``[HOST:]PORT`` for argparse. Without a host, only this machine can connect."""
+    host, _, port = text.rpartition(":")
+    if not re.fullmatch(r"[0-9]{1,5}", port) or not 0 < int(port) < 65536:
+        raise argparse.ArgumentTypeError(f"expected PORT or HOST:PORT, such as 9479, got {text!r}")
+    return host.strip("[]") or "127.0.0.1", int(port)
+
+
 def add_decision(command: argparse.ArgumentParser) -> argparse._ArgumentGroup:
     """Add the options for running a plan, and return their group."""
     group = command.add_argument_group(PLAN_OPTIONS)

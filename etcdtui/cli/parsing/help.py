@@ -9,7 +9,7 @@ from etcdtui.model.text import as_sentence
 
 SUBJECTS: Mapping[str, str] = {
     "console": "launch demo browse",
-    "watch": "status members health diagnose wait report record space",
+    "watch": "status members health diagnose wait report record alerts space",
     "nodes": "",
     "members": "",
     "maintenance": "settings certs",

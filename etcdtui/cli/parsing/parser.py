@@ -20,6 +20,7 @@ from etcdtui.cli.parsing.arguments import (
     add_target,
     add_timeout,
     checked,
+    listen_address,
     number,
     span,
 )
@@ -169,6 +170,23 @@ def _record(commands: Subparsers) -> None:
     add_deadline(command, "exit after this time (default: never)")
     text = "at this interval, such as 24h, defragment members that have enough free pages (default: never)"
     command.add_argument("--defrag-every", type=span, metavar="TIME", help=text)
+    text = "serve metrics for Prometheus on this port, by default only on 127.0.0.1"
+    command.add_argument("--listen", type=listen_address, metavar="[HOST:]PORT", help=text)
+
+
+def _alerts(commands: Subparsers) -> None:
+    alerts = add_command(commands, "alerts", "test the alert targets, or print rules for Prometheus")
+    verbs = alerts.add_subparsers(dest="verb", metavar="test|rules", required=True)
+
+    test = add_command(verbs, "test", "send a test alert to each target, and print its answer")
+    test.examples = ("alerts test prod",)
+    test.set_defaults(command="alerts test")
+    add_target(test)
+    add_output(test, "table", "json")
+
+    rules = add_command(verbs, "rules", "print Prometheus alert rules for the metrics of record")
+    rules.examples = ("alerts rules > etcdtui-rules.yaml",)
+    rules.set_defaults(command="alerts rules")
 
 
 def _report(commands: Subparsers) -> None:
@@ -496,6 +514,7 @@ _COMMANDS: tuple[tuple[tuple[str, ...], Callable[[Subparsers], object]], ...] = 
     (("wait",), _wait),
     (("diagnose",), _diagnose),
     (("record",), _record),
+    (("alerts",), _alerts),
     (("report",), _report),
     ((), _actions),
     (("certs",), _certs),

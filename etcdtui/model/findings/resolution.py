@@ -5,11 +5,14 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import NamedTuple
 
-from etcdtui.model.cluster import ClusterState
+from etcdtui.model.cluster import ClusterState, State
 from etcdtui.model.findings import findings
+from etcdtui.model.findings.base import names, warning
+from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.metrics import has_metrics, performance
 from etcdtui.model.findings.rules import RULES, Trait, has_trait, ranked, unchecked
 from etcdtui.model.health import Finding
+from etcdtui.model.state.availability import Absence
 from etcdtui.model.state.events import Severity
 from etcdtui.model.verdict import judge
 
@@ -17,13 +20,13 @@ _SHARED = ("quorum", "alarms")
 """The checks that any quorum settles for all members."""
 
 
-def _key(finding: Finding) -> str:
+def key_of(finding: Finding) -> str:
     """Return the ID that alerts send and store. An outage omits its row, which changes with the fix."""
     return finding.check if has_trait(finding, Trait.OF_CLUSTER) else f"{finding.check} {finding.row}".strip()
 
 
-def alerting(state: ClusterState) -> dict[str, Finding]:
-    """Return the critical root causes by their key."""
+def critical_roots(state: ClusterState) -> list[Finding]:
+    """Return the critical findings that are not the effect of another."""
     critical = [finding for finding in ranked(findings(state)) if finding.severity is Severity.CRITICAL]
     roots = [finding for finding in critical if not finding.follows]
     outage = next((f for f in critical if (f.check, f.follows) == ("quorum", "members")), None)
@@ -31,7 +34,30 @@ def alerting(state: ClusterState) -> dict[str, Finding]:
         # A process that starts during an outage has no member list, but must send the same one alert.
         roots = [root for root in roots if root not in silent]
         roots.append(replace(outage, message=f"{outage.message}; {silent[0].message}"))
-    return {_key(finding): finding for finding in roots}
+    return roots
+
+
+def missing_voters(state: ClusterState) -> list[Finding]:
+    """Return a finding for each voter that is not seen to serve, unless a running plan explains that.
+
+    The metrics of its peers are no excuse: they can keep a member that has gone silent as active.
+    """
+    reported = {f.row: f for f in findings(state) if f.check == "members" and f.is_problem}
+    verdict = judge(state)
+
+    missing = []
+    for row in state.voters:
+        absence = verdict.absence(row)
+        if absence is None and row.key not in reported:
+            continue
+        if row.activity or row.state is State.NOT_PERMITTED:
+            continue
+
+        follows = Code.CUT_OFF_FROM_LEADER.check if absence is Absence.LEADERLESS else ""
+        plain = warning(Code.MEMBER_DOWN, f"{names([row])} does not serve", row=row, follows=follows)
+        finding = reported.get(row.key, plain)
+        missing.append(replace(finding, message=f"a voter is missing: {finding.message}"))
+    return missing
 
 
 class Sighting(NamedTuple):

@@ -19,7 +19,7 @@ from etcdtui.model.unknown import ABSENT
 from etcdtui.runtime.worker import Worker
 
 if TYPE_CHECKING:
-    from etcdtui.model.observed.facts import ClusterFacts
+    from etcdtui.model.observed.facts import CertificateFact, ClusterFacts
     from etcdtui.runtime.open_cluster import OpenCluster
 
 FIRST_READ_DELAY = 2.0
@@ -56,6 +56,9 @@ class FactsWatcher:
         from etcdtui.model.observed.facts import ClusterFacts
 
         return self._last or ClusterFacts(valid_since=self._opened_at)
+
+    def certificates(self) -> tuple[CertificateFact, ...]:
+        return self._facts.certificates
 
     def watch(self) -> None:
         self._read_at = time.monotonic() - MIN_READ_INTERVAL + FIRST_READ_DELAY

@@ -19,7 +19,7 @@ if TYPE_CHECKING:
     from etcdtui.model.clues.clue import Clue
     from etcdtui.model.health import EndpointHealth, Finding, HealthReport
     from etcdtui.model.observed.evidence import Evidence
-    from etcdtui.model.observed.facts import ClusterFacts
+    from etcdtui.model.observed.facts import CertificateFact, ClusterFacts
     from etcdtui.runtime.diagnosis.remedies import RemedyPlanner
     from etcdtui.runtime.diagnosis.watching import EarlyResults
     from etcdtui.runtime.open_cluster import OpenCluster
@@ -35,6 +35,10 @@ class DiagnosisService:
     def watch_facts(self) -> None:
         """Keep `ClusterState.facts` up to date from now on. Call it once."""
         self._facts.watch()
+
+    def certificates(self) -> tuple[CertificateFact, ...]:
+        """Return all certificates of the last read. `ClusterState.facts` has only those with a problem."""
+        return self._facts.certificates()
 
     def watch_remedies(self) -> None:
         """Keep `ClusterState.refused_remedies` up to date from now on. Call it once."""

@@ -1,6 +1,6 @@
-"""Notifies a command or a webhook when a critical finding appears or is resolved.
+"""Notifies the targets of a profile when a problem has lasted, and when it is resolved.
 
-Each target has its own thread, retries and delivery record, so a failing target does not delay the other.
+Each target has its own thread, retries and delivery record, so a failing target delays no other.
 The record is a file that all etcdtui processes of this user share, so that they send each alert only once.
 """
 
@@ -11,35 +11,31 @@ import fcntl
 import json
 import math
 import os
-import re
-import signal
-import subprocess
 import threading
 import time
 from collections import deque
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field
-from functools import partial
-from http.client import HTTPException
 from pathlib import Path
 from typing import Any
-from urllib.parse import urlsplit
-from urllib.request import HTTPRedirectHandler, Request, build_opener
 
 from etcdtui import paths
 from etcdtui.config.profiles import OnFinding
 from etcdtui.config.record_names import record_name
 from etcdtui.config.state_file import read_record
-from etcdtui.debug_log import logger, suppress, timed
+from etcdtui.debug_log import suppress
 from etcdtui.errors import StoreError
 from etcdtui.model.cluster import ClusterState
+from etcdtui.model.findings.alert_timers import AlertTimers
 from etcdtui.model.findings.base import names
-from etcdtui.model.findings.resolution import Sighting, alerting, is_gone
+from etcdtui.model.findings.resolution import Sighting, is_gone
 from etcdtui.model.health import Finding
+from etcdtui.model.state.availability import Service
 from etcdtui.model.state.events import Severity
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown
 from etcdtui.model.verdict import judge
+from etcdtui.runtime.monitoring.alert_targets import Payload, Target, payload_of, targets_of
 from etcdtui.runtime.open_cluster import OpenCluster
 from etcdtui.tasks import Tasks
 
@@ -47,8 +43,9 @@ EVENT_KIND = "alert"
 """The `Event.kind` of the events about deliveries."""
 SILENCE_TIMEOUT = 30.0
 """Seconds without any answer before that is sent. A shorter silence may be a break of our own link."""
-_COMMAND_TIMEOUT, _WEBHOOK_TIMEOUT, _CLOSE_TIMEOUT = 60.0, 10.0, 5.0
-_EXIT_POLL_INTERVAL = 0.5
+_CLOSE_TIMEOUT = 5.0
+_REPEAT_INTERVAL = 60.0
+"""Seconds between the repeats of an open alert. Alertmanager forgets its alerts when it restarts."""
 _RETRY_INTERVALS = (5.0, 30.0, 120.0, 300.0)
 """Seconds between delivery attempts. The last interval repeats until the delivery succeeds."""
 _FAILURE_TTL = 86_400.0
@@ -56,9 +53,6 @@ _FAILURE_TTL = 86_400.0
 _MAX_QUEUED = 4
 """Undelivered alerts per finding. Older ones are dropped if a finding flaps while a target is down."""
 _FORMAT = 1
-_TARGETS = ("command", "url")
-
-Payload = dict[str, str]
 
 
 class Alerts:
@@ -70,10 +64,11 @@ class Alerts:
         self._settings = settings
         self._is_closing = False
         self._sightings: dict[str, Sighting] = {}
+        self._timers = AlertTimers(dict(settings.after))
         self._blind_since = math.inf
         # Not the session's tasks, because queued alerts are still delivered while the session closes.
         self._tasks = Tasks("alerts")
-        self._targets: list[_Target] = []
+        self._outboxes: list[_Outbox] = []
         self._unsubscribe = session.subscribe(self._on_poll)
 
     def _start_targets(self, state: ClusterState) -> None:
@@ -85,22 +80,20 @@ class Alerts:
         self._sightings = stored.sightings
         if stored.problem:
             session.note(Severity.WARNING, stored.problem, EVENT_KIND)
-        senders = {"command": partial(_run_command, settings.command), "url": partial(_post, settings.url)}
-        self._targets = [
-            _Target(name, session.profile, record, senders[name], self._on_attempt)
-            for name in _configured(settings)
+        self._outboxes = [
+            _Outbox(target, session.profile, record, self._on_attempt) for target in targets_of(settings)
         ]
-        for target in self._targets:
-            self._tasks.spawn("delivery", target.run)
+        for outbox in self._outboxes:
+            self._tasks.spawn("delivery", outbox.run)
             if self._is_closing:
-                target.stop()
+                outbox.stop()
 
     def close(self) -> None:
         """Stop watching. Waits a few seconds for alerts that were not attempted yet."""
         self._is_closing = True
         self._unsubscribe()
-        for target in self._targets:
-            target.stop()
+        for outbox in self._outboxes:
+            outbox.stop()
         self._tasks.close(_CLOSE_TIMEOUT)
 
     def _on_poll(self, state: ClusterState) -> None:
@@ -108,23 +101,28 @@ class Alerts:
             min(self._blind_since, state.taken_at) if judge(state).is_out_of_sight else math.inf
         )
         if 0 <= state.taken_at - self._blind_since < SILENCE_TIMEOUT:
-            for target in self._targets:
-                target.discard_unconfirmed()
+            for outbox in self._outboxes:
+                outbox.discard_unconfirmed()
             return
-        if not self._session.can_judge(state) or state.paused:
+        if state.paused:
             return
-        if not self._targets:
+
+        # The time also counts while a result is pending, as during each login to a host that is off.
+        present, due = self._timers.advance(state)
+        if not self._session.can_judge(state):
+            return
+        if not self._outboxes:
             self._start_targets(state)
-        roots = alerting(state)
-        self._sightings |= {key: Sighting.of(state, finding) for key, finding in roots.items()}
-        active = {key: _describe(finding, state) for key, finding in roots.items()}
-        for target in self._targets:
+
+        self._sightings |= {key: Sighting.of(state, finding) for key, finding in due.items()}
+        active = {key: _describe(finding, state) for key, finding in due.items()}
+        for outbox in self._outboxes:
             unresolved = {
                 key: message
-                for key, message in target.active.items()
-                if not is_gone(state, self._sightings.get(key) or Sighting.of_key(key))
+                for key, message in outbox.active.items()
+                if key in present or not is_gone(state, self._sightings.get(key) or Sighting.of_key(key))
             }
-            target.update(unresolved | active, self._sightings, state)
+            outbox.update(unresolved | active, self._sightings, state)
 
     def _on_attempt(self, target: str, error: str) -> None:
         """Add an event when the result differs from the target's previous attempt."""
@@ -137,11 +135,16 @@ class Alerts:
 
 
 def _configured(settings: OnFinding) -> list[str]:
-    return [name for name in _TARGETS if getattr(settings, name)]
+    return [target.name for target in targets_of(settings)]
 
 
 def _describe(finding: Finding, state: ClusterState) -> str:
     """Return the message of a finding, with the names of the affected members if it lacks them."""
+    if finding.check == "quorum" and judge(state).service is Service.NO_ACCESS:
+        # The members were not asked, so the fault is on the way to them, for example in the API server.
+        reasons = (state.provider_error, *(row.reading.reason for row in state.rows), finding.message)
+        return sanitize(f"etcd cannot be polled, and may still serve: {next(filter(None, reasons))}", 500)
+
     message = sanitize(finding.message, 350)
     if finding.row and finding.check != "quorum":
         label, rows = "member", [row for row in state.rows if row.key == finding.row]
@@ -150,19 +153,6 @@ def _describe(finding: Finding, state: ClusterState) -> str:
     if all(row.name in finding.members for row in rows):
         return message
     return sanitize(f"{message} ({label} {names(rows)})", 500)
-
-
-def _payload(profile: str, key: str, message: str, is_active: bool, wall_time: float) -> Payload:
-    cluster = sanitize(profile, 100)
-    return {
-        "text": f"{cluster}: {message}" if is_active else f"{cluster}: resolved: {message}",
-        "cluster": cluster,
-        "finding": key,
-        "state": "appeared" if is_active else "ended",
-        "severity": Severity.CRITICAL.value,
-        "message": message,
-        "time": time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(wall_time)),
-    }
 
 
 # -- the delivery record -------------------------------------------------------------------
@@ -199,7 +189,7 @@ class _Record:
         if "format" not in stored:
             stored = {"told": stored}
         # Earlier versions wrote only `told`, for all targets together.
-        targets = stored.get("targets") or dict.fromkeys(_TARGETS, stored["told"])
+        targets = stored.get("targets") or dict.fromkeys(("command", "url"), stored["told"])
         return cls(
             {
                 name: {str(key): sanitize(str(text), 500) for key, text in messages.items()}
@@ -262,31 +252,29 @@ def _locked(profile: str, suffix: str) -> Iterator[None]:
 class _Alert:
     payload: Payload
     sighting: Sighting | None
+    is_repeat: bool = False
+    """A repeat is not retried, because the next one follows anyway."""
     attempts: int = 0
     due: float = 0.0
     """Monotonic time of the next attempt."""
 
 
-class _Target:
-    """Delivers alerts to one command or URL. The alerts of one finding keep their order.
+class _Outbox:
+    """Delivers alerts to one target. The alerts of one finding keep their order.
 
     Args:
         record: the cluster's `record_name`.
-        send: makes one attempt; returns the error, or an empty string on success.
-        on_attempt: called with the target's name and the result of `send`.
+        on_attempt: called with the target's name and the error, which is empty on success.
     """
 
     def __init__(
-        self,
-        name: str,
-        profile: str,
-        record: str,
-        send: Callable[[Payload], str],
-        on_attempt: Callable[[str, str], None],
+        self, target: Target, profile: str, record: str, on_attempt: Callable[[str, str], None]
     ) -> None:
-        self._name, self._profile, self._send, self._on_attempt = name, profile, send, on_attempt
+        self._target = target
+        self._profile = profile
+        self._on_attempt = on_attempt
         self._record = record
-        self._delivered = _Record.read(record).delivered.get(name, {})
+        self._delivered = _Record.read(record).delivered.get(target.name, {})
         """This target's part of the record, for when the file cannot be written."""
         self._is_record_stale = False
         # Starting from the record, a restarted process reports findings that were resolved meanwhile.
@@ -295,6 +283,7 @@ class _Target:
         self._queues: dict[str, deque[_Alert]] = {}
         self._wakeup = threading.Condition()
         self._is_stopping = False
+        self._repeat_at = time.monotonic() + _REPEAT_INTERVAL if target.needs_repeats else math.inf
 
     def update(
         self, active: Mapping[str, str], sightings: Mapping[str, Sighting], state: ClusterState
@@ -310,7 +299,7 @@ class _Target:
                 message = self.active[key] = active[key]
             else:
                 message = self.active.pop(key)
-            payload = _payload(self._profile, key, message, key in active, state.wall_time)
+            payload = payload_of(self._profile, key, message, key in active, state.wall_time)
             alert = _Alert(payload, sightings.get(key))
             with self._wakeup:
                 self._queues.setdefault(key, deque(maxlen=_MAX_QUEUED)).append(alert)
@@ -328,40 +317,58 @@ class _Target:
 
     def run(self) -> None:
         while alert := self._next_due():
-            error = self._deliver(alert.payload, alert.sighting)
+            error = self._deliver(alert)
             with self._wakeup:
                 queue = self._queues[alert.payload["finding"]]
-                if error:
+                if error and not alert.is_repeat:
                     interval = _RETRY_INTERVALS[min(alert.attempts, len(_RETRY_INTERVALS) - 1)]
                     alert.attempts, alert.due = alert.attempts + 1, time.monotonic() + interval
                 elif alert in queue:
                     queue.remove(alert)
-            self._on_attempt(self._name, error)
+            self._on_attempt(self._target.name, error)
 
     def _next_due(self) -> _Alert | None:
         with self._wakeup:
             while True:
+                now = time.monotonic()
+                if now >= self._repeat_at and not self._is_stopping:
+                    self._repeat_at = now + _REPEAT_INTERVAL
+                    self._queue_repeats()
+
                 heads = (queue[0] for queue in self._queues.values() if queue)
                 alert = min(heads, key=lambda alert: alert.due, default=None)
-                delay = None if alert is None else alert.due - time.monotonic()
-                if delay is not None and delay <= 0:
+                if alert is not None and alert.due <= now:
                     return alert
                 if self._is_stopping:
                     return None
-                self._wakeup.wait(delay)
 
-    def _deliver(self, payload: Payload, sighting: Sighting | None) -> str:
+                wake_at = min(self._repeat_at, math.inf if alert is None else alert.due)
+                self._wakeup.wait(None if wake_at == math.inf else wake_at - now)
+
+    def _queue_repeats(self) -> None:
+        for key, message in self.active.copy().items():
+            queue = self._queues.setdefault(key, deque(maxlen=_MAX_QUEUED))
+            if not queue:
+                payload = payload_of(self._profile, key, message, True, time.time())
+                queue.append(_Alert(payload, None, is_repeat=True, due=time.monotonic()))
+
+    def _deliver(self, alert: _Alert) -> str:
         """Send an alert unless another process has sent it, then record the result. Return the error."""
-        name, profile, key = self._name, self._record, payload["finding"]
+        name = self._target.name
+        profile = self._record
+        payload = alert.payload
+        key = payload["finding"]
         is_active = payload["state"] == "appeared"
         with _locked(profile, f".{name}.lock"):
             if not self._is_record_stale:
                 self._delivered = _Record.read(profile).delivered.get(name, {})
-            if (key in self._delivered) == is_active:
+            is_open = key in self._delivered
+            is_needed = is_open if alert.is_repeat else is_open != is_active
+            if not is_needed:
                 return ""
-            with timed(logger("alerts"), name) as call:
-                error = self._send({name: _disarm_mentions(value) for name, value in payload.items()})
-                call.outcome = "failed" if error else ""
+
+            answer = self._target.send(payload)
+            error = "" if answer.is_ok else answer.text
             if not error and is_active:
                 self._delivered[key] = payload["message"]
             elif not error:
@@ -369,8 +376,8 @@ class _Target:
             with _locked(profile, ".lock"):
                 record = _Record.read(profile)
                 record.delivered[name] = self._delivered
-                if sighting is not None:
-                    record.sightings[key] = sighting
+                if alert.sighting is not None:
+                    record.sightings[key] = alert.sighting
                 record.failures.pop(name, None)
                 if error:
                     record.failures[name] = time.time(), error
@@ -380,67 +387,3 @@ class _Target:
                 except OSError:
                     self._is_record_stale = True
             return error
-
-
-def _disarm_mentions(text: str) -> str:
-    """Keep a member's name from notifying a chat room or hiding a link, as in ``<!channel>`` or ``@all``."""
-    text = re.sub(r"<(?=[!@#]|\w+:)", "&lt;", text)
-    return re.sub(r"@(?=(?:all|channel|everyone|here)\b)", "@\N{ZERO WIDTH SPACE}", text, flags=re.IGNORECASE)
-
-
-def _run_command(command: Sequence[str], payload: Payload) -> str:
-    """Run the command and return the error, if any.
-
-    The payload is untrusted, so it goes to stdin and the environment, never into an argument.
-    """
-    environment = os.environ | {f"ETCDTUI_{name.upper()}": value for name, value in payload.items()}
-    try:
-        process = subprocess.Popen(
-            command, stdin=subprocess.PIPE, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE,
-            env=environment, start_new_session=True,
-        )  # fmt: skip
-    except (OSError, ValueError) as error:
-        return f"cannot run {command[0]}: {getattr(error, 'strerror', error)}"
-    deadline = time.monotonic() + _COMMAND_TIMEOUT
-    request: bytes | None = json.dumps(payload).encode()
-    with process:
-        while True:
-            try:
-                stderr = process.communicate(request, timeout=_EXIT_POLL_INTERVAL)[1]
-                break
-            except subprocess.TimeoutExpired as pending:
-                request, stderr = None, pending.stderr or b""
-            # A background child, as sendmail leaves one, keeps stderr open after the command has exited.
-            if process.poll() is not None:
-                break
-            if time.monotonic() >= deadline:
-                with suppress(OSError):
-                    os.killpg(process.pid, signal.SIGKILL)
-                return f"{command[0]} did not finish within {_COMMAND_TIMEOUT:g} s"
-    if not process.returncode:
-        return ""
-    last_line = sanitize(stderr.decode(errors="replace").strip().rpartition("\n")[2], 200)
-    return f"{command[0]} exited with code {process.returncode}" + (f": {last_line}" if last_line else "")
-
-
-def _post(url: str, payload: Payload) -> str:
-    """Post the payload and return the error, if any. The error omits the URL's path, which may be a token."""
-
-    class NoRedirect(HTTPRedirectHandler):
-        """Refuses redirects: urllib would follow them with a GET and drop the payload."""
-
-        def redirect_request(self, *_: Any) -> None:
-            return None
-
-    headers = {"Content-Type": "application/json"}
-    try:
-        host = urlsplit(url).hostname
-        request = Request(url, json.dumps(payload).encode(), headers)  # noqa: S310  # http or https
-        with build_opener(NoRedirect).open(request, timeout=_WEBHOOK_TIMEOUT):
-            return ""
-    except OSError as error:
-        status = getattr(error, "code", None)
-        reason = f"HTTP {status}" if status else sanitize(str(getattr(error, "reason", error)), 200)
-        return f"{host}: {reason}"
-    except (HTTPException, ValueError) as error:
-        return f"invalid URL or response ({type(error).__name__})"

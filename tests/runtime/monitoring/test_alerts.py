@@ -3,11 +3,10 @@
 from __future__ import annotations
 
 import json
-import threading
 import time
 from collections.abc import Callable, Iterator
+from contextlib import closing
 from dataclasses import replace
-from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
@@ -15,17 +14,18 @@ from typing import Any
 import pytest
 
 from etcdtui.config.profiles import EndpointsProfile, OnFinding, UiSettings
-from etcdtui.model.cluster import Alarm, ClusterState
+from etcdtui.model.cluster import Alarm, ClusterState, Reading
 from etcdtui.model.monitoring.measures import Measures
 from etcdtui.model.observed.facts import ClusterFacts
 from etcdtui.model.state.events import Severity
 from etcdtui.runtime.diagnosis.sources import SOURCES
 from etcdtui.runtime.fleet import Fleet
-from etcdtui.runtime.monitoring import alerts
+from etcdtui.runtime.monitoring import alert_targets, alerts
 from etcdtui.runtime.monitoring.alerts import Alerts, failed_deliveries, record_file
 from tests.model.build import down, snapshot, up
-from tests.runtime.monitoring.receivers import keeping, told
+from tests.runtime.monitoring.receivers import keeping, told, webhook
 from tests.support.etcd import free_ports
+from tests.support.monitoring import alertmanager, get_json
 from tests.support.timeouts import scaled_timeout
 from tests.support.waiting import wait_until
 from tests.verdict.world import PROVIDERS, Fault, World
@@ -112,7 +112,7 @@ def test_outage_is_one_alert_until_the_quorum_is_back(tmp_path):
 def test_alert_about_a_member_stays_open_while_its_host_is_off(tmp_path):
     file = tmp_path / "told"
     off = world("up", "up", "dead")
-    assert sent_for(file, (world("up", "up", "isolated"), 3), (off, 5)) == ["appeared"]
+    assert sent_for(file, (world("up", "up", "isolated"), 63), (off, 5)) == ["appeared"]
     assert sent_for(file, (off, 5)) == ["appeared"]
     assert sent_for(file, (world("up", "up", "up"), 3)) == ["appeared", "ended"]
 
@@ -135,7 +135,7 @@ def test_failed_scrape_resolves_no_alert(tmp_path):
 
     file = tmp_path / "told"
     unread = replace(measured(), measures={}, metrics_errors={HEALTHY.rows[0].endpoint: "timed out"})
-    assert sent_for(file, (measured(fsync=2.0, slow_fsyncs=(9, 9)), 3), (unread, 5)) == ["appeared"]
+    assert sent_for(file, (measured(fsync=2.0, slow_fsyncs=(9, 9)), 303), (unread, 5)) == ["appeared"]
     assert sent_for(file, (unread, 5)) == ["appeared"]
     assert sent_for(file, (measured(), 3)) == ["appeared", "ended"]
 
@@ -187,31 +187,8 @@ def test_message_is_not_interpreted_by_the_shell(tmp_path: Path) -> None:
 
 @pytest.fixture
 def address() -> Iterator[tuple[str, list[dict[str, str]]]]:
-    posted: list[dict[str, str]] = []
-
-    class Hook(BaseHTTPRequestHandler):
-        def do_POST(self) -> None:
-            body = self.rfile.read(int(self.headers["Content-Length"]))
-            if self.path.startswith("/moved"):
-                self.send_response(302)
-                self.send_header("Location", "/secret")
-            elif self.path.startswith("/garbage"):
-                self.wfile.write(b"not HTTP\r\n")
-                return
-            else:
-                posted.append(json.loads(body))
-                self.send_response(500 if len(posted) == 1 and "hook" in self.path else 200)
-            self.end_headers()
-
-        def log_message(self, *_: object) -> None: ...
-
-    server = HTTPServer(("127.0.0.1", 0), Hook)
-    thread = threading.Thread(target=server.serve_forever)
-    thread.start()
-    yield f"http://127.0.0.1:{server.server_port}", posted
-    server.shutdown()
-    thread.join()
-    server.server_close()
+    with webhook() as served:
+        yield served
 
 
 def test_webhook_is_retried_until_it_accepts(
@@ -301,14 +278,16 @@ def test_command_that_leaves_a_child_behind_has_succeeded(tmp_path):
     hold = tmp_path / "hold"
     hold.touch()
     try:
-        assert alerts._run_command(("sh", "-c", f"while [ -e {hold} ]; do sleep 0.05; done &"), {}) == ""
+        assert alert_targets._run_command(
+            ("sh", "-c", f"while [ -e {hold} ]; do sleep 0.05; done &"), {}
+        ).is_ok
     finally:
         hold.unlink()
 
 
 def test_command_is_killed_after_its_timeout(monkeypatch):
-    monkeypatch.setattr(alerts, "_COMMAND_TIMEOUT", 0)
-    assert alerts._run_command(("sleep", "600"), {}) == "sleep did not finish within 0 s"
+    monkeypatch.setattr(alert_targets, "_COMMAND_TIMEOUT", 0)
+    assert alert_targets._run_command(("sleep", "600"), {}) == (False, "sleep did not finish within 0 s")
 
 
 def test_text_names_the_members_and_has_no_chat_mentions(address):
@@ -332,3 +311,41 @@ def test_failed_delivery_is_a_finding_in_another_process():
     (finding,) = source.read(SimpleNamespace(profile="prod", on_finding=settings), HEALTHY)
     assert finding.message == "an alert was not delivered: on_finding.command: false exited with code 1"
     assert finding.severity is Severity.WARNING
+
+
+def test_missing_voter_is_one_alert_across_restarts_until_it_is_back(tmp_path):
+    file = tmp_path / "told"
+    off = replace(world("up", "up", "dead"), refresh=20)
+    assert sent_for(file, (off, 33)) == ["appeared"]
+    assert told(file)[0][1].startswith("a voter is missing: n3 cannot be reached")
+    assert sent_for(file, (off, 33)) == ["appeared"]
+    assert sent_for(file, (world("up", "up", "up"), 3)) == ["appeared", "ended"]
+
+
+def test_lost_api_server_is_named_instead_of_the_members(tmp_path):
+    error = "API server https://kube.example: connection refused"
+    rows = tuple(replace(row, reading=Reading(reason=error, read_at=1)) for row in HEALTHY.rows)
+    sent_for(tmp_path / "told", (replace(HEALTHY, rows=rows, provider_error=error), 33))
+    assert told(tmp_path / "told") == [("appeared", f"etcd cannot be polled, and may still serve: {error}")]
+
+
+def test_alertmanager_gets_an_open_alert_again_after_its_restart(address, tmp_path, monkeypatch):
+    monkeypatch.setattr(alerts, "_REPEAT_INTERVAL", 0.2)
+    hook, posted = address
+    (port,) = free_ports(1)
+    watched = Watched()
+    settings = keeping(tmp_path / "told")._replace(alertmanager=(f"http://127.0.0.1:{port}",))
+
+    with closing(Alerts(watched, settings)):
+        with alertmanager(tmp_path, port, hook):
+            watched.read(replace(FULL, wall_time=time.time()), 3)
+            wait_until(lambda: posted, "the alert fires")
+        assert posted.pop()["commonAnnotations"] == {"summary": "prod: NOSPACE on n1"}
+
+        with alertmanager(tmp_path, port, hook) as url:
+            wait_until(lambda: posted, "the alert fires again")
+            watched.read(replace(HEALTHY, wall_time=time.time()), 3)
+            wait_until(lambda: posted[-1]["status"] == "resolved", "the alert is resolved")
+            assert get_json(f"{url}/api/v2/alerts") == []
+
+    assert [state for state, _ in told(tmp_path / "told")] == ["appeared", "ended"]

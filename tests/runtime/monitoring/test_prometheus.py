@@ -3,12 +3,7 @@
 from __future__ import annotations
 
 import contextlib
-import json
-import shutil
-import subprocess
 import time
-from collections.abc import Iterator
-from contextlib import contextmanager
 from pathlib import Path
 from urllib.request import urlopen
 
@@ -17,33 +12,16 @@ import pytest
 from etcdtui.errors import ProviderError
 from etcdtui.providers.endpoints import EndpointsProvider
 from etcdtui.runtime.monitoring.prometheus import Prometheus
+from tests.support import monitoring
 from tests.support.consoles import ready, session_on
-from tests.support.etcd import EtcdCluster, free_ports, running
-from tests.support.timeouts import scaled_timeout
-from tests.support.tools import missing
+from tests.support.etcd import EtcdCluster, running
 from tests.support.waiting import wait_until
 from tests.support.writer import Writer
 
 
-@contextmanager
-def prometheus(root: Path, cluster: EtcdCluster) -> Iterator[str]:
-    """Run a Prometheus that scrapes the members every second, and yield its URL."""
-    program = shutil.which("prometheus") or missing("prometheus", "apt-get install prometheus")
-    targets = [url.removeprefix("http://") for url in cluster.urls]
-    (port,) = free_ports(1)
+def prometheus(root: Path, cluster: EtcdCluster):
     # Prometheus also scrapes itself, which adds a non-member process on the members' machine.
-    jobs = {"etcd": targets, "prometheus": [f"127.0.0.1:{port}"]}
-    scraped = [{"job_name": name, "static_configs": [{"targets": job}]} for name, job in jobs.items()]
-    config = {"global": {"scrape_interval": "1s"}, "scrape_configs": scraped}
-    (root / "prometheus.yaml").write_text(json.dumps(config))
-    argv = [program, f"--config.file={root / 'prometheus.yaml'}", f"--storage.tsdb.path={root / 'tsdb'}"]
-    with (root / "prometheus.log").open("w") as log:
-        process = subprocess.Popen([*argv, f"--web.listen-address=127.0.0.1:{port}"], stdout=log, stderr=log)
-    try:
-        yield f"http://127.0.0.1:{port}"
-    finally:
-        process.kill()
-        process.wait(scaled_timeout(10))
+    return monitoring.prometheus(root, {"etcd": [url.removeprefix("http://") for url in cluster.urls]})
 
 
 @pytest.mark.slow

@@ -1,0 +1,206 @@
+"""Sends one alert to a command, a webhook, Alertmanager or a service of Apprise."""
+
+from __future__ import annotations
+
+import json
+import logging
+import os
+import re
+import signal
+import subprocess
+import time
+from collections.abc import Callable, Sequence
+from functools import partial
+from http.client import HTTPException
+from importlib import import_module
+from typing import Any, NamedTuple
+from urllib.parse import unquote, urlsplit
+from urllib.request import HTTPRedirectHandler, build_opener
+
+from etcdtui.config.profiles import OnFinding
+from etcdtui.debug_log import logger, suppress, timed
+from etcdtui.model.findings.resolution import Sighting
+from etcdtui.model.redaction import without_secrets
+from etcdtui.model.state.events import Severity
+from etcdtui.model.text import sanitize
+from etcdtui.paths import install_command
+from etcdtui.runtime.monitoring.http_login import request_for
+
+_COMMAND_TIMEOUT = 60.0
+_WEBHOOK_TIMEOUT = 10.0
+_EXIT_POLL_INTERVAL = 0.5
+_ALERTMANAGER_PATH = "/api/v2/alerts"
+_LIFETIME = 3600.0
+"""Seconds until Alertmanager resolves an alert that is not repeated. It outlasts a reboot of this machine."""
+
+Payload = dict[str, str]
+
+
+class Answer(NamedTuple):
+    is_ok: bool
+    text: str
+    """It names only the host or the service of a URL, because the rest may be a token."""
+
+
+class Target(NamedTuple):
+    name: str
+    """Its place below ``on_finding``, such as ``url`` or ``apprise[0]``."""
+    transport: Callable[[Payload], Answer]
+    needs_repeats: bool = False
+
+    def send(self, payload: Payload) -> Answer:
+        """Make one attempt."""
+        with timed(logger("alerts"), self.name) as call:
+            answer = self.transport({name: _disarm_mentions(value) for name, value in payload.items()})
+            call.outcome = "" if answer.is_ok else "failed"
+        return answer
+
+
+def targets_of(settings: OnFinding, lifetime: float = _LIFETIME) -> list[Target]:
+    targets = []
+    if settings.command:
+        targets.append(Target("command", partial(_run_command, settings.command)))
+    if settings.url:
+        targets.append(Target("url", partial(_post, settings.url)))
+
+    for index, url in enumerate(settings.alertmanager):
+        transport = partial(_post_to_alertmanager, url, lifetime)
+        targets.append(Target(f"alertmanager[{index}]", transport, needs_repeats=True))
+    for index, url in enumerate(settings.apprise):
+        targets.append(Target(f"apprise[{index}]", partial(_notify_with_apprise, url)))
+    return targets
+
+
+def payload_of(profile: str, key: str, message: str, is_active: bool, wall_time: float) -> Payload:
+    cluster = sanitize(profile, 100)
+    message = without_secrets(message)
+    return {
+        "text": f"{cluster}: {message}" if is_active else f"{cluster}: resolved: {message}",
+        "cluster": cluster,
+        "finding": key,
+        "state": "appeared" if is_active else "ended",
+        "severity": Severity.CRITICAL.value,
+        "message": message,
+        "time": _timestamp(wall_time),
+    }
+
+
+def _timestamp(wall_time: float) -> str:
+    return time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(wall_time))
+
+
+def _disarm_mentions(text: str) -> str:
+    """Keep a member's name from notifying a chat room or hiding a link, as in ``<!channel>`` or ``@all``."""
+    text = re.sub(r"<(?=[!@#]|\w+:)", "&lt;", text)
+    return re.sub(r"@(?=(?:all|channel|everyone|here)\b)", "@\N{ZERO WIDTH SPACE}", text, flags=re.IGNORECASE)
+
+
+def _run_command(command: Sequence[str], payload: Payload) -> Answer:
+    """The payload is untrusted, so it goes to stdin and the environment, never into an argument."""
+    environment = os.environ | {f"ETCDTUI_{name.upper()}": value for name, value in payload.items()}
+    try:
+        process = subprocess.Popen(
+            command, stdin=subprocess.PIPE, stdout=subprocess.DEVNULL, stderr=subprocess.PIPE,
+            env=environment, start_new_session=True,
+        )  # fmt: skip
+    except (OSError, ValueError) as error:
+        return Answer(False, f"cannot run {command[0]}: {getattr(error, 'strerror', error)}")
+    deadline = time.monotonic() + _COMMAND_TIMEOUT
+    request: bytes | None = json.dumps(payload).encode()
+    with process:
+        while True:
+            try:
+                stderr = process.communicate(request, timeout=_EXIT_POLL_INTERVAL)[1]
+                break
+            except subprocess.TimeoutExpired as pending:
+                request, stderr = None, pending.stderr or b""
+            # A background child, as sendmail leaves one, keeps stderr open after the command has exited.
+            if process.poll() is not None:
+                break
+            if time.monotonic() >= deadline:
+                with suppress(OSError):
+                    os.killpg(process.pid, signal.SIGKILL)
+                return Answer(False, f"{command[0]} did not finish within {_COMMAND_TIMEOUT:g} s")
+
+    text = f"{command[0]} exited with code {process.returncode}"
+    if last_line := sanitize(stderr.decode(errors="replace").strip().rpartition("\n")[2], 200):
+        text += f": {last_line}"
+    return Answer(process.returncode == 0, text)
+
+
+class _NoRedirect(HTTPRedirectHandler):
+    """Refuses redirects: urllib would follow them with a GET and drop the payload."""
+
+    def redirect_request(self, *_: Any) -> None:
+        return None
+
+
+def _post(url: str, body: object) -> Answer:
+    try:
+        host = urlsplit(url).hostname
+        request = request_for(url, json.dumps(body).encode())
+        request.add_header("Content-Type", "application/json")
+        with build_opener(_NoRedirect).open(request, timeout=_WEBHOOK_TIMEOUT) as response:
+            return Answer(True, f"{host}: HTTP {response.status}")
+    except OSError as error:
+        status = getattr(error, "code", None)
+        reason = f"HTTP {status}" if status else sanitize(str(getattr(error, "reason", error)), 200)
+        return Answer(False, f"{host}: {reason}")
+    except (HTTPException, ValueError) as error:
+        return Answer(False, f"invalid URL or response ({type(error).__name__})")
+
+
+def _post_to_alertmanager(url: str, lifetime: float, payload: Payload) -> Answer:
+    """The labels identify an alert, so they must be the same when it is repeated or resolved."""
+    ends_at = payload["time"]
+    if payload["state"] == "appeared":
+        ends_at = _timestamp(time.time() + lifetime)
+
+    alert = {
+        "labels": {
+            "alertname": "EtcdtuiFinding",
+            "cluster": payload["cluster"],
+            "check": Sighting.of_key(payload["finding"]).check,
+            "finding": payload["finding"],
+            "severity": payload["severity"],
+        },
+        "annotations": {"summary": f"{payload['cluster']}: {payload['message']}"},
+        "startsAt": payload["time"],
+        "endsAt": ends_at,
+    }
+
+    base, mark, query = url.partition("?")
+    base = base.rstrip("/").removesuffix(_ALERTMANAGER_PATH)
+    return _post(f"{base}{_ALERTMANAGER_PATH}{mark}{query}", [alert])
+
+
+def _notify_with_apprise(url: str, payload: Payload) -> Answer:
+    try:
+        apprise = import_module("apprise")
+    except ImportError:
+        return Answer(False, f"the package apprise is missing: run {install_command('apprise')}")
+
+    service, _, address = url.partition("://")
+    try:
+        notifier = apprise.Apprise()
+        if not notifier.add(url):
+            return Answer(False, f"{service}: Apprise does not accept the URL; check its format")
+
+        with notifier.notify(
+            title=f"etcd cluster {payload['cluster']}",
+            body=payload["text"],
+            body_format="text",
+            notify_type="failure" if payload["state"] == "appeared" else "success",
+            timeout=_COMMAND_TIMEOUT,
+            log_level=logging.WARNING,
+        ) as result:
+            if result:
+                return Answer(True, f"{service}: accepted")
+            reason = " ".join(entry.message for entry in result.logs())
+    except Exception as error:  # noqa: BLE001  # a fault in one of its plugins must not end the deliveries
+        return Answer(False, f"{service}: Apprise failed with {type(error).__name__}")
+
+    # Each service has its token in another part of the URL, even in the host.
+    for part in re.findall(r"[^/:@?&=]{6,}", address):
+        reason = reason.replace(part, "***").replace(unquote(part), "***")
+    return Answer(False, f"{service}: {sanitize(reason, 200) or 'not accepted'}")
