@@ -8,7 +8,7 @@ import re
 import pytest
 from markdown_it import MarkdownIt
 
-from etcdtui.cli.commands.report import _chart_rows, _table
+from etcdtui.cli.commands.report import _chart_rows, _escape, _redact, _table
 from etcdtui.model.views.charts import CHARTS
 
 
@@ -36,3 +36,12 @@ def test_charts_are_code_spans() -> None:
     rows = _chart_rows("`n1`", {chart.key: [1.0, 2.0] for chart in CHARTS})
     shown = MarkdownIt().enable("table").render("\n".join(_table("abcde", rows)))
     assert shown.count("<td><code>") == shown.count("<td>`n1`</td>") == len(CHARTS)
+
+
+def test_secret_in_any_field_is_hidden() -> None:
+    text = "proxy http://ops:s3cret@proxy failed"
+    document = {"events": [{"text": text, "details": (text,), "count": 1}]}
+    _redact(document)
+    hidden = "proxy http://***@proxy failed"
+    assert document == {"events": [{"text": hidden, "details": [hidden], "count": 1}]}
+    assert "s3cret" not in _escape(text)
