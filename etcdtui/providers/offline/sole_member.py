@@ -28,6 +28,8 @@ from etcdtui.providers.script import Script, script, script_file
 
 READY = "ready to serve client requests"
 """The message that etcd logs once it has applied its own first entry, and so all earlier entries."""
+SHUTTING_DOWN = "shutting down"
+"""The message of etcd's signal handler, which flushes the database. It is installed only after `READY`."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -20,18 +20,35 @@ trap 'exit 1' HUP INT TERM
 mkdir -m 700 -- "$work"
 own_like "$like" "$work"
 failed() { tail -n 40 -- "$work/log" >&2; exit 1; }
+pause() {
+    n=$((n + 1))
+    [ $n -lt $((seconds * 10)) ] || failed
+    sleep 0.1
+}
 alone() {
     ln -sf -- "$etcd" "$work/alone"
     ln -sfn -- "$1" "$work/data"
     eval "set -- $flags"
-    (cd -- "$work" && exec $as env -i "PATH=$PATH" ./alone "$@" --force-new-cluster) >"$work/log" 2>&1 &
+    # etcd logs that it is ready before it handles signals. A SIGTERM in between would end it without a flush
+    # of its database. An ignored SIGINT stays ignored until etcd handles it, so that signal is repeated.
+    (
+        trap '' INT
+        cd -- "$work" && exec $as env -i "PATH=$PATH" ./alone "$@" --force-new-cluster
+    ) >"$work/log" 2>&1 &
     pid=$! n=0
-    until grep -q "$ready" "$work/log"; do
-        n=$((n + 1))
-        kill -0 "$pid" 2>/dev/null && [ $n -lt $((seconds * 10)) ] || failed
-        sleep 0.1
+    until grep -qs "$ready" "$work/log"; do
+        kill -0 "$pid" 2>/dev/null || failed
+        pause
     done
-    end
+    while kill -INT "$pid" 2>/dev/null; do pause; done
+    status=0
+    wait "$pid" || status=$?
+    pid=''
+    # A shutdown flushes the database, then closes the peer socket, and usually ends with the signal.
+    if [ $status != 130 ] && [ -S "$work/peer:1" ]; then
+        echo "etcd exited with $status before it had flushed its database" >&2
+        exit 1
+    fi
 }
 from=$archive
 chown -- "$owner:$group" "$archive"

@@ -79,6 +79,7 @@ move_files() {{
 FILE = f"{SCRATCH}/snapshot.db"
 APPLIED = f"{SCRATCH}/applied"
 """Scratch copy of a member's data directory, in which the WAL is replayed."""
+_REPLAY_ATTEMPTS = 3
 _COPY = Script(
     'set -e; rm -rf -- "$2"; mkdir -m 700 -- "$2"; cp -a -- "$1/member" "$2/member"', needs="cp mkdir rm"
 )
@@ -481,14 +482,21 @@ class DataDir:
         path = f"{helper.place.data_dir}/member/snap/db"
         if (data := inspect(node, self._files(helper))).replayed:
             # After a SIGKILL, the WAL can contain acknowledged writes that are not in the database yet.
-            self._pods.script(helper, _COPY, helper.place.data_dir, APPLIED)
-            self._pods.script(helper, COMMIT, APPLIED, *commit_arguments(data.commit))
-            self._pods.apply_log(helper, APPLIED)
+            self._replay(helper, data)
             path = f"{APPLIED}/member/snap/db"
         size = self._pods.script(helper, _SIZE, path).out.strip()
         if not size.isdecimal():
             raise NodeError(f"{node}: no database at {path}", "name another node")
         return int(size), self._read(helper, path, int(size))
+
+    def _replay(self, helper: Helper, data: StoredData) -> None:
+        """Apply the WAL in a copy of the data. Without a shell, etcd cannot ignore an early signal."""
+        for _ in range(_REPLAY_ATTEMPTS):
+            self._pods.script(helper, _COPY, helper.place.data_dir, APPLIED)
+            self._pods.script(helper, COMMIT, APPLIED, *commit_arguments(data.commit))
+            if self._pods.apply_log(helper, APPLIED):
+                return
+        raise NodeError(f"{helper.node}: etcd exited before it had flushed its database", "try again")
 
     def _read(self, helper: Helper, path: str, size: int) -> Iterator[bytes]:
         digest, received = hashlib.sha256(), 0

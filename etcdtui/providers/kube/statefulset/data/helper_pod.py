@@ -45,7 +45,7 @@ from etcdtui.providers.kube.statefulset.provider_base import (
 )
 from etcdtui.providers.kube.statefulset.settings.node_config import read_config
 from etcdtui.providers.offline.archive import RestoreTool
-from etcdtui.providers.offline.sole_member import READY
+from etcdtui.providers.offline.sole_member import READY, SHUTTING_DOWN
 from etcdtui.providers.script import Script, script
 from etcdtui.providers.settings.node_config import settings_or_unknown
 
@@ -474,9 +474,10 @@ class HelperPods:
         """Return the version of the etcd in a helper pod. Raises the same errors as `run`."""
         return self.run(helper, ["etcd", "--version"], etcd=True).out.partition("\n")[0].rpartition(" ")[2]
 
-    def apply_log(self, helper: Helper, data_dir: str) -> None:
+    def apply_log(self, helper: Helper, data_dir: str) -> bool:
         """Run etcd to replay a member's WAL into its database.
 
+        Returns False if etcd was stopped before it handled signals. The database may then lack writes.
         Raises NodeError if etcd exits before it finishes.
         """
         settings = settings_or_unknown(lambda: read_config(self._client, helper.node))
@@ -488,6 +489,7 @@ class HelperPods:
         if not applied:
             reason = sanitize(exit_reason(output.splitlines()) or "etcd exited", 200)
             raise NodeError(f"{helper.node}: cannot replay the WAL into the database: {reason}")
+        return SHUTTING_DOWN in output  # text of etcd
 
     def script(self, helper: Helper, text: Script, *args: str) -> EtcdctlResult:
         """Run a shell script with positional parameters. Raises the same errors as `run`."""
