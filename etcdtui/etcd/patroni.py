@@ -2,13 +2,11 @@
 
 from __future__ import annotations
 
-import contextlib
 import heapq
 import time
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple
 
-from etcdtui.debug_log import suppress
 from etcdtui.errors import DeadlineExceeded, EtcdtuiError, NotPermitted
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.values import prefix_range
@@ -35,33 +33,59 @@ class PatroniCluster(NamedTuple):
     prefix: str = ""
 
 
-def find_clusters(
-    reader: EtcdReader, timeout: float, *, with_v2: bool, strict: bool = False
-) -> list[PatroniCluster]:
-    """Return the clusters that can be found and read in about `timeout` seconds for each API.
+class Search(NamedTuple):
+    """The result of a search. After an error or at its limit, there may be further clusters."""
 
-    Args:
-        strict: raise EtcdError if a v3 request fails, or if the search times out without a result.
-    """
+    clusters: list[PatroniCluster]
+    errors: list[EtcdtuiError]
+
+
+class _TooManyKeys(EtcdtuiError):
+    """The search has ended at `MAX_PAGES`."""
+
+
+def search_clusters(reader: EtcdReader, timeout: float, *, with_v2: bool) -> Search:
+    """Search for about `timeout` seconds in each API."""
     values: dict[str, str] = {}
+    errors: list[EtcdtuiError] = []
     deadline = time.monotonic() + timeout
-    with contextlib.nullcontext() if strict else suppress(EtcdtuiError):
-        for marker in _markers(reader, deadline, strict=strict):
+    try:
+        for marker in _markers(reader, deadline, errors):
             for key in (marker, marker.removesuffix(_MARKER.encode()) + b"/config"):
                 if time.monotonic() < deadline and (stored := reader.get(key, timeout, serializable=True)):
                     values[key.decode(errors="replace")] = stored.value.decode(errors="replace")
+    except EtcdtuiError as error:
+        errors.append(error)
+
     clusters = list(_parse(values, is_v2=False))
-    if strict and not clusters and time.monotonic() >= deadline:
-        raise DeadlineExceeded(f"the search for Patroni's keys did not finish within {timeout:g} s")
-    # The whole v2 store may be too large to list, or not permitted.
-    for directory in ("/", DEFAULT_NAMESPACE) if with_v2 else ():
-        with suppress(EtcdtuiError):
-            return [*clusters, *_parse(reader.v2_values(directory, timeout), is_v2=True)]
-    return clusters
+    if not clusters and time.monotonic() >= deadline:
+        errors.append(DeadlineExceeded(f"the search for Patroni's keys did not finish within {timeout:g} s"))
+
+    if with_v2:
+        # The whole v2 store may be too large to list, or not permitted.
+        for directory in ("/", DEFAULT_NAMESPACE):
+            try:
+                clusters += _parse(reader.v2_values(directory, timeout), is_v2=True)
+                break
+            except EtcdtuiError as error:
+                errors.append(error)
+    return Search(clusters, errors)
 
 
-def _markers(reader: EtcdReader, deadline: float, *, strict: bool) -> Iterator[bytes]:
-    """Search the default namespace, then all others. Large directories are left until last."""
+def find_clusters(reader: EtcdReader, timeout: float) -> list[PatroniCluster]:
+    """Return the clusters in the v3 API. Raises EtcdError if a request fails, or if time runs out."""
+    search = search_clusters(reader, timeout, with_v2=False)
+    for error in search.errors:
+        if not isinstance(error, _TooManyKeys):
+            raise error
+    return search.clusters
+
+
+def _markers(reader: EtcdReader, deadline: float, errors: list[EtcdtuiError]) -> Iterator[bytes]:
+    """Search the default namespace, then all others. Large directories are left until last.
+
+    Adds the reason for each range that is left out to `errors`.
+    """
     default = prefix_range(DEFAULT_NAMESPACE.encode())
     kubernetes = prefix_range(b"/registry/")
     others = ((b"/", kubernetes[0]), (kubernetes[1], default[0]), (default[1], b"0"))
@@ -73,9 +97,8 @@ def _markers(reader: EtcdReader, deadline: float, *, strict: bool) -> Iterator[b
         depth, shared, start, end = heapq.heappop(ranges)
         try:
             page = reader.read_range(start, end, timeout, limit=PAGE_SIZE, serializable=True, keys_only=True)
-        except NotPermitted:
-            if strict:
-                raise
+        except NotPermitted as error:
+            errors.append(error)
             continue
         yield from (item.key for item in page.keys if item.key.endswith(_MARKER.encode()))
         if page.more:
@@ -88,6 +111,8 @@ def _markers(reader: EtcdReader, deadline: float, *, strict: bool) -> Iterator[b
             heapq.heappush(ranges, (max(depth, 1) + 1, len(crowded), last + b"\0", behind))
             if behind < end:
                 heapq.heappush(ranges, (max(depth, 1), shared, behind, end))
+    if ranges:
+        errors.append(_TooManyKeys("the store has too many keys to search them all"))
 
 
 def _parse(values: Mapping[str, str], *, is_v2: bool) -> Iterator[PatroniCluster]:

@@ -13,6 +13,7 @@ from etcdtui.model.distributions import Server
 from etcdtui.model.location import Location
 from etcdtui.model.state.unfinished import OperationRecord
 from etcdtui.model.text import sanitize
+from etcdtui.model.unknown import Unknown
 
 if TYPE_CHECKING:
     import etcdtui.model.monitoring.measures
@@ -337,6 +338,8 @@ class Node:
     """The records that plans have left beside its data, or on its StatefulSet."""
     is_restart_planned: bool = False
     """Whether the last of its `restarts` was a stop and a start by etcdtui."""
+    unread_operations: Unknown | None = None
+    """Set if these records could not be read."""
 
     @property
     def host(self) -> str:

@@ -91,6 +91,11 @@ def warning(text: str, command: Command | None = None, *, topic: Topic = Topic.N
     return Note(NoteKind.WARNING, text, command, topic=topic)
 
 
+def unchecked(subject: str, reason: str, *, topic: Topic = Topic.NONE) -> Note:
+    """Return the warning for a probe that has failed. Both texts may be untrusted."""
+    return warning(f"not checked: {sanitize(subject, 200)} ({sanitize(reason, 200)})", topic=topic)
+
+
 def task(text: str, command: Command | None = None, *, topic: Topic = Topic.NONE) -> Note:
     return Note(NoteKind.TASK, text, command, topic=topic)
 

@@ -9,13 +9,14 @@ from etcdtui.debug_log import suppress
 from etcdtui.errors import GuardRefused, ManagedElsewhere
 from etcdtui.etcd.storage.database import DAMAGED, read_file
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.notes import warning
+from etcdtui.model.notes import unchecked, warning
 from etcdtui.model.text import name_list, sanitize
 from etcdtui.ops.arguments.cluster import OnlyControlPlane
 from etcdtui.ops.arguments.recovery import CheckSnapshot
 from etcdtui.ops.containers import require_same_members
 from etcdtui.ops.distributions.review import with_distribution
 from etcdtui.ops.engine.action import Action, Request
+from etcdtui.ops.engine.executors import only_reads
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Plan, all_args, with_guard
 from etcdtui.ops.registry import ACTIONS
@@ -59,7 +60,18 @@ def adapt_to_nodes(plan: Plan, request: Request) -> Plan:
         plan = with_lost_pods(plan, request.provider, request.state, lost, may_probe=is_reviewed)
         plan = with_start_checks(plan, request.provider, request.state)
     require_same_members(request, plan)
-    return plan
+    return _with_unread_records(plan, request.state)
+
+
+def _with_unread_records(plan: Plan, state: ClusterState) -> Plan:
+    """Warn before a change if a host may have the record of an unfinished operation."""
+    unread = {node.name: node.unread_operations for node in state.nodes if node.unread_operations}
+    if not unread or only_reads(plan.steps):
+        return plan
+
+    names = list(unread)
+    note = unchecked(f"whether an operation is unfinished on {name_list(names)}", unread[names[0]].reason)
+    return replace(plan, notes=(*plan.notes, note))
 
 
 def _plan(action: Action, request: Request) -> Plan:

@@ -37,6 +37,15 @@ def test_recording_gives_its_findings(file: Path) -> None:
     assert bool(recording.expected) != file.name.startswith("healthy-")
 
 
+def test_exit_error_does_not_confirm_a_loss_of_data_that_was_not_read() -> None:
+    recording = Recording.read(FOLDER / "one-wal-missing.yaml")
+    for row in recording.incident.rows:
+        recording.incident.node(row).data = None
+
+    outcome = outcome_of(replay(replace(recording, of_sources=())))
+    assert outcome["first"] == "critical member-data-lost likely" and not outcome.get("fix")
+
+
 @cache
 def recordings_by_detector() -> dict[Detector, list[Recording]]:
     """Only a recording in which a detector finds something can depend on it."""

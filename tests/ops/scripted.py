@@ -378,7 +378,8 @@ class Api:
             return HashKv(hash=1, compact_revision=0, revision=revision)
 
     def alarms(self, timeout: float) -> tuple[()]:
-        return ()
+        with self._call("alarms"):
+            return ()
 
     def member_list(self, timeout: float, *, linearizable: bool = False) -> tuple[Member, ...]:
         with self._call("member_list"):

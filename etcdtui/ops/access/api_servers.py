@@ -60,7 +60,8 @@ def plan_allow(request: Request) -> Plan:
         steps = (replace(steps[0], guards=checks(QuorumAfterLoss(nodes=tuple(changes)))), *steps[1:])
     if not changes and (grant := _grant_step(request, clients, notes)):
         servers = read_dependents(provider, [client.node for client in clients])
-        steps = (grant, dependents.wait_step(servers)) if servers else (grant,)
+        notes += servers.warnings()
+        steps = (grant, dependents.wait_step(servers.known)) if servers.known else (grant,)
     if not steps:
         raise AlreadyDone(f"etcd's settings and users admit {', '.join(client.label for client in clients)}")
     what = f"the API servers access to {sanitize(state.name)}"

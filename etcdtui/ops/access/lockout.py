@@ -136,7 +136,7 @@ def require_gateway(request: Request, changes: Changes) -> str:
     """
     if changes.get("enable-grpc-gateway") != "false":
         return ""
-    clusters = _read(request, lambda api: find_clusters(api, CALL_TIMEOUT, with_v2=False, strict=True))
+    clusters = _read(request, lambda api: find_clusters(api, CALL_TIMEOUT))
     if isinstance(clusters, Unknown):
         return f"this may lock out Patroni: the search for its keys failed: {clusters.reason}"
     for cluster in clusters:

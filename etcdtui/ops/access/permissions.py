@@ -61,7 +61,7 @@ def client_at_risk(api: EtcdReader, change: AccessChange, timeout: float) -> str
 
     if any(map(is_needed, ROOTS)) and holds_kubernetes(api, timeout):
         return "Kubernetes"
-    clusters = find_clusters(api, timeout, with_v2=False, strict=True) if writable else ()
+    clusters = find_clusters(api, timeout) if writable else ()
     return "Patroni" if any(is_needed(cluster.prefix.encode()) for cluster in clusters) else ""
 
 

@@ -10,6 +10,7 @@ from etcdtui.errors import GuardRefused, UsageError
 from etcdtui.model.cluster import RunState
 from etcdtui.model.notes import Note, effect, task
 from etcdtui.model.observed.facts import CertificateFact, Problem, Role
+from etcdtui.model.state.dependents import Dependent
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import name_list, sanitize
 from etcdtui.ops.arguments.certs import (
@@ -45,7 +46,9 @@ def plan_kubeadm_renewal(request: Request) -> Plan:
     steps = [_renew_step(request, node, pkis[node], files) for node, files in renewed.items()]
     steps += _start_steps(request, renewed)
     if can_recover:
-        steps += _recovery_steps(request, pkis)
+        servers = read_dependents(request.provider, list(pkis))
+        notes += servers.warnings()
+        steps += _recovery_steps(request, pkis, servers.known)
     else:
         steps += (_restart_step(request, node, pki) for node, pki in pkis.items() if pki.pods)
     if left_out:
@@ -170,13 +173,14 @@ def _restart_step(request: Request, node: str, pki: KubeadmPki) -> Step:
     return Step.of(RestartControlPlane(node, tuple(pki.pods)), title, call, again=True)
 
 
-def _recovery_steps(request: Request, pkis: Mapping[str, KubeadmPki]) -> Iterator[Step]:
+def _recovery_steps(
+    request: Request, pkis: Mapping[str, KubeadmPki], servers: tuple[Dependent, ...]
+) -> Iterator[Step]:
     """Restart the broken control planes first, so that they serve while the working ones restart."""
     # kubeadm does not renew a client certificate on this machine, so etcd may still reject etcdtui.
     own = request.provider.observer.local_tls()
     if not quorum_status(request.state).has_quorum and not (own and own.cert):
         yield wait_step("wait until etcd responds", HasQuorum(), RECOVERY_WAIT)
-    servers = read_dependents(request.provider, list(pkis))
     ready = {server.node for server in servers if server.is_ready}
     for node in sorted(pkis, key=lambda node: node in ready):
         if pkis[node].pods:

@@ -181,7 +181,9 @@ class _Planner:
 
     def _restart_clients(self, notes: list[Note], when: str) -> Sequence[Step]:
         """Return the steps that make the API servers read the CA file again. Adds the others to `notes`."""
-        servers = [d for d in read_dependents(self.request.provider, self.inventory.rows) if not d.is_pod]
+        dependents = read_dependents(self.request.provider, self.inventory.rows)
+        notes += dependents.warnings()
+        servers = [dependent for dependent in dependents.known if not dependent.is_pod]
         if restarted := labels(server for server in servers if server.can_restart):
             notes.append(effect(f"restarted one at a time, to read the CA file again: {restarted}"))
         manual = "".join(f"{server.label} and " for server in servers if not server.can_restart)

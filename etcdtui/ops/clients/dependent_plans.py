@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.notes import Note, Topic, effect, task, warning
+from etcdtui.model.notes import Note, Topic, effect, task, unchecked, warning
 from etcdtui.model.state.dependents import Dependent, Readiness
 from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.base import Trait
@@ -18,7 +18,7 @@ from etcdtui.ops.arguments.settings import Reconfigure, Restart
 from etcdtui.ops.clients.dependents import labels, reset_step, wait_step
 from etcdtui.ops.engine.plan import Plan, Step, all_args
 from etcdtui.ops.engine.safety.closing import lost_dependents
-from etcdtui.ops.engine.safety.service import read_dependents
+from etcdtui.ops.engine.safety.service import Dependents, read_dependents
 from etcdtui.ops.planners.choice import planner_for
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import control_planes
@@ -43,7 +43,9 @@ def with_dependents(plan: Plan, provider: Provider, state: ClusterState, done: S
     nodes = [node.name for node in state.nodes if not node.unreachable]
     # A new pod does not exist yet, and a host whose member was removed may still run its API server.
     nodes += [name for name in started_nodes(steps) if state.node(name) is None]
-    dependents = read_dependents(provider, nodes)
+    answers = read_dependents(provider, nodes)
+    plan = _with_unread(plan, state, answers)
+    dependents = answers.known
     if not dependents:
         return plan
     if replaces_data and provider.control_planes is not None:
@@ -55,6 +57,16 @@ def with_dependents(plan: Plan, provider: Provider, state: ClusterState, done: S
         notes += [effect(f"before this plan, {dependent.sentence()}") for dependent in broken]
     # A resumed plan has most of these notes already.
     return replace(_with_waits(plan, state, dependents, done), notes=tuple(dict.fromkeys(notes)))
+
+
+def _with_unread(plan: Plan, state: ClusterState, answers: Dependents) -> Plan:
+    """Warn about failed probes, and about dead hosts if the other hosts have API servers."""
+    warnings = answers.warnings()
+    if any(not dependent.is_pod for dependent in answers.known):
+        for node in state.nodes:
+            if node.unreachable:
+                warnings.append(unchecked(f"the API server on {node.name}", "its host is unreachable"))
+    return replace(plan, notes=tuple(dict.fromkeys((*plan.notes, *warnings))))
 
 
 def started_nodes(steps: Sequence[Step]) -> list[str]:

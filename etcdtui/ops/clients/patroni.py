@@ -6,12 +6,11 @@ import shlex
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 
-from etcdtui.debug_log import suppress
-from etcdtui.errors import EtcdtuiError
+from etcdtui.errors import EtcdtuiError, Unreachable
 from etcdtui.etcd.api import EtcdReader
-from etcdtui.etcd.patroni import PatroniCluster, find_clusters
+from etcdtui.etcd.patroni import PatroniCluster, Search, search_clusters
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.notes import Note, NoteKind, Topic, effect, task, warning
+from etcdtui.model.notes import Note, NoteKind, Topic, effect, task, unchecked, warning
 from etcdtui.model.releases.versions import may_have_v2_api
 from etcdtui.model.state.quorum import is_healthy_voter, quorum_of, quorum_status
 from etcdtui.model.text import sanitize
@@ -27,25 +26,43 @@ MAX_NAMES = 10
 
 def with_patroni(plan: Plan, state: ClusterState, reader: Callable[[str], EtcdReader]) -> Plan:
     """Return the plan with review lines for Patroni, if it interrupts quorum and a member has such keys."""
-    answers = [(status, row.endpoint) for row in state.voters or state.rows if (status := row.reading.answer)]
-    if not answers or not interrupts_quorum(plan.steps, state):
+    # Without a responding member, the outage has begun. Only a restore can make it worse for Patroni.
+    if not (state.answers or plan.performs("restore")) or not interrupts_quorum(plan.steps, state):
         return plan
-    status, url = max(answers, key=lambda answer: answer[0].raft_index)
-    clusters = []
-    with suppress(EtcdtuiError):
-        timeout = state.scaled(SEARCH_TIMEOUT)
-        clusters = find_clusters(reader(url), timeout, with_v2=may_have_v2_api(status.version))
-    if not clusters:
-        return plan
+
+    search = _search(state, reader)
     alike: dict[PatroniCluster, list[PatroniCluster]] = {}
-    for cluster in clusters:
+    for cluster in search.clusters:
         alike.setdefault(cluster._replace(scope="", group=""), []).append(cluster)
+
     has_quorum = quorum_status(state).has_quorum
-    own = (note for same in alike.values() for note in _notes(same, plan, has_quorum=has_quorum))
-    notes = [replace(note, topic=Topic.PATRONI) for note in own]
+    notes: list[Note] = []
+    for same in alike.values():
+        notes += (replace(note, topic=Topic.PATRONI) for note in _notes(same, plan, has_quorum=has_quorum))
     warnings = [note for note in notes if note.kind is NoteKind.WARNING]
-    kept = [note for note in plan.notes if note.topic is not Topic.PATRONI]
+
+    if search.errors:
+        subject = "whether Patroni has further scopes" if alike else "whether Patroni uses this cluster"
+        notes.append(unchecked(subject, search.errors[0].message, topic=Topic.PATRONI))
+
+    # The notes of an earlier review are replaced only by a newer result.
+    kept = [note for note in plan.notes if note.topic is not Topic.PATRONI or (search.errors and not alike)]
     return replace(plan, notes=(*warnings, *kept, *(note for note in notes if note not in warnings)))
+
+
+def _search(state: ClusterState, reader: Callable[[str], EtcdReader]) -> Search:
+    """Search the keys of the voter with the newest data."""
+    answers = [(status, row.endpoint) for row in state.voters or state.rows if (status := row.reading.answer)]
+    if not answers:
+        return Search([], [Unreachable("no voter responds")])
+
+    status, url = max(answers, key=lambda answer: answer[0].raft_index)
+    # k3s, RKE2 and k0s do not enable the v2 API, and their client port may not speak HTTP at all.
+    with_v2 = may_have_v2_api(status.version) and not any(node.server for node in state.nodes)
+    try:
+        return search_clusters(reader(url), state.scaled(SEARCH_TIMEOUT), with_v2=with_v2)
+    except EtcdtuiError as error:
+        return Search([], [error])
 
 
 def interrupts_quorum(steps: Sequence[Step], state: ClusterState) -> bool:

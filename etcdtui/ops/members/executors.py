@@ -6,7 +6,6 @@ import time
 from collections.abc import Callable
 from dataclasses import replace
 
-from etcdtui.debug_log import suppress
 from etcdtui.errors import (
     DeadlineExceeded,
     EtcdtuiError,
@@ -18,6 +17,7 @@ from etcdtui.errors import (
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.errors import is_member_missing, is_transient, is_unhealthy_cluster
 from etcdtui.model.cluster import ClusterState, Member
+from etcdtui.model.notes import Note, StepResult, unchecked
 from etcdtui.model.state.membership import MIN_CONNECTED, initial_cluster, member_by_urls
 from etcdtui.model.state.quorum import is_healthy_voter, transferee
 from etcdtui.model.text import sanitize
@@ -52,6 +52,7 @@ from etcdtui.polling import wait_until
 from etcdtui.providers.capabilities import NewNode, provisioning_of
 from etcdtui.providers.operation import Operation
 
+PERSIST_ATTEMPTS = 3
 LIST_TIMEOUT = 2.0
 """Timeout in seconds for a MemberList request."""
 CONFIRM_TIMEOUT = 10.0
@@ -126,7 +127,7 @@ def _promote(args: PromoteMember, context: Context) -> str:
 
 
 @executor(RemoveMember)
-def _remove(args: RemoveMember, context: Context) -> str:
+def _remove(args: RemoveMember, context: Context) -> StepResult:
     """Call Cluster.MemberRemove on another member and confirm the removal with all responding members.
 
     If the member is the leader, leadership is transferred first. The leader may have changed since planning.
@@ -142,17 +143,17 @@ def _remove(args: RemoveMember, context: Context) -> str:
     if row is not None and (again := member_by_urls(context.fresh().members, args.peer_urls)):
         successor = RemoveMember(again.id, args.peer_urls, args.node, halt=True)
         _require_quorum(QuorumAfterChange(**successor.ref, change="remove"), context)
-        result += f"; its script added it again; {_remove_member(successor, context)}"
+        result = result.then("its script added it again").then(_remove_member(successor, context))
     return result
 
 
-def _remove_member(args: RemoveMember, context: Context) -> str:
+def _remove_member(args: RemoveMember, context: Context) -> StepResult:
     change = QuorumAfterChange(**args.ref, change="remove")
     state = _stable_state(change, context)
     member, name = find(args, state.members), member_name_in(args, state)
     if member is None:
         _confirm_removal(args, context)
-        return f"{name} is no longer a member"
+        return StepResult(f"{name} is no longer a member")
     moved = ""
     leader = state.leader_row
     # A leader on a lost machine cannot be asked to hand over. It steps down when it is removed.
@@ -170,22 +171,32 @@ def _remove_member(args: RemoveMember, context: Context) -> str:
     )
     if args.halt and args.node:
         halt(HaltNode(args.node), context)
+    notes: tuple[Note, ...] = ()
     if not member.is_learner:
-        _persist_removal(_request_target(state, member.id), context)
+        notes = _persist_removal(name, _request_target(state, member.id), context)
     confirmed_by = _confirm_removal(OfMember(member.id), context)
     if state.leader_id == member.id:
         # The others name the removed leader until their election, and the next change would go to it.
         wait_until(lambda: context.fresh().leader_id not in (None, member.id), CONFIRM_TIMEOUT, POLL_INTERVAL)
-    return f"{moved}removed {name}, confirmed by {confirmed_by}"
+    return StepResult(f"{moved}removed {name}, confirmed by {confirmed_by}", notes)
 
 
-def _persist_removal(remaining: int, context: Context) -> None:
+def _persist_removal(name: str, remaining: int, context: Context) -> tuple[Note, ...]:
     """Add a raft entry that changes nothing, because etcd syncs its commit index only with the next entry.
 
     After a crash before that, the last member would wait forever for the vote of the removed member.
+    Returns a warning if it fails, because the removal itself has happened.
     """
-    with suppress(EtcdtuiError):
-        context.writer(remaining).alarms(LIST_TIMEOUT)
+    reason = ""
+    for _ in range(PERSIST_ATTEMPTS):
+        try:
+            context.writer(remaining).alarms(LIST_TIMEOUT)
+        except EtcdtuiError as error:
+            reason = error.message
+            time.sleep(POLL_INTERVAL)
+        else:
+            return ()
+    return (unchecked(f"whether the removal of {name} survives a crash before the next write", reason),)
 
 
 @executor(UpdatePeerUrls)

@@ -22,7 +22,7 @@ from etcdtui.etcd.storage.database import BLOCK
 from etcdtui.etcd.storage.raft_snapshot import parse_snapshot
 from etcdtui.model.cluster import RunState
 from etcdtui.model.formats import newer
-from etcdtui.model.notes import Note, Topic, effect, warning
+from etcdtui.model.notes import Note, Topic, effect, unchecked, warning
 from etcdtui.model.releases.versions import may_have_v2_api
 from etcdtui.model.settings.values import is_same
 from etcdtui.model.text import describe_v2_keys, sanitize
@@ -48,7 +48,7 @@ class V2Transfer:
 
     save: SaveV2Keys | None = None
     loss: str = ""
-    kept: Sequence[str] = ()
+    kept: Sequence[str] | Unknown = ()
 
     @property
     def path(self) -> str:
@@ -69,7 +69,9 @@ class V2Transfer:
         if self.loss:
             yield warning(f"{self.loss}; {_PATRONI}", topic=Topic.LOSS)
         yield from notes
-        if self.kept:
+        if isinstance(self.kept, Unknown):
+            yield unchecked("whether there are v2 keys, which this plan would keep", self.kept.reason)
+        elif self.kept:
             yield effect(f"kept from the data directory, with current values: {describe_v2_keys(self.kept)}")
 
 
@@ -111,7 +113,7 @@ def plan_transfer(request: Request, nodes: Sequence[str], *, is_recovery: bool =
     path = directory / f"{request.plan_id}.v2"
     save = SaveV2Keys(tuple(nodes), str(path), request.plan_id if is_recovery else "")
     if _has_pods(request):
-        return V2Transfer(save, kept=served_keys(request) or ())
+        return V2Transfer(save, kept=served_keys(request))
     try:
         data = read_newest(provider, nodes, directory)
     except EtcdtuiError as error:
@@ -143,26 +145,40 @@ def _is_enabled(provider: Provider, node: str) -> bool | Unknown:
         return Unknown(error.message)
 
 
-def served_keys(request: Request) -> tuple[str, ...] | None:
-    """Return the v2 keys that the members serve; None if no member lists them."""
-    keys = None
-    for row in request.state.rows:
-        with suppress(EtcdtuiError):
-            if request.reader is not None and row.reading.answered and not keys:
-                keys = request.reader(row.endpoint).v2_keys(CALL_TIMEOUT)
-    return keys
+def served_keys(request: Request) -> tuple[str, ...] | Unknown:
+    """Return the v2 keys that the members serve. The API can be enabled on only some of them."""
+    rows = [row for row in request.state.rows if row.reading.answered]
+    if request.reader is None or not rows:
+        return Unknown("no member responds")
+
+    result: tuple[str, ...] | Unknown = ()
+    for row in rows:
+        try:
+            if keys := request.reader(row.endpoint).v2_keys(CALL_TIMEOUT):
+                return keys
+        except EtcdtuiError as error:
+            result = Unknown(error.message)
+    return result
 
 
-def existing_keys(request: Request) -> tuple[str, ...] | None:
-    """Return the v2 keys of a running cluster; None if that is unknown."""
-    if (served := served_keys(request)) or request.reader is None or _has_pods(request):
+def existing_keys(request: Request) -> tuple[str, ...] | Unknown:
+    """Return the v2 keys of a running cluster."""
+    served = served_keys(request)
+    has_keys = not isinstance(served, Unknown) and bool(served)
+    if has_keys or request.reader is None or _has_pods(request):
         return served
+
     # The API hides keys that start with an underscore, and may need a password.
-    with suppress(EtcdtuiError):
-        nodes = [row.node.name for row in request.state.rows if row.node and row.member]
+    nodes = [row.node.name for row in request.state.rows if row.node and row.member]
+    try:
         data = read_newest(request.provider, nodes, snapshots.directory_for(request.state.name))
-        return data.keys if data else ()
-    return served
+    except EtcdtuiError as error:
+        return Unknown(error.message)
+    if data is None:
+        return ()
+    if data.problem and not data.keys:
+        return Unknown(data.problem)
+    return data.keys
 
 
 def read_newest(provider: Provider, nodes: Sequence[str], directory: Path) -> V2Data | None:

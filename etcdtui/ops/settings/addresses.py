@@ -13,6 +13,7 @@ from etcdtui.model.notes import Note, task
 from etcdtui.model.observed.facts import MemberSettings
 from etcdtui.model.settings.effective import hosts_of, listen_addresses, with_hosts
 from etcdtui.model.state.advertised import parse_ip
+from etcdtui.model.state.dependents import Dependent
 from etcdtui.model.state.quorum import quorum_of, quorum_status
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import split
@@ -154,7 +155,8 @@ def plan_change_address(request: Request) -> Plan:
         name: _move(hosts, name, address, current[name], stored.get(name) or _listed_urls(state, nodes[name]))
         for name, address in addresses.items()
     }
-    _require_endpoints(provider, nodes, moves)
+    dependents = read_dependents(provider, nodes)
+    _require_endpoints(provider, dependents.known, moves)
     changes = {name: _changes(own, moves.get(name), moves) for name, own in current.items()}
     edits = {name: settings_of(provider).preview_settings(name, own) for name, own in changes.items() if own}
     node_changes = {
@@ -198,6 +200,7 @@ def plan_change_address(request: Request) -> Plan:
         *settings_actions.review_lines(provider, edits),
         *(["the certificates are reissued with the new names; the old names stay"] if certificates else []),
         *profile_notes,
+        *dependents.warnings(),
         "update the endpoints of all clients, such as --etcd-servers of kube-apiserver",
         *_control_plane_tasks(provider, nodes, moves),
     )
@@ -208,10 +211,12 @@ def plan_change_address(request: Request) -> Plan:
     )
 
 
-def _require_endpoints(provider: Provider, nodes: Iterable[str], moves: Mapping[str, _Move]) -> None:
+def _require_endpoints(
+    provider: Provider, dependents: Iterable[Dependent], moves: Mapping[str, _Move]
+) -> None:
     """Raise GuardRefused if etcd would stop listening on every endpoint of a working dependent."""
     closed = {old: new for move in moves.values() for old, new in move.listening.items() if old != new}
-    for dependent in read_dependents(provider, nodes):
+    for dependent in dependents:
         hosts = hosts_of(dependent.endpoints)
         moved = {
             host: closed[ip]

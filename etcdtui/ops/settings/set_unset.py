@@ -14,7 +14,7 @@ from etcdtui.errors import AlreadyDone, EtcdtuiError, GuardRefused, NodeError, U
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.errors import last_run
 from etcdtui.model.cluster import ClusterState, EndpointRow
-from etcdtui.model.notes import Note, effect, warning
+from etcdtui.model.notes import Note, effect, unchecked, warning
 from etcdtui.model.observed.facts import MemberSettings
 from etcdtui.model.redaction import without_secrets
 from etcdtui.model.releases.versions import parse_version
@@ -23,6 +23,7 @@ from etcdtui.model.settings.pasted import split_assignments
 from etcdtui.model.settings.setting import Changes
 from etcdtui.model.settings.values import DEFAULT_QUOTA, MODE, QUOTA, RETENTION, is_same
 from etcdtui.model.text import describe_v2_keys, name_list, sanitize, si_bytes
+from etcdtui.model.unknown import Unknown
 from etcdtui.ops.access import lockout
 from etcdtui.ops.arguments.settings import ExpectedSettings, Restart, UpdateProfile
 from etcdtui.ops.containers import leave_settings
@@ -226,12 +227,15 @@ def _check_v2_keys(request: Request, current: Iterable[MemberSettings], changes:
     is_on = any(is_same(name, settings.get(name, "false"), "true") for settings in current)
     if not is_on or is_same(name, changes.get(name, "true"), "true"):
         return ()
-    if keys := existing_keys(request):
+    keys = existing_keys(request)
+    if isinstance(keys, Unknown):
+        return (unchecked("whether there are v2 keys, to which clients would lose access", keys.reason),)
+    if keys:
         raise GuardRefused(
             f"without {name}, clients would lose access to {describe_v2_keys(keys)}",
             "move them to the v3 API (Patroni: `etcd3:`), then run ETCDCTL_API=2 etcdctl rm -r KEY",
         )
-    return (warning("v2 keys were not checked: clients lose access to any that exist"),) * (keys is None)
+    return ()
 
 
 def review_lines(provider: Provider, edits: Mapping[str, Sequence[FileEdit]]) -> Iterator[Note]:

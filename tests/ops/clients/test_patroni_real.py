@@ -100,7 +100,8 @@ def test_search_skips_large_directories(tmp_path, monkeypatch):
             put(api, keys_of(path))
         counted = Mock(wraps=api)
         with pytest.raises(DeadlineExceeded):
-            patroni.find_clusters(counted, 0, with_v2=False, strict=True)
-        clusters = patroni.find_clusters(counted, 60, with_v2=False)
+            patroni.find_clusters(counted, 0)
+        clusters = patroni.find_clusters(counted, 60)
         assert [found.scope for found in clusters] == ["one", "two", "three", "four"]
         assert counted.read_range.call_count == 14
+        assert "too many keys" in patroni.search_clusters(api, 60, with_v2=False).errors[0].message

@@ -10,6 +10,7 @@ from typing import Any, cast
 import pytest
 
 from etcdtui.errors import DeadlineExceeded, NodeError, OutcomeUnknown, Refused, Unreachable
+from etcdtui.model.notes import StepResult
 from etcdtui.model.state.membership import NOT_FOUND, UNHEALTHY
 from etcdtui.ops.arguments.members import OfMember
 from etcdtui.ops.engine.action import Request
@@ -304,7 +305,7 @@ def test_executor_checks_the_cluster_before_acting(cluster: Cluster, what: str) 
             with pytest.raises(type(message), match=str(message)):
                 EXECUTORS[verb](args, cluster)
         else:
-            assert message in EXECUTORS[verb](args, cluster)
+            assert message in StepResult.of(EXECUTORS[verb](args, cluster)).text
     assert cluster.sent == sent
     assert cluster.clock.now - began == pytest.approx(seconds, abs=0.3)
     known = {seat.id for seat in cluster.world.seats if peer(seat.number) in args.get("peer_urls", ())}
@@ -342,3 +343,13 @@ def test_new_member_id_is_stored_immediately(cluster: Cluster, tmp_path: Path) -
     assert kept is not None
     new_ids = {step.args["member"] for step in kept.plan.steps if "peer_urls" in step.args}
     assert new_ids == {cluster.seat(51).id}
+
+
+@pytest.mark.parametrize(("failures", "warns"), [(1, False), (100, True)])
+def test_removal_that_may_not_survive_a_crash_is_a_warning(
+    cluster: Cluster, failures: int, warns: bool
+) -> None:
+    plan = planned(cluster, "remove-member", "n3")
+    result = run(plan, cluster.fail("alarms", LOST, times=failures))
+    assert result.outcome is DONE
+    assert any("removal of n3 survives a crash" in note.text for note in result.notes) is warns

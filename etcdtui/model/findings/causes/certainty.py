@@ -60,6 +60,8 @@ def _judge(incident: Incident, finding: Finding) -> Finding:
     if command and not row.reading.answered:
         return replace(finding, verify=f"run `{command}` against each member that runs")
     is_inferred = all(finding.identity is not own.identity for own in incident.findings)
+    if finding.code is Code.MEMBER_DATA_LOST and not finding.is_observed and incident.node(row).data is None:
+        return replace(finding, verify=incident.read_log(row))
     if finding.is_observed or is_inferred:
         proof = rule.proof
     elif incident.node(row).exit_error and (rule.proof is EXITED or not replaces_data):

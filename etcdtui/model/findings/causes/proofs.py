@@ -29,7 +29,10 @@ def deliberate_stop(incident: Incident, finding: Finding, row: EndpointRow) -> s
 def lost_data(incident: Incident, finding: Finding, row: EndpointRow) -> str:
     node = incident.node(row)
     if node.data is None:
-        return node.exit_error and "etcd has not found the WAL entries that the cluster knows it to have"
+        # A diagnosis creates no helper pod, so only etcd itself reads the volume of a failing pod.
+        if node.exit_error and row.node is not None and row.node.describe_command:
+            return "etcd has not found its WAL entries on the volume, which etcdtui has not read"
+        return ""
     if not node.data.member_id:
         return rule_for(finding).proof
     if (leader := _leader(incident)) is None:

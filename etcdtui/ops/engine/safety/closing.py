@@ -23,7 +23,7 @@ from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor
 from etcdtui.ops.engine.guards import removed_by
 from etcdtui.ops.engine.lock import REQUEST_TIMEOUT
 from etcdtui.ops.engine.plan import Plan, Step, all_args
-from etcdtui.ops.engine.safety.service import DIAGNOSE, PROBE, check_service, subject_of
+from etcdtui.ops.engine.safety.service import DIAGNOSE, PROBE, UNREAD, check_service, subject_of
 
 RECOVERY_TIMEOUT = 45.0
 """Seconds for an election, and for the dependents to reconnect."""
@@ -173,7 +173,7 @@ class ClosingCheck:
         failing = [own for subject, own in now.items() if not own.works and subject not in announced]
         for subject in sorted(self.required - now.keys()):
             node, label = state.node(subject.node), label_of(*subject)
-            if node is not None and node.unreachable:
+            if Subject(UNREAD, subject.node) in now or (node is not None and node.unreachable):
                 failing.append(Condition(subject, None, f"{label} could not be checked", DIAGNOSE))
             else:
                 failing.append(Condition(subject, False, f"{label} was not found any more", DIAGNOSE))

@@ -2,18 +2,20 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
+from typing import NamedTuple
 
-from etcdtui.errors import EtcdError, EtcdtuiError, NotPermitted, ProviderError
+from etcdtui.errors import EtcdError, EtcdtuiError, NotPermitted
 from etcdtui.etcd.errors import blocking_alarm
 from etcdtui.model.cluster import ClusterState, Node
 from etcdtui.model.findings.api_servers import fix_of
-from etcdtui.model.notes import Note, task
+from etcdtui.model.notes import Note, task, unchecked
 from etcdtui.model.state.availability import Absence, Service
 from etcdtui.model.state.dependents import Dependent, Readiness
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.state.service import QUORUM, WRITES, Condition, Subject, etcd_nodes
 from etcdtui.model.text import sanitize
+from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.model.verdict import judge
 from etcdtui.ops.engine.executors import Context
 from etcdtui.ops.engine.lock import candidates
@@ -23,6 +25,8 @@ from etcdtui.tasks import parallel
 
 PROBE = "/etcdtui/probe"
 """The key of test writes."""
+UNREAD = "unread dependents"
+"""The name of the subject that stands for all dependents of a node whose probe has failed."""
 _NO_SUCH_REVISION = (1 << 63) - 1
 DIAGNOSE = task("find the cause", Command("diagnose"))
 _ALARM_FIXES = {
@@ -33,18 +37,37 @@ _ALARM_FIXES = {
 }
 
 
-def read_dependents(provider: Provider, nodes: Iterable[str]) -> tuple[Dependent, ...]:
-    """Check the dependents of several nodes in parallel, omitting the nodes that cannot be reached."""
+class Dependents(NamedTuple):
+    """The result of looking for dependents on several nodes."""
+
+    known: tuple[Dependent, ...]
+    unread: Mapping[str, Unknown]
+    """The nodes whose probe has failed. They may have further dependents."""
+
+    def warnings(self) -> list[Note]:
+        return [_unread_warning(node, unknown) for node, unknown in self.unread.items()]
+
+
+def _unread_warning(node: str, unknown: Unknown) -> Note:
+    return unchecked(f"whether an API server or a Service depends on {node}", unknown.reason)
+
+
+def read_dependents(provider: Provider, nodes: Iterable[str]) -> Dependents:
+    """Check the dependents of several nodes in parallel."""
     if (dependents := provider.inspector.dependents) is None:
-        return ()
+        return Dependents((), {})
 
-    def read(node: str) -> tuple[Dependent, ...]:
-        try:
-            return dependents(node)
-        except ProviderError:
-            return ()
+    def read(node: str) -> tuple[str, tuple[Dependent, ...] | Unknown]:
+        return node, attempt(lambda: dependents(node))
 
-    return tuple(dependent for of_node in parallel("dependents", read, nodes) for dependent in of_node)
+    known: list[Dependent] = []
+    unread = {}
+    for node, answer in parallel("dependents", read, nodes):
+        if isinstance(answer, Unknown):
+            unread[node] = answer
+        else:
+            known += answer
+    return Dependents(tuple(known), unread)
 
 
 def check_service(
@@ -114,7 +137,11 @@ def _rejected(alarm: str) -> Condition:
 
 
 def _dependents(provider: Provider, state: ClusterState) -> Iterator[Condition]:
-    for dependent in read_dependents(provider, [node.name for node in state.nodes if not node.unreachable]):
+    dependents = read_dependents(provider, [node.name for node in state.nodes if not node.unreachable])
+    for name, unknown in dependents.unread.items():
+        yield Condition(subject_of(UNREAD, name, state), None, _unread_warning(name, unknown).text, DIAGNOSE)
+
+    for dependent in dependents.known:
         nodes = [node for name in etcd_nodes(dependent, state) if (node := state.node(name))]
         lacks_etcd = all(node.run_state.has_ended or not _has_member(node, state) for node in nodes)
         if dependent.is_pod or dependent.readiness is Readiness.UNKNOWN:

@@ -322,6 +322,7 @@ class EtcdHost(Host):
             details=(("disk", ", ".join(disks)),) if disks else (),
             disks=probe.space,
             operations=self.records.poll(),
+            unread_operations=self.records.unread,
             has_outlived_server=known.etcd.is_pod and pid is not None and is_service_down(probe),
         )
         silence = trouble if state is RunState.RUNNING else ""

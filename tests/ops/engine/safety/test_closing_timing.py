@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from etcdtui.errors import DeadlineExceeded, NotPermitted, Refused
+from etcdtui.errors import DeadlineExceeded, NodeError, NotPermitted, Refused
 from etcdtui.model.cluster import Alarm
 from etcdtui.model.notes import warning
 from etcdtui.model.state.dependents import Dependent, Readiness
@@ -102,6 +102,19 @@ def test_client_that_fails_after_a_cached_answer_fails_the_plan(cluster, clock):
     with_servers(cluster, lambda node: node == "n3" and clock.now > later)
     result = changing(cluster)
     assert (result.outcome, problems(result.broken)) == (Outcome.FAILED, ["api on n3 is not ready"])
+
+
+def test_client_whose_probe_fails_is_unknown_and_not_gone(cluster, clock):
+    began = clock.now
+
+    def probe(node):
+        if node == "n3" and clock.now > began:
+            raise NodeError("no answer")
+
+    with_servers(cluster, probe)
+    result = changing(cluster)
+    assert (result.outcome, result.exit_code) == (Outcome.DONE, 6)
+    assert "api on n3 could not be checked" in problems(result.remaining)
 
 
 def test_client_that_reconnects_passes(cluster, clock):

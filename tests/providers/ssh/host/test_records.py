@@ -8,6 +8,7 @@ from unittest.mock import Mock
 
 import pytest
 
+from etcdtui.errors import OutcomeUnknown
 from etcdtui.model.state.unfinished import UNREADABLE, OperationRecord, encode_records
 from etcdtui.providers.ssh.host.data.records import HostRecords
 
@@ -15,7 +16,8 @@ RECORD = OperationRecord("a1", "a1", "restore", "o'neil %s \\n", "")
 
 
 def run(argv, timeout):
-    return SimpleNamespace(code=0, out=subprocess.check_output(argv, timeout=timeout))
+    done = subprocess.run(argv, timeout=timeout, capture_output=True, check=False)
+    return SimpleNamespace(code=done.returncode, out=done.stdout, last_error=done.stderr.decode())
 
 
 def records_of(data, container=None):
@@ -52,3 +54,18 @@ def test_symlinks_are_not_followed(tmp_path):
 def test_damaged_record_is_not_taken_for_none(tmp_path):
     (tmp_path / "data.etcdtui-operations").write_text("{")
     assert records_of(tmp_path / "data").poll() == (UNREADABLE,)
+
+
+def test_directory_that_cannot_be_searched_is_unknown(tmp_path):
+    (tmp_path / "loop").symlink_to("loop")
+    records = records_of(tmp_path / "loop/data")
+    assert records.poll() == () and "symbolic links" in records.unread.reason
+
+
+def test_failed_read_is_unknown_until_the_next_poll(tmp_path):
+    records = records_of(tmp_path / "data")
+    records._host.shell.run_privileged = Mock(side_effect=OutcomeUnknown("no answer"))
+    assert records.poll() == () and records.unread.reason == "no answer"
+
+    records._host.shell.run_privileged = run
+    assert records.poll() == () and records.unread is None

@@ -35,6 +35,7 @@ from etcdtui.providers.kube.statefulset.data.helper_pod import (
     SCRATCH,
     Helper,
     HelperPods,
+    ReadFailed,
     name_of,
 )
 from etcdtui.providers.kube.statefulset.observe.spec import OPERATIONS
@@ -416,10 +417,10 @@ class DataDir:
     def _inspect_stopped_in_place(self, node: str, state: StatefulSetState) -> StoredData:
         try:
             return self._inspect_beside(node, state)
-        except DataDamaged:
+        except (DataDamaged, ReadFailed):
             raise
         except ProviderError as error:
-            # The stop needed no new pod, so its start must not depend on one.
+            # The stop needed no helper pod, so its start must not depend on one.
             raise NotOffered(error.message) from None
 
     def _inspect_crashed(self, node: str, state: StatefulSetState) -> StoredData:

@@ -9,12 +9,12 @@ from __future__ import annotations
 from collections.abc import Sequence
 from functools import partial
 
-from etcdtui.errors import ProviderError
 from etcdtui.etcd.storage.database import DAMAGED, File, read_root
 from etcdtui.model.cluster import RunState
 from etcdtui.model.kubernetes.statefulset import IMAGE_PULL_ERRORS
-from etcdtui.model.notes import StepResult, warning
-from etcdtui.model.text import name_list, sanitize
+from etcdtui.model.notes import StepResult, unchecked
+from etcdtui.model.text import name_list
+from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.providers.kube.statefulset.data.helper_pod import FENCE, Helper, HelperPods
 from etcdtui.providers.kube.statefulset.observe.state import pod_state
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
@@ -64,21 +64,29 @@ def is_blank(files: DataFiles) -> bool:
 
 def _fence(client: KubeProviderBase, node: str) -> StepResult | str:
     """A failure is only a warning, because the restore may be the only way out of the outage."""
+    result = attempt(lambda: _try_fence(client, node))
+    if isinstance(result, Unknown):
+        return StepResult("", (unchecked(f"whether {node} could bootstrap an empty cluster", result.reason),))
+    return result
+
+
+def _try_fence(client: KubeProviderBase, node: str) -> str | Unknown:
     pods = HelperPods(client)
-    try:
-        state = client.refresh_all()
-        if node not in state.pods:
-            is_stopped = node not in state.etcd.wanted and state.existing_pvcs(node)
-            return _fence_if_blank(pods, pods.create(node)) if is_stopped else ""
-        status = pod_state(state.pods[node], state.etcd.container)
-        has_started = status.run_state not in (RunState.STARTING, RunState.UNKNOWN)
-        if not has_started or status.waiting_reason in IMAGE_PULL_ERRORS or not pods.can_share(node):
+    state = client.refresh_all()
+    if node not in state.pods:
+        if node in state.etcd.wanted:
+            return Unknown("its pod does not exist yet")
+        if not state.existing_pvcs(node):
             return ""
-        with pods.beside(node, status.machine, is_writable=True) as helper:
-            return _fence_if_blank(pods, helper)
-    except ProviderError as error:
-        text = f"not checked: whether {node} could bootstrap an empty cluster ({error.message})"
-        return StepResult("", (warning(sanitize(text, 400)),))
+        return _fence_if_blank(pods, pods.create(node))
+
+    status = pod_state(state.pods[node], state.etcd.container)
+    has_started = status.run_state not in (RunState.STARTING, RunState.UNKNOWN)
+    if not has_started or status.waiting_reason in IMAGE_PULL_ERRORS:
+        return Unknown("its pod has not started")
+
+    with pods.beside(node, status.machine, is_writable=True) as helper:
+        return _fence_if_blank(pods, helper)
 
 
 def _fence_if_blank(pods: HelperPods, helper: Helper) -> str:

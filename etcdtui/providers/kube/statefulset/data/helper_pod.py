@@ -87,6 +87,10 @@ TOOLS_REQUESTS = {"cpu": "10m", "memory": "32Mi"}
 TOOLS_LIMITS = {"cpu": "1", "memory": "256Mi"}
 
 
+class ReadFailed(NodeError):
+    """A command has run in a pod, and could not read the volume."""
+
+
 def name_of(node: str) -> str:
     """Return the name of a node's helper pod. It cannot collide with the name of a StatefulSet pod."""
     return f"{node}-etcdtui"
@@ -540,7 +544,7 @@ class HelperPods:
             elif channel == STATUS:
                 status += data
         if code := exit_code(status, f"{helper.pod}: {argv[0]}"):
-            raise NodeError(f"{helper.node}: {argv[0]} exited with code {code}")
+            raise ReadFailed(f"{helper.node}: cannot read its volume: {argv[0]} exited with code {code}")
 
 
 def _is_hostname(host: str) -> bool:

@@ -9,9 +9,15 @@ import time
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 
-from etcdtui.debug_log import suppress
-from etcdtui.errors import OutcomeUnknown, ProviderError
-from etcdtui.model.state.unfinished import MAX_RECORD_BYTES, RECORD_NAME, OperationRecord, parse_records
+from etcdtui.model.state.unfinished import (
+    MAX_RECORD_BYTES,
+    RECORD_NAME,
+    UNREADABLE,
+    OperationRecord,
+    parse_records,
+)
+from etcdtui.model.unknown import Unknown, attempt
+from etcdtui.providers.preludes import EXISTS
 from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.ssh.host.host import PROBE_TIMEOUT, Host
 
@@ -21,8 +27,17 @@ if TYPE_CHECKING:
 READ_INTERVAL = 10.0
 """Minimum seconds between two reads. They run as root if possible, and sudo logs every call."""
 _WRITE_TIMEOUT = 15.0
+_UNREADABLE_FILE = 3
 _READ = Script(
-    'for file in "$1" "$2"; do [ ! -f "$file" ] || [ -L "$file" ] || exec head -c "$3" -- "$file"; done',
+    EXISTS,
+    f"""
+for file in "$1" "$2"; do
+    if [ ! -L "$file" ] && exists "$file" && [ -f "$file" ]; then
+        head -c "$3" -- "$file" || exit {_UNREADABLE_FILE}
+        exit 0
+    fi
+done
+""",
     needs="head",
 )
 # etcd's account may own the directory, so root follows no symlink there.
@@ -40,6 +55,8 @@ class HostRecords:
         self._known_at = -math.inf
         self.known: tuple[OperationRecord, ...] = ()
         """The result of the last read or write. A failed read does not change it."""
+        self.unread: Unknown | None = None
+        """Set if the last read has failed, so that there may be other records than the known ones."""
 
     def poll(self) -> tuple[OperationRecord, ...]:
         """Return the records. They are read again after a full probe, and for as long as there are any."""
@@ -49,13 +66,20 @@ class HostRecords:
         if not (paths := self._paths()) or not may_differ or now - self._known_at < READ_INTERVAL:
             return self.known
         if self._known_at == -math.inf and host.usual_files.are_missing(paths):
-            self._store("", now)
+            self._store((), now)
             return self.known
-        with suppress(ProviderError, OutcomeUnknown):
-            command = script(_READ, *paths, str(MAX_RECORD_BYTES))
-            result = host.shell.run_privileged(command, timeout=PROBE_TIMEOUT)
-            # A file that exists and cannot be read is an unreadable record.
-            self._store(result.out or ("?" if result.code == 1 else ""), now)
+
+        command = script(_READ, *paths, str(MAX_RECORD_BYTES))
+        result = attempt(lambda: host.shell.run_privileged(command, timeout=PROBE_TIMEOUT))
+        if isinstance(result, Unknown):
+            # The next poll tries again.
+            self.unread = result
+        elif result.code == _UNREADABLE_FILE:
+            self._store((UNREADABLE,), now)
+        elif result.code:
+            self._store(Unknown(result.last_error or f"exit code {result.code}"), now)
+        else:
+            self._store(parse_records(result.out), now)
         return self.known
 
     def save(self, text: str) -> None:
@@ -67,7 +91,7 @@ class HostRecords:
             # The parent of a container's volume belongs to its engine, or has the Compose file.
             paths = paths[1:]
         self._files().run(script(_WRITE, text, *paths), timeout=_WRITE_TIMEOUT)
-        self._store(text, time.monotonic())
+        self._store(parse_records(text), time.monotonic())
 
     def _paths(self) -> tuple[str, ...]:
         # A decommissioned host has no data directory any more, but still has its record.
@@ -75,10 +99,14 @@ class HostRecords:
             self._data_dir = posixpath.normpath(configured)
         return tuple(f"{self._data_dir}{joint}{RECORD_NAME}" for joint in "./" if self._data_dir)
 
-    def _store(self, text: str | bytes, moment: float) -> None:
+    def _store(self, records: tuple[OperationRecord, ...] | Unknown, moment: float) -> None:
         """Keep a result, unless a write has overtaken the read."""
-        records = parse_records(text)
         with self._lock:
-            if moment > self._known_at:
+            if moment <= self._known_at:
+                return
+            self._known_at = moment
+            if isinstance(records, Unknown):
+                self.unread = records
+            else:
                 self.known = records
-                self._known_at = moment
+                self.unread = None

@@ -20,6 +20,7 @@ from etcdtui.model.settings.config_file import load
 from etcdtui.model.state.advertised import is_loopback, parse_ip
 from etcdtui.model.state.client_access import ApiClient
 from etcdtui.model.state.dependents import Dependent, Readiness
+from etcdtui.model.text import sanitize
 from etcdtui.polling import wait_until
 from etcdtui.providers.certs.parse import alternative_names, common_name_of
 from etcdtui.providers.certs.parse import load as load_chain
@@ -197,10 +198,14 @@ class ControlPlane:
         host = self._host
         directory = posixpath.dirname(host.etcd.manifest or MANIFEST)
         try:
-            output = host.shell.run_privileged(script(_FIND, API_SERVER, directory)).text
+            result = host.shell.run_privileged(script(_FIND, API_SERVER, directory))
         except OutcomeUnknown as error:
             raise ProviderError(error.message) from None
-        processes, log, *manifests = f"{output}\0".split("\0")
+        if result.code:
+            reason = sanitize(result.last_error, 200) or f"exit code {result.code}"
+            raise ProviderError(f"{host.name}: cannot look for an API server: {reason}")
+
+        processes, log, *manifests = f"{result.text}\0".split("\0")
         lines = [text for _, text in container_lines(log.splitlines())]
         last_error = match[1] if lines and (match := _LAST_ERROR.match(lines[-1])) else ""
         servers = [
