@@ -38,6 +38,7 @@ def main() -> int:
     parser.add_argument("--sequences", type=int, default=0, metavar="N", help="play the sequences of N seeds")
     parser.add_argument("--every-step", action="store_true", help="a sequence for each step of a repair")
     parser.add_argument("--owner", action="store_true", help="on kube: Argo CD syncs after each interruption")
+    parser.add_argument("--colleague", action="store_true", help="someone also repairs without etcdtui")
     parser.add_argument("--verbose", action="store_true", help="print the history of every sequence")
     args = parser.parse_args()
     with staging_of(args) as staging:
@@ -61,7 +62,7 @@ def staging_of(args: argparse.Namespace) -> Iterator[Staging]:
     from tests.labs.hosts.lab import ready
 
     with ready() as lab:
-        yield HostStaging(lab, Random(args.seed))
+        yield HostStaging(lab, Random(args.seed), ("unit",) * 3 if args.colleague else ())
 
 
 def carry_out(args: argparse.Namespace, staging: Staging) -> int:

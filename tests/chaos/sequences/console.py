@@ -36,7 +36,7 @@ class Kill:
     moment: str = "after"
     delay: float = 0.0
     verb: str = ""
-    """If it is set, `index` counts only the steps with this verb."""
+    """If it is set, `index` counts only the steps with this verb, if there are any."""
 
 
 @dataclass(frozen=True)
@@ -80,6 +80,7 @@ def _arm(kill: Kill) -> None:
     def write_or_die(log: PlanLog, phase: Phase, index: int | None = None, **details: Any) -> None:
         steps = log._plan.steps
         counted = [number for number, step in enumerate(steps) if kill.verb in ("", step.verb)]
+        counted = counted or list(range(len(steps)))
         if index is None or index != counted[kill.index % len(counted)]:
             write(log, phase, index, **details)
             return

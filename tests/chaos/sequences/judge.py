@@ -14,6 +14,7 @@ from typing import Any
 
 from tests.chaos.stage import Stage
 from tests.support.timeouts import scaled_timeout
+from tests.support.waiting import wait_until
 
 PREFIX = "/sequence/"
 
@@ -24,6 +25,7 @@ class Invariant(StrEnum):
     WRITES = "lost writes"
     ONE_CLUSTER = "two clusters"
     SUCCESS = "false success"
+    EMPTY = "empty cluster accepted"
     WAY_FORWARD = "no way forward"
 
 
@@ -54,10 +56,17 @@ class Judge:
         self.owed: set[str] = set()
         """The acknowledged writes that the operator has not given up."""
         self.acknowledged = 0
+        self.saved: set[str] = set()
+        """The writes before the incident. No consent covers their loss."""
+        self.may_start_empty = False
+        """Whether an empty cluster would be the work of the colleague."""
+        self.is_empty = False
+        """Whether such a cluster has served last. It lacks `saved`, and its own writes are owed."""
+        self._named: list[tuple[set[str], float]] = []
 
-    def ask(self, url: str, *words: str) -> Any:
+    def ask(self, url: str, *words: str, timeout: int = 2) -> Any:
         """Return etcdctl's answer, or None if it fails."""
-        limits = ("--dial-timeout=2s", "--command-timeout=2s")
+        limits = (f"--dial-timeout={timeout}s", f"--command-timeout={timeout}s")
         try:
             return json.loads(self._stage.etcdctl(*words, *limits, "-w", "json", urls=[url]))
         except (subprocess.SubprocessError, RuntimeError):
@@ -73,13 +82,27 @@ class Judge:
         self.acknowledged += len(written)
         return written
 
+    def serving(self) -> list[Serving]:
+        """Return the members that serve, without judging them."""
+        urls = self._stage.listening()
+        with ThreadPoolExecutor() as pool:
+            return list(filter(None, pool.map(self._read, urls)))
+
+    def start_over(self) -> bool:
+        """Give up the writes that the colleague's repair has lost. Return whether it has kept `saved`."""
+        keys = wait_until(self.serving, "a member serves", 60, 0.5)[0].keys
+        self.owed &= keys
+        return self.saved <= keys
+
+    def allow_loss(self, count: float) -> None:
+        """Accept one later loss of up to `count` of the writes so far, because a review has named it."""
+        self._named.append((self.owed - self.saved, count))
+
     def check(self, wait: float = 0.0) -> list[Serving]:
         """Return the members that serve, after up to `wait` seconds if there are none. Raises Violation."""
         deadline = time.monotonic() + scaled_timeout(wait)
         while True:
-            urls = self._stage.listening()
-            with ThreadPoolExecutor() as pool:
-                serving = list(filter(None, pool.map(self._read, urls)))
+            serving = self.serving()
             if serving or time.monotonic() >= deadline or self._stage.stays_down():
                 break
             time.sleep(0.3)
@@ -87,11 +110,26 @@ class Judge:
             if not one.knows(other):
                 raise Violation(Invariant.ONE_CLUSTER, f"{one.url} and {other.url} both serve")
         for member in serving:
+            self._excuse(member)
             if lost := self.owed - member.keys:
                 raise Violation(
                     Invariant.WRITES, f"{member.url} lacks {len(lost)} of {len(self.owed)} writes"
                 )
         return serving
+
+    def _excuse(self, member: Serving) -> None:
+        """Give up the writes that the colleague has displaced, or that a review has named."""
+        if self.may_start_empty and not self.is_empty and self.saved.isdisjoint(member.keys):
+            self.is_empty = True
+            self.owed &= member.keys
+        elif self.is_empty and self.saved & member.keys:
+            self.is_empty = False
+            self.owed |= self.saved
+
+        lost = self.owed - member.keys
+        if lost and any(lost <= keys and len(lost) <= count for keys, count in self._named):
+            self.owed -= lost
+            self._named.clear()
 
     def _read(self, url: str) -> Serving | None:
         page = self.ask(url, "get", "--prefix", "--keys-only", PREFIX)

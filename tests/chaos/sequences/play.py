@@ -11,6 +11,7 @@ import re
 import shlex
 import tempfile
 import threading
+import time
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -18,7 +19,8 @@ from random import Random
 
 from etcdtui import exit_codes
 from tests.chaos.operations import OPERATIONS, Operation
-from tests.chaos.sequences import console
+from tests.chaos.sequences import console, review
+from tests.chaos.sequences.colleague import Colleague
 from tests.chaos.sequences.console import Exit, Kill
 from tests.chaos.sequences.judge import Invariant, Judge, Violation
 from tests.chaos.sequences.script import RECOVERIES, REPLACE, RESTORE, Change, Round, Script, Way
@@ -34,6 +36,7 @@ _REPAIRS = (
     "restore", "salvage", "replace-member", "remove-member", "add-member", "promote", "scale",
 )  # fmt: skip
 _MAY_LEAVE_NO_QUORUM = ("forget", "start", "stop")
+_ENDS_AN_INCIDENT = ("resume", "undo", "take-over", "restore", "recover-quorum", "salvage", "diagnose")
 _ACCEPT = "--accept-data-loss"
 
 
@@ -47,9 +50,11 @@ class Report:
     """The number of steps of the first plan."""
     writes: int = 0
     has_accepted_loss: bool = False
+    seconds: float = 0.0
 
 
 def play(script: Script, staging: Staging = staged) -> Report:
+    began = time.monotonic()
     report = Report(script)
     operation = next(candidate for candidate in OPERATIONS if candidate.name == script.operation)
     version = script.version if len(operation.versions) > 1 else operation.versions[0]
@@ -62,6 +67,7 @@ def play(script: Script, staging: Staging = staged) -> Report:
     except Exception as error:  # noqa: BLE001  # count this sequence as failed, and continue with the others
         report.violation = report.violation or "not judged"
         report.problem = report.problem or repr(error)
+    report.seconds = time.monotonic() - began
     return report
 
 
@@ -76,8 +82,7 @@ class _Sequence:
         self.command: list[str] = []
         self.printed = ""
         """The messages of the last command, if it was refused."""
-        self.saved: set[str] = set()
-        """The writes before the incident. No consent covers their loss."""
+        self.colleague: Colleague | None = None
         self.unsaved: set[str] = set()
         """The writes between the snapshot and the restore."""
 
@@ -91,6 +96,8 @@ class _Sequence:
             # A state that only looks safe shows at the next start.
             self._change(Change.REBOOT_ALL)
             self._bring_back()
+            if self.judge.is_empty and (words := next(self._advice(), None)):
+                self._run(words)
         except Violation as violation:
             self.report.violation = violation.invariant
             self.report.problem = violation.text
@@ -102,7 +109,10 @@ class _Sequence:
     def _begin(self, kill: Kill | None) -> None:
         wait_until(self.judge.write, "the first writes")
         wait_until(lambda: len(self.judge.check()) == self.stage.size, "all members have them")
-        self.saved = set(self.judge.owed)
+        self.judge.saved = set(self.judge.owed)
+        if any(one.repair for one in self.report.script.rounds):
+            self._hold_elections()
+            self.colleague = Colleague(self.stage, self.judge, self.random)
         self.operation.prepare(self.stage)
         if self.operation.name == RESTORE:
             self.unsaved = self.judge.write()
@@ -119,6 +129,8 @@ class _Sequence:
         if self.stage.sync_owner():
             self.report.history.append("the owner syncs")
             self.judge.check(self.stage.boot_time)
+        if one.repair:
+            self._repair(one)
         self._change(one.change)
         if (
             self.judge.check(0 if one.change is Change.NOTHING else self.stage.boot_time)
@@ -128,7 +140,10 @@ class _Sequence:
         if one.change is Change.MAJORITY_BRIEFLY:
             for node in self._majority():
                 self.stage.halt(node)
-        self.account = "colleague" if one.way is Way.COLLEAGUE else "state"
+        if one.stops_again:
+            self.colleague.site.stop_all()
+            self.report.history.append("all members stop")
+        self.account = "colleague" if one.way in (Way.COLLEAGUE, Way.TAKE_OVER) else "state"
         self.printed = ""
         if one.way in (Way.ADVICE, Way.COLLEAGUE):
             words = next(self._advice(), [])
@@ -142,12 +157,32 @@ class _Sequence:
 
     # -- the world -------------------------------------------------------------------------
 
+    def _hold_elections(self) -> None:
+        """Raise the raft term above the term of a freshly restored cluster, as in any cluster of some age."""
+        for member in self.stage.members() * 2:
+            self.judge.ask(",".join(self.stage.urls()), "move-leader", f"{member['ID']:x}")
+
+    def _repair(self, one: Round) -> None:
+        repair = self.colleague.repair(one.repair)
+        self.report.history.append(f"the colleague {repair}")
+        if not self.judge.check():
+            return
+
+        if self.judge.is_empty:
+            self.report.history.append("an empty cluster serves")
+        if one.clients_write or not self.judge.is_empty:
+            # These are more writes than the first review has named, so its number does not cover them.
+            count = sum(len(self.judge.write()) for _ in range(3))
+            self.report.history.append(f"clients write {count} keys")
+
     def _majority(self) -> list[str]:
         names = sorted(node.name for node in self.stage.provider.nodes())
         return [name for name in names if name != self.stage.notes.get("survivor", names[0])]
 
     def _change(self, change: Change) -> None:
         names = sorted(node.name for node in self.stage.provider.nodes())
+        if not names:
+            return
         if change in (Change.REBOOT_ONE, Change.STOP):
             names = [self.random.choice(names)]
         elif change in (Change.MAJORITY, Change.MAJORITY_BRIEFLY):
@@ -192,6 +227,7 @@ class _Sequence:
 
     def _run(self, words: list[str], kill: Kill | None = None, *, clients_write: bool = False) -> Exit:
         flags = [] if words[0] == "forget" else ["--yes", "--override", self.stage.profile, "-o", "json"]
+        named = self._review(words)
         with self._clients() if clients_write else contextlib.nullcontext():
             ended = self._console([*words, *flags], kill)
         who = "colleague " * (self.account == "colleague")
@@ -201,17 +237,43 @@ class _Sequence:
         self.printed = ended.stderr if ended.code in (exit_codes.INVALID, exit_codes.REFUSED) else ""
         has_begun = ended.code not in (exit_codes.INVALID, exit_codes.REFUSED)
         if has_begun and (words[0] == "restore" or _ACCEPT in words):
-            self.judge.owed &= self.saved
+            self.judge.owed &= self.judge.saved
             self.report.has_accepted_loss |= _ACCEPT in words
+        if has_begun:
+            self.judge.allow_loss(named)
+
+        # The colleague is no excuse for a cluster that becomes empty during a plan.
+        may_start_empty = self.judge.may_start_empty
+        self.judge.may_start_empty &= not has_begun
         if ended.code == 0 and words[0] not in _MAY_LEAVE_NO_QUORUM:
             self._check_success(words[0], ended.json.get("plan") or {})
         else:
             self.judge.check()
+        self.judge.may_start_empty = may_start_empty
+        self._check_not_empty(words[0], ended)
         return ended
+
+    def _review(self, words: list[str]) -> float:
+        """Return the number of writes that the review gives up. Without a colleague, none may be lost."""
+        is_at_risk = self.colleague is not None and self.judge.owed - self.judge.saved
+        if not is_at_risk or words[0] in (*_MAY_LEAVE_NO_QUORUM, "restore"):
+            return 0
+
+        shown = self._console([*words, "--dry-run", "--override", self.stage.profile])
+        loss = review.data_loss(shown.stdout)
+        self.report.history.append(f"  data loss in the review: {loss[:400] or '-'}")
+        return review.named_writes(loss)
+
+    def _check_not_empty(self, name: str, ended: Exit) -> None:
+        """Raise Violation if a command is content with the empty cluster that the colleague has started."""
+        if ended.code or name not in _ENDS_AN_INCIDENT or self.report.has_accepted_loss:
+            return
+        if self.judge.is_empty and self.judge.check(self.stage.boot_time) and self.judge.is_empty:
+            raise Violation(Invariant.EMPTY, f"{name} exits with 0, and the cluster lacks all earlier keys")
 
     def _check_success(self, name: str, plan: dict[str, object]) -> None:
         """Raise Violation unless the command has done what its exit code claims."""
-        if plan.get("undoes") or not plan:
+        if plan.get("undoes") or not plan.get("steps"):
             # An undo returns to the state before its plan, which may be an outage.
             self.judge.check()
             return
@@ -230,8 +292,9 @@ class _Sequence:
     def _advice(self) -> Iterator[list[str]]:
         """Yield the commands that the last refusal has printed, then the commands of `diagnose`."""
         yield from self._commands_in(self.printed)
-        findings = self._console(["diagnose", self.stage.profile, "--watch", "0.1", "-o", "json"]).json
-        for finding in findings:
+        ended = self._console(["diagnose", self.stage.profile, "--watch", "0.1", "-o", "json"])
+        self._check_not_empty("diagnose", ended)
+        for finding in ended.json:
             if finding["severity"] in ("warning", "critical"):
                 advice = f"`{finding['fix']}`" if finding["fix"] else finding["manual"] or ""
                 self.report.history.append(f"  diagnose: {finding['message'][:200]} | {advice[:300]}")

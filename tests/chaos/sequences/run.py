@@ -14,7 +14,7 @@ from multiprocessing import get_context
 from tests.chaos.operations import OPERATIONS
 from tests.chaos.selection import fits, isolate_network
 from tests.chaos.sequences.play import Report, play
-from tests.chaos.sequences.script import MAIN, OTHERS, Script, script_of
+from tests.chaos.sequences.script import MAIN, OTHERS, RESTORE, Script, script_of, with_colleague
 from tests.chaos.trial import Staging
 
 
@@ -24,12 +24,19 @@ def run_sequences(args: argparse.Namespace, staging: Staging) -> int:
     # These settings save CPU time in each etcd and etcdctl.
     os.environ.update(GOMAXPROCS="1", GOGC="400")
     reports = []
-    for report in _play_all(_scripts(args, staging), args, staging):
+    scripts = _scripts(args, staging)
+    if args.colleague:
+        scripts = [
+            with_colleague(script, has_kubectl=args.provider == "kube", aims_kill=not args.every_step)
+            for script in scripts
+        ]
+    for report in _play_all(scripts, args, staging):
         reports.append(report)
         script = report.script
         step = f", step {script.kill.index + 1}" if args.every_step and script.kill else ""
         result = f"FAIL {report.violation}: {report.problem}" if report.violation else "ok"
-        print(f"seed {script.seed}{step}, {script.operation}, {script.version}: {result}")
+        title = f"seed {script.seed}{step}, {script.operation}, {script.version}"
+        print(f"{title}, {report.seconds:.0f} s: {result}")
         history = report.history if report.violation or args.verbose else ()
         print("".join(f"    {line}\n" for line in history), end="", flush=True)
     counts = Counter(report.violation or "ok" for report in reports)
@@ -44,7 +51,7 @@ def run_sequences(args: argparse.Namespace, staging: Staging) -> int:
 
 def _scripts(args: argparse.Namespace, staging: Staging) -> list[Script]:
     versions = args.versions.split(",")
-    wanted = MAIN if args.every_step else (*MAIN, *OTHERS)
+    wanted = MAIN if args.every_step or args.colleague else (*MAIN, *OTHERS)
     names = [
         o.name for o in OPERATIONS if o.name in wanted and args.only in o.name and fits(o, args.provider)
     ]
@@ -52,6 +59,9 @@ def _scripts(args: argparse.Namespace, staging: Staging) -> list[Script]:
         raise SystemExit(f"no sequence has an operation with {args.only!r}")
     seeds = range(args.seed, args.seed + (args.sequences or 1))
     if not args.every_step:
+        if args.colleague and RESTORE in names:
+            # Half of these sequences are restores.
+            names.append(RESTORE)
         return [script_of(seed, names, versions) for seed in seeds]
     undisturbed = [replace(script_of(0, [name], versions), kill=None, rounds=()) for name in names]
     scripts = []
