@@ -201,12 +201,16 @@ class KubeSite(Site):
             "hostAliases": [{"ip": "127.0.0.1", "hostnames": [place.host(name) for name in self.names]}],
             "terminationGracePeriodSeconds": 0,
         }
-        place.apply([{"apiVersion": "v1", "kind": "Pod", "metadata": {"name": self.POD}, "spec": pod}])
-        wait_until(lambda: self.POD in place.ready(), "the repair pod runs", 120, 0.5)
-        place.run(
-            "exec", "-i", self.POD, "--", "sh", "-c", "base64 -d >/nightly.db", stdin=_encoded(snapshot)
+        backup = {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "backup"}}
+        backup["binaryData"] = {"nightly.db": _encoded(snapshot)}
+        pod["volumes"].append({"name": "backup", "configMap": {"name": "backup"}})
+        container["volumeMounts"].append({"name": "backup", "mountPath": "/backup"})
+
+        place.apply(
+            [backup, {"apiVersion": "v1", "kind": "Pod", "metadata": {"name": self.POD}, "spec": pod}]
         )
-        yield "/nightly.db"
+        wait_until(lambda: self.POD in place.ready(), "the repair pod runs", 120, 0.5)
+        yield "/backup/nightly.db"
         place.delete_pods(self.POD)
 
     def run(self, name: str, *argv: str) -> str:
@@ -217,4 +221,4 @@ class KubeSite(Site):
 
 
 def _encoded(file: Path) -> str:
-    return base64.encodebytes(file.read_bytes()).decode()
+    return base64.b64encode(file.read_bytes()).decode()
