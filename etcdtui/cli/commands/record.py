@@ -7,7 +7,7 @@ from __future__ import annotations
 
 import argparse
 import contextlib
-import time
+import threading
 
 from etcdtui import exit_codes
 from etcdtui.cli import command_signals
@@ -69,7 +69,8 @@ def _record_one(args: argparse.Namespace, config: Config, sessions: _Sessions) -
         sessions[session.profile] = session
         try:
             while not history.trouble:
-                time.sleep(1)
+                # `time.sleep` fails under faketime, with which schedules are tested.
+                threading.Event().wait(1)
         except command_signals.Stopped:
             print(_summary(history))
             return 0
