@@ -9,12 +9,13 @@ from etcdtui.config.yaml_tree import did_you_mean
 from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.bootstrap import NameTyped
 from etcdtui.ops.engine.consent import Consent, check_names
+from etcdtui.ops.preconditions import PRECONDITIONS
 
 
 def parse_checks(text: str) -> list[str]:
     """Return the names in a value of --waive. Raises ArgumentTypeError."""
     names = [name.strip() for name in text.split(",")]
-    known = check_names() - {NameTyped.check}
+    known = {*check_names(), *(entry.name for entry in PRECONDITIONS)} - {NameTyped.check}
 
     for name in names:
         if name == NameTyped.check:

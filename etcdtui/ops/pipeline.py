@@ -14,25 +14,19 @@ from etcdtui.model.cluster import ClusterState
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.clients.dependent_plans import with_dependents
 from etcdtui.ops.clients.patroni import with_patroni
+from etcdtui.ops.copies.reading import CopyReader
+from etcdtui.ops.copies.reviewed import with_data_seen
 from etcdtui.ops.engine import guards
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import only_reads
 from etcdtui.ops.engine.plan import Plan, Step
+from etcdtui.ops.engine.preconditions import Facts, Moment, review
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.safety.data_checks import unread_warning
 from etcdtui.ops.engine.safety.expectations import with_expectations
-from etcdtui.ops.engine.safety.tools import require_tools
-from etcdtui.ops.nodes.restart_check import check_resumed
 from etcdtui.ops.nodes.start_stop import stopped_first
-from etcdtui.ops.nodes.stored_steps import (
-    guard_membership,
-    guard_starts,
-    guard_stops,
-    guard_switches,
-    with_lasting_outage,
-)
+from etcdtui.ops.preconditions import PRECONDITIONS
 from etcdtui.ops.reach import adapt_to_nodes
-from etcdtui.ops.recovery.resume_guards import guard_writes
 from etcdtui.ops.statefulset.owner_plans import with_owner_warnings
 from etcdtui.providers.base import Provider
 
@@ -53,11 +47,11 @@ class Situation:
 
     request: Request
     data: DataChecks
-    lock_key: str
+    copies: CopyReader
     unreadable_records: tuple[str, ...] = ()
     """The errors from reading the records of the cluster's earlier data."""
     interrupted: InterruptedPlan | None = None
-    """The plan that is resumed or undone."""
+    """The plan that is resumed, undone or planned again."""
     executed: tuple[Step, ...] = ()
     """The steps that come before the plan's own, if it resumes another."""
     is_data_checked: bool = False
@@ -71,10 +65,10 @@ class Situation:
     def provider(self) -> Provider:
         return self.request.provider
 
-
-def _require_tools(plan: Plan, now: Situation) -> Plan:
-    require_tools(plan, now.provider, now.state)
-    return plan
+    def facts(self, plan: Plan) -> Facts:
+        return Facts(
+            plan, plan.steps, self.request, self.copies, Moment.REVIEW, self.interrupted, self.executed
+        )
 
 
 def _with_patroni(plan: Plan, now: Situation) -> Plan:
@@ -94,24 +88,23 @@ def _check_data(plan: Plan, now: Situation) -> Plan:
     return replace(plan, notes=(*plan.notes, *warnings))
 
 
+def _with_expectations(plan: Plan, now: Situation) -> Plan:
+    stale = (*now.interrupted.done, *now.interrupted.entry.plan.steps) if now.interrupted else ()
+    return with_expectations(plan, now.state, now.provider, stale)
+
+
 PASSES: tuple[Callable[[Plan, Situation], Plan], ...] = (
     # These can add steps.
     lambda plan, now: stopped_first(plan, now.state, now.provider),
-    lambda plan, now: guard_switches(plan, now.state, now.provider),
     lambda plan, now: adapt_to_nodes(plan, now.request),
     lambda plan, now: with_owner_warnings(plan, now.provider, now.state),
     lambda plan, now: with_dependents(plan, now.provider, now.state, now.executed),
     # These judge the final steps.
-    _require_tools,
     _with_patroni,
     _check_data,
-    lambda plan, now: check_resumed(plan, now.provider, now.state),
-    lambda plan, now: guard_stops(plan, now.state, now.interrupted),
-    lambda plan, now: guard_starts(plan, now.state, now.provider),
-    lambda plan, now: guard_membership(plan, now.state),
-    lambda plan, now: with_lasting_outage(plan, now.state),
-    lambda plan, now: guard_writes(plan, now.interrupted, now.state, now.provider, now.lock_key),
-    lambda plan, now: with_expectations(plan, now.state, now.provider),
+    lambda plan, now: with_data_seen(plan, now.copies),
+    _with_expectations,
+    lambda plan, now: review(PRECONDITIONS, now.facts(plan)),
     lambda plan, now: guards.with_unreadable_records(plan, now.state, now.unreadable_records),
     lambda plan, now: guards.record_timeout(plan, now.state),
 )

@@ -14,14 +14,16 @@ from etcdtui.model.text import name_list, sanitize
 from etcdtui.ops.arguments.cluster import OnlyControlPlane
 from etcdtui.ops.arguments.recovery import CheckSnapshot
 from etcdtui.ops.containers import require_same_members
+from etcdtui.ops.copies.reading import CopyReader
 from etcdtui.ops.distributions.review import with_distribution
 from etcdtui.ops.engine.action import Action, Request
 from etcdtui.ops.engine.executors import only_reads
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Plan, all_args, with_guard
+from etcdtui.ops.engine.preconditions import Facts, review
+from etcdtui.ops.preconditions import PRECONDITIONS
 from etcdtui.ops.registry import ACTIONS
 from etcdtui.ops.statefulset.lost_pods import LostOption, with_lost_pods
-from etcdtui.ops.statefulset.startable import with_start_checks
 from etcdtui.providers.base import Provider
 from etcdtui.providers.operation import for_review
 
@@ -34,7 +36,10 @@ _NEED_ALL_HOSTS = (
 
 def plan_within_reach(action: Action, request: Request) -> Plan:
     """Return a plan that only shows whether the action is possible, as a diagnosis needs it."""
-    return adapt_to_nodes(draft_plan(action, request), request)
+    plan = adapt_to_nodes(draft_plan(action, request), request)
+    return review(
+        PRECONDITIONS, Facts(plan, plan.steps, request, CopyReader(request.provider, request.state))
+    )
 
 
 def draft_plan(action: Action, request: Request) -> Plan:
@@ -58,7 +63,6 @@ def adapt_to_nodes(plan: Plan, request: Request) -> Plan:
     with for_review(is_reviewed):
         plan = with_distribution(plan, request.state)
         plan = with_lost_pods(plan, request.provider, request.state, lost, may_probe=is_reviewed)
-        plan = with_start_checks(plan, request.provider, request.state)
     require_same_members(request, plan)
     return _with_unread_records(plan, request.state)
 

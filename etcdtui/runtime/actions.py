@@ -3,39 +3,46 @@
 from __future__ import annotations
 
 import threading
+import time
 import uuid
 from collections.abc import Callable, Mapping
 from dataclasses import replace
-from typing import Any
+from typing import Any, NamedTuple
 
 from etcdtui import paths
 from etcdtui.config.profiles import ChangeLock
 from etcdtui.debug_log import suppress
-from etcdtui.errors import AlreadyDone, EtcdtuiError, GuardRefused, PlanStale, UsageError
+from etcdtui.errors import AlreadyDone, EtcdtuiError, GuardRefused, PlanStale, ProviderError, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow
-from etcdtui.model.notes import Topic, task
+from etcdtui.model.notes import Topic, task, warning
 from etcdtui.model.state.events import Severity
 from etcdtui.model.state.topology import moved
 from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.cluster import WaitForDependents
 from etcdtui.ops.backups import files as snapshot_copies
+from etcdtui.ops.copies.reading import CopyReader
 from etcdtui.ops.engine import action as engine_action
 from etcdtui.ops.engine import guards, resume, runner
 from etcdtui.ops.engine import lock as engine_lock
 from etcdtui.ops.engine.action import Action, Request
 from etcdtui.ops.engine.consent import CHANGE_LOCK, NO_CONSENT, Consent
 from etcdtui.ops.engine.executors import only_reads
-from etcdtui.ops.engine.plan import Check, Mode, Outcome, Plan, Result, Rollback, check_plan
+from etcdtui.ops.engine.plan import Check, Mode, Outcome, Plan, Result, Rollback, Step, check_plan
+from etcdtui.ops.engine.preconditions import Facts, RunningChecks
 from etcdtui.ops.engine.records.node_names import find_target, with_current_node_names
 from etcdtui.ops.engine.records.saved_steps import has_same_steps
 from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.retry import retry_during_transition
 from etcdtui.ops.engine.safety import node_records
+from etcdtui.ops.interrupted.intent import closing_plan, current_target, reached_goal
+from etcdtui.ops.interrupted.staleness import changes_since, foreign_nodes
+from etcdtui.ops.interrupted.stored_steps import adapt_stored
 from etcdtui.ops.members.host_setup import adds_on_hosts, learner_removal
 from etcdtui.ops.pipeline import Situation, make_safe
 from etcdtui.ops.planners.choice import planner_for
+from etcdtui.ops.preconditions import PRECONDITIONS
 from etcdtui.ops.reach import draft_plan, require_nodes
 from etcdtui.ops.recovery.successors import record_successor, was_replaced_by
 from etcdtui.ops.registry import actions_for
@@ -83,6 +90,36 @@ def _rolled_back(failure: Result, undo: Result, rollback: Rollback) -> Result:
     )
 
 
+def _executed_before(plan: Plan, interrupted: InterruptedPlan | None) -> tuple[Step, ...]:
+    resumes = plan.mode in (Mode.RESUMED, Mode.RESUMED_UNDO)
+    return interrupted.executed if interrupted and resumes else ()
+
+
+class _Stale(NamedTuple):
+    """An interrupted plan whose action is planned again."""
+
+    interrupted: InterruptedPlan
+    changes: tuple[str, ...]
+    copies: CopyReader
+
+    def replaced_by(self, plan: Plan) -> Plan:
+        notes = plan.notes
+        if self.changes:
+            notes = (warning(f"planned again, because {self.sentence()}"), *notes)
+        return replace(
+            plan,
+            title=f"finish: {plan.title}",
+            notes=notes,
+            origin=self.interrupted.id,
+            mode=Mode.REPEATED,
+            changed_since=self.changes,
+            starts_over=bool(foreign_nodes(self.interrupted, self.copies)),
+        )
+
+    def sentence(self) -> str:
+        return f"the cluster has changed since the interruption ({'; '.join(self.changes)})"
+
+
 class ActionService:
     """Plans and runs actions for a session.
 
@@ -100,6 +137,8 @@ class ActionService:
         self._asked = ""
         """ID of the plan that the change lock was last checked for."""
         self._lock_verdict = guards.Verdict(Check(CHANGE_LOCK), True, "")
+        self._reviewed_at: dict[str, float] = {}
+        """The monotonic time of the last review, by the ID of its plan."""
         self.store = store or PlanStore(paths.plans_dir())
 
     def actions(self) -> tuple[Action, ...]:
@@ -123,13 +162,13 @@ class ActionService:
         action_id: str,
         row: EndpointRow | None,
         options: Mapping[str, Any] | None,
-        resumed: InterruptedPlan | None = None,
+        stale: _Stale | None = None,
     ) -> Plan:
         def attempt(state: ClusterState) -> Plan:
             # A row that was selected before its member was known has another key now.
             key = row and (moved(row, state) if row.member_id is None else None)
             current = row and (state.row_by_key(key or row.key) or row)
-            return self._plan(action_id, state, current, options, resumed)
+            return self._plan(action_id, state, current, options, stale)
 
         try:
             return retry_during_transition(attempt, self._session)
@@ -143,7 +182,7 @@ class ActionService:
         state: ClusterState,
         row: EndpointRow | None,
         options: Mapping[str, Any] | None,
-        resumed: InterruptedPlan | None = None,
+        stale: _Stale | None = None,
     ) -> Plan:
         action = self._action(action_id)
         # A pod that runs another cluster is still ours. Its replacement has a guard against data loss.
@@ -157,9 +196,11 @@ class ActionService:
         request = self._full_request(state, row, values)
         public = engine_action.without_secret_values(action, values)
         plan = replace(draft_plan(action, request), target="" if row is None else row.key, options=public)
-        if superseded := resumed or self._superseded_by(action):
+        if stale is not None:
+            return self._make_safe(stale.replaced_by(plan), request, stale.interrupted, stale.copies)
+        if superseded := self._superseded_by(action):
             plan = replace(plan, origin=superseded.id, mode=Mode.REPEATED)
-        return self._make_safe(plan, request, resumed)
+        return self._make_safe(plan, request, None, self._copies(state))
 
     def _superseded_by(self, action: Action) -> InterruptedPlan | None:
         candidates = reversed(self.interrupted()) if action.resumable else ()
@@ -172,18 +213,44 @@ class ActionService:
         request = self._request(row, options, uuid.uuid4().hex[:12])
         return replace(request, state=state, reader=self._session.reader, scan=self._session.scan)
 
-    def _make_safe(self, plan: Plan, request: Request, interrupted: InterruptedPlan | None) -> Plan:
-        resumes = plan.mode in (Mode.RESUMED, Mode.RESUMED_UNDO)
+    def _copies(self, state: ClusterState) -> CopyReader:
+        return CopyReader(self._session.provider, state, self.lock_key)
+
+    def _make_safe(
+        self, plan: Plan, request: Request, interrupted: InterruptedPlan | None, copies: CopyReader
+    ) -> Plan:
         situation = Situation(
             request,
             self._session,
-            (self._lock or ChangeLock()).key,
+            copies,
             tuple(held_before.unreadable(request.state)),
             interrupted,
-            executed=interrupted.executed if interrupted and resumes else (),
+            executed=_executed_before(plan, interrupted),
             is_data_checked=plan.action in _REBUILDING_ACTIONS and not plan.mode.continues,
         )
-        return make_safe(plan, situation)
+        plan = make_safe(plan, situation)
+        self._reviewed_at = {plan.id: time.monotonic()}
+        return plan
+
+    def _preconditions(self, plan: Plan) -> RunningChecks:
+        session = self._session
+        interrupted = None
+        if plan.mode.continues or plan.changed_since:
+            interrupted = next((found for found in self.interrupted() if found.id == plan.origin), None)
+
+        def facts_of(current: Plan, state: ClusterState) -> Facts:
+            request = Request(state, session.provider, reader=session.reader, scan=session.scan)
+            executed = _executed_before(plan, interrupted)
+            return Facts(
+                current,
+                current.steps,
+                request,
+                self._copies(state),
+                interrupted=interrupted,
+                executed=executed,
+            )
+
+        return RunningChecks(PRECONDITIONS, facts_of, self._reviewed_at.get(plan.id))
 
     def _check_other_console(self, error: EtcdtuiError) -> None:
         """Raise GuardRefused if another console is changing the cluster, which would explain the error.
@@ -358,6 +425,7 @@ class ActionService:
             cancel=cancel,
             lock=self._lock,
             store=self.store,
+            preconditions=self._preconditions(plan),
             check_data=self._recheck_data if self._has_pods_at_risk(plan) else None,
         )
 
@@ -427,26 +495,43 @@ class ActionService:
         return plans
 
     def resume(self, plan: InterruptedPlan) -> Plan:
-        """Return a plan for the remaining steps. Raises UsageError if none remain."""
+        """Return a plan for the remaining steps, or a new plan if the cluster has changed since.
+
+        Raises UsageError or GuardRefused.
+        """
         interrupted = self._reload(plan)
         old = interrupted.entry.plan
         # Poll again, because clients may have written up to this moment.
         state = self._session.settled(fresh=True)
         require_nodes(old, self._session.provider, state)
-        if not old.undoes and resume.serves_again(interrupted, state):
-            # The old cluster has accepted writes since, so the old plan understates the data loss.
-            return self._prepare_again(interrupted)
-        if any(old.performs(action.id) and action.replanned for action in self.actions()):
-            with suppress(UsageError):
-                return self._prepare_again(interrupted)
         request = self._full_request(state)
-        return self._make_safe(resume.finish_plan(interrupted, state, request.plan_id), request, interrupted)
+        copies = self._copies(state)
 
-    def _prepare_again(self, interrupted: InterruptedPlan) -> Plan:
+        action = next((action for action in self.actions() if old.performs(action.id)), None)
+        if action is not None and (changes := changes_since(interrupted, copies)):
+            return self._plan_again(_Stale(interrupted, changes, copies), request)
+        if action is not None and action.replanned:
+            with suppress(UsageError):
+                return self._prepare(action.id, None, old.options, _Stale(interrupted, (), copies))
+
+        rest = resume.finish_plan(interrupted, state, request.plan_id)
+        return self._make_safe(adapt_stored(rest, interrupted, copies), request, interrupted, copies)
+
+    def _plan_again(self, stale: _Stale, request: Request) -> Plan:
+        interrupted = stale.interrupted
         old = interrupted.entry.plan
-        row = self._session.state().row_by_key(old.target)
-        new_plan = self._prepare(old.action, row, old.options, interrupted)
-        return replace(new_plan, title=f"finish: {new_plan.title}")
+        try:
+            if goal := reached_goal(interrupted, request, stale.copies):
+                raise AlreadyDone(goal)
+            return self._prepare(old.action, current_target(interrupted, request.state), old.options, stale)
+        except AlreadyDone as done:
+            return closing_plan(interrupted, request, done.message)
+        except (UsageError, GuardRefused, ProviderError) as error:
+            error.message = f"{stale.sentence()}, and a new plan is not possible: {error.message}"
+            if not error.advice or error.command == interrupted.command("resume"):
+                error.hint = f"revert it with {interrupted.command('undo')}, or dismiss it"
+                error.command = interrupted.command("forget")
+            raise
 
     def undo(self, plan: InterruptedPlan) -> Plan:
         """Return a plan that reverts the completed steps. Raises UsageError when that is not possible."""
@@ -454,7 +539,9 @@ class ActionService:
         interrupted, state = self._reload(plan), self._session.settled(fresh=True)
         require_nodes(interrupted.entry.plan, self._session.provider, state)
         request = self._full_request(state)
-        return self._make_safe(resume.undo_plan(interrupted, state, request.plan_id), request, interrupted)
+        copies = self._copies(state)
+        undo = resume.undo_plan(interrupted, state, request.plan_id)
+        return self._make_safe(adapt_stored(undo, interrupted, copies), request, interrupted, copies)
 
     def dismiss(self, plan: InterruptedPlan) -> None:
         """Remove a plan from the list and change nothing else. Raises UsageError or StoreError."""

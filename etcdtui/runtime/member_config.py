@@ -15,7 +15,7 @@ from etcdtui.model.releases.versions import minor_version
 from etcdtui.model.settings.values import DEFAULT_QUOTA, MODE, QUOTA, RETENTION, TYPES, is_per_member, is_same
 from etcdtui.model.text import name_list, sanitize
 from etcdtui.ops.maintenance.executors import running_quota
-from etcdtui.ops.settings.set_unset import read_settings
+from etcdtui.ops.settings.preconditions import read_settings
 from etcdtui.providers.base import Provider
 from etcdtui.providers.certs.layout import TlsLayout
 from etcdtui.providers.settings.facts import read_facts

@@ -38,7 +38,7 @@ MODULES = (
     "ops.engine.safety.last_seen", "ops.nodes.start_all", "ops.rolling.checks",
     "ops.rolling.executors", "ops.rolling.steps", "ops.recovery.checks", "ops.recovery.executors",
     "ops.planners.hosts", "ops.planners.statefulsets",
-    "ops.recovery.steps", "ops.recovery.resume_guards", "ops.backups.lineage", "ops.recovery.disk_space",
+    "ops.recovery.steps", "ops.copies.reviewed", "ops.backups.lineage", "ops.recovery.disk_space",
     "ops.backups.retention", "ops.maintenance.compare", "ops.undelete.plan",
 )  # fmt: skip
 TESTS = ("tests/model", "tests/ops")

@@ -8,13 +8,13 @@ import pytest
 
 from etcdtui.errors import GuardRefused, NodeError, OutcomeUnknown, ProviderError
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.guards import evaluate
 from etcdtui.ops.maintenance.actions import plan_defrag
 from etcdtui.ops.members.remove import plan_replace_member
 from etcdtui.ops.nodes import start_stop as nodes
 from etcdtui.ops.recovery.salvage_choice import NodeCopies
 from etcdtui.providers.base import Timeouts
 from tests.ops.random_worlds import GrowingProvider
+from tests.ops.reviews import planned_by
 from tests.ops.worlds import ManagingProvider, answer, member, node, picture, shown, silent, url
 
 GB = 10**9
@@ -51,8 +51,7 @@ def test_start_and_its_undo_wait_until_a_slow_disk_has_read_the_database():
 def test_plan_is_refused_without_space_for_another_database(plan, down, needed):
     def refusals(free):
         given = request(8 * GB, free, down=down)
-        verdicts = (evaluate(check, given.state) for check in plan(given).steps[0].guards)
-        return [verdict for verdict in verdicts if not verdict.ok]
+        return list(planned_by(plan, given).refusals)
 
     assert refusals((needed + 1) * GB) == []
     (refusal,) = refusals((needed - 1) * GB)

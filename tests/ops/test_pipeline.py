@@ -16,15 +16,19 @@ from etcdtui.model.settings.effective import resolve
 from etcdtui.ops.arguments.members import DecommissionNode, PromoteMember
 from etcdtui.ops.arguments.rolling import SwitchVersion
 from etcdtui.ops.arguments.settings import Reconfigure, Restart
+from etcdtui.ops.copies.reading import CopyReader
 from etcdtui.ops.engine import guards, resume
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.plan import Mode, Plan, Step
 from etcdtui.ops.engine.safety.expectations import expect_members, with_expectations
+from etcdtui.ops.interrupted.stored_steps import adapt_stored
+from etcdtui.ops.nodes.preconditions import check_expectations
 from etcdtui.ops.pipeline import Situation, make_safe
 from etcdtui.ops.registry import ACTIONS
 from tests.ops.engine.interrupted import START, STOP, left
 from tests.ops.engine.safety.disks import Disks, full
 from tests.ops.random_worlds import GrowingProvider
+from tests.ops.reviews import reviewed
 from tests.ops.rolling.planning import says
 from tests.ops.worlds import CLUSTER, simple
 
@@ -39,7 +43,11 @@ def draft(action, state=UP):
 
 
 def safe(plan, state=UP, provider=None, **facts):
-    return make_safe(plan, Situation(Request(state, provider or GrowingProvider()), DATA, "lock", **facts))
+    request = Request(state, provider or GrowingProvider())
+    copies = CopyReader(request.provider, state)
+    if plan.mode.continues:
+        plan = adapt_stored(replace(plan, origin="p0"), left("-", START), copies)
+    return make_safe(plan, Situation(request, DATA, copies, **facts))
 
 
 def refusals(plan, state=UP):
@@ -149,7 +157,7 @@ def configured(flags):
     def node_config(_node):
         if flags is None:
             raise NodeError("I/O error")
-        argv = ["etcd", "--discovery-password=hunter2", *flags.split()]
+        argv = ["etcd", "--discovery-password=hunter2", "--discovery-token=hunter2", *flags.split()]
         return SimpleNamespace(settings=resolve(of_argv(argv, "unit")))
 
     return SimpleNamespace(orchestration=None, inspector=SimpleNamespace(node_config=node_config))
@@ -174,5 +182,6 @@ def test_stored_edit_does_not_overwrite_a_later_setting(flags, on_resume, on_und
     assert "hunter2" not in stored
     (edit,) = Plan.from_json(json.loads(stored)).steps
     for step, mode, named in ((edit, Mode.RESUMED, on_resume), (edit.undo, Mode.UNDO, on_undo)):
-        refused = refusals(with_expectations(plan_of(step, mode=mode), UP, configured(flags)))
+        request = SimpleNamespace(state=UP, provider=configured(flags))
+        refused = refusals(reviewed(plan_of(step, mode=mode, origin="p0"), request, check_expectations))
         assert [named in verdict.reason for verdict in refused.values()] == [True] * bool(named)

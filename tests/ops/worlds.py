@@ -6,6 +6,7 @@ from __future__ import annotations
 
 from dataclasses import dataclass, replace
 from functools import partial
+from types import SimpleNamespace
 from typing import Any, NoReturn
 
 from hypothesis import strategies as st
@@ -100,6 +101,11 @@ class ManagingProvider(PlanningProvider, stubs(Provisioning, Data, Settings)):
 
     def plan_unstage_restore(self, node):
         return shown(f"clean {node}")
+
+    def data_files(self, node):
+        return SimpleNamespace(
+            path="/data", list=dict, read=_must_not_act, has_only_zeros=None, may_have_v2=None
+        )
 
     def can_bump(self, node: str) -> bool:
         return True

@@ -241,13 +241,13 @@ def test_changing_plan_fields_requires_a_new_format_number() -> None:
         kind: " ".join(field.name for field in dataclass_fields(kind))
         for kind in (StoredPlan, StepState, Plan, Step)
     }
-    assert (plans.FORMAT, store.FORMAT) == (4, 4)
+    assert (plans.FORMAT, store.FORMAT) == (5, 5)
     assert names == {
         StoredPlan: "plan states profile provider owner who saved before outcome message began_at final "
         "responding",
         StepState: "mark result time notes",
         Plan: "id action title cluster_name cluster_id steps consequences member_ids dangerous founds origin "
         "undoes undone_before members place clusters target options notes closing subject mode "
-        "is_mid_rebuild stored_at location",
+        "is_mid_rebuild stored_at location data_seen refusals changed_since starts_over",
         Step: "verb args title call guards verify verify_timeout undo final again commands expects",
     }

@@ -8,6 +8,7 @@ import struct
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
+from itertools import islice
 from pathlib import Path
 from typing import Any
 
@@ -123,9 +124,9 @@ class Tree:
     root: int
     inline: bytes = b""
 
-    def items(self, *, last: bool = False) -> Iterator[tuple[bytes, bytes, int]]:
-        """Yield key, value and flags in order; with `last`, only from the last page."""
-        yield from self._items(self.inline or self._page(self.root), last, set())
+    def items(self, *, backwards: bool = False) -> Iterator[tuple[bytes, bytes, int]]:
+        """Yield key, value and flags in order. Pages are read only as far as they are needed."""
+        yield from self._items(self.inline or self._page(self.root), backwards, set())
 
     def _page(self, number: int) -> bytes:
         at = number * self.page_size
@@ -133,16 +134,16 @@ class Tree:
         self.file.require(at + self.page_size * (overflow + 1))
         return self.file.read(at, page_length(self.page_size, overflow))
 
-    def _items(self, page: bytes, last: bool, seen: set[int]) -> Iterator[tuple[bytes, bytes, int]]:
+    def _items(self, page: bytes, backwards: bool, seen: set[int]) -> Iterator[tuple[bytes, bytes, int]]:
         flags, count = struct.unpack_from("<HH", page, 8)
-        for number in range(count - 1 if last and count and flags & BRANCH else 0, count):
+        for number in reversed(range(count)) if backwards else range(count):
             at = 16 + 16 * number
             if flags & BRANCH:
                 (child,) = struct.unpack_from("<Q", page, at + 8)
                 if child in seen:
                     raise ValueError(f"page {child} of the database refers to itself")
                 seen.add(child)
-                yield from self._items(self._page(child), last, seen)
+                yield from self._items(self._page(child), backwards, seen)
             elif flags & LEAF:
                 kind, begin, key, value = struct.unpack_from("<IIII", page, at)
                 middle = at + begin + key
@@ -167,7 +168,7 @@ def read_database(file: File) -> Database:
         list(bucket.items()) if (bucket := top.bucket(name)) else []
         for name in (b"members", b"members_removed")
     )
-    revisions = [key[:8] for key, _, _ in keys.items(last=True)][-1:] if keys else []
+    revisions = [key[:8] for key, _, _ in islice(keys.items(backwards=True), 1)] if keys else []
     values = {key: value for key, value, _ in meta.items()} if meta else {}
     # If the last revision was a deletion, a compaction may have removed it from the key bucket.
     revisions += [value[:8] for key, value in values.items() if key.endswith(b"CompactRev")]

@@ -10,7 +10,7 @@ import re
 import struct
 from collections.abc import Callable, Iterator
 from importlib import import_module
-from itertools import islice, pairwise
+from itertools import islice, pairwise, takewhile
 from typing import NamedTuple
 
 from etcdtui.etcd.storage.database import BLOCK, CHUNK, File
@@ -58,8 +58,7 @@ def read_ids(file: File) -> tuple[int, int]:
 def read_wal(file: File, name: str) -> tuple[tuple[int, int, int, int], int]:
     """Return (cluster ID, member ID, last term, last index) and the last committed index."""
     cluster, member = read_ids(file)
-    # The file name contains the index of the first entry.
-    term, index, committed = 0, int(name.rpartition("-")[2].removesuffix(".wal"), 16) - 1, 0
+    term, index, committed = 0, first_index(name) - 1, 0
     filled = file.filled()
     start = _find_frame_before(file, filled)
     if start and _lacks_a_sector(file, start):
@@ -137,6 +136,39 @@ def read_tail(file: File, index: int) -> tuple[list[_Frame], dict[int, _Frame]]:
         # The first frame's checksum cannot be verified, so start before the wanted entries.
         if not start or any(0 < seen <= index for seen in entries):
             return frames, entries
+
+
+def read_last_entries(file: File, length: int) -> dict[int, bytes]:
+    """Return the raft entries in about the last `length` bytes of a file, by index."""
+    filled = file.filled()
+    start = _find_frame_before(file, filled - length)
+    file.read(start, filled - start)  # Fills the cache in one round trip.
+    entries = _entries(list(_complete_frames(file, start)))
+    return {index: file.read(*frame.data_range) for index, frame in entries.items()}
+
+
+def read_entries_near(file: File, index: int, length: int) -> dict[int, bytes]:
+    """Return the raft entries within about `length` bytes before and after the entry with an index."""
+    low = 0
+    high = file.filled()
+    while high - low > length:
+        middle = (low + high) // 2
+        frames = list(islice(read_frames(file, _find_frame_before(file, middle)), 8))
+        if min(_entries(frames), default=0) <= index:
+            low = middle
+        else:
+            high = middle
+
+    start = _find_frame_before(file, low - length)
+    end = min(file.size, high + length)
+    file.read(start, end - start)  # Fills the cache in one round trip.
+    entries = _entries(list(takewhile(lambda frame: frame.data_range[0] < end, read_frames(file, start))))
+    return {number: file.read(*frame.data_range) for number, frame in entries.items()}
+
+
+def first_index(name: str) -> int:
+    """Return the index of a WAL file's first entry, which is part of its name."""
+    return int(name.rpartition("-")[2].removesuffix(".wal"), 16)
 
 
 def _entries(frames: list[_Frame]) -> dict[int, _Frame]:

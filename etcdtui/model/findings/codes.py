@@ -24,6 +24,7 @@ class Code(StrEnum):
     RUNNING_WITHOUT_MOUNT = "running-without-mount", "mounts", "it serves from the disk below"
     ALL_COPIES_LOST = "all-copies-lost", "data loss"
     ONE_COPY_LEFT = "one-copy-left", "data loss"
+    NEWER_DATA_ELSEWHERE = "newer-data-elsewhere", "newer data"
     MEMBER_DATA_LOST = "member-data-lost", "lost data"
     STARTED_WITHOUT_WAL = "started-without-wal", "lost data", "all members, with unchanged settings"
     VOLUME_NEVER_JOINED = "volume-never-joined", "lost data", "a pod's volume may have earlier data"

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, EndpointStatus
@@ -11,7 +11,7 @@ from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.observed.facts import DAY
 from etcdtui.model.state.quorum import quorum_status
-from etcdtui.model.text import as_sentence, duration, sanitize
+from etcdtui.model.text import as_sentence, duration, name_list, plural, sanitize
 from etcdtui.model.waivers import WAIVE_ABSENT_MEMBERS, WAIVE_OUTAGE
 from etcdtui.suggestions import Command
 
@@ -89,3 +89,23 @@ def restored_data(leader: EndpointStatus, revision: int, raft_index: int, ago: f
         before = f"{duration(ago)} ago" if ago >= 0 else "before"
         text = f"the revision is {leader.revision}, and was {revision} {before}"
         yield warning(Code.REVISION_WENT_BACK, f"{text}: an older snapshot was restored")
+
+
+@observing
+def newer_data(writes: Mapping[str, int], *, is_archived: bool) -> Finding:
+    """Report copies with writes that the serving cluster lacks, given their number by node, newest first."""
+    newest = next(iter(writes))
+    place = f"{'in the archives of' if is_archived else 'on'} {name_list(writes)}"
+    text = f"newer data is {place}: the cluster lacks at least {plural(writes[newest], 'committed write')}"
+
+    if is_archived:
+        keep = [Command("take-over", flags=(WAIVE_OUTAGE,), options=())]
+    else:
+        recover = Command("recover-quorum", flags=(f"--node={newest}", WAIVE_ABSENT_MEMBERS), options=())
+        keep = [Command("stop-all", flags=(WAIVE_OUTAGE,), options=()), recover]
+    manual = (
+        run("first save the cluster's current data with", Command("snapshot save")),
+        run("to go back to the newer data, run", *keep),
+        "to give it up instead, add --accept-data-loss to the action that is refused",
+    )
+    return critical(Code.NEWER_DATA_ELSEWHERE, text, manual=manual)

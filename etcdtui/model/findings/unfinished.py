@@ -39,7 +39,11 @@ def unfinished(state: ClusterState) -> Iterator[Finding]:
     cause += " Its operator can resume or undo it. While it is still running, its lock refuses other changes."
     repairs = (remedy for row in _half_changed(state, record) for remedy in _repairs(row, record))
     yield report(
-        Code.OPERATION_UNFINISHED, record.sentence(), *repairs, Remedy("take-over"), cause=cause.strip()
+        Code.OPERATION_UNFINISHED,
+        record.sentence(),
+        *repairs,
+        Remedy("take-over", override=True),
+        cause=cause.strip(),
     )
 
 

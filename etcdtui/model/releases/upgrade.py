@@ -119,6 +119,12 @@ def health_gates(state: ClusterState) -> tuple[Gate, ...]:
         gates.append(Gate(False, "the member list is not known"))
     health = f"not healthy: {', '.join(unhealthy)}" if unhealthy else "all members are healthy"
     gates.append(Gate(not unhealthy, health))
+    return (*gates, *storage_gates(state))
+
+
+def storage_gates(state: ClusterState) -> tuple[Gate, ...]:
+    """Return a failed gate for the alarms, and for each database that is almost full."""
+    gates = []
     if state.alarms:
         raised = ", ".join(
             f"{sanitize(a.kind)} of {sanitize(state.label(a.member_id))}" for a in state.alarms

@@ -145,15 +145,21 @@ def require_gateway(request: Request, changes: Changes) -> str:
     return ""
 
 
-def guarded(plan: Plan, lockouts: Sequence[Lockout], hint: str) -> Plan:
-    """Raise GuardRefused for a certain lockout. For a possible one, return a plan that needs an override."""
+def require_access(lockouts: Sequence[Lockout], hint: str) -> str:
+    """Raise GuardRefused for a certain lockout. Return the description of a possible one, if any."""
     for client, obstacle in lockouts:
         if obstacle.is_certain:
             raise GuardRefused(f"this would lock out {client.label}: {obstacle.reason}", hint)
     if not lockouts:
-        return plan
+        return ""
     client, obstacle = lockouts[0]
-    reason = f"this may lock out {client.label}: {obstacle.reason}"
+    return f"this may lock out {client.label}: {obstacle.reason}"
+
+
+def guarded(plan: Plan, lockouts: Sequence[Lockout], hint: str) -> Plan:
+    """Raise GuardRefused for a certain lockout. For a possible one, return a plan that needs an override."""
+    if not (reason := require_access(lockouts, hint)):
+        return plan
     if plan.founds and all(own.unknown for own, _ in lockouts):
         # A cluster that needs a restore can rarely be read, and that must not block its recovery.
         return replace(plan, notes=(*plan.notes, warning(reason)))

@@ -79,6 +79,8 @@ class Trait(Flag):
     """No earlier step can change its result, so it also runs before the first step, to fail early."""
     FAILS_WHEN_DONE = auto()
     """Refuses once its step has taken effect, so it is dropped when the step is repeated."""
+    PRECONDITION = auto()
+    """Names a precondition. Earlier releases stored its answer as a guard, which is dropped on loading."""
     AWAITS_JOIN = auto()
     """Waits for a node that was started as a new member."""
 

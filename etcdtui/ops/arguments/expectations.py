@@ -9,7 +9,7 @@ class AsExpected(CheckArgs, frozen=True):
     """Refuses, because the nodes differ from the steps' expectations."""
 
     check = "as-expected"
-    traits = Trait.FAILS_WHEN_DONE
+    traits = Trait.PRECONDITION
     reason: str
     overridable: bool = False
 
@@ -24,5 +24,12 @@ class NoLaterWrites(CheckArgs, frozen=True):
     """The serving cluster that a resumed plan replaces has accepted no writes since the review."""
 
     check = "no-later-writes"
-    traits = Trait.FAILS_WHEN_DONE
+    traits = Trait.PRECONDITION
     revision: int
+
+
+class WritesKept(CheckArgs, frozen=True):
+    """No step discards writes that the review has not named."""
+
+    check = "writes-kept"
+    traits = Trait.PRECONDITION

@@ -202,7 +202,7 @@ class HoldsNoVote(OfMember, CheckArgs, frozen=True):
 
 class JoinIsCertain(CheckArgs, frozen=True):
     check = "join-is-certain"
-    traits = Trait.UPFRONT
+    traits = Trait.PRECONDITION
     reason: str
     """The reason why the pod may bootstrap its own cluster, as found at planning time."""
 

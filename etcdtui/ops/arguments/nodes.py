@@ -110,6 +110,7 @@ class DataIsOlder(DataProblem, frozen=True):
 
 class DataIsNewer(DataProblem, frozen=True, kw_only=True):
     check = "data-is-newer"
+    traits = Trait.PRECONDITION
     raft_index: int
     """The index at which the node was last seen."""
 
@@ -121,6 +122,7 @@ class NoCorruptAlarm(CheckArgs, frozen=True):
 
 class HasDiskSpace(CheckArgs, frozen=True):
     check = "room-for-restore"
+    traits = Trait.PRECONDITION
     reason: str
     """The lack of space that was found at planning time."""
 
@@ -159,7 +161,7 @@ class PodReturns(CheckArgs, frozen=True):
     """Refuses, because a pod that the plan deletes may not start again."""
 
     check = "pod-returns"
-    traits = Trait.UPFRONT
+    traits = Trait.PRECONDITION
     reason: str
 
 
@@ -167,5 +169,5 @@ class OwnerPaused(CheckArgs, frozen=True):
     """Refuses, because Argo CD or Flux will revert the plan's changes."""
 
     check = "owner-paused"
-    traits = Trait.UPFRONT
+    traits = Trait.PRECONDITION
     reason: str

@@ -9,7 +9,7 @@ REVISION_BUMP = 1_000_000_000
 
 
 class CheckSnapshot(StepArgs, frozen=True, omit_defaults=True):
-    """Verify a snapshot file again, and that `nodes` have space for `size` bytes."""
+    """Verify a snapshot file of `size` bytes again, before it is sent to `nodes`."""
 
     verb = "snapshot.check"
     lock = Lock.NONE
@@ -267,6 +267,7 @@ class NewClusterUnused(CheckArgs, frozen=True):
     """The new cluster has accepted no writes, which an undo would discard."""
 
     check = "new-cluster-unused"
+    traits = Trait.PRECONDITION
     cluster_id: int | None
     nodes: tuple[str, ...]
     changes: int | None
@@ -279,4 +280,5 @@ class OldClusterUnused(CheckArgs, frozen=True):
     """Refuses unless the loss of the writes since the plan started is accepted."""
 
     check = "old-cluster-unused"
+    traits = Trait.PRECONDITION
     changes: int

@@ -133,6 +133,7 @@ class CanSwitchBack(CheckArgs, frozen=True):
 
 class SharesBinary(CheckArgs, frozen=True):
     check = "shared-binary"
+    traits = Trait.PRECONDITION
     reason: str
     """The reason why another etcd on the host would fail with the new binary."""
 

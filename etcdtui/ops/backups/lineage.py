@@ -159,6 +159,8 @@ def lost_writes(
 
 
 def _behind(revision: int, state: ClusterState, held: Mapping[str, StoredData]) -> Note:
+    # An interrupted restore may have archived the newest data.
+    held = {node: data.archive or data for node, data in held.items()}
     revisions = [status.revision for status in state.answers]
     now = max([*revisions, *(data.revision for data in held.values() if not data.empty)], default=None)
     if now is None:

@@ -38,7 +38,6 @@ from etcdtui.ops.clients.dependents import labels, restart_steps
 from etcdtui.ops.engine.action import Request, make_plan
 from etcdtui.ops.engine.plan import Plan, Step, wait_step
 from etcdtui.ops.engine.safety.service import read_dependents
-from etcdtui.ops.nodes.restart_check import check_restart
 from etcdtui.ops.rolling.steps import order_notes, plan_order
 from etcdtui.ops.settings.reconfigure import change_steps
 from etcdtui.providers.certs.issue import CA_LIFETIME, utc_now
@@ -286,7 +285,7 @@ class _Planner:
         if not quorum_status(state).has_quorum:
             problem = f"this round restarts the members, but {quorum_status(state).sentence()}"
             raise GuardRefused(problem, "if certificates have expired, first renew them", command=RENEW)
-        notes += (*order_notes(plan_order(state)), *check_restart(self.request.provider, state, nodes))
+        notes += order_notes(plan_order(state))
         return change_steps(
             self.request, [self._bundle_change(node, drop=drop) for node in nodes], Restart.ROLLING
         )

@@ -1,4 +1,4 @@
-"""Guards: named preconditions of a step, implemented as pure functions of the cluster state.
+"""Guards: named conditions that a planner attaches to a step, as pure functions of the cluster state.
 
 A step lists its guards with their arguments. They are evaluated for the review, and again on a fresh state
 right before the step. To add a guard, write a function and decorate it with `@guard`.
@@ -29,7 +29,7 @@ from etcdtui.ops.arguments.cluster import (
 from etcdtui.ops.arguments.members import RemoveMember, UpdatePeerUrls
 from etcdtui.ops.arguments.nodes import Loss, NodeRunning, NodeStopped, QuorumAfterLoss
 from etcdtui.ops.arguments.recovery import ArchiveData, CopyData
-from etcdtui.ops.engine.plan import AnyCheck, Args, Check, Plan, Step, checks, with_guard
+from etcdtui.ops.engine.plan import AnyCheck, Args, Check, Plan, Refusal, Step, checks, with_guard
 
 MAX_STATUS_AGE = 5.0
 """A status older than this many seconds (or two refreshes, if longer) no longer proves a member healthy."""
@@ -51,6 +51,17 @@ class Verdict:
     """Whether the refusal protects the only copy of data. It yields only to ``--accept-data-loss``."""
     final: bool = False
     """Whether the guard would refuse the same plan again, so that it is not offered for resuming."""
+
+    @classmethod
+    def of(cls, refusal: Refusal) -> Verdict:
+        return cls(
+            Check(refusal.check),
+            False,
+            refusal.reason,
+            refusal.overridable,
+            loses_data=refusal.loses_data,
+            final=refusal.final,
+        )
 
     def yields(self, *, override: bool, accept_data_loss: bool) -> bool:
         """Return whether the plan may run with these decisions of the operator."""
@@ -149,7 +160,8 @@ def initial_checks(plan: Plan) -> tuple[Check, ...]:
 
 def review(plan: Plan, state: ClusterState) -> tuple[Verdict, ...]:
     """Return the verdicts to show with a plan, refusals first. Verdicts without a reason are omitted."""
-    verdicts = (evaluate(check, state) for check in (*state_checks(plan, state), *initial_checks(plan)))
+    verdicts = [evaluate(check, state) for check in (*state_checks(plan, state), *initial_checks(plan))]
+    verdicts += map(Verdict.of, plan.refusals)
     return tuple(sorted((v for v in verdicts if v.reason), key=lambda v: (v.ok, not v.warning)))
 
 
@@ -190,7 +202,7 @@ _ENDANGERS_DATA = Trait.SAVES_SNAPSHOT | Trait.STARTS | Trait.MAY_RESTART | Trai
 
 def depends_on_data(plan: Plan) -> bool:
     """Return whether a plan can do harm if the cluster has lost its data."""
-    # In the middle of a rebuild, `guard_writes` and `foreign_data` protect the data instead.
+    # In the middle of a rebuild, `check_writes_kept` protects the data instead.
     is_own = plan.action == "bootstrap" or plan.is_mid_rebuild
     return not is_own and any(
         s.has(_ENDANGERS_DATA) or s.is_a(UpdatePeerUrls, ArchiveData) for s in plan.steps

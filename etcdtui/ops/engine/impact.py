@@ -13,10 +13,10 @@ from etcdtui.model.notes import Note, Topic, effect, warning
 from etcdtui.model.state.quorum import is_healthy_voter, quorum_of, quorum_status
 from etcdtui.model.text import plural
 from etcdtui.ops.arguments.base import VERBS, Trait
+from etcdtui.ops.arguments.expectations import WritesKept
 from etcdtui.ops.arguments.maintenance import Defragment, DisarmAlarm, VerifyWrites
 from etcdtui.ops.arguments.members import AddMember, PromoteMember, RemoveMember
 from etcdtui.ops.arguments.nodes import (
-    DataIsNewer,
     DataIsOlder,
     KeepsData,
     KillNode,
@@ -56,7 +56,10 @@ def impact(plan: Plan, verdicts: Sequence[Verdict], state: ClusterState | None) 
 
 
 def _protects_data(verdict: Verdict) -> bool:
-    return not verdict.ok and (verdict.loses_data or verdict.check.is_a(KeepsData, DataIsOlder, DataIsNewer))
+    if verdict.check.is_a(WritesKept):
+        # The comparison has stated the loss in a note.
+        return False
+    return not verdict.ok and (verdict.loses_data or verdict.check.is_a(KeepsData, DataIsOlder))
 
 
 def _loss(plan: Plan) -> Note:

@@ -41,6 +41,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.base import CHECKS, VERBS, Arguments, CheckArgs, StepArgs, Trait
 from etcdtui.ops.arguments.base import Args as Args
 from etcdtui.ops.arguments.cluster import Wait
+from etcdtui.ops.engine.records.data_seen import DataSeen
 from etcdtui.ops.engine.records.plan_migration import notes_of, saved_plan
 from etcdtui.paths import read_private
 from etcdtui.providers.operation import Operation
@@ -223,6 +224,17 @@ class Mode(StrEnum):
         return self in (Mode.RESUMED, Mode.UNDO, Mode.RESUMED_UNDO)
 
 
+@dataclass(frozen=True, slots=True)
+class Refusal:
+    """The answer of a precondition that is not met. See `guards.Verdict` for the fields."""
+
+    check: str
+    reason: str
+    overridable: bool = False
+    loses_data: bool = False
+    final: bool = False
+
+
 REBUILDS = ("restore", "recover-quorum", "salvage")
 
 
@@ -273,9 +285,17 @@ class Plan:
     is_mid_rebuild: bool = False
     """Whether the plan continues a rebuild that has begun to move data, so that the nodes differ."""
     stored_at: tuple[int, int] | None = None
-    """The raft term and revision on the disks, if a rebuild was planned while no member responded."""
+    """Only in the plans of earlier releases. `data_seen` has taken its place."""
     location: Location = field(default_factory=Location)
     """`ClusterState.location`, which distinguishes clusters with the same ID."""
+    data_seen: DataSeen | None = None
+    """The old data that a rebuild gives up."""
+    refusals: tuple[Refusal, ...] = ()
+    """The preconditions that were not met in the review. The runner asks them again."""
+    changed_since: tuple[str, ...] = ()
+    """If a stale plan was planned again: how the cluster differed from the state that it had left."""
+    starts_over: bool = False
+    """Whether others have replaced the data since the stale plan, so that an undo leaves its steps alone."""
 
     def __post_init__(self) -> None:
         object.__setattr__(self, "location", self.location.with_place(self.place))
@@ -487,7 +507,7 @@ class Result:
         return exit_codes.WARNINGS if is_incomplete else exit_codes.OF_OUTCOME[self.outcome]
 
 
-FORMAT = 4
+FORMAT = 5
 """Increment this when the fields of a plan change, and convert the old format in `plan_migration`."""
 MAX_BYTES = 4_000_000
 """A size limit for plan files, in case a device or log file is given by mistake."""

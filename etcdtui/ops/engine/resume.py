@@ -7,13 +7,12 @@ is repeated. That is safe because every executor checks the cluster before it ac
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
-from functools import partial
 
 from etcdtui.errors import StoreError, UsageError
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.notes import Note, Topic, effect
+from etcdtui.model.notes import Note, NoteKind, Topic, effect
 from etcdtui.model.state.membership import member_by_urls
 from etcdtui.model.state.quorum import is_healthy_voter, quorum_status
 from etcdtui.model.text import plural, sanitize
@@ -27,12 +26,11 @@ from etcdtui.ops.arguments.recovery import (
     CopyData,
     ForceNewCluster,
     NewClusterHealthy,
-    NewClusterUnused,
-    OldClusterUnused,
     SaveV2Keys,
     ServesAlone,
     UnarchiveData,
 )
+from etcdtui.ops.arguments.rolling import CheckV2Store, RestartWithVersion, SwitchVersion
 from etcdtui.ops.engine import executors, guards
 from etcdtui.ops.engine.action import member_ids
 from etcdtui.ops.engine.plan import (
@@ -134,7 +132,7 @@ class InterruptedPlan:
 
 def done_before(store: PlanStore, plan: Plan) -> tuple[Step, ...]:
     """Return the completed steps of the plan that `plan` resumes. Raises StoreError."""
-    entry = store.resumed_by(plan)
+    entry = None if plan.starts_over else store.resumed_by(plan)
     return InterruptedPlan(entry, "").done if entry is not None else ()
 
 
@@ -194,10 +192,17 @@ def _has_rebuilt(entry: StoredPlan) -> bool:
 
 def _updated(entry: StoredPlan, state: ClusterState) -> StoredPlan:
     """Return the plan with today's node names, and with the expected members that older formats lack."""
-    steps = expect_members((*entry.before, *entry.plan.steps), entry.plan.members)
+    stored = [_without_answers(step) for step in (*entry.before, *entry.plan.steps)]
+    steps = expect_members(stored, entry.plan.members)
     plan = with_current_node_names(replace(entry.plan, steps=steps), state)
     count = len(entry.before)
     return replace(entry, plan=replace(plan, steps=plan.steps[count:]), before=plan.steps[:count])
+
+
+def _without_answers(step: Step) -> Step:
+    """Drop the answers of preconditions, which earlier releases have stored as guards."""
+    kept = tuple(check for check in step.guards if not check.has(Trait.PRECONDITION))
+    return replace(step, guards=kept, undo=step.undo and _without_answers(step.undo))
 
 
 def _describe_interruption(entry: StoredPlan) -> str:
@@ -234,21 +239,6 @@ def _is_gone(step: Step, state: ClusterState) -> bool:
     return step.is_a(RemoveMember) and known and step.member not in (None, *listed)
 
 
-def _check_additions(interrupted: InterruptedPlan, state: ClusterState) -> None:
-    """Raise UsageError if another client has removed an added member or taken over its node."""
-    if not state.members_known or state.members_error:
-        return
-    stale = partial(UsageError, hint="dismiss it, and start over", command=interrupted.command("forget"))
-    listed, waiting = {member.id for member in state.members}, [step for step, _ in interrupted.open]
-    for add in all_args((*interrupted.done, *waiting), AddMember):
-        name, member = sanitize(add.node or ", ".join(add.peer_urls)), add.member
-        if member is not None and member not in listed and any(step.member == member for step in waiting):
-            raise stale(f"member {member:x}, which was added as {name}, has been removed since")
-        row = state.row_of_node(add.node) if add.node else None
-        if member is None and row is not None and row.member is not None:
-            raise stale(f"{name} has since been added as member {row.member.hex_id}")
-
-
 def serves_again(interrupted: InterruptedPlan, state: ClusterState) -> bool:
     """Return whether the cluster that a plan was replacing has quorum again, so clients may be writing."""
     plan = interrupted.entry.plan
@@ -281,10 +271,9 @@ def _skip_to_new_cluster(interrupted: InterruptedPlan, state: ClusterState) -> I
 def finish_plan(interrupted: InterruptedPlan, state: ClusterState, plan_id: str) -> Plan:
     """Return a plan of the remaining steps.
 
-    Raises UsageError if no steps remain or another client has interfered.
+    The cluster must be in the state that the plan has left. Raises UsageError if no steps remain.
     """
     interrupted = _skip_to_new_cluster(with_member_id(interrupted, state), state)
-    _check_additions(interrupted, state)
     plan, steps = interrupted.entry.plan, []
     happened: list[Step] = []
     for step, mark in interrupted.open:
@@ -307,6 +296,7 @@ def finish_plan(interrupted: InterruptedPlan, state: ClusterState, plan_id: str)
         *_start_again(interrupted, state),
         *_stop_again(interrupted, state),
         *_save_v2_again(interrupted),
+        *_check_v2_again(interrupted),
         *steps,
     ]
     gone = guards.removed_by((*interrupted.done, *happened))
@@ -315,15 +305,28 @@ def finish_plan(interrupted: InterruptedPlan, state: ClusterState, plan_id: str)
         id=plan_id,
         title=f"finish: {'undo: ' if plan.undoes else ''}{plan.subject}",
         steps=tuple(steps),
-        notes=(_progress_note(interrupted), *plan.notes, *interrupted.notes),
+        notes=(_progress_note(interrupted), *_lasting_notes(plan), *interrupted.notes),
         member_ids=tuple(mid for mid in plan.member_ids if mid not in gone),
         members=member_ids(state),
         origin=interrupted.id,
         mode=Mode.RESUMED_UNDO if plan.undoes else Mode.RESUMED,
         is_mid_rebuild=interrupted.is_mid_rebuild,
+        refusals=(),
+        changed_since=(),
+        starts_over=False,
         # Steps that were completed earlier are not part of this plan.
         undone_before=max(0, plan.undone_before - len(plan.steps) + len(steps)),
     )
+
+
+def _lasting_notes(plan: Plan) -> Iterator[Note]:
+    """Yield the notes that a resumed plan keeps. The planner's figures are outdated, so they are left out."""
+    for note in plan.notes:
+        is_statement = note.kind in (NoteKind.EFFECT, NoteKind.WARNING)
+        if note.lines or not is_statement or note.topic not in (Topic.NONE, Topic.LOSS):
+            yield note
+        elif note.kind is NoteKind.WARNING:
+            yield replace(note, text=f"from an earlier review: {note.text}", topic=Topic.EARLIER)
 
 
 def can_finish(interrupted: InterruptedPlan, state: ClusterState) -> bool:
@@ -372,6 +375,14 @@ def _save_v2_again(interrupted: InterruptedPlan) -> list[Step]:
         s for s in interrupted.done if (save := s.args_of(SaveV2Keys)) and nodes.intersection(save.nodes)
     ]
     return [replace(step, guards=()) for step in saves[:1]]
+
+
+def _check_v2_again(interrupted: InterruptedPlan) -> list[Step]:
+    """Return the checks for v2 keys on the nodes that still run the old version, and so may have new keys."""
+    pending = [step for step, mark in interrupted.open if mark is StepStatus.PENDING]
+    nodes = {step.node for step in pending if step.is_a(SwitchVersion, RestartWithVersion)}
+    done = {step.node: step for step in interrupted.done if step.is_a(CheckV2Store)}
+    return [replace(step, guards=()) for node, step in done.items() if node in nodes]
 
 
 def _archive_again(interrupted: InterruptedPlan, step: Step) -> list[Step]:
@@ -441,6 +452,9 @@ def undo_plan(interrupted: InterruptedPlan, state: ClusterState, plan_id: str) -
         origin=interrupted.id,
         mode=Mode.UNDO,
         is_mid_rebuild=interrupted.is_mid_rebuild,
+        refusals=(),
+        changed_since=(),
+        starts_over=False,
         undone_before=0,
     )
 
@@ -487,6 +501,4 @@ def _verify_only(step: Step) -> Step:
 
 def _repeat(step: Step) -> Step:
     """Return a step for repeating, without the guards that would refuse if it already took effect."""
-    # The pipeline counts the writes again.
-    current = (check for check in step.guards if not check.is_a(NewClusterUnused, OldClusterUnused))
-    return replace(step, guards=tuple(check for check in current if not check.has(Trait.FAILS_WHEN_DONE)))
+    return replace(step, guards=tuple(check for check in step.guards if not check.has(Trait.FAILS_WHEN_DONE)))

@@ -67,13 +67,13 @@ from etcdtui.ops.engine.plan import (
     Waiver,
     bind_member,
 )
+from etcdtui.ops.engine.preconditions import RunningChecks
 from etcdtui.ops.engine.records.audit import Phase
 from etcdtui.ops.engine.records.plan_log import PlanLog
 from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.engine.safety import node_records
 from etcdtui.ops.engine.safety.closing import Closing, ClosingCheck, check_step
 from etcdtui.ops.engine.safety.data_checks import foreign_data, unread_warning
-from etcdtui.ops.engine.safety.expectations import differences
 from etcdtui.ops.engine.safety.split_brain import stop_foreign_nodes
 from etcdtui.ops.engine.verifications import CheckResult, run_check
 from etcdtui.ops.engine.waiting import CHECK_INTERVAL, WaitEnd, wait_for
@@ -109,6 +109,8 @@ def one_plan_per_cluster(plan: Plan) -> Iterator[None]:
                 del _holders[key]
 
 
+MAX_POLL_AGE = 0.5
+"""If the preconditions take more seconds than this, the guards get a new poll."""
 GUARD_WAIT = 8.0
 """Seconds to keep retrying guards that fail for a temporary reason, such as a leader election."""
 GUARD_WAIT_MIDWAY = 30.0
@@ -174,6 +176,7 @@ def run(
     lock: ChangeLock | None = None,
     store: PlanStore | None = None,
     check_data: Callable[[ClusterState], ClusterState] | None = None,
+    preconditions: RunningChecks | None = None,
 ) -> Result:
     """Execute a reviewed plan, blocking until it finishes.
 
@@ -188,6 +191,7 @@ def run(
         lock: prevents other consoles from changing the cluster at the same time. None disables locking.
         store: persists the plan so that it can be resumed after an interruption. None disables this.
         check_data: updates `ClusterState.data_loss` before the first step and before each restart.
+        preconditions: evaluates them again. Without it, the answers of the review count.
 
     Raises:
         PlanStale: the endpoints belong to another cluster, or a member is gone. Nothing was changed.
@@ -201,7 +205,7 @@ def run(
             log = PlanLog(plan, context, store)
             stop = cancel or threading.Event()
             consent = consent or Consent(override, accept_data_loss)
-            run = _Run(plan, context, log, consent, progress, stop, executors, check_data)
+            run = _Run(plan, context, log, consent, progress, stop, executors, check_data, preconditions)
             result = run.all(None if only_reads(plan.steps) else lock)
             result = log.end(replace(result, waivable=run.waivable, waived=tuple(run.waived)))
             logged.outcome = result.outcome
@@ -222,6 +226,7 @@ class _Run:
     cancel: threading.Event
     executors: Mapping[str, Executor]
     check_data: Callable[[ClusterState], ClusterState] | None = None
+    preconditions: RunningChecks | None = None
     lock: HeldLock | None = None
     index: int = 0
     has_begun: bool = False
@@ -485,10 +490,7 @@ class _Run:
 
     def _refused(self, step: Step) -> list[guards.Verdict]:
         """Return the guards that fail on a fresh state. Raises if the plan cannot continue at all."""
-        try:
-            self.state = self._fresh(settled=True)
-        except EtcdtuiError as error:
-            self._refuse(step, f"the cluster could not be read: {error}")
+        self._poll(step)
         if split := stop_foreign_nodes(self.context.provider, self.plan, self.index, self.state):
             self._refuse(step, split, final=True)
         for check in guards.cluster_checks(self.plan, self.index):
@@ -505,19 +507,31 @@ class _Run:
             self.notes.append(unread_warning(step.node, foreign))
         elif foreign:
             self._refuse(step, foreign)
-        checks = self._own_checks(self.index)
+        unmet = self._unmet_preconditions(step)
+        checks = guards.step_checks(self.plan, self.index)
         if self.check_data and (not self.index or guards.restarts_with_data(self.plan, step)):
             self.state = self.check_data(self.state)
             checks += guards.data_loss_checks(self.plan, self.state) if self.index else ()
         if not self.index:
             checks = (*guards.state_checks(self.plan, self.state), *checks)
-        return [verdict for check in checks if not (verdict := self._evaluate(check)).ok]
+        return [*(verdict for check in checks if not (verdict := self._evaluate(check)).ok), *unmet]
 
-    def _own_checks(self, index: int) -> tuple[Check, ...]:
-        """Return the guards of a step, and a guard for each expectation that its node does not meet."""
-        checks = guards.step_checks(self.plan, index)
-        unexpected = differences(self.plan, self.plan.steps[index], self.state, self.context.provider)
-        return (*checks, *(check for check in map(Check.of, unexpected) if check not in checks))
+    def _poll(self, step: Step) -> None:
+        try:
+            self.state = self._fresh(settled=True)
+        except EtcdtuiError as error:
+            self._refuse(step, f"the cluster could not be read: {error}")
+
+    def _unmet_preconditions(self, step: Step) -> list[guards.Verdict]:
+        if self.preconditions is None:
+            return [guards.Verdict.of(refusal) for refusal in self.plan.refusals if not self.index]
+
+        began = time.monotonic()
+        refusals, warnings = self.preconditions.before_step(self.plan, self.index, self.state)
+        self.notes += (note for note in warnings if note not in self.notes)
+        if time.monotonic() - began > MAX_POLL_AGE:
+            self._poll(step)
+        return [guards.Verdict.of(refusal) for refusal in refusals]
 
     def _evaluate(self, check: AnyCheck) -> guards.Verdict:
         verdict = guards.evaluate(check, self.state)
@@ -649,7 +663,7 @@ class _Run:
         foreign = foreign_data(self.context.provider, self.plan, self.plan.steps[index], self.state)
         if isinstance(foreign, Unknown) or foreign:
             return False
-        return all(self._evaluate(check).ok for check in self._own_checks(index))
+        return all(self._evaluate(check).ok for check in guards.step_checks(self.plan, index))
 
     def _run_silently(self, index: int) -> StepResult:
         with reporting_to(lambda _text, _fraction: None):

@@ -16,7 +16,6 @@ from etcdtui.model.state.space import (
     DefragRule,
     defrag_order,
     space_of,
-    spaces,
     summary,
 )
 from etcdtui.model.text import duration, name_list, plural, sanitize, si_bytes
@@ -34,8 +33,7 @@ from etcdtui.ops.engine.action import (
     require_member_list,
 )
 from etcdtui.ops.engine.executors import CALL_TIMEOUT
-from etcdtui.ops.engine.plan import Plan, Step, guarded_like, wait_step, with_guard
-from etcdtui.ops.engine.safety.disk_space import copy_checks
+from etcdtui.ops.engine.plan import Plan, Step, guarded_like, wait_step
 from etcdtui.ops.maintenance import steps as maintenance_steps
 from etcdtui.ops.maintenance.compare import compare_step
 from etcdtui.ops.maintenance.history import DiscardedHistory, measure
@@ -228,10 +226,6 @@ def _defrag_plan(
 ) -> Plan:
     names, alone = name_list(row.name for row in rows), len(request.state.voters) == 1
     steps = maintenance_steps.defrag_steps(request.state, rows, PauseOption.of(request).pause)
-    # etcd writes the keys to a new file, and deletes the old file afterwards.
-    in_use = ((row.node, space.in_use or 0) for row, space in spaces(request.state) if row in rows)
-    for check in copy_checks(in_use):
-        steps = with_guard(steps, check)
     title, closing = f"defragment {names}", f"Defragmented {names}"
     return make_plan(
         request, action, title, steps, consequences, tuple(rows), dangerous=alone, closing=closing

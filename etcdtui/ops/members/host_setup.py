@@ -10,27 +10,19 @@ from msgspec import structs
 from etcdtui.errors import NotOffered
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import StepResult
-from etcdtui.model.state.space import largest_database
 from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.bootstrap import SetUpHost
 from etcdtui.ops.arguments.members import PrepareNode, RemoveMember
 from etcdtui.ops.certs.options import CaKeyOption
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import Context, executor
-from etcdtui.ops.engine.plan import Plan, Step, all_args, with_guard
-from etcdtui.ops.engine.safety.disk_space import copy_checks
+from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import NewNode
 
 
 def with_host_setup(request: Request, plan: Plan) -> Plan:
-    """Return the plan with a first step for each new member's host that lacks files. Raises ProviderError.
-
-    The plan is refused if a node has no space for the database that it will receive.
-    """
-    joining = (request.state.node(args.node) for args in all_args(plan.steps, PrepareNode))
-    for check in copy_checks((node, largest_database(request.state)) for node in joining):
-        plan = replace(plan, steps=with_guard(plan.steps, check))
+    """Return the plan with a first step for each new member's host that lacks files. Raises ProviderError."""
     if (provider := request.provider).host_access is None:
         return plan
     ca_key = str(Path(given).expanduser().absolute()) if (given := CaKeyOption.of(request).ca_key) else ""

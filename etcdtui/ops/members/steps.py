@@ -38,7 +38,6 @@ from etcdtui.ops.arguments.rolling import OthersHealthy
 from etcdtui.ops.certs.options import ca_key_option
 from etcdtui.ops.engine.action import Kind, Options, Request, option, require_member_list
 from etcdtui.ops.engine.plan import Check, Step, checks, wait_step
-from etcdtui.ops.engine.safety.data_checks import check_removal
 from etcdtui.ops.members import executors  # noqa: F401 - registers the executors of these steps
 from etcdtui.ops.nodes import steps as nodes
 from etcdtui.ops.planners.choice import planner_for
@@ -384,7 +383,7 @@ def remove_steps(
     """
     who, name = member_ref(row, member), sanitize(row.name)
     allowed, quorum = change_guards(who, "remove")
-    guards = checks(allowed, quorum, *check_removal(state, row))
+    guards = checks(allowed, quorum)
     votes = not member.is_learner and is_healthy(state, row)
     if votes:
         # Only needed for a healthy voter. Removing a learner or an unhealthy member cannot cost the quorum.

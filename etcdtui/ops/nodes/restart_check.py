@@ -17,10 +17,11 @@ from etcdtui.model.settings.setting import Changes
 from etcdtui.model.settings.versions import is_version_specific
 from etcdtui.model.text import name_list, sanitize
 from etcdtui.ops.arguments.base import Trait
-from etcdtui.ops.arguments.nodes import RestartNode, StartNode, StopNode
+from etcdtui.ops.arguments.nodes import StartNode, StopNode
 from etcdtui.ops.arguments.rolling import RestartWithVersion, SwitchVersion
-from etcdtui.ops.arguments.settings import Reconfigure, Restart
-from etcdtui.ops.engine.plan import Plan, all_args
+from etcdtui.ops.arguments.settings import SETTINGS_ACTIONS, Reconfigure, Restart
+from etcdtui.ops.engine.plan import all_args
+from etcdtui.ops.engine.preconditions import Answers, Facts, Moment
 from etcdtui.ops.nodes.startable import require_startable
 from etcdtui.providers.base import Provider
 from etcdtui.providers.settings.facts import read_facts
@@ -132,27 +133,32 @@ def _ask_etcd(
     return rejections, untried
 
 
-def check_resumed(plan: Plan, provider: Provider, state: ClusterState) -> Plan:
-    """Run `check_restart` for the stored steps that restart a node: its files may have changed since."""
-    edits = all_args(plan.steps, Reconfigure)
+def check_restarts(facts: Facts) -> Answers:
+    """Run `check_restart` for the nodes that the steps restart."""
+    plan = facts.plan
+    edits = [edit for edit in all_args(facts.steps, Reconfigure) if edit.restarts]
     # The present files prove nothing about a node that gets other certificates, data or addresses.
-    replaces_files = any(edit.paths or edit.undo or edit.restart is not Restart.ROLLING for edit in edits)
-    if not plan.mode.continues or replaces_files or plan.has(Trait.REPLACES_DATA | Trait.CHANGES_MEMBERS):
-        return plan
-    started = {start.node for start in all_args(plan.steps, StartNode)}
-    nodes = {stop.node for stop in all_args(plan.steps, StopNode)} & started
-    nodes |= {step.node for step in plan.steps if step.is_a(RestartNode, RestartWithVersion)}
-    nodes |= {edit.node for edit in edits if edit.settings}
+    gets_other_files = plan.performs("certs-renew", "change-address") or any(
+        edit.undo or edit.restart is not Restart.ROLLING for edit in edits
+    )
+    if gets_other_files or plan.has(Trait.REPLACES_DATA | Trait.CHANGES_MEMBERS):
+        return
+
+    started = {start.node for start in all_args(facts.steps, StartNode)}
+    nodes = {stop.node for stop in all_args(facts.steps, StopNode)} & started
+    nodes |= {step.node for step in facts.steps if step.has(Trait.RESTARTS)}
     if plan.undoes:
         # The undo is the repair of a node that does not start.
-        nodes &= {row.node.name for row, _ in state.answering if row.node}
+        nodes &= {row.node.name for row, _ in facts.state.answering if row.node}
+
     changes_version = any(step.is_a(SwitchVersion, RestartWithVersion) for step in plan.steps)
     # A trial start has one set of changes for all nodes.
-    shared = edits[0].settings if edits and all(e.settings == edits[0].settings for e in edits) else None
-    if edits and shared is None:
-        return plan
-    notes = check_restart(provider, state, nodes, changes_version=changes_version, changed=shared)
-    return replace(plan, notes=(*plan.notes, *notes))
+    changed = edits[0].settings if edits and plan.performs(*SETTINGS_ACTIONS) else None
+    with without_trials() if facts.moment is Moment.STEP else contextlib.nullcontext():
+        notes = check_restart(
+            facts.provider, facts.state, sorted(nodes), changes_version=changes_version, changed=changed
+        )
+    yield from notes
 
 
 def _is_needed(fact: CertificateFact, restarted: set[str], peers: set[str], members: int) -> bool:

@@ -29,7 +29,6 @@ from etcdtui.ops.engine.cancelling import stopped_nodes
 from etcdtui.ops.engine.guards import Answer, guard, is_down, lost_rows, node_detail
 from etcdtui.ops.engine.plan import Plan, Step, checks
 from etcdtui.ops.engine.safety.data_checks import awaits_kubelet, check_start, check_votes
-from etcdtui.ops.nodes.restart_check import check_restart
 from etcdtui.ops.nodes.steps import (
     REPLACE,
     Pair,
@@ -214,7 +213,6 @@ def plan_restart_node(request: Request) -> Plan:
     pods.require_restartable(provider, node.name)
     quorum = loss([(row, node)], "restarting")
     consequences: list[Note | str] = [budget_note(request.state, row, "in between"), leadership_sentence(row)]
-    consequences += check_restart(provider, request.state, [node.name])
     if planner.restarts_in_place(node):
         steps = [restart_step(provider, row, node, (quorum,))]
     else:

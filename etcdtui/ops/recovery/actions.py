@@ -24,14 +24,25 @@ from etcdtui.model.state.client_access import ROOT
 from etcdtui.model.text import name_list, plural, sanitize
 from etcdtui.ops.access import api_servers as api_access
 from etcdtui.ops.access import lockout
-from etcdtui.ops.arguments.nodes import DataIsOlder, NodeStopped, StartAll, StartNode
-from etcdtui.ops.arguments.recovery import REVISION_BUMP, ClearAlarms, CopyData, QuorumLost, ServesAlone
+from etcdtui.ops.arguments.nodes import NodeStopped, StartAll, StartNode
+from etcdtui.ops.arguments.recovery import (
+    REVISION_BUMP,
+    ClearAlarms,
+    CopyData,
+    QuorumLost,
+    RestoreNode,
+    ServesAlone,
+)
 from etcdtui.ops.backups import save_snapshot, snapshots
 from etcdtui.ops.backups.address import is_address
 from etcdtui.ops.backups.files import forget_steps, local_file
+from etcdtui.ops.copies.retirement import source_node
+from etcdtui.ops.copies.reviewed import old_data_steps
 from etcdtui.ops.distributions import procedures
 from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, make_plan, option
-from etcdtui.ops.engine.plan import Plan, Step, wait_step, with_guard
+from etcdtui.ops.engine.guards import Answer
+from etcdtui.ops.engine.plan import Plan, Step, all_args, wait_step, with_guard
+from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.engine.safety.archived_data import require_finished
 from etcdtui.ops.engine.safety.data_checks import quorum_to_elect, unmounted
 from etcdtui.ops.maintenance import steps as maintenance_steps
@@ -343,7 +354,7 @@ def plan_recover_quorum(request: Request) -> Plan:
     provider, state, pairs = request.provider, request.state, recovery_steps.pairs_of(request)
     held = recovery_steps.held_data(provider, pairs)
     wanted = RecoverOptions.of(request).node or _keeper(state, held) or _best(pairs, held) or ""
-    disk_guards = mount_guards(provider, pairs, wanted)
+    require_survivor_mounted(provider, pairs, wanted)
     row, node = chosen = find_survivor(pairs, held, wanted)
     name, gone = sanitize(node.name), _quorum_lost_guard(request, held)
     v2 = plan_transfer(request, [node.name], is_recovery=True)
@@ -359,8 +370,7 @@ def plan_recover_quorum(request: Request) -> Plan:
         recovery = _rebuild_from(request, pairs, node.name, held, v2)
         # Check again before the stop. With a quorum, new writes could be committed that the saved data lacks.
         steps = (*dry_run, *with_guard((*recovery.stops, *recovery.steps), gone))
-    for check in (gone, *disk_guards, *_archive_guards(held, chosen)):
-        steps = with_guard(steps, check)
+    steps = with_guard(steps, gone)
     notes = v2.around(
         *recovery_steps.absent_notes(request, name if recovery.keeps_id else ""),
         *_writes_lost_by_recovery(held, pairs, chosen, state.data_loss),
@@ -378,33 +388,28 @@ def plan_recover_quorum(request: Request) -> Plan:
     return replace(plan, founds=recovery.founds, undone_before=first_start(steps), clusters=clusters)
 
 
-def _archive_guards(held: Mapping[str, StoredData], chosen: Pair) -> Iterator[DataIsOlder]:
-    """Yield a guard for each emptied node whose archive has writes that the chosen node lacks."""
-    row, node = chosen
-    source = held.get(node.name) or (row.reading.answer if row else None)
-    if source is None:
-        return
-    revision = source.latest_revision if isinstance(source, StoredData) else source.revision
-    for name, data in held.items():
-        archive = data.archive
-        if archive is None or archive.cluster_id != source.cluster_id:
-            continue
-        if archive.latest_revision > revision and archive.raft_index > source.raft_index:
-            text = (
-                f"{name} has newer data than {node.name} in the archive {data.archived}: {archive.sentence()}"
-            )
-            way = f"resume or undo the plan that archived it, or move {archive.path}/member to {data.path}/"
-            yield DataIsOlder(name, sanitize(f"{text}; {way}"), loses_data=True)
-
-
-def mount_guards(provider: Provider, pairs: tuple[Pair, ...], survivor: str) -> tuple[DataIsOlder, ...]:
-    """Return a guard for each data disk that is not mounted. Raises GuardRefused for the survivor's."""
+def require_survivor_mounted(provider: Provider, pairs: tuple[Pair, ...], survivor: str) -> None:
+    """Raise GuardRefused if the survivor's data disk is not mounted, so that it only seems to be empty."""
     refusals = unmounted(provider, [node.name for _, node in pairs])
     for _, node in pairs:
         if node.name in refusals and (len(refusals) == len(pairs) or node.is_named(survivor)):
             raise refusals[node.name]
-    # Such a disk may have newer data, or the vote that the quorum lacks.
-    return tuple(DataIsOlder(name, str(refusal), loses_data=True) for name, refusal in refusals.items())
+
+
+def check_rebuilt_nodes(facts: Facts) -> Answers:
+    """Check that a rebuild reaches all running members, and the real data disks."""
+    if facts.plan.undoes:
+        return
+    restored = [restore.node for restore in all_args(facts.steps, RestoreNode)]
+    if restored and facts.plan.performs("restore", "salvage"):
+        require_all_managed(facts.request)
+
+    names = dict.fromkeys((*restored, *(archive.node for archive in old_data_steps(facts.steps))))
+    for name, refusal in unmounted(facts.provider, list(names)).items():
+        if name in (*restored, source_node(facts.steps)):
+            raise refusal
+        # Such a disk may have newer data, or the vote that the quorum lacks.
+        yield Answer(False, str(refusal), loses_data=True)
 
 
 def find_survivor(pairs: tuple[Pair, ...], held: Mapping[str, StoredData], name: str) -> Pair:

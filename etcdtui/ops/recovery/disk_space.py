@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from etcdtui.model.notes import Note, warning
 from etcdtui.model.state.space import WAL_SEGMENT_BYTES
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.model.unknown import Unknown, attempt, split
-from etcdtui.ops.engine.plan import Check
-from etcdtui.ops.engine.safety.disk_space import no_space_checks
+from etcdtui.ops.arguments.recovery import CheckSnapshot, StageRestore
+from etcdtui.ops.engine.plan import all_args
+from etcdtui.ops.engine.preconditions import Answers, Facts
+from etcdtui.ops.engine.safety.disk_space import no_space
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import data_of
 from etcdtui.providers.offline.data_dir import Disk
@@ -46,10 +47,17 @@ def missing_space(provider: Provider, nodes: Sequence[str], size: int) -> str | 
     return lacks or next(iter(unread.values()), "")
 
 
-def space_checks(
-    provider: Provider, nodes: Sequence[str], size: int
-) -> tuple[tuple[Check, ...], tuple[Note, ...]]:
-    """Return a guard that refuses the restore if nodes lack disk space, and a warning if that is unknown."""
-    if isinstance(lacks := missing_space(provider, nodes, size), Unknown):
-        return (), (warning(f"not checked: the free disk space ({sanitize(lacks.reason, 200)})"),)
-    return no_space_checks(lacks), ()
+def check_restore_space(facts: Facts) -> Answers:
+    # The files of an earlier attempt take up space that the step frees again.
+    if any(step.is_a(StageRestore) for step in facts.executed):
+        return
+    sizes = {check.path: check.size for check in all_args((*facts.executed, *facts.steps), CheckSnapshot)}
+    for stage in all_args(facts.steps, StageRestore):
+        if stage.snapshot not in sizes:
+            continue
+        nodes = [stage.node] if stage.node else list(stage.initial_cluster)
+        lacks = missing_space(facts.provider, nodes, sizes[stage.snapshot])
+        if isinstance(lacks, Unknown):
+            yield Unknown(f"the free disk space ({sanitize(lacks.reason, 200)})")
+        elif lacks:
+            yield no_space(lacks)

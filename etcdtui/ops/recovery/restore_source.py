@@ -7,7 +7,6 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 from etcdtui.debug_log import suppress
-from etcdtui.errors import GuardRefused
 from etcdtui.model.notes import Note, Topic, warning
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.ops.arguments.recovery import CheckSnapshot
@@ -18,7 +17,6 @@ from etcdtui.ops.backups.snapshots import NO_CHECKSUM, Origin, SnapshotError, Sn
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.plan import Step
-from etcdtui.ops.recovery.disk_space import missing_space, space_checks
 from etcdtui.providers.capabilities import has_hosts
 from etcdtui.providers.offline.data_dir import StoredData
 
@@ -46,7 +44,6 @@ def restore_source(
     related = lineage.lineage(status, origin, request.state, held)
     loss, *details = lineage.lost_writes(request.state, path, status, origin, held)
     notes = (replace(loss, topic=Topic.LOSS), *details)
-    space, unmeasured = space_checks(request.provider, nodes, status.size)
     sent, copy_of, call = path, "", f"read {path}, compare its checksum"
     if not status.complete:
         # etcdutl rejects a file without a checksum, so the nodes get a copy that has one.
@@ -54,14 +51,13 @@ def restore_source(
         call = f"copy {path} to {sent}, and append its SHA-256"
         risk = "if etcd was running when it was copied, it may be damaged"
         notes = (*notes, warning(f"{sanitize(path.name)} is {NO_CHECKSUM}: {risk}"))
-    # If the operator overrides the disk space guard, the step must not check the space again.
     check = Step.of(
-        CheckSnapshot(str(sent), status.sha256, copy_of, () if space else tuple(nodes), status.size),
+        CheckSnapshot(str(sent), status.sha256, copy_of, tuple(nodes), status.size),
         f"check {path.name}",
         call,
-        guards=(*lineage.foreign_checks(status, origin, related), *space),
+        guards=lineage.foreign_checks(status, origin, related),
     )
-    return RestoreSource(sent, status, origin, check, (*notes, *unmeasured))
+    return RestoreSource(sent, status, origin, check, notes)
 
 
 @executor(CheckSnapshot)
@@ -82,8 +78,6 @@ def _check(args: CheckSnapshot, context: Context) -> str:
         raise SnapshotError(
             f"{path}: the file has changed since the plan was made", "make a new plan", final=True
         )
-    if isinstance(reason := missing_space(context.provider, args.nodes, args.size), str) and reason:
-        raise GuardRefused(reason, "free some space")
     return f"{path}: {si_bytes(size)}, SHA-256 {'as reviewed' if is_left_to_hosts else 'verified'}"
 
 

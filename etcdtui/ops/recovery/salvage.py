@@ -34,7 +34,6 @@ from etcdtui.ops.planners.choice import planner_for
 from etcdtui.ops.recovery import actions as recovery_actions
 from etcdtui.ops.recovery import salvage_file
 from etcdtui.ops.recovery import steps as recovery_steps
-from etcdtui.ops.recovery.disk_space import space_checks
 from etcdtui.ops.recovery.member_files import current_fingerprint, work_directory
 from etcdtui.ops.recovery.restore_source import restore_source
 from etcdtui.ops.recovery.salvage_choice import NodeCopies
@@ -134,8 +133,7 @@ def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan
     intact += maybe_intact(provider, (name for name in others if name not in results))
     needed = SalvageNeeded(named, tuple(intact))
     source = restore_source(request, path, snapshots.checked_status(path, size, digest), all_names, {})
-    space, unmeasured = space_checks(provider, all_names, source.status.size)
-    check = replace(source.check, guards=space)
+    check = replace(source.check, guards=())
     v2 = plan_transfer(request, list(results))
     token = f"salvaged-{request.plan_id}"
     rebuild = recovery_steps.rebuild(request, pairs, path, token, tool_bump, v2)
@@ -169,7 +167,6 @@ def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan
         ),
         *copies.describe_others(choice),
         *recovery_steps.absent_notes(request),
-        *unmeasured,
         f"the snapshot is {path}",
         *recovery_actions.restore_notes(rebuild.founds, pairs),
         recovery_steps.bump_note(True),

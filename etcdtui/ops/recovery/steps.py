@@ -26,7 +26,7 @@ from etcdtui.ops.arguments.recovery import (
 )
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.plan import Step, wait_step
-from etcdtui.ops.engine.safety.data_checks import quorum_to_elect, read_data, unmounted
+from etcdtui.ops.engine.safety.data_checks import quorum_to_elect, read_data
 from etcdtui.ops.nodes.steps import Pair
 from etcdtui.ops.planners.choice import planner_for
 from etcdtui.ops.recovery.alarms import CLEAR_ALARMS
@@ -249,7 +249,7 @@ def rebuild(
 ) -> ClusterRebuild:
     """Return the steps that restore the snapshot beside the data of all nodes, swap the data and start them.
 
-    Raises UsageError, ProviderError, or GuardRefused if a data disk is not mounted.
+    Raises UsageError or ProviderError.
 
     Args:
         token: the new ``--initial-cluster-token``.
@@ -258,8 +258,6 @@ def rebuild(
     """
     provider = request.provider
     urls = {node.name: peer_urls(provider, row, node) for row, node in pairs}
-    for refusal in unmounted(provider, list(urls)).values():
-        raise refusal
     founds = cluster_id(member_id(node_urls, token) for node_urls in urls.values())
     members = {name: ",".join(node_urls) for name, node_urls in urls.items()}
     restores = {name: RestoreNode(name, str(path), members, token, bump, True, v2.path) for name in urls}

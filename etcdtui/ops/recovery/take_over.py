@@ -9,8 +9,8 @@ from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, replace
 
 from etcdtui.debug_log import suppress
-from etcdtui.errors import AlreadyDone, GuardRefused, NodeError, PlanStale
-from etcdtui.model.cluster import Node
+from etcdtui.errors import AlreadyDone, GuardRefused, PlanStale
+from etcdtui.model.cluster import ClusterState, Node
 from etcdtui.model.notes import Notes, StepResult, Topic, effect, task, warning
 from etcdtui.model.state.quorum import quorum_of
 from etcdtui.model.state.unfinished import OperationRecord
@@ -19,6 +19,8 @@ from etcdtui.model.unknown import Unknown, attempt, split
 from etcdtui.model.waivers import WAIVE_OUTAGE
 from etcdtui.ops.arguments.cluster import ClusterHealthy, HasQuorum
 from etcdtui.ops.arguments.recovery import ConfirmCopies, EndOperation, NoQuorum
+from etcdtui.ops.copies.comparison import began_empty
+from etcdtui.ops.copies.reading import NO_DATA, CopyReader, Damaged
 from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, make_plan, option
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.lock import node_lock_refusal
@@ -51,7 +53,13 @@ class _Copies:
     is_archived: bool
     """Whether the operation has moved any files, even damaged ones."""
     is_new: bool
-    """Whether the operation has written `current`."""
+    """Whether `current` has taken the place of the old data."""
+    last_write: str
+    """`DataCopy.fingerprint` of `current`."""
+
+    @property
+    def began_empty(self) -> bool:
+        return began_empty(self.current, self.archive)
 
     @property
     def old(self) -> StoredData:
@@ -60,7 +68,7 @@ class _Copies:
     @property
     def fingerprint(self) -> str:
         """Changes if the data is moved or takes a write."""
-        return f"{self.is_archived} {self.current.cluster_id:x} {self.current.latest_revision}"
+        return f"{self.is_archived} {self.current.cluster_id:x} {self.last_write}"
 
 
 @dataclass(frozen=True, slots=True)
@@ -72,6 +80,7 @@ class _Way:
     steps: Sequence[Step]
     notes: Notes
     size: int = 0
+    drops_empty_cluster: bool = False
 
 
 def plan_take_over(request: Request) -> Plan:
@@ -85,31 +94,49 @@ def plan_take_over(request: Request) -> Plan:
     way = _choose_way(request, record)
     title = f"take over {sanitize(record.action, 40)}: {way.title}"
     notes = (record.sentence(), *way.notes)
-    return make_plan(
+    only_dismisses = all(step.is_a(EndOperation) for step in way.steps)
+    if only_dismisses and request.state.leader_id is None and not TakeOverOptions.of(request).dismiss:
+        notes += (
+            warning("the cluster has no leader, and this does not change that", topic=Topic.INCOMPLETE),
+        )
+    plan = make_plan(
         request, TAKE_OVER.id, title, tuple(way.steps), notes, (), size=way.size, closing=way.closing
     )
+    # The old data may have another cluster ID than the members that respond now.
+    return replace(plan, cluster_id=None, is_mid_rebuild=True) if way.drops_empty_cluster else plan
 
 
 def _choose_way(request: Request, record: OperationRecord) -> _Way:
     serves = request.state.leader_id is not None
-    # A running pod keeps its volume, and a diagnosis (which has no reader) creates no helper pod.
-    is_unreadable = request.provider.inspector.needs_helper_pod and (serves or request.reader is None)
+    has_pods = request.provider.inspector.needs_helper_pod
+    # A diagnosis, which has no reader, creates no helper pod.
+    is_unreadable = has_pods and request.reader is None
     if TakeOverOptions.of(request).dismiss or not record.replaces_data or is_unreadable:
         return _dismiss(record)
-    copies, unread = _read_copies(request.provider, request.state.nodes, record)
-    if serves:
+    if has_pods and serves:
+        # Single pods cannot be given other data. The step's precondition compares the archives.
+        return _dismiss(record)
+
+    copies, unread = _read_copies(request.provider, request.state, request.state.nodes, record)
+    emptied = _empty_cluster(copies)
+    leader = request.state.leader_row
+    if serves and not (leader and leader.node and leader.node.name in emptied):
         return _rejoin(request, record, copies)
-    new = {name: copy.current for name, copy in copies.items() if copy.is_new}
+
+    new = {name: copy.current for name, copy in copies.items() if copy.is_new and name not in emptied}
     # A restored log is in term 1 until the first election.
     has_served = any(data.raft_term > 1 for data in new.values())
     if len(new) >= (quorum_of(record.voters) if has_served else record.voters):
-        way = _go_forward(request, record, copies)
+        way = _go_forward(
+            request, record, {name: copy for name, copy in copies.items() if name not in emptied}
+        )
     elif has_served and not record.is_undo:
         text = f"the new cluster has run, and only {name_list(new)} has its data"
         raise GuardRefused(text, "bring its other nodes back, or recover its quorum after", command=_DISMISS)
     else:
         _require_enough_read(request, record, copies, unread)
-        way = _go_back(request, record, copies)
+        copies |= {name: replace(copies[name], is_new=True) for name in emptied}
+        way = _go_back(request, record, copies, emptied)
     warnings = (
         warning(sanitize(f"{name} is left as it is: {why.reason}", 300)) for name, why in unread.items()
     )
@@ -118,28 +145,40 @@ def _choose_way(request: Request, record: OperationRecord) -> _Way:
     return replace(way, steps=steps, notes=(*way.notes, *warnings), size=size)
 
 
+def _empty_cluster(copies: Mapping[str, _Copies]) -> list[str]:
+    """Return the nodes on which etcd has bootstrapped a new cluster after the data was archived."""
+    logs = {copy.current.start.founded for copy in copies.values() if copy.began_empty} - {0}
+    return [name for name, copy in copies.items() if copy.began_empty or copy.current.start.founded in logs]
+
+
 def _read_copies(
-    provider: Provider, holders: Sequence[Node], record: OperationRecord
+    provider: Provider, state: ClusterState, holders: Sequence[Node], record: OperationRecord
 ) -> tuple[dict[str, _Copies], dict[str, Unknown]]:
-    def read(node: Node) -> _Copies:
-        if node.unreachable or provider.inspector.inspect_data is None:
-            raise NodeError("it is unreachable")
+    reader = CopyReader(provider, state)
+
+    def read(node: Node) -> _Copies | Unknown:
+        if node.unreachable:
+            return Unknown("it is unreachable")
         for refusal in unmounted(provider, [node.name]).values():
-            raise NodeError(refusal.message)
+            return Unknown(refusal.message)
+
         files = data_of(provider).archive_files(node.name, record.id)
         is_archived = bool(files.list())
-        archive = current = StoredData("")
+        archive = NO_DATA.data
         with suppress(DataDamaged):
             archive = inspect(node.name, files)
-        try:
-            current = provider.inspector.inspect_data(node.name)
-        except DataDamaged:
-            if is_archived or node.run_state.has_process:
-                raise
+
+        copy = reader.read([node.name])[node.name]
+        if isinstance(copy, Damaged) and not is_archived:
+            copy = NO_DATA
+        if isinstance(copy, Unknown):
+            return copy
+
+        current = copy.data
         # A recovery without space for a copy has used up the archive.
         is_survivor = not record.founds and current.members == 1 and bool(current.removed)
         is_new = not current.empty and (is_archived or is_survivor or current.cluster_id == record.founds)
-        return _Copies(node, current, archive, is_archived, is_new)
+        return _Copies(node, current, archive, is_archived, is_new, copy.fingerprint)
 
     results = parallel("data", lambda node: (node.name, attempt(lambda: read(node))), holders)
     return split(dict(results))
@@ -193,7 +232,7 @@ def _rejoin(request: Request, record: OperationRecord, copies: Mapping[str, _Cop
     names = name_list(node.name for node in starting)
     starts = (nodes.start_step(request.provider, state.row_of_node(n.name), n, guard=False) for n in starting)
     steps = (*_move_back_steps(request, record, archived), _end_step(record), *starts)
-    notes = (effect("no write is lost: the cluster that serves is kept", topic=Topic.LOSS), _DIAGNOSE)
+    notes = (effect("the cluster that serves is kept"), _DIAGNOSE)
     return _Way(f"let {names} rejoin", f"Started {names}", _confirmed(record, archived, steps), notes)
 
 
@@ -212,7 +251,9 @@ def _go_forward(request: Request, record: OperationRecord, copies: Mapping[str, 
     return _Way("start the new cluster", "Started the new cluster", steps, notes)
 
 
-def _go_back(request: Request, record: OperationRecord, copies: Mapping[str, _Copies]) -> _Way:
+def _go_back(
+    request: Request, record: OperationRecord, copies: Mapping[str, _Copies], emptied: Sequence[str]
+) -> _Way:
     """Put the old data back, and start the old cluster if it can elect a leader that has all writes."""
     old = {name: copy.old for name, copy in copies.items() if not copy.old.empty}
     _require_one_cluster(old)
@@ -231,15 +272,25 @@ def _go_back(request: Request, record: OperationRecord, copies: Mapping[str, _Co
         outcome = task(
             "the old data cannot form a quorum as it is", Command("diagnose"), topic=Topic.INCOMPLETE
         )
+    cause = "the new cluster is incomplete"
+    if emptied:
+        cause = f"etcd has started without data on {name_list(emptied)}"
+    if request.state.leader_id is None:
+        steps = list(with_guard(steps, NoQuorum()))
     notes: Notes = (
         effect(
-            "no write of the old cluster is lost: the new cluster is incomplete, and the old data comes back",
-            topic=Topic.LOSS,
+            f"no write of the old cluster is lost: {cause}, and the old data comes back", topic=Topic.LOSS
         ),
         *(f"the old data of {sanitize(name)}: {data.sentence()}" for name, data in old.items()),
         outcome,
     )
-    return _Way("go back to the old data", "Went back to the old data", with_guard(steps, NoQuorum()), notes)
+    return _Way(
+        "go back to the old data",
+        "Went back to the old data",
+        steps,
+        notes,
+        drops_empty_cluster=bool(emptied),
+    )
 
 
 def _require_one_cluster(held: Mapping[str, StoredData]) -> None:
@@ -253,15 +304,22 @@ def _move_back_steps(request: Request, record: OperationRecord, copies: Sequence
     pairs = [(request.state.row_of_node(copy.node.name), copy.node) for copy in copies]
     # Pods are stopped, or their volumes could not have been read.
     stops = () if provider.inspector.needs_helper_pod else planner_for(provider).stop_for_rebuild(pairs)
-    new = (copy.node for copy in copies if copy.is_new)
+    new = [copy for copy in copies if copy.is_new]
     return [
         *(replace(stop, undo=None) for stop in stops),
         *(
-            recovery_steps.make_way_step(provider, node, record.id, request.plan_id, record.founds)
-            for node in new
+            recovery_steps.make_way_step(
+                provider, copy.node, record.id, request.plan_id, _new_id(copy, record)
+            )
+            for copy in new
         ),
         *(recovery_steps.unarchive_step(provider, copy.node, record.id) for copy in copies),
     ]
+
+
+def _new_id(copy: _Copies, record: OperationRecord) -> int:
+    """Return `ArchiveData.founds`. A survivor without an archive has the only copy, and must not be moved."""
+    return copy.current.cluster_id if record.founds and not copy.is_archived else record.founds
 
 
 def _start_steps(request: Request, starting: Sequence[Node]) -> list[Step]:
@@ -293,7 +351,7 @@ def _confirm(args: ConfirmCopies, context: Context) -> str:
     if (record := next((record for record in records if record.id == args.operation), None)) is None:
         raise PlanStale("the operation has ended since the review", "diagnose again")
     holders = [node for node in state.nodes if node.name in args.fingerprints]
-    copies, _ = _read_copies(context.provider, holders, record)
+    copies, _ = _read_copies(context.provider, state, holders, record)
     current = {name: copy.fingerprint for name, copy in copies.items()}
     if changed := [name for name, reviewed in args.fingerprints.items() if current.get(name) != reviewed]:
         text = f"the data of {name_list(changed)} has changed since the review, or cannot be read"

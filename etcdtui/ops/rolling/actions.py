@@ -37,11 +37,9 @@ from etcdtui.ops.arguments.rolling import (
 from etcdtui.ops.containers import leave_upgrade
 from etcdtui.ops.engine.action import Action, Field, Request, Scope, make_plan
 from etcdtui.ops.engine.plan import AnyCheck, Plan, Step, wait_step, with_guard
-from etcdtui.ops.nodes.restart_check import check_restart
 from etcdtui.ops.nodes.start_all import plan_start_all
 from etcdtui.ops.planners.choice import planner_for
 from etcdtui.ops.rolling import steps as rolling_steps
-from etcdtui.ops.rolling.checks import check_crls, check_settings
 from etcdtui.ops.rolling.installations import (
     failure_notes,
     given_commands,
@@ -94,19 +92,11 @@ def _pause(request: Request) -> float:
     return PauseOption.of(request).pause or MIN_HEALTHY_PERIOD
 
 
-def _check_restart(
-    request: Request, rolling: rolling_steps.RollingPlan, *, changes_version: bool
-) -> tuple[Note, ...]:
-    names = [node.name for _, node in rolling.pairs]
-    return check_restart(request.provider, request.state, names, changes_version=changes_version)
-
-
 def plan_rolling_restart(request: Request) -> Plan:
     """Plan to restart unhealthy nodes, then learners, followers and the leader."""
     rolling = rolling_steps.plan_order(request.state, _pause(request))
     notes = (
         *rolling_steps.order_notes(rolling),
-        *_check_restart(request, rolling, changes_version=False),
         effect("if a step fails, the plan stops and the other nodes are not changed"),
     )
     names = name_list(node.name for _, node in rolling.pairs)
@@ -298,24 +288,20 @@ def plan_upgrade(request: Request) -> Plan:
     leave_upgrade(request, VersionOptions.of(request).version)
     text, target = _target_version(request, upgrade_choices(request))
     _require_gates(upgrade_gates(request.state, target))
-    settings = check_settings(request, target)
-    check_crls(request, target)
     risks = map(effect, upgrade_notes(request.state, target))
     if is_stopped(request):
         names = [node.name for node in request.state.nodes]
         checks = (*_install_steps(request, text), *_v2_checks(request, names, target))
-        return _upgrade_while_stopped(request, text, checks, (*settings, *risks))
+        return _upgrade_while_stopped(request, text, checks, tuple(risks))
     rolling = _outdated(request, target)
     checks = _v2_checks(request, [node.name for _, node in rolling.pairs], target)
     first = (*checks, *cancel_steps(request.state, target, rolling))
     steps = _rolling_steps(request, rolling, text, CanUpgrade(text), first)
     notes = (
         *cancel_notes(request.state, target),
-        *settings,
         *((V2_UNKNOWN,) if _drops_v2(request, target) and not checks else ()),
         *risks,
         *rolling_steps.order_notes(rolling),
-        *_check_restart(request, rolling, changes_version=True),
         *failure_notes(given_commands(request)),
         effect("save a snapshot first: once all members are upgraded, only a restore can revert it"),
     )
@@ -367,17 +353,14 @@ def plan_downgrade(request: Request) -> Plan:
         raise UsageError("no older etcd is available", how)
     text, target = _target_version(request, choices)
     _require_gates(downgrade_gates(request.state, target))
-    settings = check_settings(request, target)
     rolling = _outdated(request, target)
     enable = enable_steps(target) if needs_api(request.state, target) else ()
     first = (*cancel_steps(request.state, target, rolling), *enable)
     steps = _rolling_steps(request, rolling, text, CanDowngrade(text), first)
     notes = (
-        *settings,
         *cancel_notes(request.state, target),
         *map(effect, _downgrade_sentences(request.state, target)),
         *rolling_steps.order_notes(rolling),
-        *_check_restart(request, rolling, changes_version=True),
         *(failure_notes(commands) if (commands := given_commands(request)).install else ()),
         effect("save a snapshot first, in case the older etcd does not start on the data"),
     )

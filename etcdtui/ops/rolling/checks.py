@@ -2,28 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-
-from etcdtui.debug_log import suppress
-from etcdtui.errors import GuardRefused, ProviderError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState
-from etcdtui.model.notes import Note, warning
 from etcdtui.model.releases.upgrade import (
-    DOWNGRADE_COMPAT_FLAG,
-    MIN_DOWNGRADE_TO_34,
     Gate,
     downgrade_gates,
     downgrade_target,
-    highest,
     lowest,
     upgrade_gates,
     version_gates,
 )
 from etcdtui.model.releases.versions import Version, minor_version, parse_version
-from etcdtui.model.settings.setting import Setting, variable_of
-from etcdtui.model.settings.versions import ignored, refused
 from etcdtui.model.state.quorum import TRANSFER_LAG, is_healthy_voter, quorum_status, raft_lag
-from etcdtui.model.text import name_list, sanitize
+from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.rolling import (
     AllRunVersion,
     CanDowngrade,
@@ -38,10 +28,8 @@ from etcdtui.ops.arguments.rolling import (
     Transfer,
     VersionSwitched,
 )
-from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.guards import Answer, describe_node, guard, node_detail
 from etcdtui.ops.engine.verifications import CheckResult, running_voters, verification
-from etcdtui.providers.capabilities import settings_of
 
 NODE_FAILURE_GRACE = 20.0
 """Seconds that a node must stay failed before its service manager is assumed to have given up."""
@@ -295,75 +283,3 @@ def _evaluated(gates: tuple[Gate, ...]) -> Answer:
     if closed:
         return Answer(False, "; ".join(gate.text for gate in closed), not any(gate.hard for gate in closed))
     return Answer(True, "; ".join(gate.text for gate in gates))
-
-
-def check_settings(request: Request, target: Version) -> tuple[Note, ...]:
-    """Check that the target version accepts all nodes' settings, and warn about any that it ignores.
-
-    Raises GuardRefused if the target version would not start because of an unknown setting.
-    """
-    settings, to = settings_of(request.provider), target.minor
-    given = {sanitize(node.name): settings.node_settings(node.name) for node in request.state.nodes}
-    _require_compatible(request.state, target, given)
-    if text := _by_nodes({name: refused(settings, target) for name, settings in given.items()}):
-        raise GuardRefused(
-            f"etcd {to} does not start with these settings: {text}",
-            "remove or rename them, and restart the nodes first",
-        )
-    text = _by_nodes({name: ignored(settings, target) for name, settings in given.items()})
-    return (warning(f"etcd {to} ignores settings of {text}"),) if text else ()
-
-
-def check_crls(request: Request, target: Version) -> None:
-    """Raise GuardRefused if the upgrade reaches etcd 3.6, which reads a CRL only in DER format."""
-    provider, low = request.provider, lowest(request.state)
-    if low is None or not low.minor < (3, 6) <= target.minor or provider.inspector.node_config is None:
-        return
-    in_pem = {}
-    for node in request.state.nodes:
-        # The restart check reports a node that cannot be read.
-        with suppress(ProviderError):
-            config = provider.inspector.node_config(node.name)
-            in_pem[sanitize(node.name)] = tuple(
-                f"{name} {sanitize(config.settings.get(name), 200)}"
-                for name, file in config.files.items()
-                if name.endswith("crl-file") and b"-----BEGIN" in file.pem
-            )
-    if text := _by_nodes(in_pem):
-        raise GuardRefused(
-            f"etcd {target.minor} rejects all clients or peers if their CRL is in PEM format: {text}",
-            "convert the file with `openssl crl -outform DER` first; the running etcd reads DER too",
-        )
-
-
-def _by_nodes(by_node: Mapping[str, tuple[str, ...]]) -> str:
-    """Group settings by the nodes that have them, e.g. ``n1, n2: --proxy (etcd.service)``."""
-    same: dict[tuple[str, ...], list[str]] = {}
-    for name, texts in by_node.items():
-        same.setdefault(texts, []).append(name)
-    return "; ".join(f"{name_list(names)}: {', '.join(texts)}" for texts, names in same.items() if texts)
-
-
-def _require_compatible(
-    state: ClusterState, target: Version, given: Mapping[str, tuple[Setting, ...]]
-) -> None:
-    """Check that all nodes have the setting that lets etcd 3.4 start on data written by 3.5.
-
-    Raises GuardRefused if any node lacks it.
-    """
-    low, high = lowest(state), highest(state)
-    if low is None or high is None or target.minor != MIN_DOWNGRADE_TO_34.minor or high < (3, 5, 0):
-        return
-    without = [name for name, settings in given.items() if not any(map(_is_compatible, settings))]
-    # During an unfinished upgrade from 3.4 the data is still in 3.4 format, so the setting is not needed. If
-    # some nodes already have the setting, the upgrade did finish and this is a partial downgrade.
-    if without and (low.minor > target.minor or len(without) < len(given)):
-        variable = variable_of(DOWNGRADE_COMPAT_FLAG)
-        raise GuardRefused(
-            f"etcd {target} does not start on data of 3.5 without {variable}=true: {', '.join(without)}",
-            f"set the variable, or {DOWNGRADE_COMPAT_FLAG}: true in the configuration file; 3.5 ignores both",
-        )
-
-
-def _is_compatible(setting: Setting) -> bool:
-    return setting.name == DOWNGRADE_COMPAT_FLAG and setting.value.lower() in ("", "true", "1", "t")

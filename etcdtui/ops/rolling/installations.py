@@ -2,22 +2,24 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from dataclasses import replace
 from typing import NamedTuple
 
 from etcdtui.errors import UsageError
-from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import Note, effect, task, warning
 from etcdtui.model.redaction import without_secrets
 from etcdtui.model.releases.versions import Version, parse_version
 from etcdtui.model.text import name_list, sanitize
-from etcdtui.ops.arguments.rolling import RestartWithVersion, SharesBinary, SwitchVersion
+from etcdtui.ops.arguments.rolling import RestartWithVersion, SwitchVersion
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.guards import Answer, guard
-from etcdtui.ops.engine.plan import Plan, with_guard
+from etcdtui.ops.engine.guards import Answer
+from etcdtui.ops.engine.plan import Plan, Step
+from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.rolling.options import VersionOptions
+from etcdtui.ops.rolling.preconditions import target_version
 from etcdtui.providers.capabilities import on_hosts
+from etcdtui.providers.parts.hosts import Installation
 from etcdtui.tasks import parallel
 
 MAX_COMMAND_LENGTH = 700
@@ -81,41 +83,50 @@ def failure_notes(commands: Commands) -> Iterator[Note]:
 
 
 def with_installations(plan: Plan, request: Request, target: Version) -> Plan:
-    """Add the effects on other etcd services of the same binary, and on the tool that installed it."""
-    provider = request.provider
-    # A diagnosis has no reader. It only asks whether the action is possible.
-    if provider.host_access is None or request.reader is None:
-        return plan
-    changing = sorted(step.node for step in plan.steps if step.is_a(SwitchVersion, RestartWithVersion))
-    hosts = {name: provider.host_access.installation(name) for name in changing}
-    users = parallel("installation", lambda host: host.other_users(), hosts.values())
+    """Add the tasks for the tool that has installed etcd."""
+    hosts = _installations(request, plan.steps)
     tasks = parallel("installation", lambda host: host.task_after_change(str(target)), hosts.values())
-    names_by_user: dict[tuple[str, Version | None], list[str]] = {}
-    for name, versions in zip(hosts, users, strict=True):
-        for service, version in versions.items():
-            names_by_user.setdefault((service, parse_version(version)), []).append(sanitize(name))
-    steps, warnings = plan.steps, []
-    for (service, runs), names in names_by_user.items():
+    return replace(plan, notes=(*plan.notes, *(task(text) for text in dict.fromkeys(tasks) if text)))
+
+
+def check_shared_binary(facts: Facts) -> Answers:
+    """Refuse a binary on which another etcd would fail.
+
+    It can be waived, because one of two clusters has to be downgraded first.
+    """
+    if (target := target_version(facts)) is None:
+        return
+    for (service, runs), names in _other_users(facts.request, facts.steps).items():
         if runs == target:
             continue
         text = f"{service} on {name_list(names)} uses the same binary"
-        warnings.append(warning(f"{text}, and gets etcd {target} at its next start; it was not checked"))
+        yield warning(f"{text}, and gets etcd {target} at its next start; it was not checked")
         setting = f"`unit: {service}`" if service.endswith(".service") else "its `pid_file`"
-        tasks.append(f"run the same {plan.action} for {service}, with a profile that has {setting}")
+        yield task(f"run the same {facts.plan.action} for {service}, with a profile that has {setting}")
+
         if runs is not None and target[1] - runs[1] not in (0, 1):
             way = (
                 "upgrade it first" if runs < target else "if you override this, downgrade it right afterwards"
             )
             reason = f"{text} and runs etcd {runs}, so it cannot restart with {target}; {way}"
-            steps = with_guard(steps, SharesBinary(reason))
-    afterwards = (task(text) for text in dict.fromkeys(tasks) if text)
-    return replace(plan, steps=steps, notes=(*warnings, *plan.notes, *afterwards))
+            yield Answer(False, reason, overridable=True)
 
 
-@guard(SharesBinary)
-def _shared_binary(args: SharesBinary, _state: ClusterState) -> Answer:
-    """Refuse a binary on which another etcd would fail.
+def _other_users(request: Request, steps: Iterable[Step]) -> dict[tuple[str, Version | None], list[str]]:
+    """Return the nodes on which each other service with its version uses the binary that changes."""
+    hosts = _installations(request, steps)
+    users = parallel("installation", lambda host: host.other_users(), hosts.values())
+    names: dict[tuple[str, Version | None], list[str]] = {}
+    for name, versions in zip(hosts, users, strict=True):
+        for service, version in versions.items():
+            names.setdefault((service, parse_version(version)), []).append(sanitize(name))
+    return names
 
-    It can be overridden, because one of two clusters has to be downgraded first.
-    """
-    return Answer(False, args.reason, True)
+
+def _installations(request: Request, steps: Iterable[Step]) -> dict[str, Installation]:
+    access = request.provider.host_access
+    # A diagnosis has no reader. It only asks whether the action is possible.
+    if access is None or request.reader is None:
+        return {}
+    changing = sorted(step.node for step in steps if step.is_a(SwitchVersion, RestartWithVersion))
+    return {name: access.installation(name) for name in changing}

@@ -32,9 +32,15 @@ from etcdtui.ops.maintenance.compare import compare_step
 from etcdtui.ops.members import steps as members_steps
 from etcdtui.ops.members.peer_urls import plan_update_peer_urls
 from etcdtui.ops.recovery import steps as recovery_steps
-from etcdtui.ops.recovery.actions import FencedOption, find_survivor, force_new_cluster, mount_guards
+from etcdtui.ops.recovery.actions import (
+    FencedOption,
+    find_survivor,
+    force_new_cluster,
+    require_survivor_mounted,
+)
 from etcdtui.ops.recovery.v2_keys import plan_transfer
 from etcdtui.ops.settings import set_unset as settings_actions
+from etcdtui.ops.settings.preconditions import read_settings
 from etcdtui.ops.settings.reconfigure import NodeChange, Restart, change_steps
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import (
@@ -149,7 +155,7 @@ def plan_change_address(request: Request) -> Plan:
     nodes = {node.name: node for node in state.nodes if node.peer_urls or _listed_urls(state, node)}
     if free := sorted(addresses.keys() - nodes.keys()):
         raise UsageError(f"{sanitize(free[0])} runs no member")
-    current = {name: settings_actions.read_settings(provider, name) for name in nodes}
+    current = {name: read_settings(provider, name) for name in nodes}
     stored = {} if state.members_known else _stored_urls(provider, list(addresses))
     moves = {
         name: _move(hosts, name, address, current[name], stored.get(name) or _listed_urls(state, nodes[name]))
@@ -342,7 +348,8 @@ def _without_quorum(
     if held.keys() >= indexes.keys():
         # The last acknowledged write may be in some logs without being marked as committed in any.
         survivor = max(sorted(held), key=lambda name: held[name].progress)
-    guards, name = (NoQuorum(), *mount_guards(provider, pairs, survivor)), sanitize(survivor)
+    require_survivor_mounted(provider, pairs, survivor)
+    name = sanitize(survivor)
     chosen = find_survivor(pairs, held, survivor)
     v2 = plan_transfer(request, [survivor], is_recovery=True)
     recovery = force_new_cluster(request, pairs, chosen, held, v2)
@@ -369,7 +376,7 @@ def _without_quorum(
         *["the other members' data is archived, and they join again with new member IDs"] * (len(urls) > 1),
         task("restart all clients with watches"),
     )
-    steps[0] = replace(steps[0], guards=checks(*guards, *steps[0].guards))
+    steps[0] = replace(steps[0], guards=checks(NoQuorum(), *steps[0].guards))
     size = max(recovery.size, largest(held.values()))
     plan = make_plan(
         request, CHANGE_ADDRESS.id, "", tuple(steps), notes, recovery.rows, dangerous=True, size=size

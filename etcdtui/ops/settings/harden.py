@@ -26,9 +26,9 @@ from etcdtui.ops.engine.action import (
 )
 from etcdtui.ops.engine.plan import Plan, Step, checks
 from etcdtui.ops.engine.safety.data_checks import stored_data
-from etcdtui.ops.nodes.restart_check import check_restart
+from etcdtui.ops.settings.preconditions import read_settings
 from etcdtui.ops.settings.reconfigure import NodeChange, change_steps
-from etcdtui.ops.settings.set_unset import diff_notes, read_settings
+from etcdtui.ops.settings.set_unset import diff_notes
 from etcdtui.providers.capabilities import has_hosts, settings_of
 from etcdtui.providers.settings.node_files import FileEdit
 from etcdtui.tasks import Tasks
@@ -79,7 +79,7 @@ def _while_stopped(step: Step) -> Step:
 
 def plan_harden(request: Request) -> Plan:
     """Plan to harden every member that allows it. The review names the others."""
-    provider, state = request.provider, request.state
+    state = request.state
     verb = "unharden" if HardenOptions.of(request).undo else "harden"
     nodes = [row.node for row in state.rows if row.node and (row.member or not state.members_known)]
     if not nodes:
@@ -121,7 +121,6 @@ def plan_harden(request: Request) -> Plan:
         effect(restarts if restarted else "no member is restarted"),
         # The provider's remarks would suggest kubeadm's extraArgs, with which no new member could join.
         *diff_notes(edits),
-        *check_restart(provider, state, restarted),
     )
     rows = tuple(row for row in state.rows if row.node and row.node.name in edits)
     names = name_list(edits)

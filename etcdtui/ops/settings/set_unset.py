@@ -10,21 +10,18 @@ from dataclasses import replace
 
 from etcdtui.config import writer
 from etcdtui.debug_log import suppress
-from etcdtui.errors import AlreadyDone, EtcdtuiError, GuardRefused, NodeError, UsageError
+from etcdtui.errors import AlreadyDone, EtcdtuiError, NodeError, UsageError
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.errors import last_run
-from etcdtui.model.cluster import ClusterState, EndpointRow
-from etcdtui.model.notes import Note, effect, unchecked, warning
+from etcdtui.model.cluster import EndpointRow
+from etcdtui.model.notes import Note, effect, warning
 from etcdtui.model.observed.facts import MemberSettings
 from etcdtui.model.redaction import without_secrets
-from etcdtui.model.releases.versions import parse_version
 from etcdtui.model.settings import values
 from etcdtui.model.settings.pasted import split_assignments
 from etcdtui.model.settings.setting import Changes
 from etcdtui.model.settings.values import DEFAULT_QUOTA, MODE, QUOTA, RETENTION, is_same
-from etcdtui.model.text import describe_v2_keys, name_list, sanitize, si_bytes
-from etcdtui.model.unknown import Unknown
-from etcdtui.ops.access import lockout
+from etcdtui.model.text import name_list, sanitize
 from etcdtui.ops.arguments.settings import ExpectedSettings, Restart, UpdateProfile
 from etcdtui.ops.containers import leave_settings
 from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, make_plan, option
@@ -34,9 +31,8 @@ from etcdtui.ops.engine.verifications import CheckResult
 from etcdtui.ops.maintenance import steps as maintenance_steps
 from etcdtui.ops.maintenance.checks import QUOTA_FULL_PERCENT
 from etcdtui.ops.maintenance.executors import running_quota
-from etcdtui.ops.nodes.restart_check import check_restart
-from etcdtui.ops.recovery.v2_keys import existing_keys
 from etcdtui.ops.rolling import steps as rolling_steps
+from etcdtui.ops.settings.preconditions import check_changes, read_settings, require_all_nodes
 from etcdtui.ops.settings.reconfigure import NodeChange, change_steps, verifier
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import is_managed, settings_of
@@ -46,13 +42,6 @@ from etcdtui.suggestions import Command
 LOG_LINES = 500
 _LOGGED = ("snapshot-count", "heartbeat-interval", "election-timeout", "max-request-bytes", "pre-vote", MODE)
 """Settings that etcd's log line ``starting an etcd server`` reports in a comparable form."""
-
-
-def read_settings(provider: Provider, node: str) -> MemberSettings:
-    """Return the settings of a node's next start. Raises ProviderError."""
-    if provider.inspector.node_config is None:
-        raise UsageError(f"{provider.name}: {provider.kind} providers cannot read etcd's settings")
-    return provider.inspector.node_config(node).settings
 
 
 # -- running values ------------------------------------------------------------------------
@@ -139,17 +128,17 @@ def _plan(request: Request, action: str, title: str, closing: str, changes: Chan
         raise UsageError("nothing to change was given")
     provider, state = request.provider, request.state
     rolling = rolling_steps.plan_order(state)
-    _require_all_nodes(state)
+    require_all_nodes(state)
     current = {node.name: read_settings(provider, node.name) for _, node in rolling.pairs}
     for name in changes:
         # A flag that etcd does not know can be removed: it may be why a member does not start.
         values.check_name(name, {known for own in current.values() for known in own.values})
-    v2_warnings = _check_v2_keys(request, current.values(), changes)
-    gateway_risk = lockout.require_gateway(request, changes)
+    if any(node.container for node in state.nodes):
+        # The operator makes this change by hand, so no step will check it.
+        list(check_changes(request, current, changes))
+        leave_settings(request, changes)
     edits: dict[str, tuple[FileEdit, ...]] = {}
     for row, node in rolling.pairs:
-        _validate(state, row, current[node.name], changes)
-        leave_settings(request, changes)
         own = settings_of(provider).preview_settings(node.name, changes)
         is_written = all(is_same(n, current[node.name].get(n) or None, v) for n, v in changes.items())
         if not own and not is_written:
@@ -176,66 +165,20 @@ def _plan(request: Request, action: str, title: str, closing: str, changes: Chan
     ]  # fmt: skip
     rolling = replace(rolling, pairs=tuple(pair for pair in rolling.pairs if pair[1].name in edits))
     notes = (
-        *v2_warnings,
         *rolling_steps.order_notes(rolling),
         *review_lines(provider, edits),
         *map(warning, values.change_warnings(changes, max((s.db_size for s in state.answers), default=0))),
         *profile_notes,
         *alarm_notes,
-        *check_restart(provider, state, edits, changed=changes),
         effect(
             "if a member does not come back with the new values, its files are restored and the plan stops"
         ),
     )
     steps = (*change_steps(request, node_changes, Restart.ROLLING), *alarm_steps, *profile_steps)
     rows = tuple(row for row, _ in rolling.pairs)
-    plan = make_plan(
+    return make_plan(
         request, action, title, steps, notes, rows, dangerous=rolling.transferee is None, closing=closing
     )
-    plan = lockout.with_override(plan, gateway_risk)
-    return lockout.guarded(plan, lockout.settings_lockouts(request, current, changes), "choose another value")
-
-
-def _require_all_nodes(state: ClusterState) -> None:
-    for node in state.nodes:
-        if node.unreachable:
-            raise GuardRefused(f"{sanitize(node.name)} is unreachable: {sanitize(node.detail)}")
-    for row in state.rows:
-        if row.member is not None and row.node is None:
-            raise GuardRefused(f"{sanitize(row.name)} has no node in this profile", "add its host first")
-
-
-def _validate(state: ClusterState, row: EndpointRow, settings: MemberSettings, changes: Changes) -> None:
-    """Raise UsageError if the changes do not suit a member's version, other settings or database."""
-    status = row.reading.status
-    version = parse_version(status.version if status else min((s.version for s in state.answers), default=""))
-    for problem in values.change_problems(settings, changes, version):
-        raise UsageError(f"{sanitize(row.name)}: {problem}")
-    if QUOTA in changes and status is not None:
-        quota = int(changes[QUOTA] or 0) or DEFAULT_QUOTA
-        if status.db_size >= quota:
-            raise UsageError(
-                f"{sanitize(row.name)}: its database has {si_bytes(status.db_size)}, so a quota of "
-                f"{si_bytes(quota)} would block all writes",
-                "choose a larger quota, or compact and defragment first",
-            )
-
-
-def _check_v2_keys(request: Request, current: Iterable[MemberSettings], changes: Changes) -> tuple[Note, ...]:
-    """Raise GuardRefused if the changes turn off the v2 API while it has keys. Returns any warning."""
-    name = "enable-v2"
-    is_on = any(is_same(name, settings.get(name, "false"), "true") for settings in current)
-    if not is_on or is_same(name, changes.get(name, "true"), "true"):
-        return ()
-    keys = existing_keys(request)
-    if isinstance(keys, Unknown):
-        return (unchecked("whether there are v2 keys, to which clients would lose access", keys.reason),)
-    if keys:
-        raise GuardRefused(
-            f"without {name}, clients would lose access to {describe_v2_keys(keys)}",
-            "move them to the v3 API (Patroni: `etcd3:`), then run ETCDCTL_API=2 etcdctl rm -r KEY",
-        )
-    return ()
 
 
 def review_lines(provider: Provider, edits: Mapping[str, Sequence[FileEdit]]) -> Iterator[Note]:

@@ -22,7 +22,6 @@ from etcdtui.ops.arguments.members import (
     HaltIsCertain,
     HaltNode,
     JoinedByScript,
-    JoinIsCertain,
     NoMember,
     OfMember,
     RemoveMember,
@@ -31,9 +30,11 @@ from etcdtui.ops.arguments.members import (
     SetSize,
     StaysHealthy,
 )
+from etcdtui.ops.clients.dependent_plans import retires_node
 from etcdtui.ops.engine.executors import Context, Done, executor
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Step, guarded_like, with_guard
+from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.engine.verifications import CheckResult, verification
 from etcdtui.ops.members.checks import MAX_NODE_RESTARTS, check_voter, find, member_name_in
 from etcdtui.ops.rolling.checks import unhealthy_members
@@ -144,9 +145,12 @@ def _empty(args: ReplaceVolume, context: Context) -> Done:
     return orchestrated(context.provider).replicas.plan_replace_volume(args.node, args.marks)
 
 
-@guard(JoinIsCertain)
-def _join_is_certain(args: JoinIsCertain, _state: ClusterState) -> Answer:
-    return Answer(False, args.reason, True)
+def check_pods_join(facts: Facts) -> Answers:
+    """Refuse if a pod that starts without data may bootstrap its own cluster."""
+    for step in facts.steps:
+        starts_empty = step.is_a(ReplaceVolume) or (step.is_a(SetSize) and not retires_node(step))
+        if starts_empty and (doubt := orchestrated(facts.provider).replicas.join_doubt(step.node)):
+            yield Answer(False, doubt, overridable=True)
 
 
 @guard(HaltIsCertain)

@@ -19,7 +19,6 @@ from etcdtui.ops.arguments.members import (
     HaltNode,
     HoldsNoVote,
     JoinedByScript,
-    JoinIsCertain,
     MemberGone,
     NodeDecommissioned,
     NoMember,
@@ -176,7 +175,7 @@ def _scripted_join_steps(provider: Provider, new_node: NewNode, size: int) -> li
             SetSize(size, node),
             f"scale to {plural(size, 'node')}: {name} adds its own member",
             orchestrated(provider).replicas.plan_size(size),
-            guards=(OthersHealthy(), NoMember(node, urls), *_join_guards(provider, node)),
+            guards=(OthersHealthy(), NoMember(node, urls)),
             verify=NodeRunState(node, states=("running", "starting", "failed")),
             verify_timeout=REGISTRATION_TIMEOUT,
             # Undo runs in reverse order, so the node is removed before the member. Otherwise the pod's script
@@ -191,12 +190,6 @@ def _joined_step(node: str, peer_urls: tuple[str, ...]) -> Step:
     """Return the step that waits until a pod has added its own member and is a healthy voter."""
     joined = JoinedByScript(None, peer_urls, node, hold=MEMBER_STABLE_PERIOD)
     return wait_step(f"wait until {sanitize(node)} is a healthy voter", joined, JOIN_TIMEOUT)
-
-
-def _join_guards(provider: Provider, node: str) -> tuple[JoinIsCertain, ...]:
-    """Return a guard that requires an override if the pod may bootstrap its own cluster."""
-    doubt = orchestrated(provider).replicas.join_doubt(node)
-    return (JoinIsCertain(sanitize(doubt)),) if doubt else ()
 
 
 def _scripted_removal_steps(
@@ -303,7 +296,7 @@ def _rejoin_steps(request: Request, new_node: NewNode) -> list[Step]:
         ReplaceVolume(node, uids, urls, registers_itself),
         f"replace the volume of {sanitize(node)} and delete its data",
         replicas.plan_replace_volume(node, uids),
-        guards=(HoldsNoVote(**who.ref), *_join_guards(request.provider, node)),
+        guards=(HoldsNoVote(**who.ref),),
         verify=NodeRunState(node, states=("running", "starting")),
         verify_timeout=members_steps.START_TIMEOUT,
     )

@@ -2,15 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
-from dataclasses import replace
-
 from etcdtui.errors import GuardRefused, UsageError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import Note
 from etcdtui.model.text import sanitize
-from etcdtui.ops.arguments.base import CheckArgs
-from etcdtui.ops.engine.plan import Plan, with_guard
 from etcdtui.providers.base import Provider
 
 
@@ -52,13 +47,3 @@ def require_staying(provider: Provider, state: ClusterState, member: int | None)
         and (why := provider.orchestration.pods.leaving_reason(row.node.name))
     ):
         raise GuardRefused(f"{sanitize(row.name)} must not become a voter: {why}", "wait until it runs again")
-
-
-def with_current_guards(plan: Plan, kind: type[CheckArgs], checks: Iterable[CheckArgs]) -> Plan:
-    """Replace the guards of one kind. The stored ones describe Kubernetes at the time of the first review."""
-    steps = tuple(
-        replace(step, guards=tuple(g for g in step.guards if not g.is_a(kind))) for step in plan.steps
-    )
-    for check in checks:
-        steps = with_guard(steps, check)
-    return replace(plan, steps=steps)

@@ -8,19 +8,17 @@ from typing import NamedTuple
 
 from etcdtui.model.cluster import ClusterState, RunState
 from etcdtui.model.notes import Note, NoteKind, Topic, effect, task, warning
-from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.base import Trait
-from etcdtui.ops.arguments.expectations import OwnerReverted
 from etcdtui.ops.arguments.members import PromoteMember
-from etcdtui.ops.arguments.nodes import OwnerPaused, StartAll, StartNode, StopAll, StopNode
+from etcdtui.ops.arguments.nodes import StartAll, StartNode, StopAll, StopNode
 from etcdtui.ops.arguments.rolling import RestartWithVersion, SwitchVersion
 from etcdtui.ops.arguments.settings import Reconfigure
 from etcdtui.ops.clients.dependent_plans import retires_node, started_nodes
 from etcdtui.ops.engine.executors import only_reads
-from etcdtui.ops.engine.guards import Answer, guard
+from etcdtui.ops.engine.guards import Answer
 from etcdtui.ops.engine.plan import Plan, all_args
-from etcdtui.ops.statefulset.nodes import with_current_guards
+from etcdtui.ops.engine.preconditions import Answers, Facts, Moment
 from etcdtui.providers.base import Provider
 from etcdtui.providers.parts.orchestration import Drift, Manager, Owner
 from etcdtui.suggestions import Command
@@ -33,7 +31,7 @@ class _Change(NamedTuple):
 
 
 def with_owner_warnings(plan: Plan, provider: Provider, state: ClusterState) -> Plan:
-    """Name the owners in the review, and require an override if one will make a harmful revert."""
+    """Name the owners in the review."""
     if provider.orchestration is None or only_reads(plan.steps) or plan.may_lack_nodes:
         return plan
     owner = provider.orchestration.owner
@@ -41,7 +39,6 @@ def with_owner_warnings(plan: Plan, provider: Provider, state: ClusterState) -> 
     lasting = _lasting_notes(plan, owner, state)
     first = [note for note in lasting if note.kind is NoteKind.WARNING]
     last = [note for note in lasting if note not in first]
-    guards = []
     for manager in owner.managers(with_policy=bool(changes)):
         if not changes:
             last.append(effect(f"{manager.name} manages this StatefulSet", topic=Topic.OWNER))
@@ -50,15 +47,13 @@ def with_owner_warnings(plan: Plan, provider: Provider, state: ClusterState) -> 
             last[:0] = [] if first and manager.is_manual else [warning(text, topic=Topic.OWNER)]
         else:
             text, is_dangerous = _risk(manager, changes)
-            # An undo returns to the owner's version, and the automatic one cannot ask for an override.
             if is_dangerous and not plan.undoes:
-                guards.append(OwnerPaused(text))
-                # A script that overrides another guard sees only the warnings.
+                # The refusal of `check_owner_paused` has the details.
                 text = f"{manager.name} is active, and should be paused"
             first.insert(0, warning(text, topic=Topic.OWNER))
             last.append(_afterwards(manager, is_lasting=bool(lasting) and not plan.undoes))
     others = (note for note in plan.notes if note.topic is not Topic.OWNER)
-    return with_current_guards(replace(plan, notes=(*first, *others, *last)), OwnerPaused, guards)
+    return replace(plan, notes=(*first, *others, *last))
 
 
 def _changes(plan: Plan, state: ClusterState) -> Iterator[_Change]:
@@ -123,29 +118,32 @@ def _lasting_notes(plan: Plan, owner: Owner, state: ClusterState) -> tuple[Note,
     return owner.revert_warnings(added, removed, versions[-1] if versions else "")
 
 
-def reverts(plan: Plan, provider: Provider) -> Iterator[OwnerReverted]:
-    """Yield a guard that ends a running plan whose earlier steps an owner has reverted.
+def check_not_reverted(facts: Facts) -> Answers:
+    """End a running plan whose earlier steps an owner has reverted.
 
     A rebuild must stay resumable. Its steps fail if a pod uses the data, and `resume` stops the pods again.
     """
+    plan = facts.plan
+    parts = facts.provider.orchestration
     is_exempt = plan.undoes or plan.rebuilds or plan.is_mid_rebuild or plan.may_lack_nodes
-    if (
-        provider.orchestration
-        and not is_exempt
-        and (reason := provider.orchestration.owner.reverted_reason())
-    ):
-        yield OwnerReverted(
-            f"{sanitize(reason)}: pause it, follow {Command('diagnose')}, and make a new plan"
+    if parts is None or is_exempt or facts.moment is Moment.REVIEW:
+        return
+    if reason := parts.owner.reverted_reason():
+        yield Answer(
+            False, f"{reason}: pause it, follow {Command('diagnose')}, and make a new plan", final=True
         )
 
 
-@guard(OwnerReverted)
-def _owner_reverted(args: OwnerReverted, _state: ClusterState) -> Answer:
-    """Always refuse."""
-    return Answer(False, args.reason, final=True)
-
-
-@guard(OwnerPaused)
-def _owner_paused(args: OwnerPaused, _state: ClusterState) -> Answer:
-    """Always refuse."""
-    return Answer(False, sanitize(args.reason), overridable=True)
+def check_owner_paused(facts: Facts) -> Answers:
+    """Refuse while Argo CD or Flux would make a harmful revert."""
+    plan = facts.plan
+    parts = facts.provider.orchestration
+    # An undo returns to the owner's version, and the automatic one cannot ask for consent.
+    if parts is None or plan.undoes or plan.may_lack_nodes or facts.is_diagnosis:
+        return
+    if not (changes := list(_changes(plan, facts.state))):
+        return
+    for manager in parts.owner.managers(with_policy=True):
+        text, is_dangerous = _risk(manager, changes)
+        if is_dangerous and not manager.advice:
+            yield Answer(False, text, overridable=True)

@@ -38,7 +38,7 @@ def rival_clusters(held: Mapping[str, StoredData]) -> str:
     groups = {name: group for name in held if (group := _electorate(held[name], held))}
     for name, group in groups.items():
         for other, rivals in groups.items():
-            if set(group).isdisjoint(rivals) and _reject_each_other(held[name], held[other]):
+            if set(group).isdisjoint(rivals) and reject_each_other(held[name], held[other]):
                 first = f"{name_list(group)} ({held[name].sentence()})"
                 second = f"{name_list(rivals)} ({held[other].sentence()})"
                 return f"two clusters would start: one on {first}, and one on {second}"
@@ -51,11 +51,11 @@ def _electorate(data: StoredData, held: Mapping[str, StoredData]) -> list[str]:
     names = [
         name
         for name, other in held.items()
-        if other.member_id in peers and not _reject_each_other(data, other)
+        if other.member_id in peers and not reject_each_other(data, other)
     ]
     return names if len(names) >= quorum_of(data.members) else []
 
 
-def _reject_each_other(one: StoredData, other: StoredData) -> bool:
+def reject_each_other(one: StoredData, other: StoredData) -> bool:
     is_removed = one.member_id in other.removed or other.member_id in one.removed
     return is_removed or one.cluster_id != other.cluster_id

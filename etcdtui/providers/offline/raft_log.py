@@ -20,6 +20,8 @@ _V3_WRITES = {4, 5, 6}
 _V2_WRITE = re.compile(rb"\x12(\x03PUT|\x04POST|\x06DELETE)\x1a.{1,2}/1/", re.DOTALL)
 """The method and the path of a v2 request. Clients' keys are below /1."""
 _HEADER = 100
+TIME_RANGE = 1 << 40
+"""The timestamps in request IDs wrap around after this many milliseconds."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -59,7 +61,7 @@ def read_start(file: File, *, is_only_file: bool) -> LogStart:
     for frame in read_frames(file, 0):
         fields = integer_fields(frame.data)
         if frame.kind == ENTRY and 0 < fields.get(3, 0) <= len(log) + 1:
-            log[fields[3] - 1 :] = [_request(file.read(*frame.data_range))]
+            log[fields[3] - 1 :] = [request_of(file.read(*frame.data_range))]
         elif frame.kind == STATE and fields.get(3, 0) <= len(log):
             committed = fields.get(3, 0)
         elif frame.kind == SNAPSHOT and fields.get(1, 0) <= committed:
@@ -71,13 +73,11 @@ def read_start(file: File, *, is_only_file: bool) -> LogStart:
         if not is_whole and frame.end > CHUNK:
             break
     entries = dict(enumerate(log[:committed], 1))
-    first = wire.decode(next(filter(None, entries.values()), b""))
-    request_id = wire.decode(first[_HEADER]).get(1, 0) if _HEADER in first else first.get(1, 0)
+    first = next(filter(None, entries.values()), b"")
     return LogStart(
-        # A request ID has 2 bytes of the member ID, 5 of a timestamp and 1 of a counter (pkg/idutil).
-        founded=(request_id >> 8) % (1 << 40) if isinstance(request_id, int) else 0,
+        founded=sender_start(request_id(first)),
         is_restored=is_restored,
-        writes=frozenset(index for index, request in entries.items() if _is_write(request)),
+        writes=frozenset(index for index, request in entries.items() if is_write(request)),
         checksums={index: zlib.crc32(request) for index, request in entries.items()} if is_whole else {},
     )
 
@@ -86,16 +86,36 @@ def count_writes(file: File, applied: int, last: int) -> int:
     """Return how many of the entries after the index `applied` may be client writes."""
     _, entries = read_tail(file, max(applied, last - MAX_READ_ENTRIES))
     frames = (frame for index, frame in entries.items() if applied < index <= last)
-    return last - applied - sum(not _is_write(_request(file.read(*frame.data_range))) for frame in frames)
+    return last - applied - sum(not is_write(request_of(file.read(*frame.data_range))) for frame in frames)
 
 
-def _request(entry: bytes) -> bytes:
+def request_of(entry: bytes) -> bytes:
     """Return the request in a raft entry; empty for an election or a change of the membership."""
     fields = wire.decode(entry)
     data = fields.get(4)
     return data if isinstance(data, bytes) and not fields.get(1) else b""
 
 
-def _is_write(request: bytes) -> bool:
+def is_write(request: bytes) -> bool:
     fields = wire.decode(request)
     return bool(_V3_WRITES & fields.keys() if _HEADER in fields else _V2_WRITE.search(request, 0, 48))
+
+
+def request_id(request: bytes) -> int:
+    """Return the ID of a v2 or v3 request; 0 if it has none."""
+    fields = wire.decode(request)
+    if _HEADER in fields:
+        fields = wire.decode(fields[_HEADER])
+    value = fields.get(1)
+    return value if isinstance(value, int) else 0
+
+
+def sender_start(request: int) -> int:
+    """Return when the process that sent a request had started, in Unix milliseconds modulo `TIME_RANGE`."""
+    # A request ID has 2 bytes of the member ID, 5 of a timestamp and 1 of a counter (pkg/idutil).
+    return (request >> 8) % TIME_RANGE
+
+
+def started_before(start: int, unix_time: float) -> bool:
+    """Return whether a `sender_start` is before a time. This compares a node's clock with ours."""
+    return (unix_time * 1000 - start) % TIME_RANGE < TIME_RANGE // 2

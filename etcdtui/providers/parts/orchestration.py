@@ -10,8 +10,11 @@ from enum import Enum, Flag, auto
 from typing import TYPE_CHECKING, NamedTuple, Protocol
 
 if TYPE_CHECKING:
+    from contextlib import AbstractContextManager
+
     from etcdtui.model.notes import Note, StepResult
     from etcdtui.model.unknown import Unknown
+    from etcdtui.providers.offline.data_dir import DataFiles
     from etcdtui.providers.operation import Operation
     from etcdtui.providers.parts.nodes import NewNode
 
@@ -169,6 +172,9 @@ class Volumes(Protocol):
 
     def plan_archive_former(self, node: str, archive_id: str) -> Operation:
         """Archive the data of one of the `former_nodes`, and keep etcd from starting on its volume."""
+
+    def open_files(self, node: str, archive_id: str = "") -> AbstractContextManager[DataFiles | None]:
+        """Give read access to a pod's data or archive, whether it runs or not. None without a volume."""
 
     def plan_dry_run(self) -> Operation:
         """Check everything that a restore needs, and clean up."""

@@ -15,7 +15,8 @@ from etcdtui.model.findings.preconditions import PRECONDITIONS, withhold_unsafe
 from etcdtui.model.health import Finding, Instruction, Remedy, Step
 from etcdtui.model.text import duration, sanitize
 from etcdtui.ops.arguments.cluster import OnlyCopy
-from etcdtui.ops.arguments.nodes import DataIsNewer, DataIsOlder, KeepsData
+from etcdtui.ops.arguments.expectations import WritesKept
+from etcdtui.ops.arguments.nodes import DataIsOlder, KeepsData
 from etcdtui.ops.engine import guards
 from etcdtui.ops.engine.action import Kind, Request, Scope, prompts, values
 from etcdtui.ops.engine.consent import waivable
@@ -29,7 +30,7 @@ from etcdtui.tasks import run_all
 PLANNING_TIMEOUT = 30.0
 """Seconds for planning the remedies of all findings. Some plans read data directories over SSH."""
 _ACTION_IDS = {action.id.removesuffix("-node"): action.id for action in ACTIONS}
-_DATA_GUARDS = (DataIsNewer, DataIsOlder, KeepsData, OnlyCopy)
+_DATA_GUARDS = (DataIsOlder, KeepsData, OnlyCopy, WritesKept)
 
 
 class _DataAtRisk(GuardRefused):

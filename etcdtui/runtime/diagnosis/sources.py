@@ -48,6 +48,7 @@ from etcdtui.runtime.diagnosis.evidence import collect
 from etcdtui.runtime.diagnosis.floods import find_flood
 from etcdtui.runtime.diagnosis.lockout import explain_server, find_lockout
 from etcdtui.runtime.diagnosis.logs import last_hour, read_log
+from etcdtui.runtime.diagnosis.newer_data import find_newer_data
 from etcdtui.runtime.monitoring.alerts import failed_deliveries
 from etcdtui.runtime.monitoring.backups import read_state
 from etcdtui.runtime.open_cluster import OpenCluster
@@ -356,6 +357,7 @@ SOURCES = (
     Source("records", _records, per_row=False),
     Source("logs", _log),
     Source("lost data", _data),
+    Source("newer data", find_newer_data, per_row=False, timeout=FACTS_TIMEOUT),
     Source("stuck member", _hanging),
     Source("stuck member", _stale_term),
     Source("membership", _member_lists, per_row=False),

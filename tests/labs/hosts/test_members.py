@@ -9,7 +9,7 @@ from pathlib import Path
 
 import pytest
 
-from etcdtui.errors import PlanStale, UsageError
+from etcdtui.errors import PlanStale
 from etcdtui.model.cluster import RunState
 from etcdtui.ops.engine.plan import Outcome
 from tests.labs.hosts.clusters import DATA, LabCluster
@@ -120,8 +120,7 @@ def test_stale_add_member_plan_does_not_touch_a_newer_member(
         undo = seen.session.undo(left)
         seen.done("remove-member", "n4")
         seen.done("add-member")
-        with pytest.raises(UsageError, match="has been removed since"):
-            seen.session.resume(left)
+        assert [step.title for step in seen.session.resume(left).steps] == ["close the plan"]
         with pytest.raises(PlanStale, match="the membership has changed since"):
             seen.session.execute(undo)
         done(seen.session.execute(seen.session.undo(left)))

@@ -7,8 +7,10 @@ from pathlib import Path
 
 import pytest
 
-from etcdtui.errors import EtcdtuiError, PlanStale, UsageError
+from etcdtui.errors import EtcdtuiError, PlanStale
+from etcdtui.model.notes import Topic
 from etcdtui.ops.engine.plan import Outcome
+from tests.labs.kube.scenes import no_helper_is_left
 from tests.labs.kube.support import as_somebody, console_on, documented_rules, leader_of, names
 from tests.support.consoles import cut_off, done
 from tests.support.kube import Place
@@ -71,8 +73,7 @@ def test_stale_scale_plan_does_not_touch_a_newer_member(place: Place, tmp_path: 
         undo = console.session.undo(left)
         console.do("scale", voters=1)
         console.do("scale", voters=2)
-        with pytest.raises(UsageError, match="has been removed since"):
-            console.session.resume(left)
+        assert [step.title for step in console.session.resume(left).steps] == ["close the plan"]
         with pytest.raises(PlanStale, match="the membership has changed since"):
             console.session.execute(undo)
         done(console.session.execute(console.session.undo(left)))
@@ -81,3 +82,25 @@ def test_stale_scale_plan_does_not_touch_a_newer_member(place: Place, tmp_path: 
         assert names(place) == ["etcd-0", "etcd-1"]
         console.from_now()
         console.ready(2)
+
+
+def test_old_volume_is_deleted_only_if_the_cluster_has_its_writes(place: Place, tmp_path: Path) -> None:
+    """After scaling down, the remaining pod loses its volume and starts empty."""
+    place.config_files(2)
+    place.wait_ready(2)
+    place.etcdctl("put", "color", "blue")
+    with console_on(place, tmp_path, helper_image="localhost/busybox:latest") as console:
+        console.ready(2)
+        console.do("scale", voters=1)
+        assert all(note.topic is not Topic.LOSS for note in console.prepare("scale", voters=2).notes)
+
+    place.run("delete", "statefulset/etcd", "configmap/etcd-config", "pvc/data-etcd-0")
+    place.config_files(1)
+    place.wait_ready(1)
+    with console_on(place, tmp_path, helper_image="localhost/busybox:latest") as console:
+        console.ready(1)
+        result = console.session.execute(console.prepare("scale", voters=2), override="test")
+        assert (result.outcome, result.loses_data) == (Outcome.REFUSED, True)
+        assert "etcd-1 has at least 1 write that the cluster lacks" in result.message
+    assert pvcs(place) == ["data-etcd-0", "data-etcd-1"]
+    no_helper_is_left(place)

@@ -7,13 +7,12 @@ import pytest
 from etcdtui.errors import Unreachable
 from etcdtui.model.cluster import DataLoss
 from etcdtui.ops.arguments.cluster import OnlyCopy, Settled
-from etcdtui.ops.arguments.recovery import NewClusterHealthy, OldClusterUnused, QuorumLost
+from etcdtui.ops.arguments.recovery import NewClusterHealthy, QuorumLost
 from etcdtui.ops.engine import guards
 from etcdtui.ops.engine.plan import Check, Mode, Outcome, Plan, Step
 from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.engine.resume import can_undo, finish_plan, interrupted_plans
 from etcdtui.ops.engine.runner import run
-from etcdtui.ops.recovery import resume_guards  # noqa: F401  # registers its guards
 from tests.ops.engine.interrupted import DOWN, START, STOP, UP, left
 from tests.ops.engine.timing import planned
 from tests.ops.rolling.planning import says
@@ -65,12 +64,6 @@ def test_loss_that_appears_during_a_plan_stops_it_before_a_step_that_may_restart
     result = run(replace(first, steps=(*first.steps, *second.steps)), cluster, check_data=check_data)
     assert (result.outcome, result.steps_done) == (Outcome.FAILED, 2)
     assert not cluster.fresh().node("n3").run_state.has_ended
-
-
-def test_writes_to_the_old_cluster_need_an_accepted_loss():
-    verdict = guards.evaluate(Check.of(OldClusterUnused(3)), UP)
-    assert not verdict.yields(override=True, accept_data_loss=False)
-    assert verdict.yields(override=False, accept_data_loss=True)
 
 
 @pytest.mark.parametrize("own_guards", [(), (Check.of(Settled()),)])

@@ -14,7 +14,7 @@ from types import SimpleNamespace
 
 import pytest
 
-from etcdtui.errors import GuardRefused, PlanStale, UsageError
+from etcdtui.errors import GuardRefused, PlanStale
 from etcdtui.model.cluster import RunState
 from etcdtui.ops.engine.plan import Outcome, Step
 from etcdtui.ops.engine.safety.data_checks import foreign_data
@@ -59,8 +59,7 @@ def test_stale_add_member_plan_does_not_touch_a_newer_member(tmp_path: Path) -> 
         done(do(session, "remove-member", "n2"))
         done(do(session, "add-member"))
         serves(session, ["n1", "n2"])
-        with pytest.raises(UsageError, match="which was added as n2, has been removed since"):
-            session.resume(left)
+        assert [step.title for step in session.resume(left).steps] == ["close the plan"]
         # This undo was planned before the change and was still waiting for confirmation.
         with pytest.raises(PlanStale, match="the membership has changed since"):
             session.execute(undo)
@@ -77,19 +76,18 @@ def test_stale_add_member_plan_does_not_touch_a_newer_member(tmp_path: Path) -> 
 
 @pytest.mark.timeout(120)
 @pytest.mark.slow
-def test_resumed_scale_is_refused_if_the_voter_count_has_changed(tmp_path: Path) -> None:
+def test_resumed_scale_is_planned_again_if_the_voter_count_has_changed(tmp_path: Path) -> None:
     with lab(tmp_path, 3) as session:
         plan = prepare(session, "scale", options={"voters": 1})
         removals = [n for n, step in enumerate(plan.steps) if step.verb == "node.retire"]
         cut_off(session, plan, removals[0] + 1)
         assert len(members(session)) == 2
         done(do(session, "add-member"))
-        names = members(session)
-        (left,) = session.interrupted()
-        refused = session.execute(session.resume(left), override="demo")
-        assert refused.outcome is Outcome.REFUSED
-        assert "3 voters instead of 2: the membership changed after" in refused.message
-        serves(session, names)
+        plan = session.resume(*session.interrupted())
+        assert "has joined as member" in plan.changed_since[0]
+        assert [step.verb for step in plan.steps].count("member.remove") == 2
+        done(session.execute(plan, override="demo"))
+        assert (len(members(session)), session.interrupted()) == (1, ())
 
 
 @pytest.mark.timeout(60)
@@ -194,10 +192,8 @@ def test_stale_recovery_does_not_roll_back_a_serving_cluster(tmp_path: Path) -> 
         done(do(session, "start-all"))
         ready(session)
         assert [step.title for step in session.undo(left).steps] == ["start n1"]
-        refused = session.execute(session.resume(left), override="demo")
-        assert refused.outcome is Outcome.REFUSED
-        assert "the cluster has its quorum" in refused.message
-        session.dismiss(left)
+        assert "the cluster has its quorum" in done(session.execute(session.resume(left))).summary.changed
+        assert (members(session), session.interrupted()) == (["n1", "n2", "n3"], ())
 
         for name in ("n2", "n3"):
             done(do(session, "stop-node", name, override="demo"))
@@ -210,5 +206,5 @@ def test_stale_recovery_does_not_roll_back_a_serving_cluster(tmp_path: Path) -> 
         etcdctl([session.state().rows[0].endpoint], "put", "later", "x")
         refused = session.execute(session.undo(left), override="demo")
         assert (refused.outcome, refused.loses_data) == (Outcome.REFUSED, True)
-        assert "undo archives its data" in refused.message
+        assert "at least 1 write that the old data lacks" in refused.message
         done(session.execute(session.resume(left), override="demo"))

@@ -11,19 +11,21 @@ import pytest
 from etcdtui.errors import StoreError, UsageError
 from etcdtui.model.cluster import ClusterState, Node, RunState
 from etcdtui.model.notes import archived, task
+from etcdtui.ops.copies.reading import CopyReader
 from etcdtui.ops.engine import resume
 from etcdtui.ops.engine.plan import Check, Mode, Outcome, Step
 from etcdtui.ops.engine.records import store
 from etcdtui.ops.engine.records.store import PlanStore, StepStatus
 from etcdtui.ops.engine.resume import InterruptedPlan, interrupted_plans
 from etcdtui.ops.engine.verifications import run_check
+from etcdtui.ops.interrupted.staleness import changes_since
 from etcdtui.ops.registry import ACTIONS
 from tests.model.state.states import seen
 from tests.ops.engine.interrupted import DOWN, START, STOP, UP, left, node
 from tests.ops.members.planning import with_node
 from tests.ops.random_worlds import peer
 from tests.ops.stored_args import stored_args
-from tests.ops.worlds import CLUSTER
+from tests.ops.worlds import CLUSTER, PlanningProvider
 
 assert ACTIONS, "they bring the verifications that steps name"
 
@@ -104,24 +106,21 @@ def test_resumed_plan_records_its_origin_and_adjusts_guards() -> None:
 
 
 @pytest.mark.parametrize(
-    ("found", "state", "problem"),
+    ("found", "state", "changes"),
     [
-        (left("d--", member("add", 7), node("start", 7, member=7), START), UP, "member 7, which was added a"),
-        (left("d-", member("add", 7), START), UP, ""),
-        (left("d-", member("add", 2, known=False), START), UP, "n2 has since been added as member 2"),
-        (left("--", member("add", 2, known=False), START), replace(UP, members_known=False), ""),
-        (left("--", member("add", 2, known=False), START), replace(UP, members_error="no answer"), ""),
-        (left("--", member("add", 7, known=False), START), UP, ""),
+        (left("d--", member("add", 7), node("start", 7, member=7), START), UP, ("member 7 was removed",)),
+        (left("d-", member("add", 4), START), seen(4), ()),
+        (left("--", member("add", 4, known=False), START), seen(4), ("n4 has joined as member 4",)),
+        (left("--", member("add", 4, known=False), START), replace(seen(4), members_known=False), ()),
+        (left("--", member("add", 4, known=False), START), replace(seen(4), members_error="no answer"), ()),
+        (left("--", member("add", 7, known=False), START), UP, ()),
+        (left("r-", member("remove", 3), START), UP, ()),
+        (left("r-", member("remove", 3), START), seen(2), ()),
+        (left("--", member("remove", 3), START), seen(2), ("member 3 was removed",)),
     ],
-)  # fmt: skip
-def test_resume_is_refused_if_others_changed_the_added_member(
-    found: InterruptedPlan, state: ClusterState, problem: str
-) -> None:
-    if not problem:
-        assert rest(found, state)[-1] == "start n3"
-        return
-    with pytest.raises(UsageError, match=problem):
-        resume.finish_plan(found, state, "p2")
+)
+def test_plan_is_stale_if_others_have_changed_the_members(found, state, changes):
+    assert changes_since(found, CopyReader(PlanningProvider(), state)) == changes
 
 
 @pytest.mark.parametrize(

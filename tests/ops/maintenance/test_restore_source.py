@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import shutil
+import time
 from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
@@ -10,19 +11,24 @@ from typing import cast
 
 import pytest
 
-from etcdtui.errors import GuardRefused, NodeError
+from etcdtui.errors import NodeError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import NoteKind
 from etcdtui.model.unknown import Unknown
+from etcdtui.ops.arguments.recovery import StageRestore
 from etcdtui.ops.backups import snapshots
 from etcdtui.ops.backups.lineage import Lineage, _behind, lineage
 from etcdtui.ops.backups.snapshots import Origin, snapshot_status
-from etcdtui.ops.engine.action import Request
+from etcdtui.ops.engine.action import Request, make_plan
 from etcdtui.ops.engine.executors import EXECUTORS, Context
 from etcdtui.ops.engine.guards import evaluate
+from etcdtui.ops.engine.plan import Step
+from etcdtui.ops.engine.preconditions import RunningChecks
+from etcdtui.ops.preconditions import PRECONDITIONS
 from etcdtui.ops.recovery.disk_space import missing_space
 from etcdtui.ops.recovery.restore_source import RestoreSource, restore_source
 from etcdtui.providers.offline.data_dir import Disk, StoredData, measure
+from tests.ops.reviews import facts_of, reviewed
 from tests.ops.rolling.planning import says
 from tests.ops.worlds import CLUSTER, ManagingProvider, PlanningProvider, simple
 
@@ -146,21 +152,25 @@ def test_review_shows_how_many_writes_a_restore_loses(saved: Path) -> None:
     assert same == "writes after revision 41 will be lost: 0 revisions, the cluster is at 41"
 
 
+def space_review(saved, provider):
+    request = Request(at(saved, simple(3)), provider)
+    stage = Step.of(StageRestore("", str(saved), dict.fromkeys(NODES, ""), "token", 0), "", "")
+    steps = (planned(saved, request.state, provider).check, stage)
+    return reviewed(make_plan(request, "restore", "", steps, (), ()), request)
+
+
 def test_missing_disk_space_is_detected_before_any_node_stops(saved: Path) -> None:
-    here = at(saved, simple(3))
-    assert planned(saved, here, Disks(200)).check.guards == ()
-    assert planned(saved, here, Disks(-1)).check.guards == ()
-    assert planned(saved, here, Disks(400, shared=True)).check.guards == ()
-    (guard,) = planned(saved, here, Disks(100)).check.guards
-    verdict = evaluate(guard, here)
-    assert (verdict.ok, verdict.overridable) == (False, True)
+    for disks in (Disks(200), Disks(-1), Disks(400, shared=True)):
+        assert space_review(saved, disks).refusals == ()
+    (refusal,) = space_review(saved, Disks(100)).refusals
+    assert refusal.overridable
     for node in NODES:
-        assert f"{node}: /data has 100 MB free, and the restore needs 128 MB" in verdict.reason
-    (guard,) = planned(saved, here, Disks(200, shared=True)).check.guards
-    assert guard.args["reason"].startswith("n1, n2, n3: /data has 200 MB free, and the restore needs 384 MB")
+        assert f"{node}: /data has 100 MB free, and the restore needs 128 MB" in refusal.reason
+    (refusal,) = space_review(saved, Disks(200, shared=True)).refusals
+    assert refusal.reason.startswith("n1, n2, n3: /data has 200 MB free, and the restore needs 384 MB")
     assert isinstance(missing_space(PlanningProvider(), NODES, 10**15), Unknown)
-    unmeasured = planned(saved, here, PlanningProvider())
-    assert not unmeasured.check.guards and unmeasured.notes[-1].text.startswith("not checked: the free disk")
+    unmeasured = space_review(saved, PlanningProvider())
+    assert not unmeasured.refusals and unmeasured.notes[-1].text.startswith("not checked: the free disk")
 
 
 class TwoDisks(ManagingProvider):
@@ -189,17 +199,16 @@ class Provided:
         self.provider = provider
 
 
-def test_check_step_refuses_if_a_disk_filled_up_after_the_review(saved: Path) -> None:
-    here, disks = at(saved, simple(3)), Disks(1000)
-    step = planned(saved, here, disks).check
-    check = EXECUTORS[step.verb]
-    context = cast("Context", Provided(disks))
-    assert "SHA-256 verified" in check(step.args, context)
+def test_plan_is_refused_if_a_disk_filled_up_after_the_review(saved: Path) -> None:
+    disks = Disks(1000)
+    plan = space_review(saved, disks)
+    assert not plan.refusals
     disks.free = 20
-    with pytest.raises(GuardRefused, match="n1: /data has 20 MB free"):
-        check(step.args, context)
-    # A shortage that the operator accepted in the review is not refused again.
-    assert "verified" in check(planned(saved, here, disks).check.args, context)
+    running = RunningChecks(
+        PRECONDITIONS, lambda plan, state: facts_of(plan, Request(state, disks)), time.monotonic()
+    )
+    (refusal,) = running.before_step(plan, 0, simple(3)).refusals
+    assert "n1: /data has 20 MB free" in refusal.reason
 
 
 def test_database_copy_without_a_checksum_gets_one_appended(

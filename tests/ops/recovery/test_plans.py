@@ -10,13 +10,16 @@ import pytest
 from etcdtui.errors import UsageError
 from etcdtui.etcd.storage.wal import CommitRecord
 from etcdtui.model.cluster import RunState
+from etcdtui.model.notes import Topic
+from etcdtui.model.state.unfinished import OperationRecord
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.guards import evaluate
 from etcdtui.ops.engine.plan import Check
 from etcdtui.ops.recovery import actions
 from etcdtui.ops.recovery.steps import pairs_of
+from etcdtui.ops.recovery.take_over import plan_take_over
 from etcdtui.providers.offline.data_dir import StoredData
-from tests.ops.worlds import PlanningProvider, simple
+from tests.ops.worlds import ManagingProvider, PlanningProvider, simple
 
 
 def test_recovery_is_allowed_only_if_quorum_is_permanently_lost() -> None:
@@ -68,3 +71,14 @@ def test_review_names_the_entries_that_the_recovery_drops(commits, kept):
     held = {"n1": StoredData("/data", 1, 1, raft_term=2, raft_index=9, committed=7, commit=commit)}
     review = " ".join(note.text for note in actions._writes_lost_by_recovery(held, pairs, pairs[0]))
     assert re.findall(r"after raft index (\d+) are lost too", review) == ([str(kept)] if kept else [])
+
+
+@pytest.mark.parametrize(
+    ("down", "dismiss", "is_incomplete"),
+    [((1, 2, 3), False, True), ((1, 2, 3), True, False), ((), False, False)],
+)
+def test_take_over_is_no_plain_success_while_the_cluster_is_down(down, dismiss, is_incomplete):
+    record = OperationRecord("p0", "p0", "replace-member", "ann", "")
+    state = replace(simple(3, down=down), unfinished=(record,))
+    plan = plan_take_over(Request(state, ManagingProvider(), options={"dismiss": dismiss}))
+    assert any(note.topic is Topic.INCOMPLETE for note in plan.notes) is is_incomplete

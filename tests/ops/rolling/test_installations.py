@@ -13,6 +13,7 @@ from etcdtui.ops.engine.executors import EXECUTORS
 from etcdtui.ops.rolling import actions, executors
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.settings.node_config import NodeConfig, TlsFile
+from tests.ops.reviews import planned_by
 from tests.ops.rolling.planning import Packaged, ReleasesProvider, versions
 from tests.ops.worlds import simple
 
@@ -70,7 +71,7 @@ def test_upgrade_to_36_names_the_crls_in_pem_format():
         {"peer-crl-file": "/crl"}, {"peer-crl-file": TlsFile(contents[node])}
     )
     with pytest.raises(GuardRefused, match="PEM format: n2: peer-crl-file /crl"):
-        actions.plan_upgrade(Request(versions("3.5.36", "3.5.36"), provider))
+        planned_by(actions.plan_upgrade, Request(versions("3.5.36", "3.5.36"), provider))
 
 
 @pytest.mark.parametrize("undo_command", ["", "back"])

@@ -21,6 +21,7 @@ from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ops.engine.verifications import run_check
 from etcdtui.ops.rolling import actions
 from tests.etcd.encoded import HEADER, number, serving, text
+from tests.ops.reviews import planned_by
 from tests.ops.rolling.planning import Packaged, ReleasesProvider, verbs, versions
 from tests.ops.worlds import PlanningProvider, simple
 
@@ -104,15 +105,15 @@ def test_unsupported_settings_are_detected_at_planning() -> None:
         *of_environment({"ETCD_PROXY": "off", "HOME": "/"}, "/etc/default/etcd"),
     )
     with pytest.raises(GuardRefused, match=r"^etcd 3\.6 does not start .*: n1, n2, n3: --enable-v2 \(etcd"):
-        actions.plan_upgrade(Request(versions(*("3.5.36",) * 3), provider))
+        planned_by(actions.plan_upgrade, Request(versions(*("3.5.36",) * 3), provider))
     provider.declared = provider.declared[-1:]
-    plan = actions.plan_upgrade(Request(versions(*("3.5.36",) * 3), provider))
+    plan = planned_by(actions.plan_upgrade, Request(versions(*("3.5.36",) * 3), provider))
     assert (
         plan.consequences[0] == "warning: etcd 3.6 ignores settings of n1, n2, n3: proxy (/etc/default/etcd)"
     )
     provider.declared = of_argv(["etcd", "--max-learners", "2"], "etcd.service")
     with pytest.raises(GuardRefused, match=r"^etcd 3\.5 does not start .*: --max-learners \(etcd"):
-        actions.plan_downgrade(Request(versions(*("3.6.17",) * 3), provider))
+        planned_by(actions.plan_downgrade, Request(versions(*("3.6.17",) * 3), provider))
 
 
 class OlderSite(ReleasesProvider):
@@ -182,18 +183,18 @@ def test_downgrade_from_35_to_34_requires_the_compatibility_setting() -> None:
     all_new, one_is_back = versions(*("3.5.36",) * 3), versions("3.4.45", "3.5.36", "3.5.36", leader=2)
     message = r"without ETCD_NEXT_CLUSTER_VERSION_COMPATIBLE=true: n1, n2, n3 \(set .* 3\.5 ignores both\)"
     with pytest.raises(GuardRefused, match=message):
-        actions.plan_downgrade(Request(all_new, provider))
+        planned_by(actions.plan_downgrade, Request(all_new, provider))
     provider.declared = of_environment({"ETCD_NEXT_CLUSTER_VERSION_COMPATIBLE": "true"}, "etcd.env")
-    plan = actions.plan_downgrade(Request(all_new, provider))
+    plan = planned_by(actions.plan_downgrade, Request(all_new, provider))
     assert [s.verb for s in plan.steps[:3]] == ["node.stop", "release.switch", "node.start"]
     assert "without users and authentication" in " ".join(plan.consequences)
     assert evaluate(plan.steps[0].guards[0], all_new).ok
     # In a partial downgrade, all nodes need the setting. In an unfinished upgrade, none does.
     provider.settings_of = "n1"
     with pytest.raises(GuardRefused, match=r"true: n2, n3 \("):
-        actions.plan_downgrade(Request(one_is_back, provider))
+        planned_by(actions.plan_downgrade, Request(one_is_back, provider))
     provider.declared = ()
-    assert actions.plan_downgrade(Request(one_is_back, provider)).steps
+    assert planned_by(actions.plan_downgrade, Request(one_is_back, provider)).steps
 
 
 ENABLED: dict[str, Any] = {"downgrade_enabled": True, "downgrade_target_version": "3.5.0"}

@@ -11,6 +11,7 @@ from etcdtui.errors import AuditError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import Note, warning
 from etcdtui.ops.arguments.base import Trait
+from etcdtui.ops.arguments.recovery import ArchiveData
 from etcdtui.ops.engine.executors import Context
 from etcdtui.ops.engine.plan import Outcome, Plan, Result
 from etcdtui.ops.engine.records.audit import Phase, Record, members_of, who
@@ -154,6 +155,7 @@ class PlanLog:
                 kind, answers = self._context.provider.kind, self._context.state().answers
                 now = max(((status.raft_term, status.revision) for status in answers), default=None)
                 self._file = self._store.begin(self._plan, self._context.profile, kind, before, now)
+            self._observe(self._file, index, is_done=False)
             self._file.mark(index, StepStatus.RUNNING)
         elif phase is Phase.END and self._file is not None:
             # A step with an unknown outcome stays running: the next console checks whether it took effect.
@@ -163,4 +165,15 @@ class PlanLog:
                 Outcome.REFUSED: StepStatus.PENDING,
                 Outcome.CANCELLED: StepStatus.PENDING,
             }
+            self._observe(self._file, index, is_done=outcome is Outcome.DONE)
             self._file.mark(index, marks.get(outcome or Outcome.FAILED, StepStatus.FAILED), result, notes)
+
+    def _observe(self, file: PlanFile, index: int, *, is_done: bool) -> None:
+        """Record how far clients have written before a rebuild has stopped the old cluster."""
+        seen = file.entry.plan.data_seen
+        steps = self._plan.steps
+        if seen is None or any(step.is_a(ArchiveData) for step in steps[: index + 1]):
+            return
+        has_stopped = is_done and steps[index].has(Trait.STOPS)
+        is_first = index == 0 and not is_done
+        file.see(seen.during_plan(self._context.state(), has_locked=is_first, has_stopped=has_stopped))

@@ -29,6 +29,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.engine.plan import Outcome, Plan, Step, damaged, read_steps
 from etcdtui.ops.engine.records.audit import sync_directory, who
+from etcdtui.ops.engine.records.data_seen import DataSeen
 from etcdtui.ops.engine.records.plan_migration import interrupted_plan
 from etcdtui.ops.engine.records.reserve import Reserve
 from etcdtui.paths import read_private, replace_file
@@ -116,7 +117,7 @@ def _start_time(pid: int) -> str | None:
         return None
 
 
-FORMAT = 4
+FORMAT = 5
 """Plan file format. Increment it when fields change, so that older versions report "newer", not "damaged"."""
 MAX_FINISHED = 50
 """Maximum number of plans kept in the ``finished`` directory."""
@@ -243,8 +244,13 @@ class PlanFile:
         states[index] = StepState(mark, without_secrets(sanitize(result)), _now(), public)
         self._write(replace(self.entry, states=tuple(states)))
 
+    def see(self, seen: DataSeen) -> None:
+        """Replace `Plan.data_seen`. It is written together with the next mark."""
+        self.entry = replace(self.entry, plan=replace(self.entry.plan, data_seen=seen))
+
     def update(self, plan: Plan) -> None:
         """Replace the plan with a version that has more details, such as member IDs, or more steps."""
+        plan = replace(plan, data_seen=self.entry.plan.data_seen)
         added = (StepState(),) * (len(plan.steps) - len(self.entry.states))
         self._write(replace(self.entry, plan=plan, states=(*self.entry.states, *added)))
 
@@ -307,7 +313,7 @@ class PlanStore:
         states = tuple(_initial_state(step, old) for step in plan.steps)
         earlier = old.began_at if old is not None else None
         # In the middle of a rebuild, the members that respond may belong to the new cluster.
-        began_at = (earlier if plan.is_mid_rebuild else None) or began_at or plan.stored_at or earlier
+        began_at = (earlier if plan.is_mid_rebuild else None) or began_at or earlier
         entry = StoredPlan(
             plan, states, profile, provider, current(), who(), _now(), before, began_at=began_at
         )

@@ -11,16 +11,16 @@ from dataclasses import dataclass, replace
 from msgspec import UNSET, UnsetType
 
 from etcdtui.errors import GuardRefused, NodeError, NotOffered, OutcomeUnknown, ProviderError
-from etcdtui.model.cluster import ClusterState, EndpointRow, EndpointStatus, Node, RunState
+from etcdtui.model.cluster import ClusterState, EndpointStatus, Node, RunState
 from etcdtui.model.notes import Note, warning
 from etcdtui.model.observed.mounts import refuse_missing
 from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER
 from etcdtui.model.settings.effective import is_enabled
-from etcdtui.model.state.quorum import TRANSFER_LAG, is_responding, quorum_of
+from etcdtui.model.state.quorum import is_responding, quorum_of
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import ABSENT, PRESENT, Presence, Unknown, attempt, split
 from etcdtui.ops.arguments.base import Trait
-from etcdtui.ops.arguments.nodes import DataIsNewer, DataIsOlder, DataProblem
+from etcdtui.ops.arguments.nodes import DataIsOlder
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Check, Plan, Step, checks
 from etcdtui.ops.engine.safety.last_seen import LastSeen, last_seen
@@ -28,6 +28,7 @@ from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import data_of, has_hosts
 from etcdtui.providers.offline.conflicts import conflict_with_serving
 from etcdtui.providers.offline.data_dir import DataDamaged, StoredData, find_gap, newest, stored_cluster_id
+from etcdtui.providers.offline.raft_log import started_before
 from etcdtui.tasks import parallel
 
 REPLACE = "replace it once the others have a quorum: it then joins as a new member and copies all data"
@@ -168,45 +169,12 @@ class StartCheck:
 @guard(DataIsOlder)
 def _data_is_older(args: DataIsOlder, _state: ClusterState) -> Answer:
     """Always refuse."""
-    return _refusal(args)
-
-
-def _refusal(args: DataProblem) -> Answer:
     return Answer(False, args.reason, not args.loses_data, args.loses_data)
-
-
-@guard(DataIsNewer)
-def _data_is_newer(args: DataIsNewer, state: ClusterState) -> Answer:
-    """Check that the leader has caught up with a member."""
-    status = _leader_status(state)
-    if status is not None and status.raft_index >= args.raft_index:
-        return Answer(True, f"the leader has all the data that {sanitize(args.node)} had")
-    return _refusal(args)
 
 
 def _leader_status(state: ClusterState) -> EndpointStatus | None:
     row = state.leader_row
     return row.reading.status if row is not None and row.reading.answered else None
-
-
-def check_removal(state: ClusterState, row: EndpointRow) -> tuple[Check, ...]:
-    """Return a guard against removing a member that was last seen with newer data than the leader has.
-
-    That member may hold the only remaining copy, if the others lost their data and elected a new leader.
-    """
-    now = _leader_status(state)
-    if now is None or state.cluster_id is None or row.member_id is None:
-        return ()
-    last = last_seen(state.cluster_id, state).get(row.member_id)
-    # A responding member gets some tolerance, because its index and the leader's are not read simultaneously.
-    if last is None or last.raft_index <= now.raft_index + (TRANSFER_LAG if row.reading.answered else 0):
-        return ()
-    name = sanitize(row.name)
-    text = f"at {last.when} {name} was at revision {last.revision}, and the cluster is at {now.revision} now"
-    reason = f"{text}: if the others have lost their data, stop all nodes and recover the quorum from {name}"
-    # A revision above the raft index means that the cluster was restored on purpose.
-    is_lost = now.revision < min(last.revision, now.raft_index) and not row.reading.answered
-    return checks(DataIsNewer(row.name, reason, is_lost, raft_index=last.raft_index))
 
 
 def awaits_kubelet(provider: Provider, node: Node) -> bool:
@@ -267,7 +235,7 @@ def _check_data(provider: Provider, state: ClusterState, name: str) -> StartChec
         text = f"{sanitize(name)} has {FORCE_NEW_CLUSTER} set, which would split it from the cluster"
         return StartCheck(name, held, text, f"remove the setting from {sanitize(where, 200)}")
     last = last_seen(held.cluster_id, state).get(held.member_id)
-    if last is None or held.raft_index >= last.raft_index or _is_outdated(state, last):
+    if last is None or held.raft_index >= last.raft_index or _is_outdated(state, last, held):
         return StartCheck(name, held, warnings=warnings)
     text = f"{sanitize(name)} holds older data than before: {held.sentence()}"
     was = f"at {last.when} it was at revision {last.revision}, raft index {last.raft_index}"
@@ -339,13 +307,15 @@ def data_without_leader(
     return {name: held[name] for name in names if name in held}
 
 
-def _is_outdated(state: ClusterState, last: LastSeen) -> bool:
-    """Return whether `last` comes from a previous cluster with the same IDs, e.g. before a recreation.
+def _is_outdated(state: ClusterState, last: LastSeen, held: StoredData) -> bool:
+    """Return whether `last` comes from a previous cluster with the same IDs, e.g. before a manual restore."""
+    if (status := _leader_status(state)) is not None:
+        # The leader's raft index never decreases within one cluster.
+        return status.raft_index < last.raft_index
 
-    This is detectable because the leader's raft index never decreases within one cluster.
-    """
-    status = _leader_status(state)
-    return status is not None and status.raft_index < last.raft_index
+    # A restored log gets its first request only from a quorum.
+    has_served = held.start.is_restored and bool(held.start.founded)
+    return has_served and bool(last.seen_at) and not started_before(held.start.founded, last.seen_at)
 
 
 def _check_empty(provider: Provider, state: ClusterState, node: Node, held: StoredData) -> StartCheck:

@@ -1,41 +1,38 @@
-"""The guard against plans that write a second database to a disk without space for it."""
+"""The precondition of the steps in which etcd writes a second database to a disk."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable
-
-from etcdtui.model.cluster import ClusterState, Node
-from etcdtui.model.state.space import WAL_SEGMENT_BYTES
-from etcdtui.model.text import sanitize, si_bytes
-from etcdtui.ops.arguments.nodes import HasDiskSpace
-from etcdtui.ops.engine.guards import Answer, guard
-from etcdtui.ops.engine.plan import Check, checks
-
-
-def no_space_checks(reason: str) -> tuple[Check, ...]:
-    """Return a guard that refuses a plan for this reason; no guard if the reason is empty."""
-    return checks(HasDiskSpace(reason)) if reason else ()
+from etcdtui.model.state.space import WAL_SEGMENT_BYTES, largest_database, spaces
+from etcdtui.model.text import si_bytes
+from etcdtui.ops.arguments.maintenance import Compact, Defragment
+from etcdtui.ops.arguments.members import PrepareNode
+from etcdtui.ops.engine.guards import Answer
+from etcdtui.ops.engine.plan import all_args
+from etcdtui.ops.engine.preconditions import Answers, Facts
 
 
-def copy_checks(sizes: Iterable[tuple[Node | None, int]]) -> tuple[Check, ...]:
-    """Return a guard that refuses a plan if nodes are known to lack space for another database.
-
-    Args:
-        sizes: each node with the size in bytes of the database that etcd will write there.
-    """
-    reasons = (
-        f"{sanitize(node.name)}: its disk has {si_bytes(node.disks[0][0])} free, and needs {si_bytes(needed)}"
-        for node, size in sizes
-        if node is not None and node.disks and node.disks[0][0] < (needed := size + WAL_SEGMENT_BYTES)
-    )
-    return no_space_checks("; ".join(reasons))
+def no_space(reason: str) -> Answer:
+    text = f"{reason}: the old data is kept in addition to the new data, so free some space first"
+    return Answer(False, text, overridable=True)
 
 
-@guard(HasDiskSpace)
-def _has_space(args: HasDiskSpace, _state: ClusterState) -> Answer:
-    """Refuse unless the operator overrides it."""
-    return Answer(
-        False,
-        f"{args.reason}: the old data is kept in addition to the new data, so free some space first",
-        True,
-    )
+def check_database_space(facts: Facts) -> Answers:
+    """Refuse if a node is known to lack space for a new member's database, or for a defragmented one."""
+    state = facts.state
+    sizes = [(state.node(join.node), largest_database(state)) for join in all_args(facts.steps, PrepareNode)]
+
+    # After a compaction in the same plan, less is in use than now.
+    if not any(step.is_a(Compact) for step in facts.plan.steps):
+        members = {defrag.member for defrag in all_args(facts.steps, Defragment)}
+        sizes += [(row.node, space.in_use or 0) for row, space in spaces(state) if row.member_id in members]
+
+    reasons = []
+    for node, size in sizes:
+        if node is None or not node.disks:
+            continue
+        free, _ = node.disks[0]
+        needed = size + WAL_SEGMENT_BYTES
+        if free < needed:
+            reasons.append(f"{node.name}: its disk has {si_bytes(free)} free, and needs {si_bytes(needed)}")
+    if reasons:
+        yield no_space("; ".join(reasons))

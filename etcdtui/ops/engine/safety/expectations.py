@@ -11,40 +11,39 @@ from dataclasses import replace
 from functools import cache, partial
 
 from etcdtui.model.cluster import ClusterState, Member
-from etcdtui.model.notes import warning
-from etcdtui.model.redaction import without_secrets
+from etcdtui.model.redaction import public_value
+from etcdtui.model.releases.versions import parse_version
 from etcdtui.model.settings.values import is_same
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.ops.arguments.base import Trait
-from etcdtui.ops.arguments.expectations import AsExpected
 from etcdtui.ops.arguments.rolling import RestartWithVersion, SwitchVersion
 from etcdtui.ops.arguments.settings import Reconfigure
-from etcdtui.ops.engine.guards import Answer, guard
-from etcdtui.ops.engine.plan import Expected, Plan, Step, all_args, with_guard
+from etcdtui.ops.engine.guards import Answer
+from etcdtui.ops.engine.plan import Expected, Plan, Step, all_args
 from etcdtui.ops.statefulset.nodes import has_member_scripts
-from etcdtui.ops.statefulset.owner_plans import reverts
 from etcdtui.providers.base import Provider
-from etcdtui.suggestions import Command
 
 _Settings = Mapping[str, str] | Unknown
 
 
-def with_expectations(plan: Plan, state: ClusterState, provider: Provider) -> Plan:
-    """Record the expectations of new steps. For stored steps, put the differences into the review."""
-    if not plan.mode.continues:
-        settings_of = cache(partial(_read_settings, provider))
-        steps = _with_each(plan.steps, partial(_expected, plan, state, settings_of))
-        return replace(plan, steps=expect_members(steps, plan.members))
-    steps = plan.steps
-    for difference in dict.fromkeys(d for step in steps for d in differences(plan, step, state, provider)):
-        steps = with_guard(steps, difference)
-    unchecked = (
-        warning(f"later changes to the settings of {sanitize(step.node)} are reverted too, if there are any")
-        for step in steps
-        if (edit := _edit(step)) and edit.undo and step.expects.settings is None
-    )
-    return replace(plan, steps=steps, notes=(*plan.notes, *unchecked))
+def with_expectations(
+    plan: Plan, state: ClusterState, provider: Provider, stale: Sequence[Step] = ()
+) -> Plan:
+    """Record the expectations of new steps.
+
+    Args:
+        stale: the steps of a stale plan that this plan replaces. Their versions and settings stay expected,
+            so that a later change by someone else is not overwritten without consent.
+    """
+    if plan.mode.continues:
+        return plan
+
+    settings_of = cache(partial(_read_settings, provider))
+    earlier = {(step.verb, step.node): replace(step.expects, members=()) for step in stale}
+    recorded = _with_each(plan.steps, partial(_expected, plan, state, settings_of))
+    steps = [replace(step, expects=earlier.get((step.verb, step.node), step.expects)) for step in recorded]
+    return replace(plan, steps=expect_members(steps, plan.members))
 
 
 def expect_members(steps: Sequence[Step], members: tuple[int, ...] | None) -> tuple[Step, ...]:
@@ -102,7 +101,7 @@ def _read_settings(provider: Provider, node: str) -> _Settings:
 
 def _masked(name: str, value: str) -> str:
     """Return a value as a plan may store it."""
-    return "***" if value and "password" in name else without_secrets(value)
+    return public_value(name, value) if value else ""
 
 
 def replacement(step: Step, state: ClusterState) -> Member | None:
@@ -115,27 +114,44 @@ def replacement(step: Step, state: ClusterState) -> Member | None:
     return row.member if row is not None and row.member_id not in expected else None
 
 
-def differences(plan: Plan, step: Step, state: ClusterState, provider: Provider) -> Iterator[AsExpected]:
-    """Yield a guard that refuses for each expectation that the step's node does not meet."""
-    yield from reverts(plan, provider)
+def differences(step: Step, state: ClusterState, provider: Provider) -> Iterator[Answer]:
+    """Yield a refusal for each expectation that the step's node does not meet."""
     node = sanitize(step.node)
-    advice = f"dismiss this plan with {Command('forget')}, and make a new one"
-    if not plan.mode.continues:
-        advice = "make a new plan"
     # The scripts of some pods replace their member whenever the plan restarts them.
     if (member := replacement(step, state)) and not has_member_scripts(provider):
-        yield AsExpected(f"{node} was replaced by member {member.hex_id} since the plan was made: {advice}")
+        yield Answer(
+            False, f"{node} was replaced by member {member.hex_id} since the plan was made", final=True
+        )
+
     versions = step.expects.versions
     if versions and (version := _running_version(step, state)) and version not in versions:
         text = f"{node} runs etcd {version} now, and the plan expects {' or '.join(versions)}"
-        yield AsExpected(f"{sanitize(text)}: {advice}", overridable=True)
+        yield Answer(False, text, overridable=True)
+
     if (edit := _edit(step)) is None or (allowed := step.expects.settings) is None:
         return
     if isinstance(settings := _read_settings(provider, step.node), Unknown):
-        yield AsExpected(f"the settings of {node} are unknown: {sanitize(settings.reason)}", overridable=True)
+        yield Answer(False, f"the settings of {node} are unknown: {settings.reason}", overridable=True)
     elif changed := ", ".join(_later_changes(edit, allowed, settings)):
         text = f"the plan would overwrite a later change on {node} ({sanitize(changed, 400)})"
-        yield AsExpected(f"{text}: {advice}", overridable=True)
+        yield Answer(False, text, overridable=True)
+
+
+def reverted(step: Step, state: ClusterState, provider: Provider) -> Iterator[str]:
+    """Describe the version and the settings of a completed step that its node no longer has."""
+    if change := step.args_of(SwitchVersion) or step.args_of(RestartWithVersion):
+        version = _running_version(step, state)
+        if version and parse_version(version) != parse_version(change.version):
+            yield f"{step.node} runs etcd {version} instead of {change.version}"
+
+    if (edit := _edit(step)) is None or not edit.settings:
+        return
+    if isinstance(settings := _read_settings(provider, step.node), Unknown):
+        yield f"the settings of {step.node} are unknown: {settings.reason}"
+        return
+    written = {name: (_masked(name, value or ""),) for name, value in edit.settings.items()}
+    for setting in _later_changes(edit, written, settings):
+        yield f"{step.node} has {setting} now"
 
 
 def _later_changes(
@@ -144,13 +160,9 @@ def _later_changes(
     # An undo restores whole files.
     for name in sorted({*allowed, *settings} if edit.undo else edit.settings):
         value = settings.get(name, "")
-        is_expected = any(is_same(name, value or None, other or None) for other in allowed.get(name, ("",)))
+        # Earlier releases have hidden fewer values.
+        expected = (_masked(name, other) for other in allowed.get(name, ("",)))
+        is_expected = any(is_same(name, value or None, other or None) for other in expected)
         # A member with data ignores these settings, and other steps rewrite them.
         if not is_expected and not name.startswith("initial-cluster"):
             yield f"{name}={value or '(default)'}"
-
-
-@guard(AsExpected)
-def _as_expected(args: AsExpected, _state: ClusterState) -> Answer:
-    """Always refuse."""
-    return Answer(False, args.reason, args.overridable, final=not args.overridable)

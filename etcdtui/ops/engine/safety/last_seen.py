@@ -9,7 +9,7 @@ from __future__ import annotations
 import json
 import time
 from collections.abc import Iterator, Mapping
-from dataclasses import asdict, dataclass, replace
+from dataclasses import asdict, dataclass, field, replace
 from datetime import UTC, datetime
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
@@ -37,6 +37,8 @@ class LastSeen:
     """The local clock's time in UTC, for display only."""
     accepted: float = 0.0
     """The monotonic time at which older data was last accepted; 0 if never."""
+    seen_at: float = field(default=0.0, compare=False)
+    """`when` as Unix time; 0 in the records of earlier releases."""
 
     @classmethod
     def from_json(cls, data: Mapping[str, Any]) -> LastSeen:
@@ -48,6 +50,7 @@ class LastSeen:
             raft_term=int(data["raft_term"]),
             when=str(data["when"]),
             accepted=float(data.get("accepted", 0)),
+            seen_at=float(data.get("seen_at", 0)),
         )
 
     @property
@@ -130,7 +133,7 @@ def accept_serving(node: str, state: ClusterState) -> None:
 def accept(name: str, held: StoredData, state: ClusterState | None = None) -> None:
     """Record a stopped member's data as its latest status, after older data was restored on purpose."""
     figures = held.revision, held.raft_index, held.raft_term
-    seen = LastSeen(name, *figures, _utc(time.time()), time.monotonic())
+    seen = LastSeen(name, *figures, _utc(time.time()), time.monotonic(), time.time())
     _update(_file(held.cluster_id, state), {held.member_id: seen})
 
 
@@ -145,8 +148,8 @@ def _seen(state: ClusterState, cluster_id: int) -> Iterator[tuple[int, LastSeen,
         if status is not None and status.cluster_id == cluster_id:
             read_at = row.reading.answered_at or state.taken_at
             figures = status.revision, status.raft_index, status.raft_term
-            when = _utc(state.wall_time - state.taken_at + read_at)
-            yield status.member_id, LastSeen(row.name, *figures, when), read_at
+            seen_at = state.wall_time - state.taken_at + read_at
+            yield status.member_id, LastSeen(row.name, *figures, _utc(seen_at), seen_at=seen_at), read_at
 
 
 def _utc(when: float) -> str:

@@ -9,6 +9,7 @@ from etcdtui.debug_log import suppress
 from etcdtui.errors import GuardRefused, ProviderError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.text import sanitize
+from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.backups import SaveStoppedNode
 from etcdtui.ops.arguments.base import VERBS, Lock, StepArgs, Trait
 from etcdtui.ops.arguments.bootstrap import CheckForBootstrap, RunBootstrapStep, SetUpHost
@@ -23,6 +24,7 @@ from etcdtui.ops.arguments.recovery import (
 from etcdtui.ops.arguments.rolling import InstallVersion, RestartWithVersion, SwitchVersion
 from etcdtui.ops.arguments.settings import Reconfigure
 from etcdtui.ops.engine.plan import Plan, Step
+from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.providers.base import Provider
 from etcdtui.providers.tools import Work
 from etcdtui.tasks import parallel, run_all
@@ -40,13 +42,18 @@ _WORK: dict[type[StepArgs], tuple[Work, ...]] = {
 """The work of verbs that do more than start and stop etcd."""
 
 
-def require_tools(plan: Plan, provider: Provider, state: ClusterState) -> None:
-    """Raise GuardRefused if a node lacks a tool for its steps. Nodes that do not answer are skipped.
+def check_tools(facts: Facts) -> Answers:
+    if not facts.is_diagnosis:
+        yield from require_tools(facts.plan, facts.provider, facts.state)
+
+
+def require_tools(plan: Plan, provider: Provider, state: ClusterState) -> list[Unknown]:
+    """Raise GuardRefused if a node lacks a tool for its steps. Return the nodes that did not answer.
 
     No override passes this, because recoveries are always confirmed with one.
     """
     if (host_access := provider.host_access) is None:
-        return
+        return []
     work, missing = defaultdict[str, set[Work]](set), dict[str, tuple[str, ...]]()
     for step in plan.steps:
         for name in _nodes(step, provider, state):
@@ -61,6 +68,7 @@ def require_tools(plan: Plan, provider: Provider, state: ClusterState) -> None:
     run_all((partial(check, name) for name in work), "tools", state.scaled(TIMEOUT))
     if lacks := [f"{sanitize(name)} lacks {', '.join(missing[name])}" for name in work if missing.get(name)]:
         raise GuardRefused("; ".join(lacks), "install what is missing, and try again")
+    return [Unknown(f"the tools on {name}") for name in work if name not in missing]
 
 
 def _nodes(step: Step, provider: Provider, state: ClusterState) -> list[str]:

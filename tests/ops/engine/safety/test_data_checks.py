@@ -13,7 +13,6 @@ from msgspec import UNSET
 
 from etcdtui.errors import GuardRefused, NodeError, OutcomeUnknown
 from etcdtui.model.cluster import ClusterState, RunState
-from etcdtui.model.state.quorum import TRANSFER_LAG
 from etcdtui.ops.engine.guards import evaluate
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.safety import last_seen
@@ -21,11 +20,11 @@ from etcdtui.ops.engine.safety.data_checks import (
     REPLACE,
     START_OTHERS,
     StartCheck,
-    check_removal,
     check_start,
     foreign_data,
 )
 from etcdtui.providers.offline.data_dir import StoredData
+from etcdtui.providers.offline.raft_log import TIME_RANGE, LogStart
 from tests.ops.engine.safety.disks import (
     ALL_DOWN,
     EMPTY,
@@ -178,35 +177,6 @@ def test_wrong_clock_does_not_hide_older_data(ahead: float) -> None:
         assert check_start(Disks(n3=full(3, index - 1)), ALL_DOWN, "n3").overridable
 
 
-@pytest.mark.parametrize(
-    ("state", "had", "asked"),
-    [
-        # The leader is at index 99.
-        (ONE_DOWN, 99, False),
-        (ONE_DOWN, 100, True),
-        # While the member responds, allow for it and the leader being polled at different times.
-        (simple(3), 99 + TRANSFER_LAG, False),
-        (simple(3), 100 + TRANSFER_LAG, True),
-        (ALL_DOWN, 10**6, False),
-    ],
-)
-def test_removing_a_member_that_had_newer_data_needs_override(
-    state: ClusterState, had: int, asked: bool
-) -> None:
-    row = state.row_of_node("n3")
-    assert row is not None and check_removal(state, row) == ()
-    last_seen.accept("n3", full(3, had))
-    check = check_removal(state, row)
-    assert len(check) == asked
-    if check:
-        verdict = evaluate(check[0], state)
-        assert (verdict.ok, verdict.overridable) == (False, True)
-        assert "n3 was at revision 10, and the cluster is at 10 now: if the others" in verdict.reason
-        # The cluster has caught up since planning.
-        assert evaluate(check[0], says(state, raft_index=had)).ok
-        assert not evaluate(check[0], ALL_DOWN).ok
-
-
 def test_accepted_older_data_is_not_reported_again() -> None:
     """This also holds for another console whose last poll was before the data was accepted."""
     before = read(1.0, 500, taken_at=time.monotonic())
@@ -282,3 +252,13 @@ def test_data_of_another_cluster_or_member_is_not_moved(
     plan = Plan("p1", "test", "test", "lab", CLUSTER, (), **fields)
     result = foreign_data(Disks(n1=held), plan, Step(verb, {"node": "n1", "member": 1}, "", ""), state)
     assert result.startswith(problem) and bool(result) == bool(problem), result
+
+
+@pytest.mark.parametrize(
+    ("seconds", "is_restored", "is_refused"), [(60, True, False), (-60, True, True), (60, False, True)]
+)
+def test_only_a_later_restore_explains_a_shorter_log(seconds, is_restored, is_refused):
+    last_seen.accept("n3", full(3, 100))
+    start = LogStart(int((time.time() + seconds) * 1000) % TIME_RANGE, is_restored)
+    check = check_start(Disks(n3=replace(full(3, 20), start=start)), ALL_DOWN, "n3")
+    assert bool(check.problem) is is_refused

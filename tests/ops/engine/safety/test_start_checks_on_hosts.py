@@ -13,7 +13,6 @@ from etcdtui.ops.engine.safety import data_checks, last_seen
 from etcdtui.ops.engine.safety.data_checks import (
     StartCheck,
     awaits_kubelet,
-    check_removal,
     check_start,
     check_votes,
     data_without_leader,
@@ -153,13 +152,6 @@ def test_data_without_a_leader_omits_old_statuses_and_members_without_a_node():
     assert data_without_leader(Disks(n1=None, n2=None, n3=None), state, {}).keys() == {"n1", "n2"}
     state = picture((member(1), member(2)), (node(1),), {url(1): answer(1), url(2): answer(2)})
     assert data_without_leader(Disks(n1=None), state, {}).keys() == {"n1"}
-
-
-@pytest.mark.parametrize(("state", "loses_data"), [(ONE_DOWN, True), (simple(3), False)])
-def test_removal_loses_data_only_if_the_member_with_the_newer_revision_is_down(state, loses_data):
-    last_seen.accept("n3", replace(full(3, 5000), revision=50))
-    (check,) = check_removal(state, state.row_of_node("n3"))
-    assert evaluate(check, state).loses_data is loses_data
 
 
 @pytest.mark.parametrize(

@@ -440,6 +440,37 @@ class DataDir:
     def data_files(self, node: str) -> ShellFiles:
         return self._files(self._pods.create(node))
 
+    @contextlib.contextmanager
+    def open_files(self, node: str, archive_id: str = "") -> Iterator[ShellFiles | None]:
+        """See `Volumes`. Raises ProviderError."""
+        state = self._client.refresh_all()
+        claims = [state.known_pvcs().get(name) for name in state.etcd.pvc_names(node)]
+        if not all(claim and (claim.get("spec") or {}).get("volumeName") for claim in claims):
+            yield None
+            return
+
+        path = self.archive_path(node, archive_id) if archive_id else ""
+        with self._reader(node, state) as helper:
+            yield self._files(helper, path)
+
+    def _reader(self, node: str, state: StatefulSetState) -> contextlib.AbstractContextManager[Helper]:
+        """Return a container with a shell that has a node's volume."""
+        self._pods.require_shell()
+        status = pod_state(state.pods[node], state.etcd.container) if node in state.pods else None
+        is_running = status is not None and status.run_state is RunState.RUNNING
+        obstacle = Machines(self._client).obstacle(node, responds=is_running)
+        if obstacle is not None and not obstacle.is_latent:
+            raise NodeError(obstacle.problem)
+
+        if node in state.node_names and node not in state.etcd.wanted:
+            # The steps that move the data use the same pod.
+            return contextlib.nullcontext(self._pods.create(node))
+        if is_running and not self._client.profile.helper_image:
+            return contextlib.nullcontext(Helper(node, node, self._pods.place(node), state.etcd.container))
+        if status is not None and status.waiting_reason in IMAGE_PULL_ERRORS:
+            raise NodeError(f"{node}: its image cannot be pulled")
+        return self._pods.beside(node, status.machine if status else "")
+
     def write_data_file(self, node: str, name: str, content: bytes) -> None:
         helper, upload = self._pods.create(node), f"{SCRATCH}/upload"
         self._pods.put(helper, [content], len(content), upload)

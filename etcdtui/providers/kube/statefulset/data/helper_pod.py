@@ -381,8 +381,12 @@ class HelperPods:
 
     @contextmanager
     def beside(self, node: str, machine: str, *, is_writable: bool = False) -> Iterator[Helper]:
-        """Run a helper pod that mounts the PVCs of an existing pod. Raises ProviderError."""
-        if not self.can_share(node):
+        """Run a helper pod that mounts a pod's PVCs. Raises ProviderError.
+
+        Args:
+            machine: the machine of that pod; empty if it has none.
+        """
+        if machine and not self.can_share(node):
             raise NotOffered(f"{node}: only its own pod may mount its volume (ReadWriteOncePod)")
         data = self._client.statefulset()
         place = self.place(node, data)

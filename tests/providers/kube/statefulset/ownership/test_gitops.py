@@ -11,12 +11,14 @@ from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.nodes import OwnerPaused
 from etcdtui.ops.engine.action import Request, values
 from etcdtui.ops.engine.plan import Mode
+from etcdtui.ops.engine.preconditions import Moment
 from etcdtui.ops.engine.review import summary
-from etcdtui.ops.statefulset.owner_plans import reverts, with_owner_warnings
+from etcdtui.ops.statefulset.owner_plans import check_not_reverted, check_owner_paused, with_owner_warnings
 from etcdtui.providers.kube.connection.api import ApiForbidden
 from etcdtui.providers.kube.statefulset.ownership.gitops import read_manager
 from etcdtui.providers.kube.statefulset.ownership.owners import owners_of
 from etcdtui.providers.parts.orchestration import Drift
+from tests.ops.reviews import reviewed, with_reader
 from tests.providers.kube.sets import Shape
 from tests.providers.kube.statefulset.pods.offline import BY_ID, Objects, offline  # noqa: F401
 from tests.providers.kube.statefulset.pods.planning import seen
@@ -85,6 +87,11 @@ def test_parent_application_is_paused_first_and_resumed_last():
     assert manager.resume[0] == "`argocd app set db --sync-policy automated --self-heal --auto-prune`"
 
 
+def with_owner(plan, provider, state):
+    request = with_reader(Request(state, provider))
+    return reviewed(with_owner_warnings(plan, provider, state), request, check_owner_paused)
+
+
 def planned(open_provider, action, node="", **options):
     api = Objects(Shape())
     api.objects[SET]["metadata"]["labels"] = ARGO
@@ -92,11 +99,11 @@ def planned(open_provider, action, node="", **options):
     provider = open_provider(api)
     state = seen(provider, api.shape)
     request = Request(state, provider, state.row_of_node(node), values(BY_ID[action], options), "p")
-    return with_owner_warnings(BY_ID[action].plan(request), provider, state), provider, state
+    return with_owner(BY_ID[action].plan(request), provider, state), provider, state
 
 
 def is_guarded(plan):
-    return any(check.is_a(OwnerPaused) for step in plan.steps for check in step.guards)
+    return any(refusal.check == OwnerPaused.check for refusal in plan.refusals)
 
 
 @pytest.mark.parametrize(
@@ -120,18 +127,21 @@ def test_owner_is_named_and_only_harm_is_guarded(offline, action, options, needs
 def test_resumed_plan_sees_that_the_owner_was_paused(offline):  # noqa: F811
     plan, provider, state = planned(offline, "scale", voters=5)
     plan = replace(plan, mode=Mode.RESUMED)
-    assert is_guarded(with_owner_warnings(plan, provider, state))
+    assert is_guarded(with_owner(plan, provider, state))
     provider.api().objects["/apis/argoproj.io/v1alpha1/applications/db"]["spec"] = {}
-    plan = with_owner_warnings(plan, provider, state)
+    plan = with_owner(plan, provider, state)
     assert not is_guarded(plan)
     assert "automated sync is off" in summary(plan, ())[0].text
 
 
 def test_only_a_revert_of_the_plans_own_fields_ends_it(offline):  # noqa: F811
-    plan, provider, _ = planned(offline, "scale", voters=5)
+    def reverts():
+        return reviewed(plan, Request(state, provider), check_not_reverted, moment=Moment.STEP).refusals
+
+    plan, provider, state = planned(offline, "scale", voters=5)
     spec = provider.api().objects[SET]["spec"]
     provider.api().on_patch(SET, {"spec": {"replicas": 3}}, {"spec": {**spec, "template": {}}})
-    assert not list(reverts(plan, provider))
+    assert not list(reverts())
     spec["replicas"] = 1
-    (check,) = reverts(plan, provider)
+    (check,) = reverts()
     assert "overwritten the replicas of StatefulSet etcd" in check.reason and not check.overridable

@@ -13,13 +13,15 @@ from etcdtui.model.findings.statefulset import drift
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.members import PromoteMember
 from etcdtui.ops.arguments.nodes import PodReturns, RestartNode
+from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.plan import Plan, Step
-from etcdtui.ops.statefulset.startable import with_start_checks
+from etcdtui.ops.statefulset.startable import check_pods_return
 from etcdtui.providers.kube.connection.api import ApiError
 from etcdtui.providers.kube.statefulset.observe.facts import collect_facts
 from etcdtui.providers.kube.statefulset.observe.resources import quantity
 from etcdtui.providers.kube.statefulset.pods.admission import judge_refusal
 from etcdtui.providers.parts.orchestration import Denial
+from tests.ops.reviews import reviewed
 from tests.providers.kube.sets import Shape
 from tests.providers.kube.statefulset.pods.offline import Objects, offline  # noqa: F401
 from tests.providers.kube.statefulset.pods.planning import seen
@@ -85,8 +87,8 @@ def test_working_pods_keep_their_template_while_the_new_one_fails(offline, reaso
     findings = drift(list(collect_facts([provider.state()], state, {})), state, 0)
     assert [finding.remedies for finding in findings if finding.code is Code.POD_OUTDATED] == [()]
     for node, expected in (("etcd-0", is_guarded), ("etcd-2", False)):
-        plan = with_start_checks(plan_of(RestartNode(node, "")), provider, state)
-        assert any(check.is_a(PodReturns) for check in plan.steps[0].guards) == expected
+        plan = reviewed(plan_of(RestartNode(node, "")), Request(state, provider), check_pods_return)
+        assert any(refusal.check == PodReturns.check for refusal in plan.refusals) == expected
 
 
 def test_terminating_pod_is_not_promoted(offline):  # noqa: F811
@@ -94,7 +96,7 @@ def test_terminating_pod_is_not_promoted(offline):  # noqa: F811
     provider = offline(api)
     state = seen(provider, api.shape)
     plan = plan_of(PromoteMember(3, (), "etcd-2"))
-    assert with_start_checks(plan, provider, state) == plan
+    assert reviewed(plan, Request(state, provider), check_pods_return) == plan
     api.objects[f"{PODS}/etcd-2"]["metadata"]["deletionTimestamp"] = "2026-01-01T00:00:00Z"
     with pytest.raises(GuardRefused, match="terminating"):
-        with_start_checks(plan, provider, state)
+        reviewed(plan, Request(state, provider), check_pods_return)

@@ -1,0 +1,1 @@
+"""Reads and compares the copies of the data, so that no plan discards writes unannounced."""

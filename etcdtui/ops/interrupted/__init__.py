@@ -1,0 +1,1 @@
+"""Decides how an interrupted plan goes on, from the cluster as it is now."""

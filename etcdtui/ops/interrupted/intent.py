@@ -1,0 +1,128 @@
+"""The purpose of a stale plan: whether someone else has achieved it, and else what to plan again."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import replace
+from pathlib import Path
+
+from etcdtui.debug_log import suppress
+from etcdtui.errors import EtcdtuiError, UsageError
+from etcdtui.etcd.storage.database import DAMAGED, local_file
+from etcdtui.model.cluster import ClusterState, EndpointRow
+from etcdtui.model.notes import effect
+from etcdtui.model.state.membership import member_by_urls
+from etcdtui.model.state.quorum import is_healthy_voter
+from etcdtui.model.text import sanitize
+from etcdtui.ops.arguments.cluster import Wait
+from etcdtui.ops.arguments.members import AddMember
+from etcdtui.ops.arguments.recovery import EndOperation, RestoreNode
+from etcdtui.ops.copies.comparison import count_missing, missing_from_cluster
+from etcdtui.ops.copies.reading import CopyReader
+from etcdtui.ops.copies.retirement import is_restored, source_node
+from etcdtui.ops.copies.reviewed import old_data_steps
+from etcdtui.ops.engine import guards
+from etcdtui.ops.engine.action import Request, make_plan
+from etcdtui.ops.engine.plan import Mode, Plan, Step, all_args
+from etcdtui.ops.engine.resume import InterruptedPlan
+from etcdtui.ops.interrupted.staleness import foreign_nodes
+from etcdtui.providers.offline.recent_writes import stored_writes
+from etcdtui.suggestions import Command
+
+CLOSE = "close"
+"""The action of a `closing_plan` in the audit log."""
+
+
+def reached_goal(interrupted: InterruptedPlan, request: Request, reader: CopyReader) -> str:
+    """Describe the goal if it is reached, for the actions whose planners would do their work twice."""
+    plan = interrupted.entry.plan
+    steps = (*interrupted.entry.before, *plan.steps)
+    state = request.state
+    if not state.members_known or state.members_error or state.leader_id is None:
+        return ""
+
+    if plan.performs("add-member", "remove-member", "replace-member"):
+        return "the membership is as planned" if _has_members(steps, state) else ""
+    if not all(is_healthy_voter(state, row) for row in state.voters):
+        return ""
+    if (
+        plan.performs("restore")
+        and foreign_nodes(interrupted, reader)
+        and _has_snapshot(steps, request, reader)
+    ):
+        return "the cluster serves, and has been restored with the data of the snapshot"
+    if plan.performs("recover-quorum") and _has_all_writes(interrupted, reader):
+        return "the cluster has its quorum again, and all of its data"
+    return ""
+
+
+def _has_members(steps: tuple[Step, ...], state: ClusterState) -> bool:
+    if any(member.id in guards.removed_by(steps) for member in state.members):
+        return False
+    for add in all_args(steps, AddMember):
+        member = member_by_urls(state.members, add.peer_urls)
+        row = state.row_of_node(add.node or "") or (member and state.row_of_member(member.id))
+        if not row or not is_healthy_voter(state, row):
+            return False
+    # A node without a member still has to join, or to be decommissioned.
+    rows = (state.row_of_node(step.node) for step in steps if step.node)
+    has_ids = bool(guards.removed_by(steps) or all_args(steps, AddMember))
+    return has_ids and all(row is None or row.member is not None for row in rows)
+
+
+def _has_snapshot(steps: Iterable[Step], request: Request, reader: CopyReader) -> bool:
+    leader = request.state.leader_row
+    if leader is None or request.reader is None or not is_restored(reader):
+        return False
+    with suppress(OSError, EtcdtuiError, *DAMAGED):
+        with local_file(Path(all_args(steps, RestoreNode)[-1].snapshot)) as snapshot:
+            writes = stored_writes(snapshot, reader.own_keys)
+        return count_missing(writes, request.reader(leader.endpoint)) == 0
+    return False
+
+
+def _has_all_writes(interrupted: InterruptedPlan, reader: CopyReader) -> bool:
+    state = reader.state
+    former = [row.node.name for row in state.rows if row.node and row.member is None]
+    copies = list(reader.read(former).values())
+    for archive in old_data_steps(interrupted.executed):
+        copies += reader.read([archive.node], archive.shelf).values()
+    return all(missing_from_cluster(copy, reader) == 0 for copy in copies)
+
+
+def current_target(interrupted: InterruptedPlan, state: ClusterState) -> EndpointRow | None:
+    """Return the row to plan the action for. Raises UsageError if a new plan would hit another member."""
+    plan = interrupted.entry.plan
+    steps = (*interrupted.entry.before, *plan.steps)
+    if plan.performs("add-member"):
+        for add in all_args(steps, AddMember):
+            if member := member_by_urls(state.members, add.peer_urls):
+                text = f"{sanitize(member.label)} has been added, but is not a healthy voter yet"
+                raise UsageError(text, "see what it needs", command=Command("diagnose"))
+
+    if not plan.target:
+        return None
+    if row := state.row_by_key(plan.target):
+        return row
+
+    node = source_node(steps) or next((step.node for step in steps if step.node), "")
+    row = state.row_of_node(node)
+    added = {add.member for add in all_args(steps, AddMember)}
+    if row is None or (row.member is not None and row.member.id not in added):
+        raise UsageError(f"its member on {sanitize(node)} no longer exists")
+    return row
+
+
+def closing_plan(interrupted: InterruptedPlan, request: Request, goal: str) -> Plan:
+    """Return a plan that only closes an interrupted one, so that a dry run changes nothing."""
+    old = interrupted.entry.plan
+    records = [record.id for record in request.state.unfinished if record.plan == old.id]
+    if records:
+        step = Step.of(EndOperation(records[0]), "close the plan", "delete its record on the nodes")
+    else:
+        step = Step.of(Wait(), "close the plan", "remove it from the interrupted plans")
+
+    notes = (effect(f"nothing is left to do: {goal}"), *interrupted.archives)
+    closing = f'Closed "{old.subject}" without a change: {goal}'
+    plan = make_plan(request, CLOSE, f"close: {old.subject}", (step,), notes, (), closing=closing)
+    return replace(plan, origin=old.id, mode=Mode.REPEATED, starts_over=True)

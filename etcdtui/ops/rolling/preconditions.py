@@ -1,0 +1,127 @@
+"""The preconditions of the steps that give a node another etcd version."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from etcdtui.debug_log import suppress
+from etcdtui.errors import GuardRefused, ProviderError
+from etcdtui.model.cluster import ClusterState
+from etcdtui.model.notes import Note, warning
+from etcdtui.model.releases.upgrade import (
+    DOWNGRADE_COMPAT_FLAG,
+    MIN_DOWNGRADE_TO_34,
+    highest,
+    lowest,
+    storage_gates,
+)
+from etcdtui.model.releases.versions import Version, parse_version
+from etcdtui.model.settings.setting import Setting, variable_of
+from etcdtui.model.settings.versions import ignored, refused
+from etcdtui.model.text import name_list, sanitize
+from etcdtui.ops.arguments.rolling import (
+    CanDowngrade,
+    CanUpgrade,
+    RestartWithVersion,
+    SwitchVersion,
+)
+from etcdtui.ops.engine.action import Request
+from etcdtui.ops.engine.guards import Answer
+from etcdtui.ops.engine.plan import all_args
+from etcdtui.ops.engine.preconditions import Answers, Facts
+from etcdtui.providers.capabilities import settings_of
+
+
+def target_version(facts: Facts) -> Version | None:
+    """Return the version that the steps switch to. None for an undo, whose version has run here before."""
+    changes = (*all_args(facts.steps, SwitchVersion), *all_args(facts.steps, RestartWithVersion))
+    if not changes or facts.plan.undoes:
+        return None
+    return parse_version(changes[0].version)
+
+
+def check_version_change(facts: Facts) -> Answers:
+    """Check that the new version accepts the nodes' settings and files, and has space to work."""
+    if (target := target_version(facts)) is None:
+        return
+    yield from _check_settings(facts.request, target)
+    _check_crls(facts.request, target)
+
+    has_gates = any(
+        check.is_a(CanUpgrade, CanDowngrade) for step in facts.plan.steps for check in step.guards
+    )
+    if not has_gates:
+        for gate in storage_gates(facts.state):
+            yield Answer(False, gate.text, overridable=True)
+
+
+def _check_settings(request: Request, target: Version) -> tuple[Note, ...]:
+    """Check that the target version accepts all nodes' settings, and warn about any that it ignores.
+
+    Raises GuardRefused if the target version would not start because of an unknown setting.
+    """
+    settings, to = settings_of(request.provider), target.minor
+    given = {sanitize(node.name): settings.node_settings(node.name) for node in request.state.nodes}
+    _require_compatible(request.state, target, given)
+    if text := _by_nodes({name: refused(settings, target) for name, settings in given.items()}):
+        raise GuardRefused(
+            f"etcd {to} does not start with these settings: {text}",
+            "remove or rename them, and restart the nodes first",
+        )
+    text = _by_nodes({name: ignored(settings, target) for name, settings in given.items()})
+    return (warning(f"etcd {to} ignores settings of {text}"),) if text else ()
+
+
+def _check_crls(request: Request, target: Version) -> None:
+    """Raise GuardRefused if the upgrade reaches etcd 3.6, which reads a CRL only in DER format."""
+    provider, low = request.provider, lowest(request.state)
+    if low is None or not low.minor < (3, 6) <= target.minor or provider.inspector.node_config is None:
+        return
+    in_pem = {}
+    for node in request.state.nodes:
+        # The restart check reports a node that cannot be read.
+        with suppress(ProviderError):
+            config = provider.inspector.node_config(node.name)
+            in_pem[sanitize(node.name)] = tuple(
+                f"{name} {sanitize(config.settings.get(name), 200)}"
+                for name, file in config.files.items()
+                if name.endswith("crl-file") and b"-----BEGIN" in file.pem
+            )
+    if text := _by_nodes(in_pem):
+        raise GuardRefused(
+            f"etcd {target.minor} rejects all clients or peers if their CRL is in PEM format: {text}",
+            "convert the file with `openssl crl -outform DER` first; the running etcd reads DER too",
+        )
+
+
+def _by_nodes(by_node: Mapping[str, tuple[str, ...]]) -> str:
+    """Group settings by the nodes that have them, e.g. ``n1, n2: --proxy (etcd.service)``."""
+    same: dict[tuple[str, ...], list[str]] = {}
+    for name, texts in by_node.items():
+        same.setdefault(texts, []).append(name)
+    return "; ".join(f"{name_list(names)}: {', '.join(texts)}" for texts, names in same.items() if texts)
+
+
+def _require_compatible(
+    state: ClusterState, target: Version, given: Mapping[str, tuple[Setting, ...]]
+) -> None:
+    """Check that all nodes have the setting that lets etcd 3.4 start on data written by 3.5.
+
+    Raises GuardRefused if any node lacks it.
+    """
+    low, high = lowest(state), highest(state)
+    if low is None or high is None or target.minor != MIN_DOWNGRADE_TO_34.minor or high < (3, 5, 0):
+        return
+    without = [name for name, settings in given.items() if not any(map(_is_compatible, settings))]
+    # During an unfinished upgrade from 3.4 the data is still in 3.4 format, so the setting is not needed. If
+    # some nodes already have the setting, the upgrade did finish and this is a partial downgrade.
+    if without and (low.minor > target.minor or len(without) < len(given)):
+        variable = variable_of(DOWNGRADE_COMPAT_FLAG)
+        raise GuardRefused(
+            f"etcd {target} does not start on data of 3.5 without {variable}=true: {', '.join(without)}",
+            f"set the variable, or {DOWNGRADE_COMPAT_FLAG}: true in the configuration file; 3.5 ignores both",
+        )
+
+
+def _is_compatible(setting: Setting) -> bool:
+    return setting.name == DOWNGRADE_COMPAT_FLAG and setting.value.lower() in ("", "true", "1", "t")

@@ -1,0 +1,75 @@
+"""When the engine asks a precondition. The checks are stand-ins, and prove nothing about real nodes."""
+
+import time
+
+import pytest
+
+from etcdtui.errors import NodeError
+from etcdtui.model.unknown import Unknown
+from etcdtui.ops.arguments.base import VERBS, Trait
+from etcdtui.ops.arguments.nodes import StartNode
+from etcdtui.ops.engine.action import Request
+from etcdtui.ops.engine.guards import Answer
+from etcdtui.ops.engine.preconditions import REUSE_PERIOD, Precondition, Repeat, RunningChecks, review
+from etcdtui.ops.preconditions import TAKE_DATA_OUT_OF_SERVICE
+from tests.ops.engine.interrupted import UP, left, node
+from tests.ops.reviews import facts_of
+from tests.ops.worlds import PlanningProvider
+
+PLAN = left("----", node("stop", 1), node("start", 1), node("stop", 2), node("start", 2)).entry.plan
+
+
+def facts(plan=PLAN, state=UP):
+    return facts_of(plan, Request(state, PlanningProvider()))
+
+
+@pytest.mark.parametrize(
+    ("repeat", "asked"),
+    [
+        (Repeat.NEVER, [(0, 4)]),
+        (Repeat.BEFORE_STOP, [(0, 4), (2, 2)]),
+        (Repeat.BEFORE_STEP, [(0, 4), (1, 1), (3, 1)]),
+    ],
+)
+def test_all_steps_are_checked_first_and_each_again_later(repeat, asked):
+    calls = []
+
+    def check(given):
+        calls.append((len(given.executed), len(given.steps)))
+        return ()
+
+    running = RunningChecks([Precondition("test", (StartNode,), check, repeat)], facts, None)
+    for index in range(len(PLAN.steps)):
+        running.before_step(PLAN, index, UP)
+    assert calls == asked
+
+
+def test_unknown_is_a_warning_in_the_review():
+    plan = review([Precondition("test", (), lambda _: [Unknown("the disk of n1")])], facts())
+    assert (plan.consequences, plan.refusals) == (("warning: not checked: the disk of n1",), ())
+
+
+@pytest.mark.parametrize(
+    ("age", "was_refused", "is_asked"), [(0, False, False), (REUSE_PERIOD, False, True), (0, True, True)]
+)
+def test_only_a_recent_pass_of_a_slow_check_is_reused(age, was_refused, is_asked):
+    table = [Precondition("test", (), lambda _: [Answer(False, "no")], is_slow=lambda _: True)]
+    plan = review(table, facts()) if was_refused else PLAN
+    running = RunningChecks(table, facts, time.monotonic() - age)
+    assert bool(running.before_step(plan, 0, UP).refusals) is is_asked
+
+
+def test_error_during_the_plan_is_a_refusal():
+    def check(_):
+        raise NodeError("n1: I/O error")
+
+    (refusal,) = (
+        RunningChecks([Precondition("test", (), check)], facts, None).before_step(PLAN, 2, UP).refusals
+    )
+    assert (refusal.reason, refusal.overridable) == ("n1: I/O error", False)
+
+
+def test_each_step_that_drops_the_data_of_a_node_is_compared():
+    drops = Trait.NEEDS_MEMBER_DATA | Trait.DELETES_DATA
+    verbs = {verb for verb in VERBS.values() if verb.traits & drops and verb.traits & Trait.ON_OWN_NODE}
+    assert verbs and verbs <= set(TAKE_DATA_OUT_OF_SERVICE)
