@@ -185,3 +185,11 @@ def test_stored_edit_does_not_overwrite_a_later_setting(flags, on_resume, on_und
         request = SimpleNamespace(state=UP, provider=configured(flags))
         refused = refusals(reviewed(plan_of(step, mode=mode, origin="p0"), request, check_expectations))
         assert [named in verdict.reason for verdict in refused.values()] == [True] * bool(named)
+
+
+@pytest.mark.parametrize(("first", "topics"), [(START, [Topic.INCOMPLETE]), (STOP, [])])
+def test_last_step_reports_an_outage_only_if_the_plan_was_to_leave_the_cluster_serving(first, topics):
+    last = Step("wait", {}, "last", "")
+    copies = CopyReader(GrowingProvider(), simple(3, down=(1, 2, 3)))
+    plan = adapt_stored(plan_of(last, mode=Mode.RESUMED), left("d-", first, last), copies)
+    assert [note.topic for note in plan.notes] == topics

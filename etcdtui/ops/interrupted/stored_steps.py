@@ -31,7 +31,7 @@ def adapt_stored(plan: Plan, interrupted: InterruptedPlan, reader: CopyReader) -
         plan = _with_way_made(plan, interrupted, reader)
         plan = _with_safe_switches(plan, reader.state, reader.provider)
     plan = _with_current_data(plan, reader.state, reader.provider)
-    return _with_lasting_outage(plan, reader.state)
+    return _with_lasting_outage(plan, interrupted, reader.state)
 
 
 def _with_current_data(plan: Plan, state: ClusterState, provider: Provider) -> Plan:
@@ -76,10 +76,11 @@ def _with_way_made(undo: Plan, interrupted: InterruptedPlan, reader: CopyReader)
     return replace(undo, steps=(*undo.steps[:at], *added, *undo.steps[at:]))
 
 
-def _with_lasting_outage(plan: Plan, state: ClusterState) -> Plan:
-    """Keep the cleanup after a membership change from reporting a plain success while the cluster is down."""
-    is_cleanup = plan.has(Trait.CHANGES_MEMBERS) and not plan.has(Trait.STARTS | Trait.JOINS)
-    if not is_cleanup:
+def _with_lasting_outage(plan: Plan, interrupted: InterruptedPlan, state: ClusterState) -> Plan:
+    """Keep the last steps of a plan from reporting a plain success while the cluster is down."""
+    steps = plan.steps if plan.undoes else (*interrupted.done, *plan.steps)
+    should_serve = any(step.has(Trait.CHANGES_MEMBERS | Trait.STARTS | Trait.RESTARTS) for step in steps)
+    if not should_serve or plan.has(Trait.STARTS | Trait.RESTARTS | Trait.JOINS):
         return plan
     text = "no member responds, and these steps do not change that"
     outage = warning(text, Command("diagnose"), topic=Topic.INCOMPLETE)
