@@ -43,7 +43,7 @@ def test_stopped_pods_stay_members(console: Console, three: Place) -> None:
     assert not console.row("etcd-1").reading.answered
     console.do("start-node", "etcd-1")
     console.until(
-        lambda state: state.node("etcd-1").restarts == 1 and state.node("etcd-1").is_restart_planned
+        lambda state: (pod := state.node("etcd-1")) and pod.restarts == 1 and pod.is_restart_planned
     )
     console.do("stop-node", "etcd-2")
     assert sorted(three.pods()) == ["etcd-0", "etcd-1"] and len(three.members()) == 3
