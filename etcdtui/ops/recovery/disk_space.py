@@ -3,13 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 
 from etcdtui.model.state.space import WAL_SEGMENT_BYTES
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.model.unknown import Unknown, attempt, split
+from etcdtui.ops.arguments.nodes import HasDiskSpace
 from etcdtui.ops.arguments.recovery import CheckSnapshot, StageRestore
 from etcdtui.ops.engine.plan import all_args
-from etcdtui.ops.engine.preconditions import Answers, Facts
+from etcdtui.ops.engine.preconditions import Answers, Facts, Moment
 from etcdtui.ops.engine.safety.disk_space import no_space
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import data_of
@@ -60,4 +62,6 @@ def check_restore_space(facts: Facts) -> Answers:
         if isinstance(lacks, Unknown):
             yield Unknown(f"the free disk space ({sanitize(lacks.reason, 200)})")
         elif lacks:
-            yield no_space(lacks)
+            # A live restore is always overridden, and that must not cover a disk that has filled up since.
+            was_shown = any(refusal.check == HasDiskSpace.check for refusal in facts.plan.refusals)
+            yield replace(no_space(lacks), overridable=facts.moment is Moment.REVIEW or was_shown)

@@ -7,7 +7,7 @@ from functools import partial
 
 from etcdtui.errors import GuardRefused, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow
-from etcdtui.model.notes import Note, unchecked
+from etcdtui.model.notes import Note, unchecked, warning
 from etcdtui.model.observed.facts import MemberSettings
 from etcdtui.model.releases.versions import parse_version
 from etcdtui.model.settings import values
@@ -41,6 +41,7 @@ def check_changes(request: Request, current: Mapping[str, MemberSettings], chang
     """Check that changes suit the members and their clients, given each node's current settings."""
     yield from _check_v2_keys(request, current.values(), changes)
     if risk := lockout.require_gateway(request, changes):
+        yield warning(risk)
         yield Answer(False, risk, overridable=True)
 
     for node, settings in current.items():
@@ -50,6 +51,7 @@ def check_changes(request: Request, current: Mapping[str, MemberSettings], chang
     if risk := lockout.require_access(
         lockout.settings_lockouts(request, current, changes), "choose another value"
     ):
+        yield warning(risk)
         yield Answer(False, risk, overridable=True)
 
 

@@ -11,6 +11,7 @@ import pytest
 from etcdtui.errors import GuardRefused, Refused
 from etcdtui.ops.access import lockout
 from etcdtui.ops.arguments.access import ClientsKeepAccess
+from etcdtui.ops.engine.plan import Refusal
 from tests.cli.command import Cli
 from tests.providers.local.support import etcdctl
 from tests.support.consoles import cluster, console, prepare, ready
@@ -129,6 +130,4 @@ def test_unreadable_keys_do_not_pass_the_guard(tmp_path, monkeypatch):
         for setting in ("max-request-bytes=512KiB", "enable-grpc-gateway=false"):
             plan = prepare(session, "settings-set", options={"settings": setting})
             assert "too many requests" in plan.notes[0].text
-            assert ClientsKeepAccess(plan.notes[0].text).stored() in [
-                own.args for own in plan.steps[0].guards
-            ]
+            assert Refusal(ClientsKeepAccess.check, plan.notes[0].text, overridable=True) in plan.refusals
