@@ -87,8 +87,6 @@ class Field:
     required: bool = False
     default: Any = None
     """The value of an omitted option, or a function that computes it from the request. None for none."""
-    proposal: Callable[[Request], Any] | None = None
-    """Fills the form with a value that applies only if the operator submits it."""
     choices: Callable[[Request], tuple[str, ...]] | tuple[str, ...] = ()
     """The choices of a `Kind.CHOICE` field, or a function that computes them from the request."""
     beside: str = ""
@@ -103,6 +101,8 @@ class Field:
     """Returns whether the option applies to a provider. None means that it applies to all providers."""
     flag_help: str = ""
     """The flag's sentence in `--help`. A constant `default` is appended; name any other default here."""
+    proposal: Callable[[Request], Any] | None = None
+    """Fills the form with a value that applies only if the operator submits it."""
 
 
 class Options:
