@@ -55,8 +55,8 @@ def group(saved: Sequence[Saved]) -> list[Series]:
     for item in oldest_first(saved):
         link = item.origin.link
         if link is None:
-            # If it belonged to a series with added links, it would have got one too.
-            link = _link([one for one in everything if not one.link.is_added], item.origin, no_hash)
+            possible = [one for one in everything if not _was_linked_without(one, item, saved)]
+            link = _link(everything, possible, item.origin, no_hash)
 
         series, *joined = [one for one in everything if one.ids.intersection(link.series)] or [Series()]
         for other in joined:
@@ -73,13 +73,23 @@ def group(saved: Sequence[Saved]) -> list[Series]:
     return everything
 
 
+def _was_linked_without(series: Series, item: Saved, saved: Sequence[Saved]) -> bool:
+    """Return whether links were added to a series after a snapshot was saved, but not to the snapshot."""
+    if not series.link.is_added:
+        return False
+    later = (other.origin.link for other in saved if other.origin.number > item.origin.number)
+    return any(link and series.ids.intersection(link.series) for link in later)
+
+
 def link_to(earlier: Sequence[Saved], new: Origin, read_hash: HashAt) -> Link:
     """Return the link of a new snapshot to the earlier ones with its cluster ID."""
-    return _link(group(earlier), new, read_hash)
+    everything = group(earlier)
+    return _link(everything, everything, new, read_hash)
 
 
-def _link(everything: list[Series], new: Origin, read_hash: HashAt) -> Link:
-    related = [series for series in everything if _is_related(series, new)]
+def _link(everything: list[Series], possible: list[Series], new: Origin, read_hash: HashAt) -> Link:
+    """Continue one of the `possible` series, or start a new one. Any series may have ended another."""
+    related = [series for series in possible if _is_related(series, new)]
     if certain := [series for series in related if _is_certain(series, everything, new, read_hash)]:
         return _continue(certain, everything, new, read_hash, is_proven=True)
 
