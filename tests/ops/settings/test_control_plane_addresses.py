@@ -15,10 +15,8 @@ MOVED = {"10.0.0.1": "10.0.1.1"}
 
 def check(readiness, *hosts):
     server = Dependent("kube-apiserver", "n1", readiness, endpoints=tuple(f"https://{h}:2379" for h in hosts))
-    provider = Mock(
-        inspector=Mock(dependents=lambda _: (server,)), host_access=Mock(resolve_on=lambda *_: ("10.0.0.1",))
-    )
-    _require_endpoints(provider, ["n1"], {"n1": _Move("10.0.1.1", MOVED, MOVED, False)})
+    provider = Mock(host_access=Mock(resolve_on=lambda *_: ("10.0.0.1",)))
+    _require_endpoints(provider, [server], {"n1": _Move("10.0.1.1", MOVED, MOVED, False)})
 
 
 @pytest.mark.parametrize("host", ["10.0.0.1", "etcd.test"])
