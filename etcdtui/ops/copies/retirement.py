@@ -69,7 +69,7 @@ def check_writes_kept(facts: Facts) -> Answers:
         yield from _since_snapshot(facts)
 
     places: dict[Discarded, list[str]] = {}
-    for discarded in _discarded(facts):
+    for discarded in dict.fromkeys(_discarded(facts)):
         if discarded.writes != 0:
             places.setdefault(discarded._replace(place=""), []).append(discarded.place)
 
@@ -114,7 +114,8 @@ def _discarded(facts: Facts) -> Iterator[Discarded]:
 
 
 def _recover_from(node: str) -> str:
-    return f"to keep them, run {Command('stop-all')}, then {Command.action('recover-quorum', node=node)}"
+    recover = Command.action("recover-quorum").with_option("node", node)
+    return f"to keep them, run {Command('stop-all')}, then {recover}"
 
 
 def _of_members(facts: Facts) -> Iterator[Discarded]:
