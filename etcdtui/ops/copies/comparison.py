@@ -98,7 +98,7 @@ def count_missing(writes: Sequence[StoredWrite], api: EtcdReader) -> int | Unkno
     missing: set[int] = set()
     unknown = None
     for write in writes:
-        presence = _presence(write, api)
+        presence = _presence(write, api, is_compacted=unknown is not None)
         if isinstance(presence, Unknown):
             unknown = presence
         elif presence is ABSENT:
@@ -111,17 +111,26 @@ def count_missing(writes: Sequence[StoredWrite], api: EtcdReader) -> int | Unkno
     return len(missing)
 
 
-def _presence(write: StoredWrite, api: EtcdReader) -> Presence:
-    """Return whether a cluster has made a change. Raises EtcdError."""
-    try:
-        page = api.read_range(write.key, b"", CALL_TIMEOUT, revision=write.revision)
+def _presence(write: StoredWrite, api: EtcdReader, *, is_compacted: bool) -> Presence:
+    """Return whether a cluster has made a change. Raises EtcdError.
+
+    It avoids the requests that etcd would refuse, because the diagnosis reports many of them as a fault.
+    """
+    page = api.read_range(write.key, b"", CALL_TIMEOUT)
+    if write.revision > page.revision:
+        return ABSENT
+
+    item = next(iter(page.keys), None)
+    may_have_changed = write.checksum is not None if item is None else item.mod_revision > write.revision
+    if may_have_changed:
+        no_history = Unknown(f"the cluster has no history at revision {write.revision}")
+        if is_compacted:
+            return no_history
+        try:
+            page = api.read_range(write.key, b"", CALL_TIMEOUT, revision=write.revision)
+        except Refused:
+            return no_history
         item = next(iter(page.keys), None)
-    except Refused:
-        # The revision is compacted, or in the future. A key that has not changed since then still tells.
-        item = api.get(write.key, CALL_TIMEOUT)
-        may_have_changed = write.checksum is not None if item is None else item.mod_revision > write.revision
-        if may_have_changed:
-            return Unknown(f"the cluster has no history at revision {write.revision}")
 
     if item is None:
         return PRESENT if write.checksum is None else ABSENT
