@@ -49,6 +49,7 @@ from etcdtui.ops.recovery.actions import check_rebuilt_nodes
 from etcdtui.ops.recovery.disk_space import check_restore_space
 from etcdtui.ops.rolling.installations import check_shared_binary
 from etcdtui.ops.rolling.preconditions import check_version_change
+from etcdtui.ops.rolling.removal_marks import check_removal_marks
 from etcdtui.ops.settings.preconditions import check_new_settings
 from etcdtui.ops.settings.v2_default import check_v2_stays_on
 from etcdtui.ops.statefulset.members import check_pods_join
@@ -83,6 +84,7 @@ PRECONDITIONS = (
     Precondition(ClientsKeepAccess.check, (Reconfigure,), check_new_settings, leads=True),
     Precondition(CanUpgrade.check, _CHANGE_VERSION, check_version_change, is_slow=_always, leads=True),
     Precondition(CanUpgrade.check, _CHANGE_VERSION, check_v2_stays_on, is_slow=_always, leads=True),
+    Precondition(CanUpgrade.check, _CHANGE_VERSION, check_removal_marks, Repeat.NEVER, is_slow=_always),
     Precondition(SharesBinary.check, _CHANGE_VERSION, check_shared_binary, is_slow=_always, leads=True),
     Precondition(
         "restarts", (StopNode, RestartNode, RestartWithVersion, Reconfigure), check_restarts, is_slow=_always
