@@ -380,12 +380,23 @@ class HeldLock:
         try:
             _retry_during_election(self._context, self._take)
         except LockUnknown as error:
-            if not overridden:
+            # A cluster can have a leader and still apply no write. Its repair must not need one.
+            if self._nodes.held and self._is_known_to_be_free():
+                self._note_without_etcd(f"the lock {sanitize(self._lock.key)} is free, but cannot be written")
+            elif overridden:
+                self.waived.append(error.message)
+                self._note(f"{UNPROTECTED}: {error.message}")
+            else:
                 raise
-            self.waived.append(error.message)
-            self._note(f"{UNPROTECTED}: {error.message}")
         except EtcdError as error:
             self._note_without_etcd(_unwritable(self._context.state()) or _cannot_write(self._lock, error))
+
+    def _is_known_to_be_free(self) -> bool:
+        try:
+            kv, _ = find(self._context, self._lock.key)
+        except EtcdError:
+            return False
+        return kv is None
 
     def _take_nodes(self, overridden: bool) -> None:
         try:

@@ -10,7 +10,7 @@ from unittest.mock import patch
 import pytest
 
 from etcdtui.config.profiles import ChangeLock
-from etcdtui.errors import NodeError, NodesLocked
+from etcdtui.errors import DeadlineExceeded, NodeError, NodesLocked
 from etcdtui.ops.engine import executors
 from etcdtui.ops.engine.consent import Consent
 from etcdtui.ops.engine.executors import Lock, executor
@@ -30,6 +30,7 @@ __all__ = ["clock"]
 DONE, FAILED, REFUSED = Outcome.DONE, Outcome.FAILED, Outcome.REFUSED
 OTHER = LockOwner("ops@bastion", replace(store.current(), host="bastion"), "p9", "restart n3", 1.0)
 LOCK = ChangeLock(ttl=TTL)
+TIMEOUT = DeadlineExceeded("no answer in 1.5 s")
 
 
 @dataclass
@@ -134,6 +135,23 @@ def test_node_lock_scenario(nodes: Nodes, what: str) -> None:
     notes = [record["result"] for record in nodes.audit.read() if record["phase"] == "lock"]
     assert any(text.startswith(message) for text in (result.message, *notes)), (result.message, notes)
     assert result.overridable is (what == "the holder may have disconnected")
+
+
+def test_node_lock_is_enough_if_the_key_is_free_and_writes_time_out(nodes: Nodes) -> None:
+    nodes.fail("lease_grant", TIMEOUT, times=9999)
+    result = run(planned(nodes), nodes, lock=LOCK)
+
+    assert (result.outcome, result.waived) == (DONE, ())
+    assert nodes.sent == ["lock the nodes", "stop n2", "start n2", "unlock the nodes"]
+
+
+@pytest.mark.parametrize(("call", "error"), [("get", TIMEOUT), ("nodes_locked", FULL)])
+def test_plan_is_refused_if_writes_time_out_and_a_lock_is_unknown(nodes: Nodes, call, error) -> None:
+    nodes.fail("lease_grant", TIMEOUT, times=9999).fail(call, error, times=9999)
+    result = run(planned(nodes), nodes, lock=LOCK)
+
+    assert (result.outcome, result.waivable) == (REFUSED, ("change-lock",))
+    assert "stop n2" not in nodes.sent
 
 
 def test_node_lock_is_taken_over_only_with_its_own_waiver(nodes: Nodes) -> None:
