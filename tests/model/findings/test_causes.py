@@ -181,6 +181,21 @@ def test_api_server_and_failed_read_follow_a_blocked_peer_port(leader):
     assert [(other.follows, other.manual) for other in others] == [("network", ())] * 2
 
 
+@pytest.mark.parametrize("refuses_clients", [False, True])
+def test_pod_that_refuses_all_connections_does_not_prove_a_firewall(refuses_clients):
+    reading = replace(down(), was_refused=True) if refuses_clients else up(3, 0)
+    listeners = {"listen-peer-urls": member(3).peer_urls[0], "listen-client-urls": member(3).client_urls[0]}
+    case = incident(settings=listeners, readings=[up(1), up(2), reading], is_pod=True)
+    refusal = {member(3).peer_urls[0]: Probe(Layer.DNS, Layer.TCP, "connection refused")}
+    for evidence in case.evidence.values():
+        evidence.probes = evidence.probes | refusal
+
+    finding = problems(case)[0]
+    assert finding.code == Code.TCP_FAILS, finding.message
+    assert finding.certainty == ("likely" if refuses_clients else "confirmed")
+    assert ("firewall" in finding.cause) is not refuses_clients
+
+
 def test_unknown_startup_error_does_not_hide_the_remedy_for_a_pod():
     case = incident(RunState.FAILED)
     error = startup.unknown_failure(case.state, case.rows[2], "member not found")

@@ -248,6 +248,12 @@ def _doubt(
                 f"check the process and the node of {row.name}, then the network between the pods",
                 incident.read_log(row),
             )
+        if node.is_pod and node.sockets is None and row.reading.was_refused:
+            return (
+                f"{row.name} refuses clients too. Its etcd may not be listening yet.",
+                f"check the process of {row.name}, then the network between the pods",
+                incident.read_log(row),
+            )
     return None
 
 
