@@ -14,6 +14,7 @@ from etcdtui.suggestions import Command
 
 if TYPE_CHECKING:
     from etcdtui.model.clues.clue import Clue
+    from etcdtui.model.cluster import ClusterState
     from etcdtui.model.monitoring.measures import Measures
     from etcdtui.model.observed.facts import Problem
 
@@ -179,6 +180,8 @@ class HealthReport:
     """A line for each member that the verdict misses, and whose endpoint could not be checked."""
     clues: tuple[Clue, ...] = ()
     """The evidence that no finding explains, the most useful first. Only a diagnosis has it."""
+    state: ClusterState | None = field(default=None, compare=False, repr=False)
+    """The state that was judged. The session's own state may have changed since."""
 
     @property
     def problems(self) -> list[str]:

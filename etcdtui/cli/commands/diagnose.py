@@ -58,7 +58,7 @@ def _diagnose(args: argparse.Namespace, session: Session, show: Callable[[str], 
         lambda _: show("checking health and logs"), compare_data=args.data, watch_until=until
     )
     findings = []
-    state = session.state()
+    state = report.state or session.state()
     if args.writes:
         show("counting writes")
         findings.append(find_most_written(session, args.writes))

@@ -104,7 +104,7 @@ def report_of(
         for row, absence in judge(state).missing
         if row.endpoint in unchecked or (absence is Absence.UNREACHABLE and not row.endpoint)
     )
-    return HealthReport(endpoints, (*findings(state), *skipped), wall_time, unseen=unseen)
+    return HealthReport(endpoints, (*findings(state), *skipped), wall_time, unseen=unseen, state=state)
 
 
 def _unfinished(row: EndpointRow) -> EndpointHealth:

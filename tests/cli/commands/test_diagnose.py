@@ -8,11 +8,14 @@ from typing import Any
 
 import pytest
 
-from etcdtui.exit_codes import WARNINGS
+from etcdtui.exit_codes import NO_QUORUM, WARNINGS
+from etcdtui.runtime.diagnosis.service import DiagnosisService
+from etcdtui.runtime.session import Session
 from tests.cli.command import Cli
 from tests.support.etcd import EtcdCluster, make_cluster, running
 from tests.support.pki import make_pki
 from tests.support.writer import Writer
+from tests.ui.scripted import healthy
 
 pytestmark = pytest.mark.usefixtures("patched_etcd")
 
@@ -38,6 +41,21 @@ def test_healthy_cluster_under_load_has_no_findings(cli: Cli, tmp_path: Path) ->
     verdict, checked, requests, unseen = done.stdout.splitlines()
     assert (done.returncode, verdict) == (0, "nothing is wrong: 3 endpoints checked")
     assert "quorum" in checked and requests.startswith("  requests: watched for ") and "logs" in unseen
+
+
+def test_exit_code_belongs_to_the_state_that_was_diagnosed(cli: Cli, monkeypatch) -> None:
+    run = DiagnosisService.run
+
+    def recover_afterwards(*args, **options):
+        report = run(*args, **options)
+        monkeypatch.setattr(Session, "state", lambda _session: healthy())
+        return report
+
+    monkeypatch.setattr(DiagnosisService, "run", recover_afterwards)
+    code, findings = diagnosed(cli, "--endpoints", "127.0.0.1:1", "--timeout", "200ms")
+
+    assert "quorum-unknown" in [finding["code"] for finding in findings]
+    assert code == NO_QUORUM
 
 
 @pytest.mark.slow
