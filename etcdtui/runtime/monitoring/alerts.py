@@ -35,6 +35,7 @@ from etcdtui.model.state.events import Severity
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown
 from etcdtui.model.verdict import judge
+from etcdtui.ops.engine.records import store
 from etcdtui.runtime.monitoring.alert_targets import Payload, Target, payload_of, targets_of
 from etcdtui.runtime.open_cluster import OpenCluster
 from etcdtui.tasks import Tasks
@@ -52,6 +53,8 @@ _FAILURE_TTL = 86_400.0
 """Seconds after the last attempt for which a failed delivery is still reported."""
 _MAX_QUEUED = 4
 """Undelivered alerts per finding. Older ones are dropped if a finding flaps while a target is down."""
+_ADOPTION_INTERVAL = 10.0
+"""Seconds between the searches for open alerts whose sender has exited."""
 _FORMAT = 1
 
 
@@ -66,6 +69,8 @@ class Alerts:
         self._sightings: dict[str, Sighting] = {}
         self._timers = AlertTimers(dict(settings.after))
         self._blind_since = math.inf
+        self._record = ""
+        self._adopt_at = 0.0
         # Not the session's tasks, because queued alerts are still delivered while the session closes.
         self._tasks = Tasks("alerts")
         self._outboxes: list[_Outbox] = []
@@ -75,13 +80,14 @@ class Alerts:
         """Only a polled state tells the cluster's record from that of another cluster with its name."""
         session = self._session
         settings = self._settings
-        record = record_name(session.profile, state)
-        stored = _Record.read(record)
+        self._record = record_name(session.profile, state)
+        stored = _Record.read(self._record)
         self._sightings = stored.sightings
         if stored.problem:
             session.note(Severity.WARNING, stored.problem, EVENT_KIND)
         self._outboxes = [
-            _Outbox(target, session.profile, record, self._on_attempt) for target in targets_of(settings)
+            _Outbox(target, session.profile, self._record, self._on_attempt)
+            for target in targets_of(settings)
         ]
         for outbox in self._outboxes:
             self._tasks.spawn("delivery", outbox.run)
@@ -113,6 +119,9 @@ class Alerts:
             return
         if not self._outboxes:
             self._start_targets(state)
+        if state.taken_at >= self._adopt_at:
+            self._adopt_at = state.taken_at + _ADOPTION_INTERVAL
+            self._adopt_orphans()
 
         self._sightings |= {key: Sighting.of(state, finding) for key, finding in due.items()}
         active = {key: _describe(finding, state) for key, finding in due.items()}
@@ -123,6 +132,19 @@ class Alerts:
                 if key in present or not is_gone(state, self._sightings.get(key) or Sighting.of_key(key))
             }
             outbox.update(unresolved | active, self._sightings, state)
+
+    def _adopt_orphans(self) -> None:
+        """Take over the open alerts of processes that have exited, because nobody else would resolve them.
+
+        A sender that still runs keeps its alerts: it may see a problem that this process does not.
+        """
+        stored = _Record.read(self._record)
+        orphans = [key for key, sender in stored.senders.items() if not sender.alive]
+        for key in orphans:
+            if key in stored.sightings:
+                self._sightings.setdefault(key, stored.sightings[key])
+            for outbox in self._outboxes:
+                outbox.adopt(key, stored)
 
     def _on_attempt(self, target: str, error: str) -> None:
         """Add an event when the result differs from the target's previous attempt."""
@@ -174,6 +196,8 @@ class _Record:
     """For each failing target, the Unix time and the error of its last attempt."""
     sightings: dict[str, Sighting] = field(default_factory=dict)
     """The observation behind each alert, with which a later process resolves it."""
+    senders: dict[str, store.Owner] = field(default_factory=dict)
+    """The process that has sent each alert."""
     problem: str = ""
     """The error from reading the file. The record is empty then, and alerts are sent again."""
 
@@ -207,6 +231,7 @@ class _Record:
                 )
                 for key, seen in stored.get("sightings", {}).items()
             },
+            {key: store.Owner.from_json(sender) for key, sender in stored.get("senders", {}).items()},
         )
 
     def write(self, profile: str) -> None:
@@ -218,6 +243,7 @@ class _Record:
             "targets": self.delivered,
             "failures": self.failures,
             "sightings": sightings,
+            "senders": {key: sender.to_json() for key, sender in self.senders.items() if key in told},
         }
         paths.replace_file(record_file(profile), json.dumps(stored))
 
@@ -307,6 +333,14 @@ class _Outbox:
                 self._queues.setdefault(key, deque(maxlen=_MAX_QUEUED)).append(alert)
                 self._wakeup.notify()
 
+    def adopt(self, key: str, stored: _Record) -> None:
+        """Count a recorded alert as open, unless this process knows more about it than the record."""
+        message = stored.delivered.get(self._target.name, {}).get(key)
+        with self._wakeup:
+            is_outdated = self._is_record_stale or bool(self._queues.get(key))
+        if message is not None and not is_outdated:
+            self.active.setdefault(key, message)
+
     def discard_unconfirmed(self) -> None:
         """Forget the changes that have not lasted for a poll interval yet."""
         self._changed_at = {}
@@ -380,6 +414,7 @@ class _Outbox:
                 record.delivered[name] = self._delivered
                 if alert.sighting is not None:
                     record.sightings[key] = alert.sighting
+                record.senders[key] = store.current()
                 record.failures.pop(name, None)
                 if error:
                     record.failures[name] = time.time(), error

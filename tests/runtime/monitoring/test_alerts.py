@@ -18,6 +18,7 @@ from etcdtui.model.cluster import Alarm, ClusterState, Reading
 from etcdtui.model.monitoring.measures import Measures
 from etcdtui.model.observed.facts import ClusterFacts
 from etcdtui.model.state.events import Severity
+from etcdtui.ops.engine.records import store
 from etcdtui.runtime.diagnosis.sources import SOURCES
 from etcdtui.runtime.fleet import Fleet
 from etcdtui.runtime.monitoring import alert_targets, alerts
@@ -87,6 +88,25 @@ def sent_for(file, *phases):
         watched.read(state, seconds)
     watcher.close()
     return [state for state, _ in told(file)]
+
+
+@pytest.mark.parametrize(
+    ("has_exited", "later", "sent"),
+    [(True, HEALTHY, ["appeared", "ended"]), (True, FULL, ["appeared"]), (False, HEALTHY, ["appeared"])],
+)
+def test_recorder_resolves_the_alert_of_a_console_that_has_exited(tmp_path, has_exited, later, sent):
+    file = tmp_path / "told"
+    watched = Watched()
+    console = replace(store.current(), started="earlier") if has_exited else store.current()
+
+    with closing(Alerts(watched, keeping(file))):
+        watched.read(HEALTHY, 3)
+        with pytest.MonkeyPatch.context() as patch:
+            patch.setattr(store, "current", lambda: console)
+            assert sent_for(file, (FULL, 3)) == ["appeared"]
+        watched.read(later, 30)
+
+    assert [state for state, _ in told(file)] == sent
 
 
 def world(*faults, **more):
