@@ -134,7 +134,7 @@ class Alerts:
             outbox.update(unresolved | active, self._sightings, state)
 
     def _adopt_orphans(self) -> None:
-        """Take over the open alerts of processes that have exited, because nobody else would resolve them.
+        """Take over the open alerts of processes that have exited, so that they are still resolved.
 
         A sender that still runs keeps its alerts: it may see a problem that this process does not.
         """
