@@ -136,10 +136,10 @@ class Alerts:
     def _adopt_orphans(self) -> None:
         """Take over the open alerts of processes that have exited, so that they are still resolved.
 
-        A sender that still runs keeps its alerts: it may see a problem that this process does not.
+        A sender that may still run keeps its alerts: it may see a problem that this process does not.
         """
         stored = _Record.read(self._record)
-        orphans = [key for key, sender in stored.senders.items() if not sender.alive]
+        orphans = [key for key, sender in stored.senders.items() if sender.is_here and not sender.alive]
         for key in orphans:
             if key in stored.sightings:
                 self._sightings.setdefault(key, stored.sightings[key])

@@ -91,13 +91,18 @@ def sent_for(file, *phases):
 
 
 @pytest.mark.parametrize(
-    ("has_exited", "later", "sent"),
-    [(True, HEALTHY, ["appeared", "ended"]), (True, FULL, ["appeared"]), (False, HEALTHY, ["appeared"])],
+    ("process", "later", "sent"),
+    [
+        pytest.param({"started": "earlier"}, HEALTHY, ["appeared", "ended"], id="exited"),
+        pytest.param({"started": "earlier"}, FULL, ["appeared"], id="exited, problem remains"),
+        pytest.param({}, HEALTHY, ["appeared"], id="running"),
+        pytest.param({"host": "bastion"}, HEALTHY, ["appeared"], id="on another host"),
+    ],
 )
-def test_recorder_resolves_the_alert_of_a_console_that_has_exited(tmp_path, has_exited, later, sent):
+def test_recorder_resolves_the_alert_of_a_console_that_has_exited(tmp_path, process, later, sent):
     file = tmp_path / "told"
     watched = Watched()
-    console = replace(store.current(), started="earlier") if has_exited else store.current()
+    console = replace(store.current(), **process)
 
     with closing(Alerts(watched, keeping(file))):
         watched.read(HEALTHY, 3)
