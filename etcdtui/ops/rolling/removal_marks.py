@@ -7,6 +7,7 @@ starts 3.6 on such a database tells the others that they were removed, and they 
 from __future__ import annotations
 
 from etcdtui.model.cluster import ClusterState
+from etcdtui.model.releases.upgrade import lowest
 from etcdtui.model.text import name_list, sanitize
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.rolling import RestartWithVersion, SwitchVersion
@@ -23,8 +24,14 @@ def check_removal_marks(facts: Facts) -> Answers:
     target = target_version(facts)
     if target is None or target.minor != (3, 6) or facts.is_diagnosis:
         return
+    oldest = lowest(facts.state)
+    if oldest is not None and oldest.minor >= target.minor:
+        return
     inspector = facts.provider.inspector
-    if inspector.inspect_data is None or inspector.needs_helper_pod:
+    if inspector.inspect_data is None:
+        return
+    if inspector.needs_helper_pod:
+        yield Unknown("the member list in the pods' databases, which matters if etcd 3.4 created them")
         return
 
     nodes = [step.node for step in facts.steps if step.is_a(SwitchVersion, RestartWithVersion)]
