@@ -181,9 +181,15 @@ def test_api_server_and_failed_read_follow_a_blocked_peer_port(leader):
     assert [(other.follows, other.manual) for other in others] == [("network", ())] * 2
 
 
-@pytest.mark.parametrize("refuses_clients", [False, True])
-def test_pod_that_refuses_all_connections_does_not_prove_a_firewall(refuses_clients):
-    reading = replace(down(), was_refused=True) if refuses_clients else up(3, 0)
+@pytest.mark.parametrize(
+    ("reading", "refuses_clients"),
+    [
+        (up(3, 0), False),
+        (replace(down(), was_refused=True), True),
+        (replace(down(), was_refused=True, tls_error="bad certificate"), False),
+    ],
+)
+def test_pod_that_refuses_all_connections_does_not_prove_a_firewall(reading, refuses_clients):
     listeners = {"listen-peer-urls": member(3).peer_urls[0], "listen-client-urls": member(3).client_urls[0]}
     case = incident(settings=listeners, readings=[up(1), up(2), reading], is_pod=True)
     refusal = {member(3).peer_urls[0]: Probe(Layer.DNS, Layer.TCP, "connection refused")}

@@ -248,7 +248,8 @@ def _doubt(
                 f"check the process and the node of {row.name}, then the network between the pods",
                 incident.read_log(row),
             )
-        if node.is_pod and node.sockets is None and row.reading.was_refused:
+        is_port_closed = row.reading.was_refused and row.reading.tls_error is None
+        if node.is_pod and node.sockets is None and is_port_closed:
             return (
                 f"{row.name} refuses clients too. Its etcd may not be listening yet.",
                 f"check the process of {row.name}, then the network between the pods",
