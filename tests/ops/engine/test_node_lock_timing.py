@@ -145,6 +145,15 @@ def test_node_lock_is_enough_if_the_key_is_free_and_writes_time_out(nodes: Nodes
     assert nodes.sent == ["lock the nodes", "stop n2", "start n2", "unlock the nodes"]
 
 
+def test_plan_with_only_the_node_lock_stops_if_a_colleague_takes_the_key(nodes: Nodes) -> None:
+    nodes.fail("lease_grant", TIMEOUT, times=9999)
+    with held(LOCK, planned(nodes), nodes, print) as lock:
+        assert lock.check(nodes.wait(2).fresh()) == ""
+
+        takes_the_key(nodes)
+        assert lock.check(nodes.wait(2).fresh()).startswith("another console took the change lock")
+
+
 @pytest.mark.parametrize(("call", "error"), [("get", TIMEOUT), ("nodes_locked", FULL)])
 def test_plan_is_refused_if_writes_time_out_and_a_lock_is_unknown(nodes: Nodes, call, error) -> None:
     nodes.fail("lease_grant", TIMEOUT, times=9999).fail(call, error, times=9999)
