@@ -67,6 +67,18 @@ def adapt_to_nodes(plan: Plan, request: Request) -> Plan:
     return _with_unread_records(plan, request.state)
 
 
+def unlock_records(action_id: str, provider: Provider, state: ClusterState) -> bool:
+    """Read the records that need a sudo password, and return whether the state is outdated by that.
+
+    Only an action on hosts asks for the password, because it needs root anyway.
+    """
+    if provider.host_access is None or action_id not in (*_NEED_OWN_HOST, *_NEED_ALL_HOSTS, "take-over"):
+        return False
+    unread = [node.name for node in state.nodes if node.unread_operations]
+    unlocked = [name for name in unread if provider.host_access.unlock_records(name)]
+    return bool(unlocked)
+
+
 def _with_unread_records(plan: Plan, state: ClusterState) -> Plan:
     """Warn before a change if a host may have the record of an unfinished operation."""
     unread = {node.name: node.unread_operations for node in state.nodes if node.unread_operations}

@@ -55,7 +55,7 @@ from etcdtui.ops.members.host_setup import adds_on_hosts, learner_removal
 from etcdtui.ops.pipeline import Situation, make_safe
 from etcdtui.ops.planners.choice import planner_for
 from etcdtui.ops.preconditions import PRECONDITIONS
-from etcdtui.ops.reach import draft_plan, require_nodes
+from etcdtui.ops.reach import draft_plan, require_nodes, unlock_records
 from etcdtui.ops.recovery.successors import record_successor, was_replaced_by
 from etcdtui.ops.registry import actions_for
 from etcdtui.ops.statefulset.nodes import has_member_scripts
@@ -179,6 +179,9 @@ class ActionService:
         stale: _Stale | None = None,
     ) -> Plan:
         def attempt(state: ClusterState) -> Plan:
+            if unlock_records(action_id, self._session.provider, state):
+                state = self._session.settled(fresh=True)
+
             # A row that was selected before its member was known has another key now.
             key = row and (moved(row, state) if row.member_id is None else None)
             current = row and (state.row_by_key(key or row.key) or row)

@@ -39,7 +39,7 @@ _OPTIONAL: dict[str, object] = {
     **dict.fromkeys(("plan_restart", "blank_node", "require_kubelet", "require_root", "require_hosts")),
     "obstacle": None,
     **dict.fromkeys(("managers", "creation_problems"), ()),
-    "is_held": False,
+    **dict.fromkeys(("is_held", "unlock_records"), False),
     **dict.fromkeys(("reverted_reason", "leaving_reason", "template_problem"), ""),
     "archive_path": "",
     **dict.fromkeys(("plan_stage_restore", "plan_unstage_restore", "plan_fence"), Operation("", str)),

@@ -4,9 +4,10 @@ from pathlib import Path
 
 import pytest
 
-from tests.labs.hosts.clusters import LabCluster
+from etcdtui.model.state.unfinished import RECORD_NAME, OperationRecord, encode_records
+from tests.labs.hosts.clusters import DATA, LabCluster
 from tests.labs.hosts.lab import Lab
-from tests.labs.hosts.opened import opened
+from tests.labs.hosts.opened import Answers, opened
 
 pytestmark = [pytest.mark.timeout(240), pytest.mark.long]
 
@@ -20,3 +21,21 @@ def test_removal_leaves_no_record_on_any_host(hosts: Lab, tmp_path: Path) -> Non
 
     for machine in hosts.nodes:
         assert machine.run("find", "/var/lib", "-name", "*etcdtui-operations") == ""
+
+
+def test_record_that_needs_the_sudo_password_is_read_before_an_action_on_hosts(hosts: Lab, tmp_path) -> None:
+    LabCluster(hosts).up()
+    record = OperationRecord("a1", "a1", "add-member", "colleague", "")
+    file = f"{DATA['systemd']}/{RECORD_NAME}"
+    hosts["n3"].run("sh", "-c", 'printf %s "$1" > "$2"', "sh", encode_records([record]), file)
+    prompter = Answers(sudo="pat-secret")
+
+    with opened(hosts, tmp_path, prompter=prompter, hosts=("n1", "n2", "pat@n3")) as seen:
+        seen.settled()
+        seen.session.prepare("defrag-member", seen.row("n3"))
+        assert seen.row("n3").node.unread_operations and not prompter.prompts
+
+        plan = seen.session.prepare("restart-node", seen.row("n3"))
+        assert seen.row("n3").node.operations == (record,)
+        assert len(prompter.prompts) == 1
+        assert not [note for note in plan.notes if "whether an operation is unfinished" in note.text]

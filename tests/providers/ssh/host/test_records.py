@@ -10,6 +10,7 @@ import pytest
 
 from etcdtui.errors import OutcomeUnknown
 from etcdtui.model.state.unfinished import UNREADABLE, OperationRecord, encode_records
+from etcdtui.providers.ssh.connection.commands.sudo import Root
 from etcdtui.providers.ssh.host.data.records import HostRecords
 
 RECORD = OperationRecord("a1", "a1", "restore", "o'neil %s \\n", "")
@@ -69,6 +70,22 @@ def test_failed_read_is_unknown_until_the_next_poll(tmp_path):
 
     records._host.shell.run_privileged = run
     assert records.poll() == () and records.unread is None
+
+
+@pytest.mark.parametrize("is_entered", [True, False])
+def test_record_is_read_again_with_the_sudo_password(tmp_path, is_entered):
+    records_of(tmp_path / "data").save(encode_records([RECORD]))
+    records = records_of(tmp_path / "data")
+    shell = records._host.shell
+    shell.root = Root.PASSWORD
+    shell.run_privileged = Mock(return_value=SimpleNamespace(code=1, last_error="denied"))
+    assert records.poll() == ()
+
+    shell.run_privileged = run
+    shell.unlock.return_value = is_entered
+    assert records.unlock() is is_entered
+    assert records.poll() == ((RECORD,) if is_entered else ())
+    assert (records.unread is None) is is_entered
 
 
 def test_record_is_removed_although_the_data_directory_has_changed(tmp_path):

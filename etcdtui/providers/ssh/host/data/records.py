@@ -19,6 +19,7 @@ from etcdtui.model.state.unfinished import (
 from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.providers.preludes import EXISTS
 from etcdtui.providers.script import Script, script, script_file
+from etcdtui.providers.ssh.connection.commands.sudo import Root
 from etcdtui.providers.ssh.host.host import PROBE_TIMEOUT, Host
 
 if TYPE_CHECKING:
@@ -67,10 +68,22 @@ class HostRecords:
             return self.known
         if self._known_at == -math.inf and host.usual_files.are_missing(paths):
             self._store((), now)
-            return self.known
+        else:
+            self._read(paths)
+        return self.known
 
+    def unlock(self) -> bool:
+        """Ask for the sudo password, and read the record with it. Return False if there is none."""
+        shell = self._host.shell
+        if shell.root is not Root.PASSWORD or not self._files().need_root or not shell.unlock():
+            return False
+        self._read(self._paths())
+        return True
+
+    def _read(self, paths: tuple[str, ...]) -> None:
+        now = time.monotonic()
         command = script(_READ, *paths, str(MAX_RECORD_BYTES))
-        result = attempt(lambda: host.shell.run_privileged(command, timeout=PROBE_TIMEOUT))
+        result = attempt(lambda: self._host.shell.run_privileged(command, timeout=PROBE_TIMEOUT))
         if isinstance(result, Unknown):
             # The next poll tries again.
             self.unread = result
@@ -80,7 +93,6 @@ class HostRecords:
             self._store(Unknown(result.last_error or f"exit code {result.code}"), now)
         else:
             self._store(parse_records(result.out), now)
-        return self.known
 
     def save(self, text: str) -> None:
         """Replace the record, or delete it if the text is empty. Raises ProviderError."""
