@@ -142,7 +142,7 @@ def test_middle_pod_that_restarts_as_another_cluster_is_halted(helm):
     print(report)
     assert "holds the data of another cluster" in failure_of(helm, "replace-member", pod)
     assert volume_uid(helm, pod) == volume
-    helm.do(*shlex.split(re.search(r"`etcdtui (replace-member .*?)`", report)[1]))
+    helm.do(*shlex.split(re.search(r"`etcdtui (replace-member [^`]*) db`", report)[1]))
     helm.assert_intact(3)
 
 
