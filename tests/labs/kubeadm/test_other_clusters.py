@@ -50,8 +50,9 @@ def test_static_pod_of_another_cluster_is_not_mistaken_for_the_member(cluster, t
     wait_until(lambda: len(n1.run("pidof", "etcd").split()) == 1, timeout=120, pause=0.5)
     n1.run("rm", "-rf", "/var/lib/etcd")
     with opened(hosts, tmp_path / "alone") as alone:
-        alone.until(lambda shown: any(shown.is_foreign(row) and row.node for row in shown.rows))
-        (there,) = [row for row in alone.session.state().rows if alone.session.state().is_foreign(row)]
+        # Until all hosts have responded, the two clusters may have one vote each.
+        state = alone.session.settled()
+        (there,) = [row for row in state.rows if state.is_foreign(row)]
         assert there.node is not None
         assert f"static pod {EVENTS}" in there.node.detail
         # "n1" refers to our member, which has no node now.
