@@ -44,7 +44,7 @@ from tests.released.__main__ import fields
 from tests.released.records import RELEASES, read
 from tests.ui.scripted import ScriptedSession, healthy, newer
 
-VALUES = ("3", "5s", "a:1", "x", "bash")
+VALUES = ("3", "5s", "a:1", "x", "bash", "change-lock")
 """Every argument accepts at least one of these values."""
 LINES = {"ctl": "ctl endpoint status"}
 """The full command line for commands that require a subcommand."""
