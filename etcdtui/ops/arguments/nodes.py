@@ -76,6 +76,14 @@ class NodeStopped(CheckArgs, frozen=True):
     node: str
 
 
+class NodeNotBack(CheckArgs, frozen=True):
+    """Like `NodeStopped`, for a node that its supervisor restarts: a process alone does not count."""
+
+    check = "node-not-back"
+    traits = Trait.FAILS_WHEN_DONE
+    node: str
+
+
 class Loss(CheckArgs, frozen=True):
     """The members and nodes that go down together."""
 

@@ -27,7 +27,7 @@ from etcdtui.ops.arguments.cluster import (
     Settled,
 )
 from etcdtui.ops.arguments.members import RemoveMember, UpdatePeerUrls
-from etcdtui.ops.arguments.nodes import Loss, NodeRunning, NodeStopped, QuorumAfterLoss
+from etcdtui.ops.arguments.nodes import Loss, NodeNotBack, NodeRunning, NodeStopped, QuorumAfterLoss
 from etcdtui.ops.arguments.recovery import ArchiveData, CopyData
 from etcdtui.ops.engine.plan import AnyCheck, Args, Check, Plan, Refusal, Step, checks, with_guard
 
@@ -343,6 +343,20 @@ def _node_stopped(args: NodeStopped, state: ClusterState) -> Answer:
         return node
     if node.run_state.has_process:
         return Answer(False, f"{sanitize(node.name)} is already {node.run_state}{node_detail(node)}")
+    return Answer(True, describe_node(node))
+
+
+@guard(NodeNotBack)
+def _node_not_back(args: NodeNotBack, state: ClusterState) -> Answer:
+    """Refuse if the node's member responds and has a leader again."""
+    node = _node(args.node, state)
+    if isinstance(node, Answer):
+        return node
+
+    row = state.row_of_node(node.name)
+    status = row.reading.answer if row is not None else None
+    if node.run_state.has_process and status is not None and status.leader:
+        return Answer(False, f"{sanitize(node.name)} is already running{node_detail(node)}")
     return Answer(True, describe_node(node))
 
 

@@ -14,6 +14,7 @@ from etcdtui.ops.arguments.nodes import (
     KeepsData,
     KillNode,
     MemberDown,
+    NodeNotBack,
     NodeRunning,
     StopAll,
 )
@@ -158,9 +159,11 @@ def plan_start_node(request: Request) -> Plan:
 
     check = check_start(provider, state, node.name)
     check = check_votes(provider, state, check)
-    # In a restart loop, the state changes between the review and the step.
-    must_be_stopped = not (is_half_started or node.is_restarting)
-    steps = (with_data(start_step(provider, row, node, guard=must_be_stopped), check),)
+    start = start_step(provider, row, node, guard=not is_half_started)
+    if node.is_restarting and not is_half_started:
+        # In a restart loop, processes come and go between the review and the step.
+        start = replace(start, guards=checks(NodeNotBack(node.name)))
+    steps = (with_data(start, check),)
 
     consequences = [start_sentence(state, [node]), *check.notes()]
     if is_looping:

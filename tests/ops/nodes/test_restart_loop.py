@@ -7,8 +7,9 @@ from types import SimpleNamespace
 import pytest
 
 from etcdtui.errors import AlreadyDone
+from etcdtui.model.cluster import RunState
 from etcdtui.ops.arguments.nodes import MemberHealthy
-from etcdtui.ops.engine import waiting
+from etcdtui.ops.engine import guards, waiting
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.verifications import run_check
 from etcdtui.ops.nodes.start_all import plan_start_all
@@ -31,6 +32,18 @@ def test_silent_unit_that_was_restarted_is_not_already_running(planner):
     for state in (cluster(responds=True), cluster(responds=False, respawns=0)):
         with pytest.raises(AlreadyDone):
             plan(state)
+
+
+@pytest.mark.parametrize("is_back", [False, True])
+def test_start_of_a_restarting_unit_runs_unless_its_member_is_back(is_back):
+    down = cluster(responds=False)
+    nodes = (node(1), node(2), replace(node(3), run_state=RunState.FAILED, pid=None, is_restarting=True))
+    down = picture(down.members, nodes, {row.endpoint: row.reading for row in down.rows})
+    plan = plan_start_node(Request(down, PlanningProvider(), down.row_of_node("n3"), {}, "p1"))
+
+    (check,) = plan.steps[0].guards
+    assert guards.evaluate(check, down).ok
+    assert guards.evaluate(check, cluster(responds=is_back)).ok is not is_back
 
 
 @pytest.mark.parametrize(
