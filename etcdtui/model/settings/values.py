@@ -185,6 +185,9 @@ def is_same(name: str, first: str | None, second: str | None) -> bool:
     """Return whether two values mean the same, such as ``1h`` and ``1h0m0s``. None is an unset value."""
 
     def canonical(text: str) -> object:
+        if name.endswith("-urls") or name in ("initial-cluster", "cors", "host-whitelist"):
+            # The order means nothing to etcd, which logs these lists sorted.
+            return {item.strip() for item in text.split(",")}
         if TYPES.get(name) == "duration" and text.isdecimal():
             return int(text)
         if (TYPES.get(name) == "duration" or name == RETENTION) and GO_DURATION.fullmatch(text):
