@@ -180,9 +180,14 @@ done
 for file in /etc/rancher/*/*.d/*.yaml /etc/rancher/*/*.d/*.yml; do
     [ ! -f "$file" ] || line dropin "$file"
 done
+# A process that has exited meanwhile may have been in a container, in a restart loop.
+alive=''
+for p in $processes; do
+    [ -n "$alive" ] || read -r alive 2>/dev/null < "/proc/$p/cmdline"
+done
 # Leave the engines alone if an etcd runs outside of them, because a request can start their daemons.
 described='{{json .}}{{println}}volumes {{range .Mounts}}{{if eq (print .Type) "volume"}}{{.Name}} {{end}}{{end}}'
-[ -n "$processes" ] && [ -z "$running$wants_container" ] || for tool in docker podman nerdctl; do
+[ -n "$alive" ] && [ -z "$running$wants_container" ] || for tool in docker podman nerdctl; do
     command -v "$tool" >/dev/null || continue
     case $tool in podman) state=/var/lib/containers; echo podman;; *) state=/var/lib/$tool;; esac
     # An engine without a state directory has never had a container.
