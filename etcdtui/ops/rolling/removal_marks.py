@@ -25,7 +25,8 @@ def check_removal_marks(facts: Facts) -> Answers:
     if target is None or target.minor != (3, 6) or facts.is_diagnosis:
         return
     oldest = lowest(facts.state)
-    if oldest is not None and oldest.minor >= target.minor:
+    all_respond = all(row.reading.answered for row in facts.state.rows)
+    if all_respond and oldest is not None and oldest.minor >= target.minor:
         return
     inspector = facts.provider.inspector
     if inspector.inspect_data is None:
