@@ -68,7 +68,7 @@ def adapt_to_nodes(plan: Plan, request: Request) -> Plan:
 
 
 def unlock_records(action_id: str, provider: Provider, state: ClusterState) -> bool:
-    """Read the records that need a sudo password, and return whether the state is outdated by that.
+    """Read the records that need a sudo password, and return whether any host was read again.
 
     Only an action on hosts asks for the password, because it needs root anyway.
     """

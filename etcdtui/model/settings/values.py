@@ -9,7 +9,7 @@ from dataclasses import replace
 
 from etcdtui.errors import UsageError
 from etcdtui.model.observed.facts import MemberSettings
-from etcdtui.model.settings.effective import GO_DURATION, startup_problems
+from etcdtui.model.settings.effective import GO_DURATION, split_urls, startup_problems
 from etcdtui.model.settings.setting import FILE_KEYS, Changes, Setting
 from etcdtui.model.settings.versions import is_version_specific, refused
 from etcdtui.model.text import sanitize
@@ -187,7 +187,7 @@ def is_same(name: str, first: str | None, second: str | None) -> bool:
     def canonical(text: str) -> object:
         if name.endswith("-urls") or name in ("initial-cluster", "cors", "host-whitelist"):
             # The order means nothing to etcd, which logs these lists sorted.
-            return {item.strip() for item in text.split(",")}
+            return set(split_urls(text))
         if TYPES.get(name) == "duration" and text.isdecimal():
             return int(text)
         if (TYPES.get(name) == "duration" or name == RETENTION) and GO_DURATION.fullmatch(text):

@@ -48,7 +48,7 @@ class HostAccess(Protocol):
         """Raise ProviderError if this account cannot change the node that etcdtui runs on. May prompt."""
 
     def unlock_records(self, node: str) -> bool:
-        """Read a host's unfinished operations with the sudo password; False if there is none. May prompt."""
+        """Read a host's unfinished operations with sudo. May prompt; False if no password was used."""
 
     def shared_api_endpoint(self) -> str:
         """Return the address in this host's admin.conf if it is another host, such as a load balancer."""

@@ -73,7 +73,7 @@ class HostRecords:
         return self.known
 
     def unlock(self) -> bool:
-        """Ask for the sudo password, and read the record with it. Return False if there is none."""
+        """Ask for the sudo password, and read the record with it. Return False if no password was used."""
         shell = self._host.shell
         if shell.root is not Root.PASSWORD or not self._files().need_root or not shell.unlock():
             return False
