@@ -35,6 +35,8 @@ class DominantPrefix(NamedTuple):
     database_size: int
     is_near_quota: bool
     quota: int | None
+    may_be_too_broad: bool = False
+    """Whether the flood may be in a longer prefix, such as one namespace, that was not examined."""
 
     @property
     def is_large(self) -> bool:
@@ -65,12 +67,13 @@ def flood(prefix: DominantPrefix, rate: float, writer: str) -> Iterator[Finding]
     if prefix.grows_fast(rate) and prefix.room_in_keys > 0:
         quota = "quota" if prefix.quota else "default quota"
         text += f", which fills the {quota} in {duration(prefix.room_in_keys / rate)}"
-    yield warning(
-        Code.PREFIX_FLOOD,
-        text,
-        manual=f"if these keys are not wanted, stop {writer or 'their writer'} first. "
-        f"Then review their deletion with purge {shlex.quote(name)} --dry-run",
-    )
+
+    if prefix.may_be_too_broad:
+        then = f"narrow them down with space {shlex.quote(name)} before you purge any"
+    else:
+        then = f"review their deletion with purge {shlex.quote(name)} --dry-run"
+    manual = f"if these keys are not wanted, stop {writer or 'their writer'} first. Then {then}"
+    yield warning(Code.PREFIX_FLOOD, text, manual=manual)
 
 
 @observing

@@ -47,6 +47,8 @@ class _Prefix(NamedTuple):
     size: int = 0
     largest: _Prefix | None = None
     """The largest prefix directly below this one, if it is known."""
+    is_partly_read: bool = False
+    """Whether most of its keys are in prefixes that the search has not reached."""
 
 
 def find_flood(session: OpenCluster, state: ClusterState) -> Iterator[Finding]:
@@ -76,7 +78,9 @@ def find_flood(session: OpenCluster, state: ClusterState) -> Iterator[Finding]:
     resource = parts.resource if parts else ""
     share = prefix.size / store.size
     quota = _read_quota(session, state)
-    facts = DominantPrefix(name, prefix.keys, prefix.size, share, resource, in_use, is_filling, quota)
+    facts = DominantPrefix(
+        name, prefix.keys, prefix.size, share, resource, in_use, is_filling, quota, prefix.is_partly_read
+    )
     if facts.is_large or prefix.keys >= MIN_KEYS:
         intervals = _growth(reader, prefix, began)
         rate, sample = next(intervals)
@@ -134,7 +138,7 @@ def _measure(reader: KeyReader, prefix: _Prefix, depth: int = 0) -> _Prefix:
     largest = max(
         (child for child in children if child.key.endswith(b"/")), key=attrgetter("size"), default=None
     )
-    return prefix._replace(size=size, largest=largest)
+    return prefix._replace(size=size, largest=largest, is_partly_read=keys * 2 < prefix.keys)
 
 
 def _estimate(prefix: _Prefix) -> _Prefix:

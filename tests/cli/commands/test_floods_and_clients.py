@@ -42,6 +42,14 @@ def test_only_a_large_dominating_kind_is_a_flood(tmp_path, cli, monkeypatch):
         (finding,) = flood_findings(cli, cluster.urls[0])
         assert finding["message"].startswith("/registry/secrets/ci/ has 1,600 keys")
         assert "stop runner first" in finding["manual"]
+        assert "purge /registry/secrets/ci/ --dry-run" in finding["manual"]
+
+        # The search ends before it reaches the namespace, and the other Secrets must not be purged.
+        put_all(api, {f"/registry/secrets/a{number}/token": value for number in range(300)})
+        (finding,) = flood_findings(cli, cluster.urls[0])
+        assert finding["message"].startswith("/registry/secrets/ has 1,900 keys")
+        assert "space /registry/secrets/ before" in finding["manual"] and "--dry-run" not in finding["manual"]
+
         api.delete(b"/registry/secrets/", 20, end=b"/registry/secrets0")
         fill("/registry/pods/ci/", 1600)
         assert not flood_findings(cli, cluster.urls[0])
