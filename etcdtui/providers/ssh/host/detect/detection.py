@@ -395,6 +395,9 @@ def _detect(
         return DetectedService(
             why=f"cannot tell which process is the member: {processes}; set its `pid_file` in the profile"
         )
+    if probe.unlisted:
+        why = f"no etcd process was found, and {probe.unlisted} has failed: check that it runs"
+        return DetectedService(why=why)
     return DetectedService(why="etcd is not running, and no unit or manifest was found")
 
 

@@ -68,6 +68,11 @@ def test_other_project_does_not_replace_a_removed_container():
     assert describe(parse_probe(""), unlisted, SshHost(), "")[0] is RunState.UNKNOWN
 
 
+def test_failed_engine_does_not_show_that_the_host_has_no_etcd():
+    assert "docker has failed" in found("unlisted docker\n").why
+    assert "no unit or manifest was found" in found("").why
+
+
 def test_listener_is_reached_at_its_published_port_or_the_containers_address():
     ports = {"2379/tcp": [{"HostIp": "0.0.0.0", "HostPort": "22379"}], "2381/tcp": None}
     container = found(inspected("etcd", ETCD, **on_bridge(Ports=ports))).container
