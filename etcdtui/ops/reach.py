@@ -8,7 +8,7 @@ from pathlib import Path
 from etcdtui.debug_log import suppress
 from etcdtui.errors import GuardRefused, ManagedElsewhere
 from etcdtui.etcd.storage.database import DAMAGED, read_file
-from etcdtui.model.cluster import ClusterState
+from etcdtui.model.cluster import ClusterState, EndpointRow, Node
 from etcdtui.model.notes import unchecked, warning
 from etcdtui.model.text import name_list, sanitize
 from etcdtui.ops.arguments.cluster import OnlyControlPlane
@@ -27,9 +27,11 @@ from etcdtui.ops.statefulset.lost_pods import LostOption, with_lost_pods
 from etcdtui.providers.base import Provider
 from etcdtui.providers.operation import for_review
 
-_NEED_OWN_HOST = ("start-node", "stop-node", "restart-node", "kill-node", "replace-member", "salvage")
+_CONTROL_ONE_SERVICE = ("start-node", "stop-node", "restart-node", "kill-node")
+_CONTROL_ALL_SERVICES = ("start-all", "stop-all", "rolling-restart")
+_NEED_OWN_HOST = (*_CONTROL_ONE_SERVICE, "replace-member", "salvage")
 _NEED_ALL_HOSTS = (
-    "start-all", "stop-all", "rolling-restart", "settings-set", "settings-unset", "upgrade", "downgrade",
+    *_CONTROL_ALL_SERVICES, "settings-set", "settings-unset", "upgrade", "downgrade",
     "scale", "change-address", "certs-renew", "certs-rotate-ca", "restore", "recover-quorum", "salvage",
 )  # fmt: skip
 
@@ -67,16 +69,31 @@ def adapt_to_nodes(plan: Plan, request: Request) -> Plan:
     return _with_unread_records(plan, request.state)
 
 
-def unlock_records(action_id: str, provider: Provider, state: ClusterState) -> bool:
+def unlock_records(action_id: str, row: EndpointRow | None, provider: Provider, state: ClusterState) -> bool:
     """Read the records that need a sudo password, and return whether any host was read again.
 
-    Only an action on hosts asks for the password, because it needs root anyway.
+    Only the hosts on which the action needs root anyway ask for their password.
     """
-    if provider.host_access is None or action_id not in (*_NEED_OWN_HOST, *_NEED_ALL_HOSTS, "take-over"):
+    access = provider.host_access
+    if access is None:
         return False
-    unread = [node.name for node in state.nodes if node.unread_operations]
-    unlocked = [name for name in unread if provider.host_access.unlock_records(name)]
-    return bool(unlocked)
+
+    changes_files = action_id not in (*_CONTROL_ONE_SERVICE, *_CONTROL_ALL_SERVICES)
+    has_read = False
+    for node in _affected_nodes(action_id, row, state):
+        if node.unread_operations and access.unlock_records(node.name, changes_files=changes_files):
+            has_read = True
+    return has_read
+
+
+def _affected_nodes(action_id: str, row: EndpointRow | None, state: ClusterState) -> list[Node]:
+    if action_id in _CONTROL_ONE_SERVICE:
+        target = row.node.name if row and row.node else ""
+        return [node for node in state.nodes if node.name == target]
+    # A replacement changes one node, but leaves its record on all of them.
+    if action_id in (*_NEED_ALL_HOSTS, "replace-member", "take-over"):
+        return list(state.nodes)
+    return []
 
 
 def _with_unread_records(plan: Plan, state: ClusterState) -> Plan:

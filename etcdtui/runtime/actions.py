@@ -179,8 +179,7 @@ class ActionService:
         stale: _Stale | None = None,
     ) -> Plan:
         def attempt(state: ClusterState) -> Plan:
-            if unlock_records(action_id, self._session.provider, state):
-                state = self._session.settled(fresh=True)
+            state = self._with_records(action_id, row, state)
 
             # A row that was selected before its member was known has another key now.
             key = row and (moved(row, state) if row.member_id is None else None)
@@ -193,6 +192,12 @@ class ActionService:
         except (UsageError, GuardRefused) as error:
             self._check_other_console(error)
             raise
+
+    def _with_records(self, action_id: str, row: EndpointRow | None, state: ClusterState) -> ClusterState:
+        """Return the state with the records that only a sudo password reveals. May prompt."""
+        if unlock_records(action_id, row, self._session.provider, state):
+            return self._session.settled(fresh=True)
+        return state
 
     def _plan(
         self,
@@ -541,9 +546,7 @@ class ActionService:
         """
         interrupted = self._reload(plan)
         old = interrupted.entry.plan
-        # Poll again, because clients may have written up to this moment.
-        state = self._session.settled(fresh=True)
-        require_nodes(old, self._session.provider, state)
+        state = self._state_for(old)
         request = self._full_request(state)
         copies = self._copies(state)
 
@@ -558,6 +561,13 @@ class ActionService:
         if old.undoes:
             rest = replace(rest, changed_since=changes_since(interrupted, copies))
         return self._make_safe(adapt_stored(rest, interrupted, copies), request, interrupted, copies)
+
+    def _state_for(self, stored: Plan) -> ClusterState:
+        """Return the state to resume or undo a plan in. Raises GuardRefused if a host is missing."""
+        # Poll again, because clients may have written up to this moment.
+        state = self._session.settled(fresh=True)
+        require_nodes(stored, self._session.provider, state)
+        return self._with_records(stored.action, state.row_by_key(stored.target), state)
 
     def _plan_again(self, stale: _Stale, request: Request) -> Plan:
         interrupted = stale.interrupted
@@ -577,10 +587,8 @@ class ActionService:
 
     def undo(self, plan: InterruptedPlan) -> Plan:
         """Return a plan that reverts the completed steps. Raises UsageError when that is not possible."""
-        # Poll again, because clients may have written to the new cluster up to this moment.
         interrupted = self._reload(plan)
-        state = self._session.settled(fresh=True)
-        require_nodes(interrupted.entry.plan, self._session.provider, state)
+        state = self._state_for(interrupted.entry.plan)
         request = self._full_request(state)
         copies = self._copies(state)
         undo = resume.undo_plan(interrupted, state, request.plan_id)

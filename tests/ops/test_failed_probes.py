@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from unittest.mock import Mock
+from unittest.mock import Mock, call
 
 import pytest
 
@@ -13,7 +13,7 @@ from etcdtui.ops.clients.dependent_plans import with_dependents
 from etcdtui.ops.clients.patroni import with_patroni
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.runner import run
-from etcdtui.ops.reach import adapt_to_nodes
+from etcdtui.ops.reach import adapt_to_nodes, unlock_records
 from etcdtui.ops.recovery import v2_keys
 from tests.ops.engine.timing import planned
 from tests.ops.scripted import clock, cluster
@@ -54,6 +54,29 @@ def test_unread_record_of_operations_warns_and_needs_no_flag(cluster):
     plan = adapt_to_nodes(plan, Request(state, cluster, None, {}, "p1"))
     assert unchecked(plan.notes) == ["not checked: whether an operation is unfinished on n1 (denied)"]
     assert run(plan, cluster).exit_code == 0
+
+
+@pytest.mark.parametrize(
+    ("action", "asked", "changes_files"),
+    [
+        ("defrag-member", [], False),
+        ("restart-node", ["n2"], False),
+        ("rolling-restart", ["n1", "n2", "n3"], False),
+        ("replace-member", ["n1", "n2", "n3"], True),
+        ("restore", ["n1", "n2", "n3"], True),
+        ("take-over", ["n1", "n2", "n3"], True),
+    ],
+)
+def test_sudo_password_is_asked_only_on_the_hosts_of_the_action(cluster, action, asked, changes_files):
+    state = cluster.state()
+    row = state.row_of_node("n2")
+    provider = Mock()
+    assert not unlock_records(action, row, provider, state)
+
+    nodes = [replace(node, unread_operations=Unknown("denied")) for node in state.nodes]
+    assert unlock_records(action, row, provider, replace(state, nodes=tuple(nodes))) == bool(asked)
+    expected = [call(name, changes_files=changes_files) for name in asked]
+    assert provider.host_access.unlock_records.call_args_list == expected
 
 
 @pytest.mark.parametrize("error", [NotPermitted("denied"), DeadlineExceeded("slow")])

@@ -47,8 +47,12 @@ class HostAccess(Protocol):
     def require_root(self) -> None:
         """Raise ProviderError if this account cannot change the node that etcdtui runs on. May prompt."""
 
-    def unlock_records(self, node: str) -> bool:
-        """Read a host's unfinished operations with sudo. May prompt; False if no password was used."""
+    def unlock_records(self, node: str, *, changes_files: bool) -> bool:
+        """Read a host's unfinished operations with the sudo password; False if none was used. May prompt.
+
+        Args:
+            changes_files: False if the action only starts or stops etcd, which may be possible without root.
+        """
 
     def shared_api_endpoint(self) -> str:
         """Return the address in this host's admin.conf if it is another host, such as a load balancer."""

@@ -405,8 +405,8 @@ class SshHostAccess(_Part):
                 self._provider.local_host, hosts, state, action, unless_lost=unless_lost, former=former
             )
 
-    def unlock_records(self, node: str) -> bool:
-        return self._host(node).records.unlock()
+    def unlock_records(self, node: str, *, changes_files: bool) -> bool:
+        return self._host(node).records.unlock(changes_files=changes_files)
 
     def shared_api_endpoint(self) -> str:
         from etcdtui.providers.ssh.peers import shared_api_endpoint

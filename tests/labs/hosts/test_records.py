@@ -8,6 +8,7 @@ from etcdtui.model.state.unfinished import RECORD_NAME, OperationRecord, encode_
 from tests.labs.hosts.clusters import DATA, LabCluster
 from tests.labs.hosts.lab import Lab
 from tests.labs.hosts.opened import Answers, opened
+from tests.support.consoles import cut_off, done, prepare
 
 pytestmark = [pytest.mark.timeout(240), pytest.mark.long]
 
@@ -39,3 +40,27 @@ def test_record_that_needs_the_sudo_password_is_read_before_an_action_on_hosts(h
         assert seen.row("n3").node.operations == (record,)
         assert len(prompter.prompts) == 1
         assert not [note for note in plan.notes if "whether an operation is unfinished" in note.text]
+
+
+@pytest.mark.parametrize("way", ["resume", "undo"])
+def test_stored_plan_removes_a_record_that_needs_the_sudo_password(hosts: Lab, tmp_path, way) -> None:
+    LabCluster(hosts).up()
+    with opened(hosts, tmp_path) as seen:
+        seen.settled()
+        seen.done("snapshot-save", directory=str(tmp_path / "saved"))
+        (file,) = (tmp_path / "saved").glob("*.db")
+        plan = prepare(seen.session, "restore", options={"snapshot": str(file)})
+        steps = [step.verb for step in plan.steps].index("node.stop") + 1
+        cut_off(seen.session, plan, steps, "lab")
+    prompter = Answers(sudo="pat-secret")
+
+    with opened(hosts, tmp_path, prompter=prompter, hosts=("n1", "n2", "pat@n3")) as seen:
+        assert seen.session.settled().find("n3").node.unread_operations
+        rest = getattr(seen.session, way)(*seen.session.interrupted())
+        assert [record.id for record in seen.row("n3").node.operations] == [plan.id]
+        done(seen.session.execute(rest, override="lab"))
+        seen.settled()
+
+    assert len(prompter.prompts) == 1
+    for machine in hosts.nodes:
+        assert machine.run("find", "/var/lib", "-name", f"*{RECORD_NAME}") == ""

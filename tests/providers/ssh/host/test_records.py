@@ -83,9 +83,23 @@ def test_record_is_read_again_with_the_sudo_password(tmp_path, is_entered):
 
     shell.run_privileged = run
     shell.unlock.return_value = is_entered
-    assert records.unlock() is is_entered
+    assert records.unlock(changes_files=False) is is_entered
     assert records.poll() == ((RECORD,) if is_entered else ())
     assert (records.unread is None) is is_entered
+
+
+@pytest.mark.parametrize(
+    ("engine_needs_root", "changes_files", "asks"),
+    [(False, False, False), (False, True, True), (True, False, True)],
+)
+def test_container_asks_for_the_password_only_if_it_needs_root(
+    tmp_path, engine_needs_root, changes_files, asks
+):
+    records = records_of(tmp_path / "data", Mock(needs_root=engine_needs_root))
+    shell = records._host.shell
+    shell.root = Root.PASSWORD
+    assert records.unlock(changes_files=changes_files) is asks
+    assert shell.unlock.called is asks
 
 
 def test_record_is_removed_although_the_data_directory_has_changed(tmp_path):

@@ -72,8 +72,12 @@ class HostRecords:
             self._read(paths)
         return self.known
 
-    def unlock(self) -> bool:
+    def unlock(self, *, changes_files: bool) -> bool:
         """Ask for the sudo password, and read the record with it. Return False if no password was used."""
+        container = self._host.etcd.container
+        if container is not None and not container.needs_root and not changes_files:
+            return False
+
         shell = self._host.shell
         if shell.root is not Root.PASSWORD or not self._files().need_root or not shell.unlock():
             return False
