@@ -15,6 +15,8 @@ from tests.labs.kube.settings import Settings
 
 Store = dict[tuple[str, str], Any]
 """Objects by namespace and name."""
+READ_RETRIES = 5
+"""How often a read is repeated after a timeout."""
 
 
 class Api:
@@ -33,6 +35,17 @@ class Api:
         return urllib.request.urlopen(r, context=self.tls, timeout=timeout)
 
     def get(self, path: str) -> dict[str, Any]:
+        """Read an object or a list. Waits for a stalled server, but raises any other error at once."""
+        for _ in range(READ_RETRIES):
+            try:
+                return self._get_once(path)
+            except OSError as error:
+                if not _is_timeout(error):
+                    raise
+                print(f"GET {path} timed out, trying again", flush=True)
+        return self._get_once(path)
+
+    def _get_once(self, path: str) -> dict[str, Any]:
         with self.open(path) as r:
             parsed: dict[str, Any] = json.load(r)
             return parsed
@@ -76,6 +89,12 @@ class Api:
             except (OSError, ValueError) as e:
                 print("watch of", path, repr(e), flush=True)
                 time.sleep(1)
+
+
+def _is_timeout(error: OSError) -> bool:
+    # urllib wraps the errors that occur before the request is sent.
+    cause = error.reason if isinstance(error, urllib.error.URLError) else error
+    return isinstance(cause, TimeoutError)
 
 
 def _key(o: dict[str, Any]) -> tuple[str, str]:
