@@ -13,6 +13,7 @@ import shutil
 import socket
 import ssl
 import tempfile
+import threading
 from collections.abc import Callable
 from contextlib import ExitStack
 from functools import partial
@@ -28,6 +29,10 @@ PREFIX = "etcdtui-"
 _LOCKED_DIRS: dict[Path, int] = {}
 """Locked file descriptors of our socket directories. The lock stops other consoles and systemd-tmpfiles from
 deleting them.
+"""
+_DESCRIPTORS_LOCK = threading.Lock()
+"""Held while one of these descriptors is closed, replaced or used to create a socket. Once it is closed, any
+other file of the process can get its number.
 """
 _NUMBERS = itertools.count()
 _SOCKET_CHECK_INTERVAL = 3.0
@@ -75,9 +80,19 @@ def _locked(directory: Path) -> int:
 
 def delete_directory(directory: Path) -> None:
     """Delete a directory created by `make_directory`, including its contents."""
-    if (opened := _LOCKED_DIRS.pop(directory, None)) is not None:
-        os.close(opened)
-    shutil.rmtree(directory, ignore_errors=True)
+    with _DESCRIPTORS_LOCK:
+        if (opened := _LOCKED_DIRS.pop(directory, None)) is not None:
+            os.close(opened)
+        shutil.rmtree(directory, ignore_errors=True)
+
+
+def _bind(listener: socket.socket, path: Path) -> None:
+    """Create a socket's file. Raises OSError, for example after `delete_directory`."""
+    with _DESCRIPTORS_LOCK:
+        _restore(path.parent)
+        # Bind via the short address, because the real path may exceed the kernel's length limit.
+        listener.bind(address_of(path).removeprefix("unix:"))
+        path.chmod(0o600)
 
 
 def _restore(directory: Path) -> None:
@@ -208,12 +223,9 @@ class Listener:
             self.path.unlink()
 
     def _listen(self) -> socket.socket:
-        _restore(self.path.parent)
         listener = socket.socket(socket.AF_UNIX, socket.SOCK_STREAM)
         try:
-            # Bind via the short address, because the real path may exceed the kernel's length limit.
-            listener.bind(address_of(self.path).removeprefix("unix:"))
-            self.path.chmod(0o600)
+            _bind(listener, self.path)
             listener.listen(16)
         except OSError:
             listener.close()

@@ -10,6 +10,7 @@ import sys
 import tempfile
 import time
 from collections.abc import Iterator
+from concurrent import futures
 from pathlib import Path
 
 import pytest
@@ -97,6 +98,34 @@ def test_no_socket_is_created_in_a_replaced_directory() -> None:
     directory.mkdir()
     with pytest.raises(FileExistsError):
         Listener(directory / "0.sock", lambda near: near.close())
+
+
+def test_directory_deleted_while_a_socket_is_created_stays_deleted(tmp_path, monkeypatch):
+    """Recreating it would take its descriptor back from a file that has reused the number."""
+    directory = make_directory()
+    fstat = os.fstat
+    closing = []
+
+    def delete_and_open_a_file():
+        delete_directory(directory)
+        return (tmp_path / "file").open("wb", buffering=0)
+
+    def interrupted_fstat(descriptor):
+        monkeypatch.setattr(os, "fstat", fstat)
+        result = fstat(descriptor)
+        closing.append(pool.submit(delete_and_open_a_file))
+        # This times out if the deletion waits for the listener, as it should.
+        futures.wait(closing, 0.5)
+        return result
+
+    with futures.ThreadPoolExecutor() as pool:
+        monkeypatch.setattr(os, "fstat", interrupted_fstat)
+        Listener(new_path(directory), lambda near: near.close()).close()
+
+    with closing[0].result() as file:
+        file.write(b"data")
+    assert (tmp_path / "file").read_bytes() == b"data"
+    assert not directory.exists()
 
 
 @pytest.mark.skipif(not shutil.which("systemd-tmpfiles"), reason="systemd-tmpfiles: install systemd")
