@@ -16,7 +16,7 @@ from tests.labs.kube.settings import Settings
 Store = dict[tuple[str, str], Any]
 """Objects by namespace and name."""
 READ_RETRIES = 5
-"""How often a read is repeated after a timeout."""
+"""The number of times that a read is repeated after a timeout."""
 
 
 class Api:
