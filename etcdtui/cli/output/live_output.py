@@ -16,11 +16,11 @@ from rich.text import Text
 from etcdtui.cli.output.printing import Prompts
 from etcdtui.debug_log import suppress
 from etcdtui.model.text import sanitize, si_bytes
+from etcdtui.providers.progress import share
 
 if TYPE_CHECKING:
     from etcdtui.ops.engine.plan import Result
-    from etcdtui.providers.progress import share
-from etcdtui.ops.engine.runner import Progress
+    from etcdtui.ops.engine.runner import Progress
 
 _BAR_WIDTH = 16
 _MARKS = {"running": ("◌", ".", "cyan"), "done": ("✔", "+", "green"), "stopped": ("✖", "x", "red")}
