@@ -6,7 +6,7 @@ DEV := $(VENV)/.dev-installed
 DEMO := $(VENV)/.demo-installed
 INSTALL := $(BIN)/python -m pip install --quiet --disable-pip-version-check --use-pep517
 
-.PHONY: demo test test-quick test-slow test-without-go test-busy test-disturbed test-labs test-discovery test-kube test-kubeadm test-containers check lint bench bench-kubeadm mutants chaos routine faults soak test-matrix lab-hosts lab-kube lab-kubeadm tools compiled docs site runbooks runbooks-hosts pictures pictures-hosts pictures-kube pictures-bootstrap lock wheel standalone man clean
+.PHONY: demo test test-quick test-slow test-without-go test-busy test-disturbed test-labs test-discovery test-kube test-kubeadm test-containers check lint coverage bench bench-kubeadm mutants chaos routine faults soak test-matrix lab-hosts lab-kube lab-kubeadm tools compiled docs site runbooks runbooks-hosts pictures pictures-hosts pictures-kube pictures-bootstrap lock wheel standalone man clean
 
 demo: $(DEMO)
 	$(BIN)/etcdtui demo --sample-data
@@ -99,6 +99,18 @@ lint: $(DEV)
 	$(BIN)/lint-imports
 	$(BIN)/python -m tests.lint.text_matching
 	$(BIN)/python -m tests.lint.scripts
+
+# List the functions that no test enters, in any process. With the labs it needs root, and takes hours. A failed test
+# does not stop it. Without the labs: make coverage TARGETS="test test-slow". Add to the last results: KEEP=1
+COVERAGE := $(CURDIR)/.cache/coverage
+TARGETS := test test-labs
+coverage: $(DEV)
+	$(if $(KEEP),,rm -rf "$(COVERAGE)")
+	mkdir -p "$(COVERAGE)"
+	COVERAGE_PROCESS_START="$(CURDIR)/pyproject.toml" COVERAGE_SOURCE="$(CURDIR)/etcdtui" COVERAGE_FILE="$(COVERAGE)/data" \
+		$(MAKE) --no-print-directory --ignore-errors $(TARGETS)
+	$(BIN)/coverage combine --quiet --append --data-file="$(COVERAGE)/data"
+	$(BIN)/python -m tests.lint.never_run "$(COVERAGE)/data"
 
 # Only a run without PARTS updates docs/measurements.md. Selected parts: make bench PARTS="undelete scale"
 bench: $(DEV) tools compiled

@@ -124,6 +124,7 @@ def stage(drill: Drill, directory: Path, name: str) -> None:
 
 
 def _wait_until_intact(session: Session, keys: Mapping[bytes, bytes]) -> None:
+    problem = ""
     for _ in attempts(START_TIMEOUT, 0.2):
         session.settled(fresh=True)
         if not (problem := unrepaired(session, keys)):

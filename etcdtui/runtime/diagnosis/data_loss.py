@@ -192,6 +192,7 @@ class DataLossWatcher:
             members = api.member_list(self._timeout) if evidence.absent else ()
             later = api.status(self._timeout)
         except EtcdtuiError:
+            members = ()
             later = None
         if later is None or (later.cluster_id, later.member_id) != (now.cluster_id, now.member_id):
             self._retry_soon()

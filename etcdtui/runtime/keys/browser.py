@@ -247,9 +247,10 @@ class KeyReader:
             if index:
                 cursor.pass_keys(page, index)
             if index < len(page.keys):
+                behind = prefix_end(beneath)
                 count = cursor.skip(behind)
                 self._rest[prefix] = behind, cursor.left
-                yield self._prefix(beneath, kv.key, count)
+                yield self._prefix(beneath, page.keys[index].key, count)
             limit = min(2 * limit, self._page_size(ROWS, left)) if index == len(page.keys) else _MIN_PAGE_KEYS
 
     def _prefix(self, prefix: bytes, first: bytes, count: int) -> Entry:

@@ -136,6 +136,7 @@ class _NoRedirect(HTTPRedirectHandler):
 
 
 def _post(url: str, body: object) -> Answer:
+    host = None
     try:
         host = urlsplit(url).hostname
         request = request_for(url, json.dumps(body).encode())

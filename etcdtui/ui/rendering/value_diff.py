@@ -113,9 +113,8 @@ def _diff(old: Sequence[str], new: Sequence[str], limits: _Limits) -> Iterator[L
         yield from context(start, change.start)
         yield from _changed(change, old, new, limits)
         shown = change.end
-        last = change
     if old != new:
-        yield from context(last.end, last.end + _CONTEXT_LINES)
+        yield from context(shown, shown + _CONTEXT_LINES)
 
 
 def _changed(change: LineChange, old: Sequence[str], new: Sequence[str], limits: _Limits) -> Iterator[Line]:

@@ -178,17 +178,14 @@ class Manifests:
 
     def _affinity(self) -> Json:
         term = {"labelSelector": {"matchLabels": self.labels}, "topologyKey": "kubernetes.io/hostname"}
-        rule: list[Json]
         match self.plan.pod_anti_affinity:
             case PodAntiAffinity.REQUIRED:
-                key = "required"
-                rule = [term]
+                return {"podAntiAffinity": {"requiredDuringSchedulingIgnoredDuringExecution": [term]}}
             case PodAntiAffinity.PREFERRED:
-                key = "preferred"
-                rule = [{"weight": 100, "podAffinityTerm": term}]
+                rule = {"weight": 100, "podAffinityTerm": term}
+                return {"podAntiAffinity": {"preferredDuringSchedulingIgnoredDuringExecution": [rule]}}
             case PodAntiAffinity.NONE:
                 return {}
-        return {"podAntiAffinity": {f"{key}DuringSchedulingIgnoredDuringExecution": rule}}
 
     def _container(self) -> Json:
         mounts = [

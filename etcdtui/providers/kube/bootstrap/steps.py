@@ -50,6 +50,7 @@ def release_pvcs(api: Api, manifests: Manifests, stateful_set: Json) -> None:
     if (stateful_set["spec"].get(policy) or {}).get("whenDeleted") != "Delete":
         return
     api.patch(path_of(manifests.stateful_set()), {"spec": {policy: {"whenDeleted": "Retain"}}})
+    bound = []
     for _ in attempts(PVC_RELEASE_TIMEOUT, OBJECT_POLL_INTERVAL):
         owners = {pvc["name"]: pvc.get("ownerReferences") or () for pvc in pvcs_of(api, manifests)}
         if not (bound := [name for name in owners if any(owner["uid"] == uid for owner in owners[name])]):

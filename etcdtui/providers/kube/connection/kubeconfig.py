@@ -162,8 +162,9 @@ def _server(cluster: Stanza, keys: Path) -> Any:
     server = cluster.text("server").strip()
     if not server:
         raise cluster.error("server", "missing")
+    url = server if "://" in server else f"http://{server}"
     try:
-        parts = urlsplit(server if "://" in server else f"http://{server}")
+        parts = urlsplit(url)
         valid = parts.scheme in ("http", "https") and bool(parts.hostname) and parts.port != 0
     except ValueError:
         valid = False
@@ -172,6 +173,7 @@ def _server(cluster: Stanza, keys: Path) -> Any:
             "server", f"{sanitize(server, 100)} is not a valid URL (expected https://HOST:PORT)"
         )
     configuration = Configuration()
+    parts = urlsplit(url)
     path = re.sub("//+", "/", parts.path).rstrip("/")
     configuration.host = parts._replace(path=path, query="", fragment="").geturl()
     configuration.verify_ssl = not cluster.flag("insecure-skip-tls-verify")

@@ -376,6 +376,7 @@ class KubeProviderBase(LoggedIn):
         Raises ProviderError.
         """
         requested: set[str] = set()
+        left = {}
         for _ in attempts(HELPER_TIMEOUT, OBJECT_POLL_INTERVAL):
             left = {n: p for n, p in self.helpers().items() if name in ("", n)}
             for helper, pod in left.items():

@@ -85,6 +85,7 @@ def _create(client: KubeProviderBase, pod: Json, image: str) -> Json:
 def _wait_for_output(client: KubeProviderBase, name: str, image: str) -> str:
     api = client.reader().api
     path = client.pod_path(name)
+    what = sanitize(image, 300)
     for _ in attempts(PULL_TIMEOUT, OBJECT_POLL_INTERVAL):
         pod = api.get(path)
         status = pod.get("status") or {}

@@ -399,6 +399,7 @@ class Scaling:
         return f"{node}: deleted PVC {', '.join(pvcs)}" if pvcs else f"{node}: no PVC to delete"
 
     def _wait_for_pvc_deletion(self, node: str, pvcs: list[str]) -> None:
+        left = pvcs
         for _ in attempts(PVC_DELETE_TIMEOUT, OBJECT_POLL_INTERVAL):
             existing = self._client.refresh_all().pvcs
             left = [pvc for pvc in pvcs if isinstance(existing, Unknown) or pvc in existing]

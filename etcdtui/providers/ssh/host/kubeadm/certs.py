@@ -121,14 +121,15 @@ class KubeadmCerts:
         return kubelet.plan_restart_pods(self._host, pods)
 
     def check_kubectl(self) -> str:
+        failures = []
         for _ in attempts(LOAD_BALANCER_WAIT, 1.0):
             try:
                 answer = self._run("kubectl", _KUBECTL)
             except NodeError as error:
-                failure = error
+                failures.append(error)
             else:
                 return f"kubectl {'works' if answer else 'is not installed'} on {self._host.name}"
-        raise failure
+        raise failures[-1]
 
     def _require_pki(self) -> KubeadmPki:
         if (pki := self.read()) is None:

@@ -41,6 +41,7 @@ class InContainer(Supervised):
         return self._supervisor_command(action, container.name, root=container.needs_root)
 
     def _await_start(self) -> RunState:
+        state = RunState.STARTING
         for _ in attempts(ENTRYPOINT_WAIT, POLL):
             # Until etcd has a process, only the engine knows whether the container runs.
             self.host.probe(full=True)

@@ -235,10 +235,13 @@ class Manager:
         return self._await(lambda now: now.state is not RunState.RUNNING, seconds)
 
     def _await(self, done: Callable[[ServiceState], bool], timeout: float) -> RunState:
+        state = RunState.UNKNOWN
         for _ in _probe_times(timeout):
-            if done(now := self.status()):
+            now = self.status()
+            state = now.state
+            if done(now):
                 break
-        return now.state
+        return state
 
     # -- stopping ------------------------------------------------------------------------------------
 
