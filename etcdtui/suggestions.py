@@ -1,4 +1,4 @@
-"""The etcdtui commands that messages suggest."""
+"""The commands that messages suggest."""
 
 from __future__ import annotations
 
@@ -67,6 +67,35 @@ class Command:
 
 CONSOLE_WORDING: ContextVar[Callable[[Command, bool], str] | None] = ContextVar("wording", default=None)
 """Set for the console and the work that it starts. Alerts run in other threads, and keep command lines."""
+
+
+@dataclass(frozen=True, slots=True)
+class Kubectl:
+    """Writes commands for one Kubernetes cluster, so that they do not act on the current context."""
+
+    context: str = ""
+    kubeconfigs: tuple[str, ...] = ()
+    """Empty for ``~/.kube/config``."""
+
+    def line(self, *words: str, namespace: str = "", program: str = "kubectl") -> str:
+        """Return a command line of kubectl, helm or flux, quoted for a shell."""
+        start = [program]
+        if len(self.kubeconfigs) == 1:
+            start += ["--kubeconfig", *self.kubeconfigs]
+        elif self.kubeconfigs:
+            # The flag takes only one file.
+            start = ["env", f"KUBECONFIG={':'.join(self.kubeconfigs)}", program]
+
+        if self.context:
+            start += ["--kube-context" if program == "helm" else "--context", self.context]
+        if namespace:
+            start += ["-n", namespace]
+        return shlex.join((*start, *words))
+
+
+CURRENT_CONTEXT = Kubectl()
+KUBEADM_ADMIN = Kubectl(kubeconfigs=("/etc/kubernetes/admin.conf",))
+"""Works as root on a control plane. Over SSH, the operator's own context for the cluster is unknown."""
 
 
 def is_plain_word(name: str) -> bool:

@@ -14,6 +14,7 @@ from etcdtui.model.location import Location
 from etcdtui.model.state.unfinished import OperationRecord
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown
+from etcdtui.suggestions import CURRENT_CONTEXT, Kubectl
 
 if TYPE_CHECKING:
     import etcdtui.model.monitoring.measures
@@ -330,6 +331,7 @@ class Node:
     can_start: bool = True
     describe_command: str = ""
     """The kubectl command that shows the state and the events of its pod; empty if it is no pod."""
+    kubectl: Kubectl = field(default=CURRENT_CONTEXT, kw_only=True)
     container: str = ""
     """The name of the container of Docker or Podman that runs etcd. Its settings cannot be changed."""
     machine: str = ""

@@ -7,6 +7,8 @@ import shlex
 from dataclasses import dataclass
 from enum import StrEnum
 
+from etcdtui.suggestions import Kubectl
+
 BOOTSTRAP_PREFIX = b"/bootstrap/"
 """Below it, k3s and RKE2 store their CAs and encryption keys, encrypted with the server token."""
 
@@ -119,6 +121,13 @@ class Server:
         """Return a command of the distribution's own CLI, for this server's data directory."""
         is_moved = self.root != self.distribution.default_root
         return shlex.join([self.program, *words, *[f"--data-dir={self.root}"] * is_moved])
+
+    def kubectl(self, *words: str) -> str:
+        """Return a kubectl command for root on a server of k3s or RKE2."""
+        # The copy in /etc/rancher can be moved by a setting, and RKE2's kubectl is not on the PATH.
+        admin = Kubectl(kubeconfigs=(f"{self.root}/server/cred/admin.kubeconfig",))
+        program = f"{self.root}/bin/kubectl" if self.distribution is Distribution.RKE2 else "kubectl"
+        return admin.line(*words, program=program)
 
     def full_stop(self) -> str:
         """Return the command that stops etcd too. RKE2's pods outlive its unit."""

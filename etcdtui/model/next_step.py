@@ -178,9 +178,10 @@ def _lossless(away: Sequence[Missing], needed: int) -> Iterator[str]:
     yield f"{' and '.join(repairs)}, and nothing is lost"
 
     if machines and all(is_plain_word(machine) for machine in machines):
+        kubectl = next(row.node.kubectl for row in _rows(away, Absence.UNREACHABLE) if row.node)
         yield (
             "if a node is off and its volume can be attached elsewhere, move the pod with its data: "
-            f"`kubectl taint node {' '.join(machines)} {_OUT_OF_SERVICE}`"
+            f"`{kubectl.line('taint', 'node', *machines, _OUT_OF_SERVICE)}`"
         )
 
 

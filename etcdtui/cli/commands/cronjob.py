@@ -20,7 +20,9 @@ from etcdtui.config.writer import as_yaml
 from etcdtui.errors import UsageError
 from etcdtui.ops.backups.address import is_address
 from etcdtui.providers.factory import open_provider
+from etcdtui.providers.kube.connection.kubeconfig import kubectl_for
 from etcdtui.providers.machine import MACHINE_ID_VARIABLE
+from etcdtui.suggestions import CURRENT_CONTEXT
 
 _KUBEADM = "/etc/kubernetes/pki/etcd"
 """kubeadm's directory for etcd certificates on a node. Only root can read the keys."""
@@ -183,7 +185,10 @@ def schedule(every: float) -> str:
 
 def _notes(name: str, namespace: str, profile: ClientProfile, *, own_tls: bool) -> list[str]:
     """Return comment lines that list the job's prerequisites."""
-    create = f"kubectl{f' -n {namespace}' if namespace else ''} create secret generic"
+    kubectl = CURRENT_CONTEXT
+    if isinstance(profile, KubeProfile):
+        kubectl = kubectl_for(profile.context, profile.kubeconfig)
+    create = kubectl.line("create", "secret", "generic", namespace=namespace)
     has, way = {
         "s3": (
             "AWS_ACCESS_KEY_ID=..., AWS_SECRET_ACCESS_KEY=... and, if not Amazon's, AWS_ENDPOINT_URL=...",

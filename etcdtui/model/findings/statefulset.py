@@ -102,7 +102,7 @@ def _scaled_down(workload: StatefulSet, state: ClusterState) -> Iterator[Finding
     text += f", which stopped {name_list(away)}"
     text += f"; the data of {name_list(lost)} is gone" if lost else ""
     size = replicas + len(startable or away)
-    scale = f"kubectl -n {workload.namespace} scale sts {workload.name} --replicas={size}"
+    scale = workload.command("scale", "sts", workload.name, f"--replicas={size}")
     manual: Step = scale if startable else f"if the PVCs of {name_list(away)} still exist: {scale}"
     voters = len(state.voters if state.members_known else state.nodes)
     if quorum_status(state).has_quorum:
@@ -230,7 +230,7 @@ def _pvc_problems(workload: StatefulSet, state: ClusterState) -> Iterator[Findin
                 yield warning(
                     Code.PVC_FOREIGN,
                     text,
-                    manual=f"{copy_first} `kubectl -n {workload.namespace} delete pvc {pvc}`",
+                    manual=f"{copy_first} `{workload.command('delete', 'pvc', pvc)}`",
                 )
         elif pod not in workload.pods:
             if state.members_known and pod not in (*workload.member_pods.values(), *workload.stopped):
@@ -319,7 +319,7 @@ def _outdated_pods(workload: StatefulSet) -> Iterator[Finding]:
         elif names is kept:
             # Lowering the partition would make Kubernetes replace the pods without checking etcd's health.
             patch = '{"spec":{"updateStrategy":{"type":"OnDelete","rollingUpdate":null}}}'
-            command = f"kubectl -n {workload.namespace} patch sts {workload.name} -p '{patch}'"
+            command = workload.command("patch", "sts", workload.name, "-p", patch)
             text += f", and its updateStrategy has partition {workload.partition}"
             text += ": a restart keeps the old one"
             text += f"; to update them by a rolling restart, first {command}"

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-import shlex
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
 from etcdtui.model.unknown import Unknown
+from etcdtui.suggestions import CURRENT_CONTEXT, Kubectl
 
 NOT_READ = Unknown("it was not read")
 _HOOK_FAILS = "the chart's pre-upgrade hook fails while etcd is down"
@@ -29,9 +29,11 @@ class Manifest(NamedTuple):
     """The `resources` of etcd's container, as JSON; empty if it has none."""
     is_down: bool = False
     """Whether too few pods are ready for a quorum."""
+    cluster: Kubectl = CURRENT_CONTEXT
 
-    def kubectl(self, *words: str) -> str:
-        return f"`{shlex.join(('kubectl', '-n', self.namespace, *words))}`"
+    def kubectl(self, *words: str, namespace: str | None = None) -> str:
+        """Return a command in backticks. The default is the StatefulSet's namespace."""
+        return f"`{self.cluster.line(*words, namespace=self.namespace if namespace is None else namespace)}`"
 
     def change(self, edit: str, value: str = "") -> str:
         """Return the step that edits the manifest. `value` has the same effect in Bitnami's chart."""
@@ -64,7 +66,8 @@ class Manifest(NamedTuple):
                 f"{_HOOK_FAILS}, so set `{prefix}preUpgradeJob.enabled=false` for this one upgrade"
             )
         elif self.is_down and self.chart_version == (11, 0):
-            remarks.append(f"{_HOOK_FAILS}, so skip the hooks, as with `helm upgrade --no-hooks`")
+            upgrade = self.cluster.line("upgrade", "--no-hooks", namespace=self.namespace, program="helm")
+            remarks.append(f"{_HOOK_FAILS}, so skip the hooks, as with `{upgrade}`")
         return f" ({'; '.join(remarks)})" if remarks else ""
 
 

@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from etcdtui.model.cluster import RunState
 from etcdtui.model.unknown import Presence
+from etcdtui.suggestions import CURRENT_CONTEXT, Kubectl
 
 INVALID_IMAGE = "InvalidImageName"
 IMAGE_PULL_ERRORS = ("ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull", INVALID_IMAGE)
@@ -100,3 +101,8 @@ class StatefulSet(NamedTuple):
     has_gate: bool = False
     is_rollout_suspended: bool = False
     """Whether a plan has left the update strategy ``OnDelete``."""
+    kubectl: Kubectl = CURRENT_CONTEXT
+
+    def command(self, *words: str) -> str:
+        """Return a kubectl command for its namespace."""
+        return self.kubectl.line(*words, namespace=self.namespace)

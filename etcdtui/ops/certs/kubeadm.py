@@ -31,7 +31,7 @@ from etcdtui.ops.engine.safety.service import read_dependents
 from etcdtui.providers.capabilities import control_planes
 from etcdtui.providers.certs.kubeadm import ETCD_CA, KUBELET, LEAVES, KubeadmFile, KubeadmPki
 from etcdtui.providers.certs.parse import describe, load, public_pem
-from etcdtui.suggestions import Command
+from etcdtui.suggestions import KUBEADM_ADMIN, Command
 from etcdtui.tasks import parallel
 
 
@@ -69,7 +69,8 @@ def plan_kubeadm_renewal(request: Request) -> Plan:
     ]
     if any(KUBELET in files for files in renewed.values()):
         cause = "its kubelet's certificate may have expired too"
-        notes.append(task(f"if `kubectl get nodes` shows a worker as NotReady, {cause}: join it again"))
+        nodes = f"`{KUBEADM_ADMIN.line('get', 'nodes')}` on a control plane"
+        notes.append(task(f"if {nodes} shows a worker as NotReady, {cause}: join it again"))
     subject = f"kubeadm's certificates on {sanitize(', '.join(pkis), 200)}"
     title = f"renew {subject}"
     closing = f"Renewed {subject}"

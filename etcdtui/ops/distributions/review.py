@@ -79,8 +79,10 @@ def _after_removal(row: EndpointRow, server: Server) -> Iterator[Note]:
     yield task(f"before {host} is on the network again, run there: `{disable}; {server.full_stop()}`")
     if name.is_rancher:
         # A member is named after its Kubernetes node, with eight random digits.
-        node = shlex.quote(row.member.name.rpartition("-")[0] if row.member else "") or "NAME"
-        yield task(f"delete its Kubernetes node: `kubectl delete node {node}`")
+        node = (row.member.name.rpartition("-")[0] if row.member else "") or "NAME"
+        yield task(
+            f"delete its Kubernetes node, on another server: `{server.kubectl('delete', 'node', node)}`"
+        )
         yield task(f"to let {host} rejoin, first set `server:` to a running server in its {server.config}")
     else:
         yield task(f"to let {host} rejoin, move {server.root} away there, and join it with a new token")

@@ -41,7 +41,8 @@ _NOTES = {
         f"policy (annotation {POLICY_ANNOTATION}) again once the volume is Bound"
     ),
     "PersistentVolumeClaim": (
-        "{} written. If a claim stays Pending because its volume is Released, run: kubectl patch pv NAME "
+        "{} written. If a claim stays Pending because its volume is Released, run: "
+        "kubectl --context CONTEXT patch pv NAME "
         """--type json -p '[{{"op":"remove","path":"/spec/claimRef/uid"}}]'"""
     ),
     "Job": "{} written. Every Job runs again when it is applied, even if it had finished",

@@ -5,7 +5,6 @@ from __future__ import annotations
 import contextlib
 import math
 import re
-import shlex
 import time
 from abc import abstractmethod
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
@@ -113,10 +112,9 @@ class PodLogs(KubeProviderBase):
             return current if previous == current else (*previous, *current)
 
         container = owner.container(node)
-        logs = shlex.join(
-            ["kubectl", "logs", "--tail=100", "-n", container.namespace, node, "-c", container.name]
-        )
-        given = owner.state().etcd.template.get("env") or ()
+        etcd = owner.state().etcd
+        logs = etcd.command("logs", "--tail=100", node, "-c", container.name)
+        given = etcd.template.get("env") or ()
         variables = public_variables({own["name"]: own.get("value", "") for own in given})
         return NodeAccess(run, read_log, is_pod=True, variables=variables, log_command=logs)
 

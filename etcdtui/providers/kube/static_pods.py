@@ -24,6 +24,7 @@ from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState, p
 from etcdtui.providers.kube.statefulset.selection import SELECTOR, SYSTEM, is_static
 from etcdtui.providers.kube.statefulset.settings.node_config import read_config
 from etcdtui.providers.settings.node_config import NodeConfig
+from etcdtui.suggestions import CURRENT_CONTEXT, Kubectl
 
 REASON = (
     "static pods: each kubelet runs them from a local manifest file, so the API server can neither start, "
@@ -72,7 +73,7 @@ class StaticPodsState(StatefulSetState):
         return sum(pod_state(pod, self.etcd.container).ready for pod in self.pods.values())
 
 
-def read_static(namespace: str, pods: Mapping[str, Json]) -> StaticSet:
+def read_static(namespace: str, pods: Mapping[str, Json], kubectl: Kubectl = CURRENT_CONTEXT) -> StaticSet:
     """Return the static pods that run etcd. Raises ProviderError if there are none."""
     etcds = {name: pod for name, pod in sorted(pods.items()) if is_static(pod)}
     if not etcds:
@@ -81,7 +82,7 @@ def read_static(namespace: str, pods: Mapping[str, Json]) -> StaticSet:
     chosen = min((_manifest_name(pod) for pod in etcds.values()), key=lambda name: (name != "etcd", name))
     selected = {name: pod for name, pod in etcds.items() if _manifest_name(pod) == chosen}
     spec = {"replicas": len(selected), "template": {"spec": next(iter(selected.values()))["spec"]}}
-    base = read_set({"metadata": {"name": "etcd", "namespace": namespace}, "spec": spec})
+    base = read_set({"metadata": {"name": "etcd", "namespace": namespace}, "spec": spec}, kubectl=kubectl)
     # Clear the peer URLs, because `base` has the URLs of only one pod.
     values: dict[str, Any] = {f.name: getattr(base, f.name) for f in fields(EtcdSet)} | {"peer_urls": ""}
     return StaticSet(
@@ -124,11 +125,11 @@ class StaticPodsReader(StatefulSetReader):
 
     def read_set(self) -> EtcdSet:
         """Read the current pods. Raises ProviderError."""
-        return read_static(self.namespace, self.pods())
+        return read_static(self.namespace, self.pods(), self.access.kubectl)
 
     def refresh(self) -> StatefulSetState:
         pods = self.pods()
-        etcd = read_static(self.namespace, pods)
+        etcd = read_static(self.namespace, pods, self.access.kubectl)
         return StaticPodsState(etcd, {name: pods[name] for name in etcd.names})
 
 

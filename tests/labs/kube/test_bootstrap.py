@@ -94,7 +94,7 @@ def test_leftover_pvc_blocks_the_bootstrap(place: Place, tmp_path: Path) -> None
     with session_on(place, tmp_path, plan_for(place, Tls.NONE)) as session:
         result = bring_up(session)
     assert result.outcome is Outcome.FAILED
-    assert f"kubectl -n {place.name} delete pvc data-etcd-1" in result.message
+    assert f"--context {place.kube.context} -n {place.name} delete pvc data-etcd-1" in result.message
     assert place.get("statefulsets")["items"] == []
 
 

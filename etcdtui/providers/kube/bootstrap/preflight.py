@@ -42,7 +42,8 @@ def _check_namespace(api: Api, manifests: Manifests) -> Iterator[str]:
         # anyway.
         return
     if not exists:
-        yield f"there is no namespace {manifests.namespace}: kubectl create namespace {manifests.namespace}"
+        create = api.access.kubectl.line("create", "namespace", manifests.namespace)
+        yield f"there is no namespace {manifests.namespace}: {create}"
 
 
 def _leftover_pvcs(api: Api, manifests: Manifests) -> Iterator[str]:
@@ -50,10 +51,10 @@ def _leftover_pvcs(api: Api, manifests: Manifests) -> Iterator[str]:
     pvcs = {pvc["metadata"]["name"] for pvc in items}
     leftover = [f"data-{pod}" for pod in manifests.pods if f"data-{pod}" in pvcs]
     if leftover:
+        delete = api.access.kubectl.line("delete", "pvc", *leftover, namespace=manifests.namespace)
         yield (
             f"{plural(len(leftover), 'PVC')} of an earlier cluster exist, and data is never "
-            "overwritten; to delete them with that cluster's data: "
-            f"kubectl -n {manifests.namespace} delete pvc {' '.join(leftover)}"
+            f"overwritten; to delete them with that cluster's data: {delete}"
         )
 
 

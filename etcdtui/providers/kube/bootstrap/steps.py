@@ -27,6 +27,7 @@ from etcdtui.providers.kube.statefulset.observe.resources import MANAGED_BY, MAN
 from etcdtui.providers.kube.statefulset.provider_base import OBJECT_POLL_INTERVAL
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.setup.bootstrap import BootstrapStep, check_unchanged, is_bootstrapped
+from etcdtui.suggestions import Kubectl
 
 PVC_RELEASE_TIMEOUT = 30.0
 """Timeout in seconds for the controller to release the PVCs before their StatefulSet is deleted."""
@@ -146,7 +147,7 @@ class Installation:
                 if error.status == 400 and "dry run" in error.message:  # text of Kubernetes
                     # A webhook that does not support dry runs.
                     continue
-                refusal = explain_apply_error(manifest, error, self.profile)
+                refusal = explain_apply_error(manifest, error, self.profile, self.api.access.kubectl)
                 problems.append(refusal.message)
                 hints.append(refusal.hint)
                 if error.status not in (403, 409, 422):
@@ -165,7 +166,7 @@ class Installation:
             try:
                 response = self.api.apply(path_of(manifest), _with_mark(manifest, existing), MANAGER)
             except ApiError as error:
-                refusal = explain_apply_error(manifest, error, self.profile)
+                refusal = explain_apply_error(manifest, error, self.profile, self.api.access.kubectl)
                 progress = f"; already applied: {'; '.join(applied)}" if applied else ""
                 raise ProviderError(f"{refusal.message}{progress}", refusal.hint) from None
             after = response["metadata"]["resourceVersion"]
@@ -196,8 +197,7 @@ class Installation:
         ]
         if not left:
             return "no PVC is left"
-        pvcs = " ".join(left)
-        command = f"kubectl -n {made.namespace} delete pvc {pvcs}"
+        command = self.api.access.kubectl.line("delete", "pvc", *left, namespace=made.namespace)
         return f"PVCs kept; they block a new bootstrap. To delete them with their data: {command}"
 
     # -- teardown ------------------------------------------------------------------------------
@@ -388,7 +388,7 @@ def _name(manifest: Json) -> str:
     return f"{manifest['kind']} {manifest['metadata']['name']}"
 
 
-def explain_apply_error(manifest: Json, error: ApiError, profile: str) -> ProviderError:
+def explain_apply_error(manifest: Json, error: ApiError, profile: str, kubectl: Kubectl) -> ProviderError:
     """Build the error for a rejected apply. For a conflict, list the fields and their field managers."""
     if error.status != 409 or not error.causes:
         return ProviderError(f"{_name(manifest)}: {error.message}", error.hint)
@@ -409,7 +409,7 @@ def explain_apply_error(manifest: Json, error: ApiError, profile: str) -> Provid
         hint += (
             f"; to take it over: etcdtui render {profile} "
             f"--only {_name(manifest).replace(' ', '/').lower()} | "
-            f"kubectl apply --server-side --field-manager={MANAGER} --force-conflicts -f -"
+            f"{kubectl.line()} apply --server-side --field-manager={MANAGER} --force-conflicts -f -"
         )
     return ProviderError(text, hint)
 

@@ -15,6 +15,7 @@ from etcdtui.errors import ProviderError
 from etcdtui.etcd.sockets import IoTasks
 from etcdtui.providers.kube.connection.login import Login
 from etcdtui.providers.timeouts import effective_timeout
+from etcdtui.suggestions import CURRENT_CONTEXT, Kubectl
 
 RENEWAL_INTERVAL = 5.0
 """Minimum interval in seconds between credential renewals, because an exec plugin may open a browser."""
@@ -71,8 +72,15 @@ class Access:
     Raises ProviderError if the exec plugin fails.
     """
 
-    def __init__(self, opened: KubeContext, read: Callable[[], KubeContext], tasks: IoTasks) -> None:
+    def __init__(
+        self,
+        opened: KubeContext,
+        read: Callable[[], KubeContext],
+        tasks: IoTasks,
+        kubectl: Kubectl = CURRENT_CONTEXT,
+    ) -> None:
         self.tasks = tasks
+        self.kubectl = kubectl
         self.time_factor = 1.0
         self._read = read
         self._renewing = threading.Lock()

@@ -18,6 +18,7 @@ from etcdtui.providers.kube.connection.access import Access, KubeContext
 from etcdtui.providers.kube.connection.login import ca_file, log_in
 from etcdtui.providers.kube.connection.proxy import set_proxy
 from etcdtui.providers.kube.connection.stanzas import Stanza, Stanzas, read_stanzas, text_of
+from etcdtui.suggestions import Kubectl
 
 IN_CLUSTER = "in-cluster"
 SERVICE_ACCOUNT = Path("/var/run/secrets/kubernetes.io/serviceaccount")
@@ -61,7 +62,17 @@ def open_access(
         raise ProviderError(
             f"kubeconfig {names}: no context {sanitize(selected)!r}", f"available: {available}"
         )
-    return Access(_open(stanzas, selected, keys), lambda: _open(read_stanzas(files), selected, keys), tasks)
+    kubectl = kubectl_for(selected, kubeconfig, environ)
+    return Access(
+        _open(stanzas, selected, keys), lambda: _open(read_stanzas(files), selected, keys), tasks, kubectl
+    )
+
+
+def kubectl_for(context: str, kubeconfig: Path | None, environ: Mapping[str, str] = os.environ) -> Kubectl:
+    """Return the arguments that select the same cluster in any shell and directory."""
+    if kubeconfig is None and not environ.get("KUBECONFIG"):
+        return Kubectl(context)
+    return Kubectl(context, tuple(str(file.absolute()) for file in _files(kubeconfig, environ)))
 
 
 def namespace_of(context: str, kubeconfig: Path | None, environ: Mapping[str, str] = os.environ) -> str:

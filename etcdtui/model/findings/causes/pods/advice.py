@@ -210,7 +210,8 @@ def _instead(finding: Finding, pods: Sequence[Pod]) -> str:
     if code is Code.DNS_FAILS:
         policies = pod.workload.policies
         egress = f"allow egress to port 53 in NetworkPolicy {name_list(policies)}, or " if policies else ""
-        return f"{egress}repair the cluster's DNS (`kubectl -n kube-system get pods -l k8s-app=kube-dns`)"
+        servers = manifest.kubectl("get", "pods", "-l", "k8s-app=kube-dns", namespace="kube-system")
+        return f"{egress}repair the cluster's DNS ({servers})"
     return ""
 
 

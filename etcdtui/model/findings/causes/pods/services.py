@@ -102,7 +102,8 @@ def _flaws(incident: Incident, row: EndpointRow, pod: Pod, host: str, *, has_fai
         flaw = f"the cluster domain is {domain}" if is_domain else f"the pods' names end in {right}"
         wrong = cause(flaw, *_rename(incident, pod, host, right, is_domain=is_domain))
         if is_domain and isinstance(workload.cluster_domain, Unknown):
-            verify = "compare it with the domain in `kubectl -n kube-system get configmap coredns -o yaml`"
+            coredns = manifest.kubectl("get", "configmap", "coredns", "-o", "yaml", namespace="kube-system")
+            verify = f"compare it with the domain in {coredns}"
             wrong = replace(
                 wrong,
                 message=f"the name {host} does not resolve: its cluster domain is unusual",

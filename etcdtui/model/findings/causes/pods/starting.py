@@ -137,7 +137,7 @@ def unbound_claim(incident: Incident, row: EndpointRow, pod: Pod) -> Cause | Non
     ):
         return None
     others = [name for name in classes if name != claim.storage_class]
-    choice = " or ".join(others) if others else "a class that `kubectl get sc` lists"
+    choice = " or ".join(others) or f"a class that {manifest.kubectl('get', 'sc', namespace='')} lists"
     edit = f"set `volumeClaimTemplates[].spec.storageClassName` to {choice}"
     stuck = [own for own in pods_of(incident) if own.pending_claims]
     claims = manifest.kubectl(
@@ -179,9 +179,9 @@ def not_scheduled(_: Incident, row: EndpointRow, pod: Pod) -> Cause | None:
         edit = f"lower {' and '.join(fields)}, unless you free or add a node"
         edits.append(manifest.change(edit, f"resources.requests.{lacking[0]}"))
     if "were unschedulable" in message:  # text of Kubernetes
-        steps.append(
-            "run `kubectl uncordon` for the node that `kubectl get nodes` shows as SchedulingDisabled"
-        )
+        uncordon = manifest.kubectl("uncordon", namespace="")
+        nodes = manifest.kubectl("get", "nodes", namespace="")
+        steps.append(f"run {uncordon} for the node that {nodes} shows as SchedulingDisabled")
     if re.search("volume node affinity|PersistentVolume's node affinity|volume zone", message):
         claims = manifest.kubectl("describe", "pvc", *pod.claims)
         steps.append(f"make room for the pod on a node that can reach its volume ({claims})")
@@ -237,14 +237,14 @@ def _obstacles(incident: Incident, row: EndpointRow, pod: Pod, container: Contai
         create = _create_missing(pod, event.message)
         step = create or manifest.change("correct that entry of `volumes`, unless its storage is at fault")
         if "Multi-Attach" in event.message:  # text of Kubernetes
-            step = "stop the pod that uses the volume on the other node (`kubectl get volumeattachments`)"
+            attachments = manifest.kubectl("get", "volumeattachments", namespace="")
+            step = f"stop the pod that uses the volume on the other node ({attachments})"
         if create or age > SETTLING_TIME:
             text = f"pod {pod.name} cannot mount a volume: {event.message[:400]}"
             yield _cause(Code.POD_MOUNT_FAILS, step, row, text, step, edits=False)
     if not pod.address and (event := pod.last_event("FailedCreatePodSandBox", "NetworkNotReady")):
-        step = (
-            "repair the network plugin or the container runtime of its node (`kubectl get pods -A -o wide`)"
-        )
+        all_pods = manifest.kubectl("get", "pods", "-A", "-o", "wide", namespace="")
+        step = f"repair the network plugin or the container runtime of its node ({all_pods})"
         text = f"the kubelet cannot set up pod {pod.name}: {event.message[:400]}"
         yield _cause(Code.POD_SANDBOX_FAILS, "sandbox", row, text, step, edits=False)
     if container.is_init and (container.exit_code or (container.started_at and age > SETTLING_TIME)):

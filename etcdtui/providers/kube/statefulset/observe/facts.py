@@ -36,6 +36,7 @@ def collect_facts(
         yield StatefulSet(
             name=etcd.name,
             namespace=etcd.namespace,
+            kubectl=etcd.kubectl,
             wanted=etcd.wanted,
             stopped=etcd.stopped,
             scaled_away={pod: _data_of(workload, pod) for pod in etcd.scaled_away},

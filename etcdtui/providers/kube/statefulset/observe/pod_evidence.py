@@ -80,6 +80,7 @@ def describe_workload(state: StatefulSetState, data: Json) -> Workload:
         chart_version=tuple(map(int, chart.groups())) if chart else (),
         resources=json.dumps(resources, separators=(",", ":")) if resources else "",
         is_down=sum(map(is_ready, state.pods.values())) < quorum_of(etcd.size),
+        cluster=etcd.kubectl,
     )
     return Workload(
         manifest,

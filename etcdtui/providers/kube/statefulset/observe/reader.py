@@ -174,7 +174,7 @@ class StatefulSetReader:
         return self._parse(data, pods, self._related)
 
     def _parse(self, data: Json, pods: Json, related: _Related | None) -> EtcdSet:
-        etcd = read_set(data, related.scripts if related else None)
+        etcd = read_set(data, related.scripts if related else None, self.access.kubectl)
         if etcd.held_replicas:
             etcd = etcd.with_pods(pods.values())
         if related is None:
@@ -304,7 +304,9 @@ class StatefulSetReader:
             None if isinstance(budgets, Unknown) or not budgets else tuple(budgets["items"]),
             tuple(dict.fromkeys(notes)),
             config_map.get("data") or {},
-            None if isinstance(scalers, Unknown) else autoscaler_of(scalers.get("items") or (), self.name),
+            None
+            if isinstance(scalers, Unknown)
+            else autoscaler_of(scalers.get("items") or (), self.name, etcd.kubectl),
             f"namespace {sanitize(self.namespace)} is being deleted" if is_ending else "",
             bool(config_map.get("immutable")),
             next(iter(unread.values()), None),

@@ -34,6 +34,7 @@ from etcdtui.providers.kube.statefulset.observe.resources import (
     selector_text,
 )
 from etcdtui.providers.kube.statefulset.ownership.owners import Owner, last_scaled_by, owners_of
+from etcdtui.suggestions import CURRENT_CONTEXT, Kubectl
 
 STOPPED_FROM = "etcdtui/stopped-from"
 """Annotation that records the previous replica count while nodes are stopped."""
@@ -129,6 +130,7 @@ class EtcdSet:
     revision: str
     """The controller's revision name for the current template; empty until the controller has observed it."""
     owners: tuple[Owner, ...]
+    kubectl: Kubectl
     scaled_by: str
     """The field manager that last set the replicas; empty if it is unknown or etcdtui."""
     deleted: bool
@@ -140,6 +142,10 @@ class EtcdSet:
     held_replicas: int = field(default=0, kw_only=True)
     """The replicas that `replicas` leaves out, because all their pods wait at the gate."""
     created: str = field(default="", kw_only=True)
+
+    def command(self, *words: str) -> str:
+        """Return a kubectl command for its namespace."""
+        return self.kubectl.line(*words, namespace=self.namespace)
 
     @property
     def declared_replicas(self) -> int:
@@ -238,11 +244,12 @@ class EtcdSet:
         return tuple(f"{template}-{pod}" for template in self.pvcs)
 
 
-def read_set(data: Json, files: Files | None = None) -> EtcdSet:
+def read_set(data: Json, files: Files | None = None, kubectl: Kubectl = CURRENT_CONTEXT) -> EtcdSet:
     """Parse the JSON of a StatefulSet. If no container runs etcd, the first container is used.
 
     Args:
         files: the contents of its `script_maps`; None if they have not been read yet.
+        kubectl: needed if the result is used for advice.
     """
     meta = data["metadata"]
     spec = data["spec"]
@@ -305,7 +312,8 @@ def read_set(data: Json, files: Files | None = None) -> EtcdSet:
         initial_cluster=next(iter(options(container, "initial-cluster")), ""),
         deletes_pvcs=(retention or {}).get("whenScaled") == "Delete",
         revision=_revision(meta, status),
-        owners=owners_of(meta),
+        owners=owners_of(meta, kubectl),
+        kubectl=kubectl,
         scaled_by=last_scaled_by(meta),
         deleted="deletionTimestamp" in meta,
     )

@@ -314,8 +314,10 @@ class StatefulSetState:
             peer_urls=self._peer_urls(name),
             operations=self.etcd.operations,
             inherited_volume=self._inherited_volume(name),
-            describe_command=f"kubectl -n {self.etcd.namespace} describe "
-            + (f"pod {name}" if pod else f"sts {self.etcd.name}"),
+            describe_command=self.etcd.command(
+                "describe", *(("pod", name) if pod else ("sts", self.etcd.name))
+            ),
+            kubectl=self.etcd.kubectl,
         )
         if pod is None:
             why = "no pod" if name in self.etcd.wanted else self.etcd.set_back()

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import shlex
-
 from etcdtui.providers.kube.connection.api import Api, api_errors
 from etcdtui.providers.kube.statefulset.observe.resources import Json
 from etcdtui.providers.kube.statefulset.ownership.field_owners import managers_of
@@ -47,7 +45,8 @@ def read(api: Api, owner: Owner, field: Field) -> Policy:
 
 
 def _command(owner: Owner, verb: str) -> str:
-    return f"`{shlex.join(('flux', '-n', owner.namespace, verb, owner.tool.value, owner.object_name))}`"
+    words = (verb, owner.tool.value, owner.object_name)
+    return f"`{owner.kubectl.line(*words, namespace=owner.namespace, program='flux')}`"
 
 
 def _find(api: Api, owner: Owner) -> Json:

@@ -65,7 +65,7 @@ def _read_with_parents(api: Api, owner: Owner, field: Field, children: tuple[str
         return policy
 
     visited = (*children, owner.name)
-    for parent in owners_of(switch.metadata):
+    for parent in owners_of(switch.metadata, owner.kubectl):
         # Argo CD is a field manager of every Application, and an owner may manage itself.
         if parent.tool in _READERS and parent.object_name != UNNAMED and parent.name not in visited:
             policy = _under_parent(policy, _read_with_parents(api, parent, switch, visited))

@@ -20,7 +20,7 @@ _PAUSE_FIELDS = ("paused", "suspend")
 
 
 def describe(owner: Owner) -> Manager:
-    kubectl = f"kubectl -n {owner.namespace}"
+    kubectl = owner.kubectl.line(namespace=owner.namespace)
     resource = f"{owner.kind.lower()} {owner.object_name}"
     manager = Manager(
         owner.name,
@@ -39,7 +39,7 @@ def read(api: Api, owner: Owner, field: Field) -> Policy:
     """An operator is active unless it is seen to be paused. Raises ProviderError."""
     policy = Policy(describe(owner), is_active=True, resets_field=field.is_usually_declared)
     if owner.group == _ETCD_OPERATOR:
-        return _of_deployment(api, policy)
+        return _of_deployment(api, owner, policy)
 
     resource = _find(api, owner)
     paused = policy.manager._replace(policy="it is paused", pause=())
@@ -69,7 +69,7 @@ def _find(api: Api, owner: Owner) -> Json:
     return {}
 
 
-def _of_deployment(api: Api, policy: Policy) -> Policy:
+def _of_deployment(api: Api, owner: Owner, policy: Policy) -> Policy:
     """etcd-operator 0.2 has no field for a pause. It also removes a scheduling gate, so it must stop."""
     deployments = api.get("/apis/apps/v1/deployments", {"labelSelector": _ETCD_OPERATOR_LABEL})["items"]
     if len(deployments) != 1:
@@ -78,7 +78,7 @@ def _of_deployment(api: Api, policy: Policy) -> Policy:
     (deployment,) = deployments
     meta = deployment["metadata"]
     replicas = deployment["spec"]["replicas"]
-    scale = f"kubectl -n {meta['namespace']} scale deployment {meta['name']} --replicas"
+    scale = owner.kubectl.line("scale", "deployment", meta["name"], "--replicas", namespace=meta["namespace"])
     manager = policy.manager._replace(pause=(f"`{scale}=0`",), resume=(f"`{scale}={replicas or 1}`",))
 
     is_active = bool(replicas or value_at(deployment, "status", "replicas"))

@@ -3,11 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from enum import Enum
 
 from etcdtui.model.text import sanitize
 from etcdtui.providers.kube.statefulset.observe.resources import MANAGER, Json
+from etcdtui.suggestions import CURRENT_CONTEXT, Kubectl
 
 ARGO = "argocd.argoproj.io"
 FLUX = "toolkit.fluxcd.io"
@@ -40,6 +41,7 @@ class Owner:
     kind: str = ""
     api_version: str = ""
     """Known only from an owner reference."""
+    kubectl: Kubectl = CURRENT_CONTEXT
 
     @property
     def group(self) -> str:
@@ -71,12 +73,12 @@ class Autoscaler:
         return f"HorizontalPodAutoscaler {self.name} keeps {self.least} to {self.most} replicas"
 
 
-def owners_of(meta: Json) -> tuple[Owner, ...]:
+def owners_of(meta: Json, kubectl: Kubectl) -> tuple[Owner, ...]:
     """Return the owners that an object's metadata identifies."""
     labels = meta.get("labels") or {}
     annotations = meta.get("annotations") or {}
     namespace = sanitize(meta.get("namespace", ""))
-    owners = [_referenced(reference, namespace) for reference in meta.get("ownerReferences") or ()]
+    owners = [_referenced(reference, namespace, kubectl) for reference in meta.get("ownerReferences") or ()]
     app = annotations.get(f"{ARGO}/tracking-id", "").partition(":")[0] or labels.get(f"{ARGO}/instance", "")
     if app or _manages(meta, "argocd"):
         app = sanitize(app or labels.get("app.kubernetes.io/instance", UNNAMED))
@@ -90,10 +92,10 @@ def owners_of(meta: Json) -> tuple[Owner, ...]:
     if release and not owners:
         advice = "change its values too, or the next `helm upgrade` reverts the change"
         owners.append(Owner(f"Helm release {release}", Tool.HELM, advice))
-    return tuple(owners)
+    return tuple(replace(owner, kubectl=kubectl) for owner in owners)
 
 
-def _referenced(reference: Json, namespace: str) -> Owner:
+def _referenced(reference: Json, namespace: str, kubectl: Kubectl) -> Owner:
     kind = sanitize(reference["kind"])
     name = sanitize(reference["name"])
     if kind == "ApplicationSet":
@@ -101,7 +103,7 @@ def _referenced(reference: Json, namespace: str) -> Owner:
     elif reference.get("controller"):
         tool = Tool.OPERATOR
     else:
-        advice = f"change it there: kubectl -n {namespace} edit {kind.lower()} {name}"
+        advice = f"change it there: {kubectl.line('edit', kind.lower(), name, namespace=namespace)}"
         return Owner(f"{kind} {name}", Tool.REFERENCE, advice)
     return Owner(f"{kind} {name}", tool, "", name, namespace, kind, reference.get("apiVersion", ""))
 
@@ -121,7 +123,7 @@ def last_scaled_by(meta: Json) -> str:
     return "" if manager == MANAGER else sanitize(manager, 60)
 
 
-def autoscaler_of(autoscalers: Iterable[Json], name: str) -> Autoscaler | None:
+def autoscaler_of(autoscalers: Iterable[Json], name: str, kubectl: Kubectl) -> Autoscaler | None:
     """Return the HorizontalPodAutoscaler that targets the named StatefulSet, if any."""
     for autoscaler in autoscalers:
         spec = autoscaler["spec"]
@@ -130,6 +132,6 @@ def autoscaler_of(autoscalers: Iterable[Json], name: str) -> Autoscaler | None:
         if (target.get("kind"), target.get("name")) == ("StatefulSet", name):
             hpa_name = sanitize(meta["name"])
             namespace = sanitize(meta["namespace"])
-            command = f"kubectl -n {namespace} delete hpa {hpa_name}"
+            command = kubectl.line("delete", "hpa", hpa_name, namespace=namespace)
             return Autoscaler(hpa_name, spec.get("minReplicas") or 1, spec["maxReplicas"], command)
     return None

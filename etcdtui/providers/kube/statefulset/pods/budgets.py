@@ -84,9 +84,8 @@ class Budgets:
                 remarks.append(f"{text}: it covers other pods too, so give etcd a budget of its own")
                 continue
             patch = json.dumps({"spec": {"minAvailable": quorum}})
-            remarks.append(
-                f"{text}: kubectl -n {state.etcd.namespace} patch pdb {name} --type merge -p '{patch}'"
-            )
+            command = state.etcd.command("patch", "pdb", name, "--type", "merge", "-p", patch)
+            remarks.append(f"{text}: {command}")
         return tuple(map(effect, remarks))
 
     def _own_budget(self) -> Json | None:

@@ -113,8 +113,7 @@ class Scaling:
         if is_new and (left := state.existing_pvcs(node.name)):
             raise NodeError(
                 f"{node.name}: its PVC {', '.join(left)} holds the data of a removed member",
-                "copy the data that you need, then: "
-                f"kubectl -n {state.etcd.namespace} delete pvc {' '.join(left)}",
+                f"copy the data that you need, then: {state.etcd.command('delete', 'pvc', *left)}",
             )
         if not state.etcd.own_file:
             return f"{node.name}: {before_join(self._client).prepare(node, initial_cluster)}"
@@ -226,8 +225,7 @@ class Scaling:
         pvcs = etcd.pvc_names(node)
         raise NotOffered(
             f"{node}: a PVC cannot be archived",
-            "stop the node and copy the data that you need, then: "
-            f"kubectl -n {etcd.namespace} delete pvc {' '.join(pvcs)}",
+            f"stop the node and copy the data that you need, then: {etcd.command('delete', 'pvc', *pvcs)}",
         )
 
     # -- the files -------------------------------------------------------------------------
@@ -364,7 +362,7 @@ class Scaling:
     def _require_discardable(self, node: str) -> None:
         if reason := self.foreign_data_reason(node):
             state = self._client.state()
-            command = f"kubectl -n {state.etcd.namespace} delete pvc {' '.join(state.foreign_pvcs(node))}"
+            command = state.etcd.command("delete", "pvc", *state.foreign_pvcs(node))
             raise NodeError(f"{node}: {reason}", f"copy the data that you need, then run `{command}`")
 
     def has_old_data(self, node: str) -> bool:

@@ -135,7 +135,8 @@ def supervisor_of_server(server: Server) -> Supervisor:
         setting = f"add it to `etcd-arg` in {server.config}"
         remove = (
             f"check that the other servers have a quorum, and copy {server.token_file} and the snapshots in "
-            f"{root}/server/db to another host. Run `kubectl delete node NAME`, which removes its member, "
+            f"{root}/server/db to another host. On a server, run "
+            f"`{server.kubectl('delete', 'node', 'NAME')}`, which removes its member, "
             "and disable its service: its next start discards its etcd data"
         )
         add = f"start {name} on the host with the cluster's token, and with `server:` set to a running server"

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import posixpath
 import re
-import shlex
 import time
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -34,7 +33,7 @@ from etcdtui.providers.ssh.host.host import FULL_PROBE_TIMEOUT, Host
 from etcdtui.providers.ssh.host.kubeadm import readyz
 from etcdtui.providers.ssh.host.service import kubelet
 from etcdtui.providers.ssh.host.settings.addresses import host_addresses
-from etcdtui.suggestions import Command
+from etcdtui.suggestions import KUBEADM_ADMIN, Command
 
 API_SERVER = "kube-apiserver"
 COMPONENTS = (API_SERVER, "kube-controller-manager", "kube-scheduler")
@@ -184,7 +183,8 @@ class ControlPlane:
         """Yield the operator's tasks; see `ControlPlanes`."""
         if lost and self._host.etcd.manifest == MANIFEST:
             # kubeadm names each member after its Kubernetes node.
-            yield f"delete the nodes that are lost for good: `kubectl delete node {shlex.join(lost)}`"
+            delete = KUBEADM_ADMIN.line("delete", "node", *lost)
+            yield f"delete the nodes that are lost for good, as root on {self._host.name}: `{delete}`"
             yield f"to replace them, run this as root on {self._host.name}: `{_PRINT_JOIN_COMMAND}`"
             yield (
                 "then, on each replacement host, copy /var/lib/etcd if you still need it; "

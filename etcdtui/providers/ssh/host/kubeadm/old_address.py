@@ -12,6 +12,7 @@ from etcdtui.providers.certs.parse import alternative_names, load
 from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.host.detect.manifest import MANIFEST, command_in
 from etcdtui.providers.ssh.host.host import Host
+from etcdtui.suggestions import KUBEADM_ADMIN
 
 _MANIFESTS = posixpath.dirname(MANIFEST)
 _API_SERVER = f"{_MANIFESTS}/kube-apiserver.yaml"
@@ -49,7 +50,7 @@ def tasks_after_move(host: Host, addresses: Mapping[str, str]) -> Iterator[str]:
     edit = f"systemctl stop kubelet; sed -i {sed} {shlex.join(files)}; systemctl start kubelet"
     yield f"{where}, update the files: `{edit}`"
     server = f"https://{f'[{address}]' if ':' in address else address}:{flags.get('secure-port', 6443)}"
-    kubectl = f"kubectl --kubeconfig /etc/kubernetes/admin.conf -s {shlex.quote(server)}"
+    kubectl = KUBEADM_ADMIN.line("-s", server)
     is_listed = f"{kubectl} get endpointslice kubernetes -o yaml | grep -wF {shlex.quote(address)}"
     yield f"{where}, wait for the API server: `until {is_listed}; do sleep 2; done`"
     pods = "kube-controller-manager.yaml kube-scheduler.yaml"

@@ -25,6 +25,7 @@ from etcdtui.providers.ssh.host.settings import sources as settings
 from etcdtui.providers.ssh.host.settings.changes import change_settings
 from etcdtui.providers.ssh.host.settings.pod_probes import describe_moved_probes
 from etcdtui.providers.ssh.host.settings.source import COMMAND_LINE
+from etcdtui.suggestions import KUBEADM_ADMIN
 
 _MANAGED = re.compile(r"^\s*[#;].*?\b(ansible|puppet|chef|salt(?:stack)?)\b", re.IGNORECASE | re.MULTILINE)
 
@@ -131,9 +132,10 @@ def remarks(edits: Sequence[FileEdit]) -> tuple[Note, ...]:
         if edit.path == COMMAND_LINE:
             notes.append("etcd was started manually: update the command or script that you start it with")
         elif "kubeadm" in edit.before or (edit.needs_stop and "tier: control-plane" in edit.before):
+            command = KUBEADM_ADMIN.line("edit", "configmap", "kubeadm-config", namespace="kube-system")
             notes.append(
                 "`kubeadm upgrade` rewrites the manifest: also set etcd.local.extraArgs in the "
-                "ClusterConfiguration (kubectl -n kube-system edit configmap kubeadm-config)"
+                f"ClusterConfiguration (on a control plane: {command})"
             )
         elif edit.path == KUBESPRAY_ENVIRONMENT:
             notes.append(

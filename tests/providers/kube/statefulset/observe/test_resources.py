@@ -29,6 +29,7 @@ from etcdtui.providers.kube.statefulset.observe.spec import read_set
 from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState, pod_state
 from etcdtui.providers.kube.statefulset.pods.lifecycle import Lifecycle
 from etcdtui.providers.kube.statefulset.pods.scaling import Scaling
+from etcdtui.suggestions import CURRENT_CONTEXT
 from tests.labs.kube.support import documented_rules
 from tests.providers.kube.drift import drift
 from tests.providers.kube.sets import checked
@@ -428,7 +429,9 @@ def test_budget_that_lets_a_drain_break_quorum_is_reported(spec: dict[str, Any],
 def test_conflict_error_names_object_field_manager_and_fix(kind: str, manager: str, way: str) -> None:
     causes = ((".spec.replicas", f'conflict with "{manager}" using apps/v1'),)
     error = ApiError("Apply failed with 1 conflict", "", 409, causes)
-    explained = explain_apply_error({"kind": kind, "metadata": {"name": "etcd"}}, error, "prod")
+    explained = explain_apply_error(
+        {"kind": kind, "metadata": {"name": "etcd"}}, error, "prod", CURRENT_CONTEXT
+    )
     assert explained.message == f"{kind} etcd: this would change .spec.replicas, managed by {manager}"
     assert way in explained.hint and ("force" in explained.hint) is (kind == "Service")
 

@@ -19,6 +19,7 @@ from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState
 from etcdtui.providers.kube.statefulset.ownership.owners import autoscaler_of
 from etcdtui.providers.kube.statefulset.pods.budgets import min_pods_kept_by
 from etcdtui.providers.kube.statefulset.pods.scaling import changed_file
+from etcdtui.suggestions import CURRENT_CONTEXT
 from tests.ops.worlds import simple
 from tests.providers.kube.drift import drift
 from tests.providers.kube.sets import checked
@@ -265,8 +266,8 @@ def test_scaling_outside_the_autoscaler_range_is_refused(provider: KubeProvider)
         "spec": {"scaleTargetRef": target, "minReplicas": 3, "maxReplicas": 4},
     }
     other = {**result, "spec": {"scaleTargetRef": {**target, "kind": "Deployment"}}}
-    assert autoscaler_of([other], "etcd") is None
-    scaler = autoscaler_of([other, result], "etcd")
+    assert autoscaler_of([other], "etcd", CURRENT_CONTEXT) is None
+    scaler = autoscaler_of([other, result], "etcd", CURRENT_CONTEXT)
     state = seen(provider, read_set(manifest("config-files")), autoscaler=scaler)
     for replicas in (2, 5):
         with pytest.raises(ProviderError, match=f"it would revert scaling to {replicas} .*delete hpa hpa"):

@@ -19,6 +19,7 @@ from etcdtui.providers.kube.connection.api import ApiForbidden
 from etcdtui.providers.kube.statefulset.ownership.gitops import read_manager
 from etcdtui.providers.kube.statefulset.ownership.owners import owners_of
 from etcdtui.providers.parts.orchestration import Drift
+from etcdtui.suggestions import CURRENT_CONTEXT
 from tests.ops.reviews import reviewed, with_reader
 from tests.providers.kube.sets import Shape
 from tests.providers.kube.statefulset.pods.offline import BY_ID, Objects, offline  # noqa: F401
@@ -41,7 +42,9 @@ def resource(spec, **meta):
 def manager_of(labels, *responses, **meta):
     data = {"metadata": {"name": "etcd", "namespace": "shop", "labels": labels, **meta}}
     respond = Mock(side_effect=responses)
-    return read_manager(Mock(get=respond, find=respond), owners_of(data["metadata"])[0], data)
+    return read_manager(
+        Mock(get=respond, find=respond), owners_of(data["metadata"], CURRENT_CONTEXT)[0], data
+    )
 
 
 def detection(**target):

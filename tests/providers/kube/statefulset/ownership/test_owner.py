@@ -24,6 +24,7 @@ from etcdtui.providers.kube.statefulset.pods.update_strategy import (
 )
 from etcdtui.providers.kube.statefulset.settings.password_secret import root_password_sources
 from etcdtui.providers.parts.orchestration import Owner
+from etcdtui.suggestions import CURRENT_CONTEXT
 
 CHART = {"ETCD_ON_K8S": "yes", "ETCD_LOG_LEVEL": "info", "ETCD_CLUSTER_DOMAIN": "d", "ETCD_AUTO_TLS": "true"}
 PARTITION = {"type": "RollingUpdate", "rollingUpdate": {"partition": 2}}
@@ -179,7 +180,7 @@ def test_root_password_is_traced_to_its_secret(fields, expected):
 
 @pytest.mark.parametrize("specific", [(), (warning("the next `helm upgrade` would downgrade etcd"),)])
 def test_specific_helm_warning_replaces_the_general_one(specific):
-    helm = describe(owners_of({"annotations": {"meta.helm.sh/release-name": "db"}})[0])
+    helm = describe(owners_of({"annotations": {"meta.helm.sh/release-name": "db"}}, CURRENT_CONTEXT)[0])
     text = f"Helm release db manages this StatefulSet and may revert the change: {helm.advice}"
     general = (warning(text, topic=Topic.OWNER),)
     advice = effect("advice follows", topic=Topic.KEEP_CHANGE)

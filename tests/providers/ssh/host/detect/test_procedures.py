@@ -19,7 +19,7 @@ from etcdtui.runtime.diagnosis.remedies import RemedyPlanner
 from tests.model.findings.evidence import failed
 from tests.ops.random_worlds import GrowingProvider
 
-DELETES = re.compile(r"uninstall|k0s reset|kubectl delete|\brm\b|member remove|[Dd]elete|etcd leave")
+DELETES = re.compile(r"uninstall|k0s reset|kubectl .*delete|\brm\b|member remove|[Dd]elete|etcd leave")
 
 
 def host_of(name):
