@@ -24,10 +24,13 @@ from etcdtui.suggestions import Command
 
 _SHOWN_GROUPS = 8
 _EXPLANATIONS = {
-    "complete": "every write since the cluster was created was replayed, with valid checksums",
-    "no loss found": "this is no proof: the database has no checksums, so older keys may be missing or wrong",
-    "may be incomplete": "some data is lost, or its loss cannot be ruled out",
+    "complete": "no loss, the data is complete: "
+    "every write since the cluster was created was replayed, with valid checksums",
+    "no loss found": "no loss found: "
+    "this is no proof: the database has no checksums, so older keys may be missing or wrong",
+    "may be incomplete": "may be incomplete: some data is lost, or its loss cannot be ruled out",
 }
+"""By verdict. They follow the review's heading "Data loss", where "complete" alone would say the opposite."""
 
 
 def salvage_files(path: Path, output: Path, wal_dir: Path | None = None) -> Rescued:
@@ -105,7 +108,7 @@ def describe(rescued: Rescued) -> list[Note]:
         f"authentication is {'on' if rescued.authentication else 'off'}",
         *([f"keys: {', '.join(groups)}"] if groups else []),
     )
-    verdict = effect(f"{rescued.verdict}: {_EXPLANATIONS[rescued.verdict]}", topic=Topic.LOSS)
+    verdict = effect(_EXPLANATIONS[rescued.verdict], topic=Topic.LOSS)
     return [verdict, *map(warning, rescued.losses), *map(effect, details)]
 
 
