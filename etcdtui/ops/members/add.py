@@ -83,8 +83,11 @@ def _new_node(request: Request) -> NewNode:
     for new_node in free:
         if node in ("", new_node.name):
             return replace(new_node, member=name)
-    names = ", ".join(sanitize(new_node.name) for new_node in free) or "none"
-    raise UsageError(f"--node: {sanitize(node, 60)!r} is not an available host", f"available: {names}")
+    names = ", ".join(sanitize(new_node.name) for new_node in free)
+    hint = (
+        f"available: {names}" if names else "add a host without a member to the profile's hosts, or to --ssh"
+    )
+    raise UsageError(f"--node: {sanitize(node, 60)!r} is not an available host", hint)
 
 
 def _check_name(state: ClusterState, name: str) -> None:
