@@ -86,13 +86,13 @@ def _removal_step(node: str, leftovers: Sequence[Leftover]) -> Step:
 
 
 def _notes(selected: Sequence[Leftover], found: Survey) -> Iterator[Note]:
-    yield warning("not possible: the leftovers are deleted", topic=Topic.UNDO)
     if fenced := [leftover.node for leftover in selected if leftover.kind is FENCE]:
         yield warning(f"{name_list(fenced)} can then start without data, and may form an empty cluster")
     for reason in found.unread:
         yield warning(sanitize(f"not searched: {reason}", 300))
 
     yield effect("removes:", lines=[sanitize(leftover.label) for leftover in selected])
+    yield warning("not possible: the leftovers are deleted", topic=Topic.UNDO)
     kept = [leftover for leftover in found.leftovers if leftover.kind is ARCHIVE and leftover not in selected]
     if kept:
         yield effect(f"keeps {describe_amount(kept, 'archive')}")
