@@ -8,13 +8,19 @@ from collections.abc import Callable, Sequence
 from contextvars import ContextVar
 from dataclasses import dataclass, field, replace
 
+_FIRST_ARGUMENTS = {
+    "replace-member": "NODE", "restore": "SNAPSHOT", "salvage": "NODE", "scale": "N", "undelete": "PREFIX",
+    "upgrade": "VERSION",
+}  # fmt: skip
+"""Placeholders for commands that are suggested by name. Without one, the profile would take its place."""
+
 
 class Invocation:
-    """The words that started this process. They are set only for --this-host and --kubeconfig."""
+    """The words that started this process."""
 
     program: Sequence[str] = ("etcdtui",)
     target: Sequence[str] = ()
-    """The arguments without which no command would find the cluster."""
+    """The arguments that select the command's cluster. Without them, a suggestion would use the default."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -49,7 +55,12 @@ class Command:
 
     def line(self, target: Sequence[str] = ()) -> str:
         """Return the command line, quoted for a shell. It may have control characters."""
-        words = (*self.name.split(), *self.arguments, *(Invocation.target or target), *self.flags)
+        target = target or Invocation.target
+        arguments = self.arguments
+        if target and not arguments and self.name in _FIRST_ARGUMENTS:
+            arguments = (_FIRST_ARGUMENTS[self.name],)
+
+        words = (*self.name.split(), *arguments, *target, *self.flags)
         return shlex.join((*Invocation.program, *words))
 
     def shown(self, target: Sequence[str] = (), *, as_step: bool = False) -> str:
@@ -58,15 +69,18 @@ class Command:
         Args:
             as_step: whether it follows its purpose and a colon, so that it may be ``press s``.
         """
-        wording = CONSOLE_WORDING.get()
+        wording = WORDING.get()
         return (wording(self, as_step) if wording else "") or f"`{self.line(target)}`"
 
     def __str__(self) -> str:
         return self.shown()
 
 
-CONSOLE_WORDING: ContextVar[Callable[[Command, bool], str] | None] = ContextVar("wording", default=None)
-"""Set for the console and the work that it starts. Alerts run in other threads, and keep command lines."""
+WORDING: ContextVar[Callable[[Command, bool], str] | None] = ContextVar("wording", default=None)
+"""Set for the console, for each of several clusters, and for the work that they start.
+
+Alerts run in other threads, and keep command lines.
+"""
 
 
 @dataclass(frozen=True, slots=True)

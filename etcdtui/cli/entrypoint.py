@@ -20,7 +20,7 @@ from etcdtui.cli.output.results import OUTCOMES, Output, print_outcome, wants_js
 from etcdtui.cli.parsing.parser import build_parser
 from etcdtui.debug_log import log_error, suppress
 from etcdtui.deferred_imports import resume_collecting
-from etcdtui.errors import EtcdtuiError
+from etcdtui.errors import EtcdtuiError, UsageError
 from etcdtui.model.text import sanitize
 from etcdtui.paths import discard_unwritable, save_crash
 from etcdtui.suggestions import Invocation
@@ -109,6 +109,8 @@ def _run_and_report(argv: Sequence[str] | None, log: contextlib.ExitStack) -> in
     words, log_path = log_file.split(sys.argv[1:] if argv is None else argv)
     args = command_first(words)
     Output.printed, Output.action, Output.cluster, Output.as_etcdctl = False, args[0], None, False
+    # `ctl` prints only what etcdctl does. It may also have been added to a command that both tools have.
+    Output.announces_cluster = args[0] != "ctl" or "ctl" not in words
     Invocation.program = ("etcdtui",)
     Invocation.target = ()
     try:
@@ -120,11 +122,15 @@ def _run_and_report(argv: Sequence[str] | None, log: contextlib.ExitStack) -> in
         # Parse first, so that `run --log-file plan.json` does not append to the plan.
         if log_path is not None:
             log.enter_context(log_file.writing(log_path, parsed.command, getattr(parsed, "config", None)))
+        if args[0] in LINES and args[0] != "ctl":
+            from etcdtui.cli.etcdctl.surplus import take_profile
+
+            take_profile(parsed, args)
         code = _run(parsed)
         sys.stdout.flush()
     except EtcdtuiError as error:
         log_error("the command stopped", error)
-        return _report_exit(args, error.exit_code, str(error), error.steps)
+        return _report_exit(args, error.exit_code, str(_with_right_line(error, args)), error.steps)
     except command_signals.Stopped as stopped:
         return _report_exit(args, exit_codes.after_signal(stopped.number), str(stopped))
     except KeyboardInterrupt:
@@ -140,6 +146,15 @@ def _run_and_report(argv: Sequence[str] | None, log: contextlib.ExitStack) -> in
     except Exception as error:  # noqa: BLE001  # last resort: show one line and save the traceback to a file
         return _report_exit(args, exit_codes.CRASHED, save_crash(error))
     return code
+
+
+def _with_right_line(error: EtcdtuiError, args: Sequence[str]) -> EtcdtuiError:
+    """Replace a usage error with one that shows the line that was meant, unless a cluster has been opened."""
+    if not isinstance(error, UsageError) or Output.cluster or Output.as_etcdctl:
+        return error
+    from etcdtui.cli.parsing.corrections import correction
+
+    return correction(args) or error
 
 
 def _report_exit(args: Sequence[str], code: int, text: str, steps: Sequence[str] = ()) -> int:

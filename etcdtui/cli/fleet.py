@@ -18,11 +18,12 @@ from typing import Any
 
 from etcdtui import exit_codes
 from etcdtui.cli import command_signals
-from etcdtui.cli.output.printing import print_error, table
+from etcdtui.cli.output.printing import print_error
 from etcdtui.cli.output.results import print_json
+from etcdtui.cli.output.table import Heading, print_table
 from etcdtui.cli.output.verdict import exit_code, problems
 from etcdtui.cli.session import GRPC_PACKAGE, running
-from etcdtui.cli.target import read_config, settings_for
+from etcdtui.cli.target import read_config, settings_for, target_arguments
 from etcdtui.config.profiles import Profile
 from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError
@@ -32,6 +33,7 @@ from etcdtui.paths import save_crash
 from etcdtui.providers.factory import open_provider
 from etcdtui.runtime import lost_terminal
 from etcdtui.runtime.session import Session
+from etcdtui.suggestions import WORDING
 from etcdtui.tasks import Tasks
 
 DEFAULT_PARALLELISM = 8
@@ -155,6 +157,8 @@ def _replies(
 
     def run(profile: Profile) -> Reply:
         settings = settings_for(args, config, profile)
+        target = target_arguments(args, profile.name, with_timeout=False)
+        WORDING.set(lambda command, _as_step: f"`{command.line(target)}`")
         try:
             provider = open_provider(profile)
             with running(
@@ -251,8 +255,8 @@ def status_of(profiles: Sequence[Profile], args: argparse.Namespace) -> int:
     if args.output == "json":
         print_json([summary.object() for summary in summaries])
     else:
-        rows = [[cell.text for cell in cells[1:]] for _, cells in sheet(summaries, {}).rows]
-        print(table([column.title for column in COLUMNS[1:]], rows))
+        rows = [cells[1:] for _, cells in sheet(summaries, {}).rows]
+        print_table(args, [*map(Heading.of, COLUMNS[1:])], rows)
     if bad := [summary for summary in summaries if summary.condition is not Condition.HEALTHY]:
         print_error("unhealthy: " + ", ".join(f"{s.name} ({s.condition.value})" for s in bad))
     return worst(codes)

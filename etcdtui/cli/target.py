@@ -15,6 +15,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from etcdtui.cli.output.printing import Prompts, print_error
+from etcdtui.cli.output.results import Output
 from etcdtui.config import profiles
 from etcdtui.config.etcdctl_environment import EtcdctlEnvironment, etcdctl_environment
 from etcdtui.config.load import find_file, load
@@ -51,6 +52,8 @@ _DESCRIBING = ("dir", "jump", "container", "namespace", "statefulset", "static_p
 """Arguments that only add details to a cluster that is selected by other arguments."""
 _KUBE_OVERRIDES = ("kubeconfig", "helper_image", "password_secret")
 """Arguments that replace the key of the same name in a profile of kind kube."""
+AS_DEFAULT = "the default profile"
+FROM_VARIABLE = "from ETCDCTL_ENDPOINTS"
 
 
 def read_config(args: argparse.Namespace, *, check_keymap: bool = False, required: bool = True) -> Config:
@@ -77,6 +80,9 @@ def choose(args: argparse.Namespace, config: Config, environ: Mapping[str, str] 
     """Return the profile of the selected cluster. Raises UsageError."""
     profile = _selected(args, config, environ)
     remember_invocation(args)
+    if not has_selector(args):
+        is_default = profile.name == config.default
+        announce_cluster(config, profile.name, AS_DEFAULT if is_default else FROM_VARIABLE)
     if args.ssh_transport:
         from etcdtui.config.remote import SshProfile
 
@@ -100,6 +106,31 @@ def choose(args: argparse.Namespace, config: Config, environ: Mapping[str, str] 
     return dataclasses.replace(profile, **given)
 
 
+def has_selector(args: argparse.Namespace) -> bool:
+    """Return whether the command line names a cluster."""
+    named = (args.profile, args.endpoints, args.local, args.this_host, args.ssh, args.context)
+    return any(named) or means_kubernetes(args)
+
+
+def announce_cluster(config: Config, name: str, reason: str) -> None:
+    """In a terminal, print the cluster that was chosen for the operator, unless there is no other."""
+    if not (Output.announces_cluster and sys.stderr.isatty()):
+        return
+    Output.announces_cluster = False
+
+    if reason == AS_DEFAULT and os.environ.get("ETCDCTL_ENDPOINTS"):
+        print_error(f"using {name}, {reason}, and not ETCDCTL_ENDPOINTS")
+    elif reason != AS_DEFAULT and config.default:
+        print_error(f"using {name}, {reason}, and not {AS_DEFAULT} {config.default}")
+    elif {*config.profiles, *config.errors} - {name}:
+        print_error(f"using {name}, {reason}")
+
+
+def profile_names(config: Config) -> set[str]:
+    """Return the names of all profiles, including the invalid ones and the built-in demo."""
+    return {*config.profiles, *config.errors, DEMO}
+
+
 def kubeconfig_path(word: str) -> Path:
     """Return the file of --kubeconfig as an absolute path, because it may be saved in a profile."""
     # Path.expanduser() raises for an unknown user.
@@ -107,24 +138,25 @@ def kubeconfig_path(word: str) -> Path:
 
 
 def remember_invocation(args: argparse.Namespace) -> None:
-    """Make suggested commands work after `sudo etcdtui --this-host`, or with --kubeconfig."""
+    """Make suggested commands select the same cluster, also after `sudo etcdtui --this-host`."""
     # The console can open other clusters, so it keeps the arguments of each one.
-    needs_kubeconfig = args.kubeconfig and args.command != "launch"
-    Invocation.target = target_arguments(args) if args.this_host or needs_kubeconfig else ()
+    has_one_cluster = args.this_host or args.command != "launch"
+    Invocation.target = target_arguments(args, with_timeout=False) if has_one_cluster else ()
 
     # Under sudo, the plans and snapshots are in root's home.
     is_sudo = args.this_host and os.getuid() == 0 and "SUDO_USER" in os.environ
     Invocation.program = ("sudo", "etcdtui") if is_sudo else ("etcdtui",)
 
 
-def target_arguments(args: argparse.Namespace, profile: str = "") -> list[str]:
+def target_arguments(args: argparse.Namespace, profile: str = "", *, with_timeout: bool = True) -> list[str]:
     """Return the arguments that select the same cluster again. A password is left out.
 
     Args:
         profile: the cluster, if `args` selects several.
+        with_timeout: whether to repeat --timeout, which not every command takes.
     """
     words = [profile or args.profile] if profile or args.profile else []
-    for name in ("config", *TARGET_ARGUMENTS, "timeout"):
+    for name in ("config", *TARGET_ARGUMENTS, *(["timeout"] if with_timeout else [])):
         value = getattr(args, name, None)
         flag = _flag(name)
         if value is True:

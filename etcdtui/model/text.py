@@ -7,6 +7,8 @@ import re
 import unicodedata
 from collections.abc import Iterable, Sequence
 
+QUOTED = re.compile(r"`([^`]+)`")
+"""The markup of a command or a setting. Such text is highlighted and copied, and never wrapped."""
 _UNITS = ("B", "kB", "MB", "GB", "TB", "PB", "EB")
 _SYMBOLS = {"\n": "↵", "\r": "␍", "\t": "→"}
 _PLAIN_WORD = re.compile(r"[A-Za-z][a-z'-]*[,:;.]?(\s|$)")

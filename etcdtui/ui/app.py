@@ -20,7 +20,7 @@ from etcdtui.model.state.events import Event, Severity
 from etcdtui.model.text import plural, sanitize
 from etcdtui.runtime import lost_terminal
 from etcdtui.runtime.session import Session
-from etcdtui.suggestions import CONSOLE_WORDING
+from etcdtui.suggestions import WORDING
 from etcdtui.ui import themes
 from etcdtui.ui.app_actions import AppActions
 from etcdtui.ui.flow import ActionFlow
@@ -194,7 +194,7 @@ class EtcdtuiApp(AppActions):
 
     def on_load(self) -> None:
         """Word suggested commands as keys. The screens, which start later, inherit this context."""
-        CONSOLE_WORDING.set(self.wording)
+        WORDING.set(self.wording)
 
     def on_mount(self) -> None:
         """Defer the rest of the startup until after the first frame."""

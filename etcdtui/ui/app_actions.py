@@ -141,7 +141,9 @@ class AppActions(Console):
         """Return how to run a suggested command here. Any thread may call it."""
         # A list takes the keys of the main screen, but not the key of the palette.
         has_keys = all(isinstance(screen, MainScreen | Panel) for screen in self.screen_stack)
-        return self._offers.wording(command, as_step and has_keys)
+        if here := self._offers.wording(command, as_step and has_keys):
+            return here
+        return f"`{command.line(shlex.split(self.session.target))}`"
 
     def startable(self, commands: Sequence[Suggestion]) -> list[Suggestion]:
         return list(self._offers.startable(commands, self.main.state))

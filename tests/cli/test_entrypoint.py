@@ -15,7 +15,8 @@ import psutil
 import pytest
 
 from etcdtui.cli import main
-from etcdtui.cli.output.printing import table, width
+from etcdtui.cli.output.printing import width
+from etcdtui.cli.output.table import framed
 from etcdtui.cli.parsing.action_arguments import options
 from etcdtui.cli.parsing.parser import build_parser
 from etcdtui.cli.target import choose
@@ -28,7 +29,7 @@ from tests.support.timeouts import scaled_timeout
 
 
 def test_table_borders_match_etcdctl() -> None:
-    assert table(("id", "is learner"), [("a", "字"), ("ab", "")]).splitlines() == [
+    assert framed(("id", "is learner"), [("a", "字"), ("ab", "")]).splitlines() == [
         "+----+------------+",
         "| ID | IS LEARNER |",
         "+----+------------+",
@@ -36,7 +37,7 @@ def test_table_borders_match_etcdctl() -> None:
         "| ab |            |",
         "+----+------------+",
     ]
-    assert table(("a",), []).count("\n") == 2
+    assert framed(("a",), []).count("\n") == 2
     assert width("é字") == 3
 
 

@@ -10,9 +10,10 @@ import pytest
 
 from etcdtui.config.profiles import UiSettings
 from etcdtui.model.state.events import Severity
+from etcdtui.model.views.sheets import member_sheet, status_sheet
 from etcdtui.ops.registry import ACTIONS
 from etcdtui.ui.keymap import KEYS, effective_keys
-from etcdtui.ui.rendering.cluster import detail_lines, member_sheet, status_sheet
+from etcdtui.ui.rendering.cluster import detail_lines
 from etcdtui.ui.rendering.spans import Span, folded
 from etcdtui.ui.screens.commands import commands, search, split_target
 from etcdtui.ui.screens.help import help_lines

@@ -19,16 +19,17 @@ from etcdtui.cli.commands import bootstrap
 from etcdtui.cli.consent import consent_of, how_to_waive
 from etcdtui.cli.fleet import Reply, Stop, run_on_each
 from etcdtui.cli.output.plan_output import PlanLines
-from etcdtui.cli.output.printing import can_ask, can_redraw, confirm, print_error, table
+from etcdtui.cli.output.printing import can_ask, can_redraw, confirm, print_error
 from etcdtui.cli.output.results import print_json, print_outcome
 from etcdtui.cli.output.review_output import Detail, format_review
+from etcdtui.cli.output.table import Heading, print_table, print_text
 from etcdtui.cli.parsing.action_arguments import options
 from etcdtui.cli.planning import prepared
 from etcdtui.cli.session import opened
 from etcdtui.cli.target import choose_several, read_config, target_arguments
 from etcdtui.config.profiles import DEMO, Profile
 from etcdtui.debug_log import suppress
-from etcdtui.errors import AlreadyDone, EtcdtuiError, UsageError, os_errors
+from etcdtui.errors import AlreadyDone, EtcdtuiError, GuardRefused, UsageError, os_errors
 from etcdtui.model.notes import NoteKind
 from etcdtui.model.text import sanitize
 from etcdtui.ops.cleanup.survey import describe_remaining
@@ -111,6 +112,8 @@ def decide(args: argparse.Namespace, session: Session, plan: Plan, **details: An
     if args.dry_run:
         return _dry_run(args, session, plan, verdicts, **details)
     if not args.yes:
+        if can_ask():
+            _refuse_before_asking(args, session, plan, verdicts, **details)
         review = partial(_review, args, session, plan, verdicts, _valid_consent(args, plan))
         print(review(Detail.BRIEF if can_ask() else Detail.STEPS), file=sys.stderr)
         confirm(sanitize(plan.title), "--yes or --dry-run", "cancelled", review())
@@ -118,6 +121,22 @@ def decide(args: argparse.Namespace, session: Session, plan: Plan, **details: An
         for warning in leading_warnings(plan):
             print(warning.labelled(target_arguments(args)), file=sys.stderr)
     return _run_plan(args, session, plan, consent_of(args), **details)
+
+
+def _refuse_before_asking(
+    args: argparse.Namespace, session: Session, plan: Plan, verdicts: Sequence[GuardResult], **details: Any
+) -> None:
+    """Raise GuardRefused if the plan would be refused after a yes."""
+    consent = consent_of(args)
+    if consent.names_other_cluster(plan.cluster_name):
+        raise GuardRefused(f"refused: wrong cluster name: use --override {sanitize(plan.cluster_name)}")
+    if not _refusals(args, plan, verdicts):
+        return
+
+    print(_review(args, session, plan, verdicts, consent, Detail.REFUSAL), file=sys.stderr)
+    if args.output == "json":
+        _dry_run(args, session, plan, verdicts, **details)
+    raise GuardRefused("refused: the plan was not started")
 
 
 def save(args: argparse.Namespace, plan: Plan, session: Session) -> int:
@@ -308,11 +327,12 @@ def plans(args: argparse.Namespace) -> int:
         print_json([_object(plan) for plan in interrupted])
     elif interrupted:
         rows = [(u.id, u.entry.saved[:19], sanitize(u.title, 60), sanitize(u.why, 100)) for u in interrupted]
-        print(table(("ID", "started", "plan", "reason"), rows))
-        print(
+        print_table(args, [*map(Heading, ("ID", "started", "plan", "reason"))], rows)
+        print_text(
+            args,
             "Continue with {}, {} or {}".format(
                 *(Command(name, ("ID",)) for name in ("resume", "undo", "forget"))
-            )
+            ),
         )
     else:
         print("no interrupted operations")

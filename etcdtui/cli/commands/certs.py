@@ -9,17 +9,27 @@ from typing import Any
 
 from etcdtui import exit_codes
 from etcdtui.cli.fleet import Reply, run_on_each
-from etcdtui.cli.output.printing import print_error, table
+from etcdtui.cli.output.printing import print_error
 from etcdtui.cli.output.results import print_json
+from etcdtui.cli.output.table import Heading, Row, print_table
 from etcdtui.cli.session import opened
 from etcdtui.cli.target import choose_several, read_config
 from etcdtui.model.observed.facts import CertificateFact, Role, shared_problems
 from etcdtui.model.text import plural, sanitize
+from etcdtui.model.views.tables import Cell
 from etcdtui.runtime.member_config import certificate_facts, rotation_note
 from etcdtui.runtime.session import Session
 
 MAX_NAMES_WIDTH = 80
-_TITLES = ("member", "role", "file", "names", "issuer", "expires", "problems")
+_HEADINGS = (
+    Heading("member"),
+    Heading("role"),
+    Heading("file"),
+    Heading("names", 2),
+    Heading("issuer", 3),
+    Heading("expires"),
+    Heading("problems", 1, is_needed=True),
+)
 _SHORT_ROLES = {
     Role.CLIENT: "client", Role.CLIENT_CA: "CA", Role.SERVER: "server", Role.PEER: "peer",
     Role.PEER_CLIENT: "peer client", Role.GATEWAY: "gateway", Role.DISCOVERY: "discovery",
@@ -38,7 +48,7 @@ def list_certificates(args: argparse.Namespace) -> int:
     if args.output == "json":
         print_json(reply.details["certificates"])
     elif certificates := reply.details["certificates"]:
-        print(table(_TITLES, [_cells(certificate) for certificate in certificates]))
+        print_table(args, _HEADINGS, map(_cells, certificates))
     for line in reply.details["not_checked"]:
         print_error(f"not checked: {line}")
     if reply.code:
@@ -96,7 +106,7 @@ def _object(fact: CertificateFact, now: float) -> dict[str, Any]:
     }
 
 
-def _cells(entry: dict[str, Any]) -> list[str]:
+def _cells(entry: dict[str, Any]) -> Row:
     names = entry["names"]
     count = max(1, sum(len(",".join(names[: at + 1])) <= MAX_NAMES_WIDTH for at in range(len(names))))
     more = f" and {len(names) - count} more" if len(names) > count else ""
@@ -109,4 +119,5 @@ def _cells(entry: dict[str, Any]) -> list[str]:
         (entry["not_after"] or "")[:10],
         "; ".join(entry["problems"]),
     )
-    return [sanitize(cell or "", 200) for cell in cells]
+    *facts, problems = (sanitize(cell or "", 200) for cell in cells)
+    return [*facts, Cell(problems, "bad")]

@@ -5,7 +5,7 @@ from __future__ import annotations
 import argparse
 
 from etcdtui.cli.commands.actions import act
-from etcdtui.cli.output.leftovers import leftover_object, listing
+from etcdtui.cli.output.leftovers import leftover_object, print_listing
 from etcdtui.cli.output.printing import print_error
 from etcdtui.cli.output.results import print_json
 from etcdtui.cli.parsing.action_arguments import options
@@ -26,7 +26,7 @@ def cleanup(args: argparse.Namespace) -> int:
         if args.output == "json":
             print_json({"leftovers": [*map(leftover_object, found.leftovers)], "unread": list(found.unread)})
         else:
-            print(listing(found, target_arguments(args), with_bookkeeping=args.verbose))
+            print_listing(args, found, target_arguments(args))
 
     for reason in found.unread:
         print_error(sanitize(f"not searched: {reason}"))

@@ -7,8 +7,8 @@ import contextlib
 from collections import deque
 
 from etcdtui.cli.commands.undelete import opened_file
-from etcdtui.cli.output.printing import MAX_KEY_PADDING, table
 from etcdtui.cli.output.results import print_json
+from etcdtui.cli.output.table import MAX_KEY_PADDING, Heading, print_table
 from etcdtui.cli.session import readable
 from etcdtui.config.profiles import UiSettings
 from etcdtui.model.text import plural, sanitize, si_bytes
@@ -58,6 +58,7 @@ def space(args: argparse.Namespace) -> int:
         for key, usage in largest
     )
     if largest:
-        print(table(("prefix", "size", "share", "keys"), rows, max_padding=MAX_KEY_PADDING))
+        figures = (Heading(title, right=True) for title in ("size", "share", "keys"))
+        print_table(args, (Heading("prefix"), *figures), rows, max_padding=MAX_KEY_PADDING)
     print(f"{si_bytes(total.bytes)} in {plural(total.keys, 'key')}")
     return 0

@@ -9,14 +9,25 @@ from pathlib import Path
 from typing import Any
 
 from etcdtui import exit_codes, paths
-from etcdtui.cli.output.printing import print_error, table
+from etcdtui.cli.output.printing import print_error
 from etcdtui.cli.output.results import print_json
+from etcdtui.cli.output.table import Heading, print_table
 from etcdtui.cli.target import default_keys
 from etcdtui.config.load import find_file, load
 from etcdtui.config.yaml_tree import did_you_mean
 from etcdtui.errors import ConfigError, UsageError
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ui.themes import available_themes
+
+_AUDIT_HEADINGS = (
+    Heading("time"),
+    Heading("user", 1),
+    Heading("cluster"),
+    Heading("action"),
+    Heading("step", 1),
+    Heading("phase"),
+    Heading("what", 2, is_needed=True),
+)
 
 
 def config_check(args: argparse.Namespace) -> int:
@@ -81,8 +92,7 @@ def audit(args: argparse.Namespace) -> int:
     if not records:
         print(f"{log.path}: no records")
         return 0
-    titles = ("time", "user", "cluster", "action", "step", "phase", "what")
-    print(table(titles, [_cells(record) for record in records]))
+    print_table(args, _AUDIT_HEADINGS, map(_cells, records))
     return 0
 
 

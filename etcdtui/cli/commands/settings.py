@@ -5,11 +5,16 @@ from __future__ import annotations
 import argparse
 
 from etcdtui import exit_codes
-from etcdtui.cli.output.printing import print_error, table
+from etcdtui.cli.output.printing import print_error
 from etcdtui.cli.output.results import print_json
+from etcdtui.cli.output.table import Heading, is_for_terminal, print_table, print_text
 from etcdtui.cli.session import opened
 from etcdtui.model.text import sanitize
+from etcdtui.model.views.tables import Cell
 from etcdtui.runtime.member_config import ONLY_QUOTA, settings_report
+
+_HEADINGS = (Heading("setting"), Heading("value"), Heading("members"), Heading("source", 1))
+_MAX_FRAMED_VALUE = 60
 
 
 def show(args: argparse.Namespace) -> int:
@@ -19,13 +24,16 @@ def show(args: argparse.Namespace) -> int:
     if args.output == "json":
         print_json({"members": report.members, "differences": differing, "errors": report.errors})
     elif report.members:
-        rows = [
-            (row.name + " *" * (row.name in differing), row.shown(60), row.label, row.source)
-            for row in report.rows()
-        ]
-        print(table(("setting", "value", "members", "source"), rows))
-        print(
-            f"* differs between members: {sanitize(', '.join(differing))}" if differing else "no differences"
+        limit = 0 if is_for_terminal(args) else _MAX_FRAMED_VALUE
+        rows = []
+        for row in report.rows():
+            setting = Cell(f"{row.name} *", "warn") if row.name in differing else Cell(row.name)
+            rows.append((setting, row.shown(limit), row.label, Cell(row.source, "dim")))
+
+        print_table(args, _HEADINGS, rows)
+        print_text(
+            args,
+            f"* differs between members: {sanitize(', '.join(differing))}" if differing else "no differences",
         )
     if not report.has_sources:
         print_error(ONLY_QUOTA)

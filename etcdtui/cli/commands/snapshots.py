@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import argparse
+import os
 import re
 import sys
 import time
@@ -14,10 +15,18 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from etcdtui.cli.etcdctl.cluster import select
-from etcdtui.cli.output.printing import can_redraw, confirm, table
+from etcdtui.cli.output.printing import can_redraw, confirm
 from etcdtui.cli.output.results import Output, print_json, print_outcome
+from etcdtui.cli.output.table import Heading, print_table
 from etcdtui.cli.session import opened
-from etcdtui.cli.target import by_name, choose_several, read_config
+from etcdtui.cli.target import (
+    AS_DEFAULT,
+    announce_cluster,
+    by_name,
+    choose_several,
+    profile_names,
+    read_config,
+)
 from etcdtui.config.profiles import Config, Snapshots
 from etcdtui.errors import GuardRefused, UsageError
 from etcdtui.model.cluster import ClusterState
@@ -36,6 +45,16 @@ from etcdtui.suggestions import Command
 if TYPE_CHECKING:
     from etcdtui.cli.fleet import Reply
 
+_HEADINGS = (
+    Heading("snapshot"),
+    Heading("saved at"),
+    Heading("revision", 1, right=True),
+    Heading("size", 1, right=True),
+    Heading("cluster", 2),
+    Heading("member", 3),
+    Heading("kept", 4, is_needed=True),
+)
+
 
 def save(args: argparse.Namespace) -> int:
     config = read_config(args)
@@ -46,7 +65,7 @@ def save(args: argparse.Namespace) -> int:
         args.file = args.profile
         args.profile = None
     if as_etcdctl:
-        select(args, config.default)
+        select(args, config)
     elif profiles := choose_several(args, config):
         if args.file:
             raise UsageError("--file cannot be used with several clusters", "use --directory")
@@ -194,10 +213,8 @@ def list_snapshots(args: argparse.Namespace) -> int:
             )
             for item in saved
         )
-        headers = ["snapshot", "saved at", "revision", "size", "cluster", "member"]
-        if kept:
-            headers.append("kept")
-        print(table(headers, (row[: len(headers)] for row in rows)))
+        headings = _HEADINGS if kept else _HEADINGS[:-1]
+        print_table(args, headings, (row[: len(headings)] for row in rows))
     print(f"{store.storage}: {plural(len(saved), 'snapshot')}")
     print("".join(f"{line}\n" for line in damaged), end="")
     return 0
@@ -209,6 +226,11 @@ def _location(args: argparse.Namespace) -> str:
     config = read_config(args)
     if is_address(word) or "/" in word or word in (".", ".."):
         return word
+    if word and word not in profile_names(config) and os.path.isdir(word):  # noqa: PTH112  # never raises
+        return word
+
+    if not word and config.default:
+        announce_cluster(config, config.default, AS_DEFAULT)
     profile = by_name(word, config) if (word := word or config.default) else None
     if profile is None:
         raise UsageError(

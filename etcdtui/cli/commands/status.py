@@ -5,11 +5,13 @@ from __future__ import annotations
 import argparse
 import contextlib
 import dataclasses
+import sys
 from functools import partial
 from typing import TYPE_CHECKING
 
-from etcdtui.cli.output.printing import print_error, table
+from etcdtui.cli.output.printing import print_error
 from etcdtui.cli.output.results import print_json
+from etcdtui.cli.output.table import Heading, Row, is_for_terminal, print_table, print_text
 from etcdtui.cli.output.verdict import exit_code, next_step, problems
 from etcdtui.cli.session import opened
 from etcdtui.cli.target import (
@@ -26,8 +28,8 @@ from etcdtui.model.cluster import ClusterState
 from etcdtui.model.state.events import Severity
 from etcdtui.model.text import sanitize
 from etcdtui.model.verdict import judge
+from etcdtui.model.views.sheets import MEMBER_COLUMNS, member_sheet, status_sheet
 from etcdtui.model.views.tables import (
-    MEMBER_TITLES,
     member_cells,
     member_objects,
     printed_columns,
@@ -61,13 +63,22 @@ def status(args: argparse.Namespace) -> int:
     if args.output == "json":
         print_json(status_objects(state))
     else:
-        columns = printed_columns(state)
-        rows = [[column.text(state, row) for column in columns] for row in state.rows]
-        print(table([column.title for column in columns], rows))
-        print(judge(state).seen)
+        _print_status(args, state)
+        print_text(args, judge(state).seen)
         if judge(state).service.is_outage and (step := next_step(state, target_arguments(args))):
-            print(f"next: {step}")
+            print_text(args, f"next: {step}")
     return _verdict(problems(state), state)
+
+
+def _print_status(args: argparse.Namespace, state: ClusterState) -> None:
+    if is_for_terminal(args):
+        layouts, sheet = status_sheet(state)
+        print_table(args, [*map(Heading.of, layouts)], (cells for _, cells in sheet.rows))
+        return
+
+    columns = printed_columns(state)
+    rows = [[column.text(state, row) for column in columns] for row in state.rows]
+    print_table(args, [*map(Heading.of, columns)], rows)
 
 
 def members(args: argparse.Namespace) -> int:
@@ -76,13 +87,16 @@ def members(args: argparse.Namespace) -> int:
     if args.output == "json":
         print_json(member_objects(state))
     elif state.members_known:
-        print(table(MEMBER_TITLES, [member_cells(state, member) for member in state.members]))
-        print(judge(state).seen)
+        rows: list[Row] = [member_cells(state, member) for member in state.members]
+        if is_for_terminal(args):
+            rows = [cells for _, cells in member_sheet(state).rows]
+        print_table(args, [*map(Heading.of, MEMBER_COLUMNS)], rows)
+        print_text(args, judge(state).seen)
     return 0 if state.members_known else _verdict(problems(state) or [state.members_error], state)
 
 
 def health(args: argparse.Namespace) -> int:
-    from etcdtui.model.findings.rules import manual_of, unchecked
+    from etcdtui.model.findings.rules import unchecked
 
     config = read_config(args)
     if profiles := choose_several(args, config):
@@ -96,15 +110,18 @@ def health(args: argparse.Namespace) -> int:
         print_json(report.objects())
     elif args.output == "report":
         print_json(_report(report, target_arguments(args)))
-    else:
-        from etcdtui.ops.command_lines import remedy_line
+    elif is_for_terminal(args):
+        from etcdtui.cli.output.health import print_health_page
 
-        print(table(("endpoint", "name", "health", "took", "error"), _health_rows(report)))
-        for finding in report.findings:
-            target = target_arguments(args)
-            fix = remedy_line(finding, state, target) or manual_of(finding, target)
-            text = f"{finding.severity.value}: {sanitize(finding.check)}: {sanitize(finding.message)}"
-            print(f"{text} ({fix})" if fix else text)
+        print_health_page(args, report, state, target_arguments(args))
+        if sys.stderr.isatty():
+            # The page has shown the problems, and ends with the next step.
+            return exit_code(report.problems, state)
+    else:
+        from etcdtui.cli.output.health import print_lines
+
+        print_lines(args, report, state, target_arguments(args))
+
     warnings = [f.message for f in report.findings if f.severity is Severity.WARNING]
     if args.output == "json" and warnings:
         print_error("warning: " + "; ".join(warnings))
@@ -131,20 +148,6 @@ def _health_reply(args: argparse.Namespace, session: Session) -> Reply:
     messages = report.problems
     text = f"unhealthy: {'; '.join(messages)}" if messages else "healthy"
     return Reply(exit_code(messages, state), text, _report(report, target_arguments(args, session.profile)))
-
-
-def _health_rows(report: HealthReport) -> list[list[str]]:
-    texts = {True: "true", False: "false", None: "-"}
-    return [
-        [
-            sanitize(e.endpoint),
-            sanitize(e.name),
-            texts[e.health],
-            "-" if e.took is None else f"{e.took * 1000:.2f}ms",
-            sanitize(e.error or e.note),
-        ]
-        for e in report.endpoints
-    ]
 
 
 def _report(report: HealthReport, target: list[str]) -> dict[str, object]:
@@ -186,7 +189,9 @@ def doctor(args: argparse.Namespace) -> int:
         print_json([_permission_object(finding) for finding in findings])
     else:
         for finding in findings:
-            print(f"{finding.severity.value}: {sanitize(finding.check)}: {sanitize(finding.message)}")
+            print_text(
+                args, f"{finding.severity.value}: {sanitize(finding.check)}: {sanitize(finding.message)}"
+            )
     return 1 if any(finding.severity is Severity.CRITICAL for finding in findings) else 0
 
 

@@ -13,8 +13,8 @@ from functools import cache, partial
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from etcdtui.cli.output.printing import MAX_KEY_PADDING, table
 from etcdtui.cli.output.results import print_json, print_outcome
+from etcdtui.cli.output.table import MAX_KEY_PADDING, Heading, print_table, print_text
 from etcdtui.cli.parsing import arguments
 from etcdtui.cli.session import readable
 from etcdtui.cli.target import choose, read_config
@@ -80,7 +80,7 @@ def add_commands(commands: Any) -> None:
         action="store_true",
         help="also list Kubernetes objects that changed only in their status",
     )
-    arguments.add_output(command, "table", "json")
+    arguments.add_table_output(command)
 
 
 def _arguments(command: Any) -> None:
@@ -269,12 +269,12 @@ def diff(args: argparse.Namespace) -> int:
             for change, key, size_before, size, deletion in rows
         ])  # fmt: skip
     elif rows:
-        _print_rows(rows, scope)
+        _print_rows(args, rows, scope)
     if args.output != "json":
         counts = Counter(row.change for row in rows)
         text = ", ".join(f"{counts[change]} {change}" for change in _changes(rows))
         more = "".join(f"; left out: {count} {reason}" for reason, count in left_out.items())
-        print(f"compared with {source.name}: {text}{more}")
+        print_text(args, f"compared with {source.name}: {text}{more}")
     return 0
 
 
@@ -317,12 +317,21 @@ def _print_counts(args: argparse.Namespace, rows: Sequence[_Row], scope: Scope) 
         print_json([{args.by: name, **numbers} for name, numbers in counts.items()])
     else:
         cells = ((sanitize(name), *map(str, counts[name].values())) for name in sorted(counts))
-        print(table((args.by, *changes), cells, max_padding=MAX_KEY_PADDING))
+        headings = (Heading(args.by), *(Heading(change, right=True) for change in changes))
+        print_table(args, headings, cells, max_padding=MAX_KEY_PADDING)
 
 
-def _print_rows(rows: Sequence[_Row], scope: Scope) -> None:
+def _print_rows(args: argparse.Namespace, rows: Sequence[_Row], scope: Scope) -> None:
     """Print the differences; deleted keys are sorted by deletion, the oldest first."""
-    headings = ("change", "key", "size before", "size", "revision", "deleted at", "deleted with")
+    headings = (
+        Heading("change"),
+        Heading("key"),
+        Heading("size before", 2, right=True),
+        Heading("size", 2, right=True),
+        Heading("revision", right=True),
+        Heading("deleted at", 1),
+        Heading("deleted with", 1),
+    )
     cells = [
         (
             change, sanitize(to_text(key)), si_bytes(size_before), si_bytes(size),
@@ -332,7 +341,7 @@ def _print_rows(rows: Sequence[_Row], scope: Scope) -> None:
     ]  # fmt: skip
     used = [column for column in range(len(headings)) if column < 4 or any(row[column] for row in cells)]
     shown = ([row[column] for column in used] for row in cells)
-    print(table([headings[column] for column in used], shown, max_padding=MAX_KEY_PADDING))
+    print_table(args, [headings[column] for column in used], shown, max_padding=MAX_KEY_PADDING)
 
 
 # -- sources -------------------------------------------------------------------------------------

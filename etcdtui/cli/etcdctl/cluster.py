@@ -13,9 +13,17 @@ from typing import Any, TypeVar
 from etcdtui import paths
 from etcdtui.cli.etcdctl.lines import BAD_CONNECTION, ERROR, LineError
 from etcdtui.cli.output.printing import print_error
-from etcdtui.cli.target import ask_password, choose, means_kubernetes, read_config, terminal_prompter
+from etcdtui.cli.target import (
+    FROM_VARIABLE,
+    announce_cluster,
+    ask_password,
+    choose,
+    means_kubernetes,
+    read_config,
+    terminal_prompter,
+)
 from etcdtui.config.etcdctl_environment import COMMAND_TIMEOUT, etcdctl_environment
-from etcdtui.config.profiles import EndpointsProfile, Profile
+from etcdtui.config.profiles import Config, EndpointsProfile, Profile
 from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdError, EtcdtuiError, LoginRefused, NotYet, ProviderError, Refused, Unreachable
 from etcdtui.etcd.api import EtcdWriter, Verbatim
@@ -43,25 +51,22 @@ class InDoubtError(LineError):
     """A write was sent but got no response, so it may have been applied."""
 
 
-def select(args: argparse.Namespace, default: str) -> None:
+def select(args: argparse.Namespace, config: Config) -> None:
     """Select the cluster for a session in the same way as `Cluster`.
 
     Raises LineError if --endpoints lists a non-member.
     """
-    _select(args, default)
+    _select(args, config)
     if getattr(args, "asked", None):
         with opened(args) as cluster:
             cluster.endpoints()
 
 
-def _select(args: argparse.Namespace, default: str) -> None:
+def _select(args: argparse.Namespace, config: Config) -> None:
     """Select the cluster like etcdctl if the arguments do not specify one.
 
     ETCDCTL_ENDPOINTS, which runbooks often set, takes precedence over the default profile. When combined with
     a profile or another cluster selector, --endpoints chooses the members to query.
-
-    Args:
-        default: name of the default profile in the configuration.
 
     Raises LineError if a user is given together with a profile, or if DNS discovery is requested.
     """
@@ -86,8 +91,11 @@ def _select(args: argparse.Namespace, default: str) -> None:
     if not args.endpoints and os.environ.get("ETCDCTL_DISCOVERY_SRV"):
         # Ignoring this variable would select the default endpoint, which may be a different cluster.
         raise LineError("ETCDCTL_DISCOVERY_SRV is not supported: set ETCDCTL_ENDPOINTS")
-    if not args.endpoints and (not default or args.cacert or args.cert or args.key or args.user):
+    if args.endpoints:
+        announce_cluster(config, ",".join(args.endpoints), FROM_VARIABLE)
+    elif not config.default or args.cacert or args.cert or args.key or args.user:
         args.endpoints = DEFAULT_ENDPOINTS
+        announce_cluster(config, ",".join(args.endpoints), "etcdctl's default endpoint")
 
 
 class Cluster:
@@ -97,7 +105,7 @@ class Cluster:
         # Import in the main thread, and before a timeout starts.
         import_module("etcdtui.etcd.rpc.client")
         config = read_config(args)
-        _select(args, config.default)
+        _select(args, config)
         self.profile: Profile = choose(args, config)
         self.read_only = self.profile.read_only or config.ui.read_only
         self.timeout: float = args.timeout or self.profile.timeout or COMMAND_TIMEOUT

@@ -165,7 +165,7 @@ LINES: Mapping[str, Line] = {
 }  # fmt: skip
 
 GLOBAL: tuple[Flag, ...] = (
-    ("--profile", str, "profile name in the configuration file"),
+    ("--profile", str, "use this profile. Without ctl, it may also follow the last argument"),
     ("--write-out,-w", str, "simple (default), json, fields, table or protobuf"),
     ("--hex", bool, "print keys, values and IDs in hexadecimal"),
     ("--password", str, "password of --user; prefer ETCDCTL_PASSWORD"),

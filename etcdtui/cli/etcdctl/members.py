@@ -32,7 +32,7 @@ def _opened(args: argparse.Namespace) -> Iterator[tuple[Session, ClusterState]]:
     """Open a session that can change the cluster. Raises LineError if the profile is read-only."""
     form_of(args)
     config = read_config(args)
-    cluster.select(args, config.default)
+    cluster.select(args, config)
     with cli_session.opened(args, config, read_only=False) as session:
         if session.read_only:
             raise LineError(f"{session.profile} is read-only", REFUSED)

@@ -10,7 +10,10 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 
 from etcdtui.cli.etcdctl.lines import ERROR, LineError
+from etcdtui.cli.output.results import Output
+from etcdtui.cli.parsing.corrections import shown
 from etcdtui.config.etcdctl_environment import tool_environment
+from etcdtui.errors import UsageError
 from etcdtui.ops.backups.address import CLOUDS
 from etcdtui.ops.backups.files import readable
 from etcdtui.ops.backups.snapshots import find
@@ -18,6 +21,9 @@ from etcdtui.ops.backups.snapshots import find
 
 def delegate(args: argparse.Namespace) -> int:
     """Run the local etcdutl (or an old etcdctl) with the same arguments, and return its exit code."""
+    if args.command == "snapshot restore" and not Output.as_etcdctl:
+        _refuse_profile(args.rest)
+
     tool = find()
     if tool is None:
         raise LineError(f"{args.command}: no etcdutl found; it is part of every etcd release", ERROR)
@@ -27,6 +33,13 @@ def delegate(args: argparse.Namespace) -> int:
     with _with_local_files(args.rest) as rest:
         line = [str(tool[0]), *args.command.split(), *rest]
         return subprocess.run(line, env=tool_environment(), check=False).returncode
+
+
+def _refuse_profile(words: Sequence[str]) -> None:
+    """etcdutl takes one file, so a second argument is meant as the cluster."""
+    if len(words) > 1 and not any(word.startswith("-") for word in words[:2]):
+        hint = f"to restore a cluster, run {shown(('restore', *words))}"
+        raise UsageError("snapshot restore only writes a local data directory", hint)
 
 
 @contextlib.contextmanager

@@ -2,16 +2,13 @@
 
 from __future__ import annotations
 
-import os
 import shutil
-import sys
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from enum import IntEnum, auto
 
 from etcdtui.cli.output.diagnosis import Diagnosis, matrix_lines
-from etcdtui.cli.output.page import Page, Style
-from etcdtui.cli.output.printing import can_redraw
+from etcdtui.cli.output.page import Page, Style, has_color
 from etcdtui.model.findings.rules import cause_of, certainty_of, rule_of
 from etcdtui.model.health import Finding, sentence_of
 from etcdtui.model.state.events import Severity
@@ -20,6 +17,8 @@ from etcdtui.model.views.client_impact import client_impact
 from etcdtui.model.views.diagnosis import FindingGroup, overview_of
 from etcdtui.ops.command_lines import remedy_line
 
+AddTable = Callable[[Page], None]
+"""Adds a table below the impact."""
 PROMPT_ROWS = 2
 _STYLES = {
     Severity.CRITICAL: Style.RED,
@@ -47,10 +46,11 @@ _MAX_CLUES = {Length.NORMAL: 4, Length.SHORT: 2, Length.SHORTER: 1, Length.SHORT
 _MAX_CLUE_LINES = 3
 
 
-def print_page(result: Diagnosis, target: Sequence[str], *, verbose: bool) -> None:
-    color = can_redraw(sys.stdout) and not os.environ.get("NO_COLOR")
-    page = diagnosis_page(result, target, shutil.get_terminal_size(), verbose=verbose, color=color)
-    print(*page.lines, sep="\n")
+def print_page(
+    result: Diagnosis, target: Sequence[str], *, verbose: bool, add_table: AddTable | None = None
+) -> None:
+    size = shutil.get_terminal_size()
+    diagnosis_page(result, target, size, verbose=verbose, color=has_color(), add_table=add_table).print()
 
 
 def diagnosis_page(
@@ -60,6 +60,7 @@ def diagnosis_page(
     *,
     verbose: bool = False,
     color: bool = False,
+    add_table: AddTable | None = None,
 ) -> Page:
     """Return the longest layout that fits a terminal of this size, or else the shortest."""
     columns, rows = size
@@ -67,7 +68,7 @@ def diagnosis_page(
 
     while True:
         page = Page(columns, color=color)
-        _Writer(result, target, length, page).write()
+        _Writer(result, target, length, page).write(add_table)
         if verbose or length is Length.SHORTEST or page.rows + PROMPT_ROWS <= rows:
             return page
         length = Length(length + 1)
@@ -85,8 +86,13 @@ class _Writer:
         self._page = page
         self._omitted = Counter[str]()
 
-    def write(self) -> None:
+    def write(self, add_table: AddTable | None) -> None:
         self._write_impact()
+        if add_table:
+            self._page.gap()
+            add_table(self._page)
+
+        self._write_summary()
         for group in self._overview.causes:
             self._write_group(group)
 
@@ -100,6 +106,7 @@ class _Writer:
         impact = client_impact(self._result.state, self._result.findings)
         self._page.paragraph(impact.text, _STYLES[impact.severity])
 
+    def _write_summary(self) -> None:
         if self._result.summary:
             self._page.gap()
             self._page.paragraph(self._result.summary, Style.BOLD)

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
+import argparse
 from collections.abc import Iterator, Sequence
 from itertools import groupby
 
-from etcdtui.cli.output.printing import table
+from etcdtui.cli.output.table import Heading, print_table, print_text
 from etcdtui.model.leftovers import BOOKKEEPING, Leftover, Survey
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.ops.cleanup.action import UNNEEDED, describe_amount
@@ -28,23 +29,29 @@ def leftover_object(leftover: Leftover) -> dict[str, object]:
     }
 
 
-def listing(found: Survey, target: Sequence[str], *, with_bookkeeping: bool = False) -> str:
-    """Return a table for each kind, and the commands that remove leftovers."""
-    shown = [leftover for leftover in found.leftovers if with_bookkeeping or leftover.kind is not BOOKKEEPING]
+def print_listing(args: argparse.Namespace, found: Survey, target: Sequence[str]) -> None:
+    """Print a table for each kind, and the commands that remove leftovers."""
+    shown = [leftover for leftover in found.leftovers if args.verbose or leftover.kind is not BOOKKEEPING]
     if not shown:
-        return "no leftovers in the places that could be searched" if found.unread else "no leftovers"
+        print("no leftovers in the places that could be searched" if found.unread else "no leftovers")
+        return
 
-    groups = groupby(shown, key=lambda leftover: leftover.kind)
-    paragraphs = ["\n".join(_section(list(group))) for _, group in groups]
-    paragraphs.append("\n".join(_next_steps(shown, target)))
-    return "\n\n".join(paragraphs).rstrip()
+    for number, (_, group) in enumerate(groupby(shown, key=lambda leftover: leftover.kind)):
+        if number:
+            print()
+        _print_section(args, list(group))
+
+    if steps := list(_next_steps(shown, target)):
+        print()
+        for step in steps:
+            print_text(args, step)
 
 
-def _section(leftovers: Sequence[Leftover]) -> Iterator[str]:
+def _print_section(args: argparse.Namespace, leftovers: Sequence[Leftover]) -> None:
     kind = leftovers[0].kind
-    yield f"{kind.name}: from {kind.origin}"
+    print_text(args, f"{kind.name}: from {kind.origin}")
     if kind.blocks:
-        yield f"blocks {kind.blocks}"
+        print_text(args, f"blocks {kind.blocks}")
 
     rows = [
         (
@@ -57,9 +64,9 @@ def _section(leftovers: Sequence[Leftover]) -> Iterator[str]:
         )
         for item in leftovers
     ]
-    yield table(("ID", "node", "age", "size", "status", "place"), rows)
+    print_table(args, [*map(Heading, ("ID", "node", "age", "size", "status", "place"))], rows)
     for reason in dict.fromkeys(leftover.needed for leftover in leftovers if leftover.needed):
-        yield sanitize(f"needed: {reason}")
+        print_text(args, sanitize(f"needed: {reason}"))
 
 
 def _next_steps(leftovers: Sequence[Leftover], target: Sequence[str]) -> Iterator[str]:

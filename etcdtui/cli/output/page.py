@@ -3,16 +3,19 @@
 from __future__ import annotations
 
 import math
+import os
 import re
+import shutil
+import sys
+from collections.abc import Sequence
 from enum import StrEnum
 
-from etcdtui.cli.output.printing import width
-from etcdtui.model.text import sanitize
-from etcdtui.model.views.diagnosis import QUOTED
+from etcdtui.cli.output.printing import can_redraw, width
+from etcdtui.model.text import QUOTED, sanitize
 
 MAX_WIDTH = 110
 """Longer lines are hard to read."""
-_WORD = re.compile(rf"(?:{QUOTED.pattern}|\S)+")
+_WORD = re.compile(rf"\s*(?P<word>(?:{QUOTED.pattern}|\S)+)")
 
 
 class Style(StrEnum):
@@ -34,7 +37,7 @@ class Page:
     def __init__(self, columns: int, *, color: bool) -> None:
         self.lines: list[str] = []
         self.rows = 0
-        self._columns = columns
+        self.columns = columns
         self._color = color
 
     def gap(self) -> None:
@@ -47,6 +50,21 @@ class Page:
         text = sanitize(text)
         self._add(text, self._paint(text, style))
 
+    def row(self, cells: Sequence[tuple[str, Style]], gap: int) -> None:
+        """Add one line of padded cells."""
+        plain = painted = padding = ""
+        for text, style in cells:
+            content = sanitize(text).rstrip(" ")
+            if content:
+                plain += padding + content
+                painted += padding + self._paint(content, style)
+                padding = ""
+            padding += " " * (len(text) - len(content) + gap)
+        self._add(plain, painted)
+
+    def print(self) -> None:
+        print(*self.lines, sep="\n")
+
     def paragraph(
         self,
         text: str,
@@ -58,7 +76,7 @@ class Page:
         max_lines: int = 0,
     ) -> None:
         """Add wrapped text. After a label, further lines are indented by two more cells."""
-        room = min(self._columns, MAX_WIDTH)
+        room = min(self.columns, MAX_WIDTH)
         start = " " * indent + (f"{sanitize(label)} " if label else "")
         margin = " " * (indent + 2 if label else indent)
         lines = _wrap(sanitize(text), room - width(start), room - len(margin))
@@ -74,7 +92,7 @@ class Page:
 
     def _add(self, plain: str, painted: str) -> None:
         self.lines.append(painted)
-        self.rows += max(1, math.ceil(width(plain) / self._columns))
+        self.rows += max(1, math.ceil(width(plain) / self.columns))
 
     def _highlight(self, line: str, style: Style) -> str:
         painted = ""
@@ -92,16 +110,24 @@ class Page:
         return text
 
 
+def has_color() -> bool:
+    return can_redraw(sys.stdout) and not os.environ.get("NO_COLOR")
+
+
+def terminal_page() -> Page:
+    return Page(shutil.get_terminal_size().columns, color=has_color())
+
+
 def _wrap(text: str, first_room: int, room: int) -> list[str]:
     lines = [""]
-    for match in _WORD.finditer(text):
-        word = match[0]
+    for match in _WORD.finditer(text.strip()):
+        word = match["word"]
         limit = first_room if len(lines) == 1 else room
 
         if not lines[-1]:
             lines[-1] = word
-        elif width(f"{lines[-1]} {word}") <= limit:
-            lines[-1] += f" {word}"
+        elif width(lines[-1] + match[0]) <= limit:
+            lines[-1] += match[0]
         else:
             lines.append(word)
     return lines

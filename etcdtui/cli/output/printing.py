@@ -6,15 +6,12 @@ import contextlib
 import os
 import sys
 import unicodedata
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from typing import Any, TextIO
 
 from etcdtui.debug_log import suppress
 from etcdtui.errors import UsageError
 from etcdtui.model.text import sanitize
-
-MAX_KEY_PADDING = 100
-"""Maximum width of a column of keys. A key can be a megabyte long."""
 
 
 class Prompts:
@@ -24,31 +21,12 @@ class Prompts:
 
 def width(text: str) -> int:
     """Return the width of a text in terminal cells."""
+    if text.isascii():
+        return len(text)
     return sum(
         0 if unicodedata.combining(ch) else 2 if unicodedata.east_asian_width(ch) in "WF" else 1
         for ch in text
     )
-
-
-def table(titles: Sequence[str], rows: Iterable[Sequence[str]], *, max_padding: int | None = None) -> str:
-    """Return a table in etcdctl's format, with titles in upper case.
-
-    The cells must be sanitized, see `etcdtui.model.text.sanitize`.
-
-    Args:
-        max_padding: a wider cell is printed in full, but does not widen the other rows.
-    """
-    lines = [[title.upper() for title in titles], *(list(row) for row in rows)]
-    columns = (map(width, column) for column in zip(*lines, strict=True))
-    widths = [max(w for w in column if max_padding is None or w <= max_padding) for column in columns]
-    frame = "+" + "+".join("-" * (w + 2) for w in widths) + "+"
-
-    def draw(line: Sequence[str]) -> str:
-        cells = (f" {cell}{' ' * (w - width(cell))} " for cell, w in zip(line, widths, strict=True))
-        return "|" + "|".join(cells) + "|"
-
-    body = [draw(line) for line in lines[1:]]
-    return "\n".join([frame, draw(lines[0]), frame, *body, *([frame] if body else [])])
 
 
 def can_redraw(stream: TextIO) -> bool:

@@ -32,6 +32,8 @@ class Output:
     cluster: str | None = None
     as_etcdctl = False
     """Whether errors are printed in etcdctl's format."""
+    announces_cluster = False
+    """Whether the command still has to name its cluster, if the command line does not."""
 
 
 def print_json(value: Any) -> None:

@@ -17,6 +17,8 @@ _PREFIXES = {"refused": "REFUSED: ", "warning": "warning: ", "task": "  next: ",
 
 
 class Detail(IntEnum):
+    REFUSAL = auto()
+    """Like `BRIEF`, without the steps, because no prompt follows."""
     BRIEF = auto()
     """Above a prompt, where a long review would push its first lines off the screen."""
     STEPS = auto()
@@ -32,18 +34,27 @@ def format_review(
     consent: Consent = NO_CONSENT,
 ) -> str:
     """Return the review, safe to print. `target` has the arguments that select the cluster."""
-    is_brief = detail is Detail.BRIEF
+    is_brief = detail <= Detail.BRIEF
     lines = [sanitize(plan.title)]
+    prefixes = _PREFIXES
+    if is_brief and all(map(consent.allows, verdicts)):
+        # A prompt follows, so the plan must not look refused.
+        prefixes = {**_PREFIXES, "refused": "ACCEPTED RISK: "}
+
     for remark in summary(plan, verdicts, target, state):
         if not (is_brief and remark.is_detail):
-            prefix = remark.label or _PREFIXES.get(remark.kind, "  ")
+            prefix = remark.label or prefixes.get(remark.kind, "  ")
             suffix = f" [{remark.check}]" if remark.check else ""
             lines.append(prefix + remark.text + suffix)
             lines += [f"    {line}" for line in remark.lines]
-    for number, step in enumerate(() if is_brief and len(plan.steps) > MAX_LISTED_STEPS else plan.steps, 1):
+
+    omits_steps = detail is Detail.REFUSAL or (is_brief and len(plan.steps) > MAX_LISTED_STEPS)
+    for number, step in enumerate(() if omits_steps else plan.steps, 1):
         lines += [f"{number}. {sanitize(step.title)}", f"     {sanitize(step.call)}"]
         lines += [f"       {line}" for line in command_lines(step) if detail is Detail.COMMANDS]
-    if is_brief:
+    if detail is Detail.REFUSAL:
+        lines.append(f"{plural(len(plan.steps), 'step')}; --dry-run shows the details")
+    elif is_brief:
         lines.append(f"{plural(len(plan.steps), 'step')}; answer d for the details")
     elif detail is Detail.STEPS and any(step.commands for step in plan.steps):
         lines.append("To see the exact commands, add --verbose")

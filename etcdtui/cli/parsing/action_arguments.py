@@ -16,6 +16,7 @@ from etcdtui.cli.parsing.arguments import (
     add_decision,
     add_several,
     add_target,
+    add_wide,
 )
 from etcdtui.errors import UsageError, os_errors
 from etcdtui.model.settings.pasted import split_assignments
@@ -57,6 +58,8 @@ def add_action(commands: Subparsers, action: Action, name: str) -> Parser:
             word = WORD_LISTS.get(action.id)
             metavar, count = (word, "+") if word else (_metavar(field), None)
             command.add_argument(_dest(field), metavar=metavar, nargs=count, help=_help(field))
+            if word:
+                command.set_defaults(word_list=_dest(field))
     for field in action.fields:
         if field.kind is Kind.SECRET or not field.required:
             _add_option(command, field)
@@ -65,6 +68,8 @@ def add_action(commands: Subparsers, action: Action, name: str) -> Parser:
         command.add_argument("--to", metavar="FILE", help=text)
         text = "with --to, read the WAL from DIR (default: the data directory)"
         command.add_argument("--wal-dir", metavar="DIR", help=text)
+    if action.id == "cleanup":
+        add_wide(command)
     add_target(command)
     if action.id in ON_SEVERAL:
         add_several(command)

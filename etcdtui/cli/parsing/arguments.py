@@ -154,11 +154,43 @@ def _comma_list(text: str) -> tuple[str, ...]:
     return items
 
 
+class _ChooseOutput(argparse.Action):
+    """Stores a format, and that it was given. Such output does not depend on the terminal."""
+
+    def __call__(
+        self, parser: object, namespace: argparse.Namespace, values: object, option_string: object = None
+    ) -> None:
+        del parser, option_string
+        namespace.output = values
+        namespace.has_chosen_output = True
+
+
 def add_output(command: argparse._ActionsContainer, *forms: str) -> None:
     """Add the output format option. The first format is the default."""
     flags = ("-o", "--output", "-w", "--write-out")
     text = f"print the result as {' or '.join(forms)} (default: {forms[0]})"
-    command.add_argument(*flags, dest="output", choices=forms, default=forms[0], metavar="FORMAT", help=text)
+    command.add_argument(
+        *flags,
+        dest="output",
+        action=_ChooseOutput,
+        choices=forms,
+        default=forms[0],
+        metavar="FORMAT",
+        help=text,
+    )
+    command.set_defaults(has_chosen_output=False)
+
+
+def add_table_output(command: Parser, *forms: str) -> None:
+    """Add the options of a command that prints a table, JSON or one of these formats."""
+    add_output(command, "table", "json", *forms)
+    add_wide(command)
+
+
+def add_wide(command: Parser) -> None:
+    command.add_argument(
+        "--wide", action="store_true", help="print all columns, even if they do not fit the terminal"
+    )
 
 
 def add_deadline(command: argparse._ActionsContainer, help_text: str) -> None:

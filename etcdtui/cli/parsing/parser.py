@@ -17,6 +17,7 @@ from etcdtui.cli.parsing.arguments import (
     add_decision,
     add_output,
     add_several,
+    add_table_output,
     add_target,
     add_timeout,
     checked,
@@ -124,7 +125,7 @@ def _add_report(commands: Subparsers, name: str, text: str, *forms: str) -> Pars
     """Add a read-only command that prints a table about one cluster."""
     command = add_command(commands, name, text)
     add_target(command)
-    add_output(command, "table", "json", *forms)
+    add_table_output(command, *forms)
     return command
 
 
@@ -144,6 +145,11 @@ def _health(commands: Subparsers) -> None:
     )
     command.examples = ("health prod", "health --all -o json")
     add_several(command)
+    command.add_argument(
+        "--verbose",
+        action="store_true",
+        help="in a terminal, also print consequences and the checks that passed",
+    )
 
 
 def _wait(commands: Subparsers) -> None:
@@ -260,7 +266,7 @@ def _certs(commands: Subparsers) -> None:
     listed.set_defaults(command="certs list")
     add_target(listed)
     add_several(listed)
-    add_output(listed, "table", "json")
+    add_table_output(listed)
     renew = add_action(verbs, RENEW, "renew")
     renew.examples = ("certs renew prod --ca-key ca-key.pem", "certs renew prod --from new-certs/")
     add_action(verbs, RENEW_KUBEADM, "renew-kubeadm").examples = ("certs renew-kubeadm prod",)
@@ -344,6 +350,7 @@ def _snapshots(commands: Subparsers) -> None:
         metavar="N",
         help="delete snapshots older than N days, except the newest of --keep",
     )
+    save.add_argument("-y", "--yes", action="store_true", help="has no effect: saving needs no confirmation")
     add_deadline(save, "give up after this time, such as 10m (default: never)")
     add_output(save, "text", "json")
     save.set_defaults(command="snapshot save")
@@ -356,7 +363,7 @@ def _snapshots(commands: Subparsers) -> None:
         help="a profile, a directory, or a folder in object storage",
     )
     add_config(listed)
-    add_output(listed, "table", "json")
+    add_table_output(listed)
     listed.set_defaults(command="snapshot list")
     verify = add_command(verbs, "verify", "verify a snapshot")
     verify.examples = ("snapshot verify snapshot.db",)
@@ -406,7 +413,7 @@ def _keys(commands: Subparsers) -> None:
         help="count the keys that start with this, such as /registry/; '' counts all",
     )
     add_target(command)
-    add_output(command, "table", "json")
+    add_table_output(command)
     command = add_command(commands, "browse", "browse the keys in a snapshot or data directory")
     command.examples = ("browse snapshot.db",)
     command.add_argument(
@@ -498,7 +505,7 @@ def _offline(commands: Subparsers) -> None:
         metavar="N",
         help="show the last N records (default: 20)",
     )
-    add_output(audit, "table", "json")
+    add_table_output(audit)
 
 
 SHELLS = ("bash", "zsh", "fish")

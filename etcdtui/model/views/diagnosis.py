@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple
@@ -12,10 +11,7 @@ from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.rules import Trait, advice, has_trait, ranked, unchecked
 from etcdtui.model.health import Finding, Instruction, Manual, Step
 from etcdtui.model.state.events import Severity
-from etcdtui.model.text import name_list, sanitize
-
-QUOTED = re.compile(r"`([^`]+)`")
-"""The markup of a command or a setting. Such text is highlighted and copied, and never wrapped."""
+from etcdtui.model.text import QUOTED, name_list, sanitize
 
 _STANDING_RISKS = (Code.NO_FAILURE_TOLERANCE, Code.EVEN_VOTERS, Code.VERSION_HAS_ISSUES)
 """These warnings explain no other problem, so they can wait until an incident is over."""

@@ -193,6 +193,21 @@ STATUS_COLUMNS: tuple[Column, ...] = (
     Column("age", "age", 6, _age_text, age, rank=2, right=True),
 )
 """All possible columns of the endpoint table. `errors` also shows the reason a member is down."""
+SHORT_TITLES = {
+    "storage_version": "storage",
+    "percentage_not_in_use": "%unused",
+    "percentage_of_quota": "%quota",
+    "is_leader": "leader",
+    "is_learner": "learner",
+    "raft_term": "term",
+    "raft_index": "index",
+    "raft_applied_index": "applied",
+    "downgrade_target_version": "downgrade to",
+    "downgrade_enabled": "downgrade",
+}
+"""With these, the endpoint table's titles fit on one line. The wide view has etcdctl's titles."""
+_RANKS = {"node_says": 0.4, "raft_index": 0.5, "errors": 1.5, "raft_applied_index": 2.2}
+"""Rank overrides that fine-tune the order in which columns are added. Lower ranks come first."""
 
 NODE_COLUMN_PREFIX = "node_"
 """The prefix of the keys of provider-specific node columns."""
@@ -207,6 +222,10 @@ NODE_COLUMN = Column(
 """The service manager's status, if it reports more than that etcd is running."""
 MAX_NODE_CELL_LENGTH = 24
 """Node cells are cut after this many characters, because fully qualified host names are long."""
+
+
+def rank_of(column: ColumnLayout) -> float:
+    return _RANKS.get(column.key, column.rank)
 
 
 def _node_column(title: str) -> Column:

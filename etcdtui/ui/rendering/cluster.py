@@ -22,17 +22,13 @@ from etcdtui.model.state.quorum import (
 from etcdtui.model.text import coarse_rtt, duration, plural, sanitize, si_bytes
 from etcdtui.model.verdict import judge
 from etcdtui.model.views.row_hint import row_hint
+from etcdtui.model.views.sheets import STATE_STYLES
 from etcdtui.model.views.tables import (
-    MEMBER_TITLES,
-    NODE_COLUMN,
-    Cell,
+    SHORT_TITLES,
     Column,
-    ColumnLayout,
     Sheet,
     errors_text,
-    member_cells,
     not_in_use,
-    status_columns,
 )
 from etcdtui.ui.rendering.headline import INTERRUPTED, Headline, headline, outage_badge, shown_verdict
 from etcdtui.ui.rendering.spans import (
@@ -47,15 +43,6 @@ from etcdtui.ui.rendering.spans import (
     wrapped,
 )
 
-STATE_STYLES = {
-    State.LEADER: "leader",
-    State.FOLLOWER: "ok",
-    State.LEARNER: "learner",
-    State.NO_LEADER: "warn",
-    State.DOWN: "bad",
-    State.UNKNOWN: "warn",
-    State.NOT_PERMITTED: "warn",
-}
 DOT = Span(" · ", "dim")
 SIGN = {
     Severity.CRITICAL: ("✖", "bad"),
@@ -70,55 +57,8 @@ MIN_BACKLOG = 100
 """Fewer unapplied raft entries than this are normal under load, so the detail lines omit them."""
 _VERBS = {INTERRUPTED: "resume", "snapshot-save": "save a snapshot", "settings-set": "change settings"}
 """Labels for the remedies whose ID does not read as a verb."""
-SHORT_TITLES = {
-    "storage_version": "storage",
-    "percentage_not_in_use": "%unused",
-    "percentage_of_quota": "%quota",
-    "is_leader": "leader",
-    "is_learner": "learner",
-    "raft_term": "term",
-    "raft_index": "index",
-    "raft_applied_index": "applied",
-    "downgrade_target_version": "downgrade to",
-    "downgrade_enabled": "downgrade",
-}
-"""With these, the endpoint table's titles fit on one line. The wide view has etcdctl's titles."""
 SHORT_WIDTH = 7
-"""Cells that such a column reserves for growing values."""
-MEMBER_COLUMNS: tuple[ColumnLayout, ...] = tuple(
-    ColumnLayout(title.lower().replace(" ", "_"), title, 9, rank=rank)
-    for title, rank in zip(MEMBER_TITLES, (0, 0, 0, 0, 0, 1, 2), strict=True)
-)
-
-
-def _status_tone(state: ClusterState, row: EndpointRow, key: str, text: str) -> str:
-    if row.activity is not None and key != "name":
-        return "learner" if key == "state" else "dim"
-    if key == "state":
-        return STATE_STYLES[row.state]
-    if key == "errors":
-        return "bad" if row.state is State.DOWN or row.reading.answered else "warn"
-    if key == "age":
-        return "warn"
-    if key == "name":
-        return "strong"
-    if key == NODE_COLUMN.key and row.node is not None and row.node.run_state.cannot_answer:
-        return "warn"
-    if not row.reading.answered or key in ("id", "endpoint") or text in ("false", "-"):
-        return "dim"
-    status = row.reading.status
-    if key == "raft_term" and status is not None and status.raft_term != state.raft_term:
-        return "warn"
-    return ""
-
-
-def status_sheet(state: ClusterState) -> tuple[tuple[Column, ...], Sheet]:
-    columns = status_columns(state)
-    rows = []
-    for row in state.rows:
-        texts = [(c.key, "" if row.activity and c.key == "errors" else c.text(state, row)) for c in columns]
-        rows.append((row.key, tuple(Cell(t, _status_tone(state, row, k, t)) for k, t in texts)))
-    return columns, Sheet(tuple(c.key for c in columns), tuple(rows))
+"""Cells that a column with a short title reserves for growing values."""
 
 
 @cache
@@ -137,23 +77,6 @@ def compact_columns(columns: Sequence[Column], sheet: Sheet, wanted: Sequence[st
         elif column.key != "age" or has_age:
             compact.append(column)
     return tuple(compact)
-
-
-def member_sheet(state: ClusterState) -> Sheet:
-    styles = ("dim", "", "strong", "", "", "dim", "")
-    rows = []
-    # The endpoint table has a row for every member. Use its order.
-    for row, member in ((row, row.member) for row in state.rows if row.member is not None):
-        cells = [Cell(t, style) for t, style in zip(member_cells(state, member), styles, strict=True)]
-        if not member.started:
-            cells[1] = Cell(cells[1].text, "" if state.as_planned else "warn")
-        elif row.activity is not None or (row.state in (State.DOWN, State.UNKNOWN) and not row.is_pending):
-            # For etcd, a member is "started" for ever once it has joined.
-            cells[1] = Cell(row.state_text, _status_tone(state, row, "state", ""))
-        if member.is_learner:
-            cells[5] = Cell(cells[5].text, "learner")
-        rows.append((member.hex_id, tuple(cells)))
-    return Sheet(tuple(c.key for c in MEMBER_COLUMNS), tuple(rows))
 
 
 def _identity(state: ClusterState) -> Line:

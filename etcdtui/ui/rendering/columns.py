@@ -7,7 +7,7 @@ from typing import NamedTuple
 
 from rich.cells import cell_len
 
-from etcdtui.model.views.tables import ColumnLayout
+from etcdtui.model.views.tables import ColumnLayout, rank_of
 
 
 class Slot(NamedTuple):
@@ -33,8 +33,6 @@ SHRINKABLE_COLUMNS = ("client_addrs", "peer_addrs", "name")
 """Columns that are truncated if the rank 0 columns do not fit."""
 MIN_WIDTH = 10
 """Minimum width of a truncated column, in cells."""
-RANKS: Mapping[str, float] = {"node_says": 0.4, "raft_index": 0.5, "errors": 1.5, "raft_applied_index": 2.2}
-"""Rank overrides that fine-tune the order in which columns are added. Lower ranks come first."""
 ERRORS_WIDTHS = ((1.5, 20), (2.2, 32))
 """Ranks, each with the width to which the errors column grows before a column above it is added."""
 MINOR_RANK = 3
@@ -92,10 +90,10 @@ def fit(
     wants = {c.key: preferred_width(c, texts[c.key], lines) for c in columns}
     given: dict[str, int] = {}
     left = room + 1
-    for column in sorted(columns, key=lambda c: RANKS.get(c.key, c.rank)):
+    for column in sorted(columns, key=rank_of):
         want = wants[column.key]
         for rank, width in ERRORS_WIDTHS:
-            if RANKS.get(column.key, column.rank) > rank and "errors" in given:
+            if rank_of(column) > rank and "errors" in given:
                 more = max(0, min(left, min(width, wants["errors"]) - given["errors"]))
                 given["errors"] += more
                 left -= more

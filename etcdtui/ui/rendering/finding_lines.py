@@ -8,8 +8,8 @@ from etcdtui.model.findings import PLANNED_WORK
 from etcdtui.model.findings.rules import cause_of, certainty_of
 from etcdtui.model.health import Finding, sentence_of
 from etcdtui.model.state.events import Severity
-from etcdtui.model.text import plural, sanitize
-from etcdtui.model.views.diagnosis import QUOTED, FindingGroup, Overview, overview_of
+from etcdtui.model.text import QUOTED, plural, sanitize
+from etcdtui.model.views.diagnosis import FindingGroup, Overview, overview_of
 from etcdtui.ui.rendering.cluster import SIGN
 from etcdtui.ui.rendering.spans import Line, Span, cut, fitted
 

@@ -18,6 +18,7 @@ from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.state.events import Event
 from etcdtui.model.state.topology import moved
 from etcdtui.model.views.column_choice import ColumnChoice, chosen, sort_rows
+from etcdtui.model.views.sheets import MEMBER_COLUMNS, member_sheet, status_sheet
 from etcdtui.model.views.tables import Column, ColumnLayout, Sheet
 from etcdtui.ui.keymap import KEYS, format_key
 from etcdtui.ui.rendering import cluster as render
@@ -191,7 +192,7 @@ class MainScreen(Screen[None]):
             return
 
         self._show_endpoints(new_key)
-        self._fill("members", render.MEMBER_COLUMNS, render.member_sheet(state), None)
+        self._fill("members", MEMBER_COLUMNS, member_sheet(state), None)
         self.show_header()
         self.show_detail()
         self._arrange()
@@ -199,7 +200,7 @@ class MainScreen(Screen[None]):
     def _show_endpoints(self, new_key: str | None) -> None:
         """Fill the endpoint table. `new_key` is the key of the selected row if that has changed."""
         state = self.state
-        columns, sheet = render.status_sheet(state)
+        columns, sheet = status_sheet(state)
         choice = self.choice or ColumnChoice()
 
         if self._wide:

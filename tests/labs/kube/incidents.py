@@ -5,6 +5,7 @@ from __future__ import annotations
 import contextlib
 import re
 import shlex
+from itertools import pairwise
 from pathlib import Path
 
 from tests.cli.command import Cli
@@ -101,9 +102,9 @@ class Scene:
             if program == "etcdtui":
                 result = self.cli(*words, "--yes")
                 assert result.returncode == 0, result.stdout + result.stderr
-            elif words[2:4] == ["delete", "pod"]:
+            elif ("delete", "pod") in pairwise(words):
                 # Kubernetes may be replacing a pod that is not ready.
-                self.place.delete_pods(*words[4:], "--ignore-not-found")
+                self.place.delete_pods(*words[words.index("pod") + 1 :], "--ignore-not-found")
             else:
                 self.place.kube.run(*words)
 

@@ -12,7 +12,8 @@ from rich.cells import cell_len
 
 from etcdtui.model.cluster import State
 from etcdtui.model.state.events import Event, Severity
-from etcdtui.ui.rendering.cluster import MEMBER_COLUMNS, header_lines, member_sheet, status_sheet
+from etcdtui.model.views.sheets import MEMBER_COLUMNS, member_sheet, status_sheet
+from etcdtui.ui.rendering.cluster import header_lines
 from etcdtui.ui.rendering.columns import fit, title_lines, title_width
 from etcdtui.ui.rendering.spans import Span, cut, fitted, folded, spread, width_of, wrapped
 from etcdtui.ui.widgets.tables import MIN_SKIPPED_CELLS, differences

@@ -1,0 +1,127 @@
+"""Reads the profile at the end of an etcdctl command, as in ``etcdtui member list prod``.
+
+etcdctl ignores many surplus arguments, so such a command would run on the default cluster.
+"""
+
+from __future__ import annotations
+
+import argparse
+import os
+from collections.abc import Collection, Mapping, Sequence
+
+from etcdtui.cli.etcdctl.lines import LineError, abbreviated
+from etcdtui.cli.output.printing import can_ask, print_error
+from etcdtui.cli.parsing.corrections import correction, shown
+from etcdtui.cli.target import has_selector, profile_names
+from etcdtui.config.load import find_file, load
+
+ARGUMENTS: Mapping[str, int | Mapping[str, int]] = {
+    "get": 1, "put": 2, "del": 1, "txn": 0, "watch": 1, "compaction": 1, "version": 0,
+    "lease": {"grant": 1, "revoke": 1, "timetolive": 1, "list": 0, "keep-alive": 1},
+    "endpoint": {"status": 0, "health": 0, "hashkv": 0},
+    "member": {"list": 0, "add": 1, "remove": 1, "update": 1, "promote": 1},
+    "alarm": {"list": 0, "disarm": 0},
+    "auth": {"enable": 0, "disable": 0, "status": 0},
+    "user": {"list": 0, "get": 1, "add": 1, "delete": 1, "passwd": 1, "grant-role": 2, "revoke-role": 2},
+    "role": {"list": 0, "get": 1, "add": 1, "delete": 1, "grant-permission": 3, "revoke-permission": 2},
+}  # fmt: skip
+"""The number of arguments of each command or subcommand, without a range end."""
+_WITH_RANGE = ("get", "del", "watch", "grant-permission", "revoke-permission")
+_TYPO_SIMILARITY = 0.75
+"""Two swapped letters in a word of four still count as a typo."""
+
+
+def take_profile(args: argparse.Namespace, line: Sequence[str]) -> None:
+    """Move a surplus last argument that names a profile to ``args.profile``. Raises LineError.
+
+    Args:
+        line: the whole command line, for errors.
+    """
+    # The words after `--` are a command that `watch` runs.
+    tail = (args.after or []) if args.command == "watch" else []
+    words = args.words[: len(args.words) - len(tail)]
+    usual, most = _expected(args, words)
+    if len(words) <= usual:
+        return
+
+    # The command reads the file again, and prints its warnings.
+    file, is_named = find_file(args.config)
+    names = profile_names(load(file, required=is_named))
+    if len(words) <= most:
+        _check_range_end(args, line, words[-1], names)
+        return
+
+    if words[-1] in names:
+        name = words.pop()
+        if args.profile not in (None, name):
+            raise LineError(f"profile {name} and --profile {args.profile} cannot be combined")
+        args.profile = name
+        args.words = [*words, *tail]
+    if len(words) > most:
+        _report_surplus(args, line, words[-1], names)
+
+
+def _expected(args: argparse.Namespace, words: Sequence[str]) -> tuple[int, int]:
+    """Return the number of words that the command uses, without and with a range end."""
+    name = args.command
+    count = ARGUMENTS[name]
+    if not isinstance(count, int):
+        name = abbreviated(words[0], count) if words else None
+        if name is None:
+            # The command reports the unknown subcommand.
+            return len(words), len(words)
+        count = 1 + count[name]
+
+    if name == "put" and args.ignore_value:
+        return 1, 1
+    if name == "watch" and (args.interactive or os.environ.get("ETCDCTL_WATCH_KEY")):
+        return 0, 0
+    if name in _WITH_RANGE and not (args.prefix or getattr(args, "from_key", False)):
+        return count, count + 1
+    return count, count
+
+
+def _check_range_end(
+    args: argparse.Namespace, line: Sequence[str], word: str, names: Collection[str]
+) -> None:
+    """Refuse a range end that may be meant as a profile. In a terminal, a misspelled one counts too."""
+    if has_selector(args) or getattr(args, "range", False):
+        return
+    name = _similar(word, names)
+    if name is None or (name != word and not can_ask()):
+        return
+
+    end = line.index("--") if "--" in line else len(line)
+    own = line[:end] if args.command == "watch" else line
+    at = max(index for index, typed in enumerate(own) if typed == word)
+    on_profile = [*line[:at], *line[at + 1 :]]
+    on_profile[min(at, end) : min(at, end)] = ["--profile", name]
+    as_range = [*line[:end], "--range", *line[end:]] if args.command == "del" else ["ctl", *line]
+
+    raise LineError(
+        f"{word!r} could be a profile or the end of a key range: "
+        f"run {shown(on_profile)} for the profile, or {shown(as_range)} for the range"
+    )
+
+
+def _report_surplus(args: argparse.Namespace, line: Sequence[str], word: str, names: Collection[str]) -> None:
+    """Scripts that rely on etcdctl's tolerance keep working, so they only get a warning."""
+    problem = f"unexpected argument {word!r}"
+    if args.command == "member" and "://" in word:
+        problem += f", did you mean --peer-urls={word}"
+    elif name := _similar(word, {*names} - {word}):
+        problem += f"; did you mean the profile {name}?"
+    elif not has_selector(args) and (error := correction(line)):
+        problem += f": {error}"
+    else:
+        problem += f" (etcdtui {args.command} --help)"
+
+    if can_ask():
+        raise LineError(problem)
+    print_error(f"warning: {problem}")
+
+
+def _similar(word: str, names: Collection[str]) -> str | None:
+    from difflib import get_close_matches
+
+    return next(iter(get_close_matches(word, sorted(names), 1, _TYPO_SIMILARITY)), None)

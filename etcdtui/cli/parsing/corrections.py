@@ -1,0 +1,125 @@
+"""Finds the command line that was meant. It is only shown, because a guess must not change a cluster."""
+
+from __future__ import annotations
+
+import argparse
+import contextlib
+import io
+import os
+import shlex
+from collections.abc import Collection, Iterator, Sequence
+from itertools import pairwise
+
+from etcdtui.cli.output.results import Output
+from etcdtui.cli.parsing.parser import build_parser
+from etcdtui.cli.target import profile_names
+from etcdtui.config.load import find_file, load
+from etcdtui.errors import ConfigError, EtcdtuiError, UsageError
+from etcdtui.model.redaction import MASK
+
+_YES = ("-y", "--yes")
+_PASSWORD_FLAGS = ("--password", "--new-user-password")
+
+
+def correction(words: Sequence[str]) -> UsageError | None:
+    """Return an error that shows the right line, if these arguments have a known mistake."""
+    if {"-h", "--help"} & set(words):
+        return None
+    names = _cluster_names(words)
+    typed = _parse(words)
+    if typed is not None and _profile_of(typed) in names:
+        return None
+
+    unconfirmed = [word for word in words if word not in _YES]
+    if typed is None and (parsed := _parse(unconfirmed)):
+        return UsageError(f"{parsed.command} asks for no confirmation", f"run {shown(unconfirmed)}")
+
+    for name, rest in _without_cluster(words, names):
+        for problem, line in _candidates(name, rest, names):
+            if (parsed := _parse(line)) and _profile_of(parsed) == name:
+                return UsageError(problem, f"run {shown(line)}")
+    return None
+
+
+def shown(words: Sequence[str]) -> str:
+    """Return a command line for a message, without passwords."""
+    public = []
+    for previous, word in pairwise(("", *words)):
+        flag, equals, value = word.partition("=")
+        if equals and flag.startswith("--"):
+            public.append(f"{flag}={_without_password(flag, value)}")
+        else:
+            public.append(_without_password(previous, word))
+    return f"`{shlex.join(('etcdtui', *public))}`"
+
+
+def _without_password(before: str, value: str) -> str:
+    if before in _PASSWORD_FLAGS:
+        return MASK
+    if before in ("--user", "add"):
+        # Without its password, the command prompts for it.
+        return value.partition(":")[0]
+    return value
+
+
+def _cluster_names(words: Sequence[str]) -> set[str]:
+    """Return the profiles and groups. The words may not parse, so --config is searched for."""
+    file = None
+    for previous, word in pairwise(("", *words)):
+        if previous == "--config" or word.startswith("--config="):
+            file = word.removeprefix("--config=")
+
+    try:
+        config = load(find_file(file)[0], required=False)
+    except ConfigError:
+        return set()
+    return profile_names(config).union(*(profile.groups for profile in config.profiles.values()))
+
+
+def _without_cluster(words: Sequence[str], names: Collection[str]) -> Iterator[tuple[str, list[str]]]:
+    """Yield each word that names a cluster, with the other words."""
+    for at, word in enumerate(words):
+        name = word.removeprefix("--profile=")
+        if name in names:
+            start = at - 1 if at and words[at - 1] == "--profile" else at
+            yield name, [*words[:start], *words[at + 1 :]]
+
+
+def _candidates(name: str, rest: list[str], names: Collection[str]) -> Iterator[tuple[str, list[str]]]:
+    """Yield lines that may select a cluster, each with the mistake that it corrects."""
+    first_flag = next((at for at, word in enumerate(rest) if word.startswith("-")), len(rest))
+    command, flags = rest[:first_flag], rest[first_flag:]
+    if not command:
+        yield f"{name} names a cluster, not a command", ["launch", name, *flags]
+        return
+
+    problem = f"{name} names a cluster, so it goes after the command's arguments"
+    yield problem, [*command, name, *flags]
+    yield problem, [*rest, name]
+    yield problem, [*command, "--profile", name, *flags]
+
+    match command:
+        case ["snapshot", "save", place] if place not in names:
+            is_folder = place.endswith("/") or "://" in place or os.path.isdir(place)  # noqa: PTH112
+            flag = "--to" if is_folder else "--file"
+            yield f"with a profile, {place} needs {flag}", ["snapshot", "save", name, flag, place, *flags]
+
+
+def _parse(words: Sequence[str]) -> argparse.Namespace | None:
+    as_etcdctl = Output.as_etcdctl
+    try:
+        # The notices about renamed flags have been printed already.
+        with contextlib.redirect_stderr(io.StringIO()):
+            parsed: argparse.Namespace = build_parser(words[0]).parse_args(words)
+            return parsed
+    except EtcdtuiError:
+        return None
+    finally:
+        Output.as_etcdctl = as_etcdctl
+
+
+def _profile_of(args: argparse.Namespace) -> str | None:
+    """After a list of words, as in `settings set`, argparse takes the profile for the last of them."""
+    if "word_list" in args:
+        return str(getattr(args, args.word_list)[-1])
+    return getattr(args, "profile", None)
