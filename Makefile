@@ -6,7 +6,7 @@ DEV := $(VENV)/.dev-installed
 DEMO := $(VENV)/.demo-installed
 INSTALL := $(BIN)/python -m pip install --quiet --disable-pip-version-check --use-pep517
 
-.PHONY: demo test test-quick test-slow test-without-go test-busy test-disturbed test-labs test-discovery test-kube test-kubeadm test-containers check lint coverage bench bench-kubeadm mutants chaos routine faults soak test-matrix lab-hosts lab-kube lab-kubeadm tools compiled docs site runbooks runbooks-hosts pictures pictures-hosts pictures-kube pictures-bootstrap lock wheel standalone man clean
+.PHONY: demo test test-quick test-slow test-without-go test-busy test-disturbed test-labs test-discovery test-kube test-kubeadm test-containers test-examples check lint coverage bench bench-kubeadm mutants chaos routine faults soak test-matrix lab-hosts lab-kube lab-kubeadm tools compiled docs site runbooks runbooks-hosts pictures pictures-hosts pictures-kube pictures-bootstrap lock wheel standalone man clean
 
 demo: $(DEMO)
 	$(BIN)/etcdtui demo --sample-data
@@ -85,6 +85,14 @@ test-kubeadm: lab-kubeadm
 test-containers: $(DEV) tools
 	$(BIN)/python -m tests.labs.containers.engine
 	$(BIN)/python -m pytest -m "hosts $(ONLY)" $(or $(TESTS),tests/labs/containers)
+
+# Type every example of the help and the manual in a terminal, in a namespace without a default route. Needs root.
+test-examples: $(DEV) tools compiled lab-hosts
+	unshare --net sh -c 'ip link set lo up && exec $(BIN)/python -m pytest -n 4 -m "not hosts and not kube" tests/examples'
+	unshare --net sh -c 'ip link set lo up && exec $(BIN)/python -m pytest tests/labs/hosts/test_examples.py'
+	$(MAKE) --no-print-directory test-containers TESTS=tests/labs/containers/test_examples.py
+	$(MAKE) --no-print-directory test-kubeadm TESTS=tests/labs/kubeadm/test_examples.py
+	$(MAKE) --no-print-directory test-kube TESTS=tests/labs/kube/test_examples.py JOBS=0
 
 # Bootstrap with every pair of size, discovery method, TLS mode, user and etcd version, in both labs. About 20 minutes.
 test-matrix: $(DEV) tools lab-hosts lab-kube

@@ -30,7 +30,11 @@ __all__ = ["kube", "place", "pytest_terminal_summary"]
 
 # Show the values of failed assertions in these helpers too.
 pytest.register_assert_rewrite(
-    "tests.labs.hosts.scenes", "tests.labs.kube.scenes", "tests.labs.kubeadm.working", "tests.verdict.staged"
+    "tests.examples.shell",
+    "tests.labs.hosts.scenes",
+    "tests.labs.kube.scenes",
+    "tests.labs.kubeadm.working",
+    "tests.verdict.staged",
 )
 
 # Use the same examples in every run and no deadline, so that a slow machine causes no random failures.

@@ -8,8 +8,7 @@ import shlex
 import shutil
 import subprocess
 import sys
-from collections.abc import Iterator
-from dataclasses import dataclass, replace
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -18,66 +17,15 @@ from docs import reference
 from etcdtui.cli.entrypoint import command_first
 from etcdtui.cli.parsing.parser import build_parser
 from etcdtui.config.parse import KINDS, LOCK_KEYS, SNAPSHOTS_KEYS, UI_KEYS, profile_keys
-from etcdtui.etcd.rpc import dial
 from etcdtui.model.cluster import GLYPHS, RunState
 from etcdtui.model.views import fleet
 from etcdtui.ops.registry import ACTIONS
-from etcdtui.providers.endpoints import target
 from etcdtui.ui.keymap import KEYS
 from tests.cli.command import Cli
 from tests.cli.conftest import cli, demo
+from tests.examples.documented import DOCS, ROOT, Block, blocks, commands
 
 __all__ = ["cli", "demo"]
-
-ROOT = Path(__file__).parents[1]
-DOCS = sorted([*ROOT.glob("*.md"), *ROOT.glob("docs/**/*.md"), *ROOT.glob(".github/**/*.md")])
-DOCS.remove(ROOT / "CHANGELOG.md")  # it mentions commands that have been renamed since
-
-
-@dataclass(frozen=True)
-class Block:
-    """A fenced code block in a document."""
-
-    file: str
-    language: str
-    text: str
-
-
-def blocks(*files: Path) -> Iterator[Block]:
-    for file in files:
-        for match in re.finditer(r"^( *)```(\w*)\n(.*?)^\1```$", file.read_text(), re.M | re.S):
-            yield Block(str(file.relative_to(ROOT)), match[2], match[3])
-
-
-def commands() -> list[tuple[str, list[str]]]:
-    """Return every etcdtui command line in a code block or backticks, with its document."""
-    items = []
-    for file in DOCS:
-        if file.name == "architecture.md":  # its command exists only after its recipe has been applied
-            continue
-        text = re.sub(r"^ *```.*?^ *```$", "", file.read_text(), flags=re.M | re.S)
-        lines = [(str(file.relative_to(ROOT)), line) for line in re.findall(r"`(etcdtui [^`]+)`", text)]
-        # A command that is only mentioned by name may omit its arguments.
-        lines = [
-            (name, f"{line} --help" if re.fullmatch(r"etcdtui [\w-]+", line) else line)
-            for name, line in lines
-        ]
-        for block in blocks(file):
-            if block.language in ("console", "sh", ""):
-                lines += [(block.file, line) for line in block.text.splitlines()]
-        for name, line in lines:
-            if at := re.match(r"\s*(?:\$ )?(?:[A-Z_]+=\S+ )*etcdtui (?=[a-z-])", line):
-                words = shlex.shlex(
-                    line[at.end() :].replace(r"\|", "|"), posix=True, punctuation_chars="|&;<>"
-                )
-                words.whitespace_split = True
-                argv = []
-                for word in words:
-                    if word and set(word) <= set("|&;<>"):
-                        break
-                    argv.append(word)
-                items.append((name, argv))
-    return items
 
 
 def test_links_resolve() -> None:
@@ -135,74 +83,6 @@ def test_command_lines_are_valid() -> None:
         except Exception as error:  # noqa: BLE001  # collect all errors and report them together
             wrong.append(f"{file}: etcdtui {shlex.join(argv)}: {error}")
     assert not wrong, "\n".join(wrong)
-
-
-ELSEWHERE = {
-    "launch",
-    "demo",
-    "browse",
-    "bootstrap",
-    "destroy",
-    "render",
-    "adopt",
-    "doctor",
-    "allow-api-servers",
-    "auth-enable",
-    "auth-disable",
-    "record",
-    "alerts test",
-    "certs",
-    "certs list",
-    "change-address",
-    "harden",
-}
-"""Commands that need a terminal, alert targets, hosts or Kubernetes, or that run until they are stopped."""
-PREPARED = {"resume", "finish", "undo", "forget", "run", "upgrade", "downgrade", "free-space", "defrag"}
-"""Commands that need a stored plan, another etcd version, or a full database."""
-
-
-@pytest.mark.usefixtures("patched_etcd")
-@pytest.mark.timeout(300)  # dozens of commands, on a machine that may be busy
-@pytest.mark.slow
-def test_command_lines_run_on_a_local_cluster(
-    demo: Cli, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    """The profiles ``demo`` and ``prod`` are the same cluster. Changes without ``--yes`` become dry runs."""
-    demo.config(f"profiles: {{prod: {{kind: local, directory: {demo.demo}}}}}\n")
-    monkeypatch.chdir(tmp_path)
-    saved = demo("snapshot", "save", "demo", "--directory", str(tmp_path / "saved"))
-    assert saved.returncode == 0, saved.stderr
-    next((tmp_path / "saved").glob("*.db")).rename(tmp_path / "snapshot.db")
-    api = dial(target(demo.rows()[0]["endpoint"]))
-    for _ in range(1100):
-        api.put(b"key", b"value", 20)
-    api.close()
-    ran, wrong, parser = 0, [], build_parser()
-    for argv in dict.fromkeys(
-        tuple(argv) for _, argv in commands() if argv[-1] not in ("--help", "--help-all", "--version")
-    ):
-        args = parser.parse_args(command_first(argv))
-        if args.command in ELSEWHERE | PREPARED or getattr(args, "profile", "demo") not in ("demo", "prod"):
-            continue
-        # Object storage is tested in tests/ops/backups, and files of deleted keys in tests/cli.
-        if any("s3://" in word or word.endswith(".keys") for word in argv):
-            continue
-        # The loop that reboots hosts is run by `make runbooks-hosts`.
-        if "$host" in argv:
-            continue
-        if args.command == "start":
-            assert demo("stop", args.node, "demo", "--yes").returncode == 0
-        dry = ("--dry-run",) if hasattr(args, "action") and not args.yes and not args.dry_run else ()
-        # Shorten ten-second observations to one second, which is enough here.
-        done = demo(*("1s" if word == "10s" else word for word in argv), *dry)
-        ran += 1
-        # A guard may refuse, for example because a cluster with quorum needs no recovery.
-        if done.returncode not in ((0, 3) if dry or "--dry-run" in argv else (0,)):
-            wrong.append(f"{done.returncode}: etcdtui {shlex.join(argv)}: {done.stderr}")
-        if args.command == "start":
-            assert demo("start", args.node, "demo", "--yes").returncode == 0
-    assert not wrong, "\n".join(wrong)
-    assert ran > 20
 
 
 def apply(recipe: Block, root: Path) -> None:

@@ -39,17 +39,25 @@ class Console:
 
     Args:
         root: the directory for the tmux socket.
+        args: the arguments, or a whole command for the shell.
         env: the complete environment of the process.
     """
 
-    def __init__(self, root: Path, name: str, args: list[str], env: Mapping[str, str]) -> None:
+    def __init__(
+        self,
+        root: Path,
+        name: str,
+        args: list[str] | str,
+        env: Mapping[str, str],
+        size: tuple[int, int] = SIZES[1],
+    ) -> None:
         if shutil.which("tmux") is None:
             tools.missing("tmux", "apt-get install tmux")
         self.name = name
         self._socket = root / f"{name}.tmux"
         self._env = dict(env)
-        command = shlex.join([sys.executable, "-m", "etcdtui", *args])
-        width, height = SIZES[1]
+        command = args if isinstance(args, str) else shlex.join([sys.executable, "-m", "etcdtui", *args])
+        width, height = size
         # Keep the pane after the process exits, so that its last output can be read.
         self._tmux("new-session", "-d", "-x", str(width), "-y", str(height), f"exec {command}", ";",
                    "set-option", "-g", "remain-on-exit", "on")  # fmt: skip
@@ -66,6 +74,12 @@ class Console:
     def picture(self) -> str:
         """The text on the screen."""
         return self._tmux("capture-pane", "-p")
+
+    @property
+    def transcript(self) -> str:
+        """The scrollback and the screen. Lines that the terminal has wrapped are joined."""
+        lines = self._tmux("capture-pane", "-p", "-J", "-S", "-").splitlines()
+        return "\n".join(line.rstrip() for line in lines).strip()
 
     def lacking(self, truth: list[re.Pattern[str]]) -> str:
         """Return the first pattern that is not on the screen. Raises AssertionError if the console exited."""

@@ -15,6 +15,7 @@ DISCOVERING = {
     "test_access",
     "test_attacks",
     "test_backups",
+    "test_examples",
     "test_large_store",
     "test_outages",
     "test_purge",

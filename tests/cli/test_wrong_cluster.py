@@ -1,0 +1,164 @@
+"""With ``default: prod``, a command that names staging never runs on prod."""
+
+import re
+import shlex
+
+import pytest
+
+from etcdtui.cli.etcdctl.lines import BAD_ARGUMENTS, LINES
+from etcdtui.cli.etcdctl.surplus import ARGUMENTS
+from tests.examples.judge import Judge
+from tests.examples.shell import shell
+from tests.support.etcd import etcdctl, running
+
+__all__ = ["shell"]
+
+
+@pytest.fixture(scope="module")
+def clusters(tmp_path_factory):
+    root = tmp_path_factory.mktemp("clusters")
+    with running(root / "prod", 1) as prod, running(root / "staging", 1) as staging:
+        yield {"prod": Judge(etcdctl, lambda: prod.urls), "staging": Judge(etcdctl, lambda: staging.urls)}
+
+
+@pytest.fixture
+def prod(clusters):
+    return clusters["prod"]
+
+
+@pytest.fixture
+def staging(clusters):
+    return clusters["staging"]
+
+
+@pytest.fixture(autouse=True)
+def script(shell, clusters):
+    """Return a function that runs a line without a terminal."""
+    profiles = {name: {"kind": "endpoints", "endpoints": own.urls()} for name, own in clusters.items()}
+    shell.configure("prod", **profiles)
+    for name, cluster in clusters.items():
+        cluster.etcdctl("del", "", "--prefix")
+        cluster.etcdctl("put", "/flag", name)
+        cluster.etcdctl("put", "/orders/1", name)
+    return lambda line, **environ: shell.cli(*shlex.split(line), **environ)
+
+
+def test_last_word_selects_the_profile(script, prod, staging):
+    revision = prod.revision()
+    for line in ("endpoint health staging", "member list staging", "member l staging -w json"):
+        assert staging.urls()[0] in "".join((script(line).stdout, script(line).stderr))
+    for line in ("get /fl staging --prefix", "get /a /g staging"):
+        assert script(line).stdout == "/flag\nstaging\n"
+
+    for line in (
+        "put /flag on staging",
+        "put /flag staging --ignore-value",
+        "put -- /negative -1 staging",
+        "del /orders/ --prefix staging",
+        "role add app staging",
+        "role grant-permission app read /app/ --prefix staging",
+        "lease grant 600 staging",
+        "alarm list staging",
+    ):
+        assert script(line).returncode == 0, line
+    assert staging.etcdctl("get", "/", "--prefix").split() == ["/flag", "on", "/negative", "-1"]
+    assert "/app/" in staging.etcdctl("role", "get", "app") and "found 1" in staging.etcdctl("lease", "list")
+    assert prod.revision() == revision and not prod.etcdctl("role", "list")
+
+
+def test_possible_range_end_is_refused_and_both_spellings_work(script, prod, staging):
+    refused = script("del /flag staging", ETCDCTL_ENDPOINTS=prod.urls()[0])
+    assert refused.returncode == BAD_ARGUMENTS
+    assert len(prod.keys("/")) == len(staging.keys("/")) == 2
+
+    on_profile, as_range = re.findall("`etcdtui (.*?)`", refused.stderr)
+    script(on_profile)
+    assert staging.keys("/") == ["/orders/1"] and len(prod.keys("/")) == 2
+    script(as_range)
+    assert not prod.keys("/")
+
+
+@pytest.mark.parametrize(
+    ("line", "on_profile"),
+    [
+        ("get /flag staging", "get /flag --profile staging"),
+        ("get -- -a staging", "get --profile staging -- -a"),
+        ("watch /flag staging -- echo staging", "watch /flag --profile staging -- echo staging"),
+        ("role revoke-permission app /a staging", "role revoke-permission app /a --profile staging"),
+    ],
+)
+def test_other_ranges_are_refused_too(script, line, on_profile):
+    assert re.findall("`etcdtui (.*?)`", script(line).stderr) == [on_profile, f"ctl {line}"]
+
+
+def test_refusal_repeats_no_password(script):
+    error = script("del /flag staging --user root:hunter2 --password=hunter2").stderr
+    assert "--range" in error and "hunter2" not in error
+
+
+def test_two_clusters_are_refused(script, prod, staging):
+    for flag in ("--profile prod", f"--endpoints {prod.urls()[0]}", "--local"):
+        assert script(f"put /flag on staging {flag}").returncode
+    assert (prod.value("/flag"), staging.value("/flag")) == ("prod", "staging")
+
+
+def test_invalid_profile_does_not_fall_back_to_the_default(shell, script, prod):
+    shell.configure("prod", prod={"kind": "endpoints", "endpoints": prod.urls()}, staging={"kind": "typo"})
+    assert script("put /flag on staging").returncode
+    assert prod.value("/flag") == "prod"
+
+
+def test_keys_values_and_ranges_may_have_the_name_of_a_profile(script, prod):
+    script("put /env staging")
+    script("put staging 1")
+    assert prod.value("/env") == "staging"
+    assert script("get staging").stdout == "staging\n1\n"
+
+    for line in ("get /o staging --profile prod", "ctl get /o staging", "get /o stagin"):
+        done = script(line)
+        assert (done.stdout, done.stderr) == (prod.etcdctl("get", "/o", "staging"), "")
+    assert script("ctl put /flag on staging").stderr == ""
+    assert prod.value("/flag") == "on"
+
+
+def test_other_surplus_is_refused_in_a_terminal_and_a_warning_in_a_script(shell, script, prod):
+    assert "did you mean the profile staging?" in shell.run("etcdtui put /flag on stagign", BAD_ARGUMENTS)
+    assert "put /flag on --profile staging" in shell.run("etcdtui put staging /flag on", BAD_ARGUMENTS)
+    assert "del /flag --profile staging" in shell.run("etcdtui del /flag stagign", BAD_ARGUMENTS)
+    assert prod.value("/flag") == "prod" and not prod.value("staging")
+
+    done = script("put /flag on stagign")
+    assert done.returncode == 0 and "warning: unexpected argument 'stagign'" in done.stderr
+    assert prod.value("/flag") == "on"
+
+
+def test_numbers_of_arguments_match_the_usage_lines():
+    assert {*ARGUMENTS, "ctl"} == {*LINES}
+    for name, counts in ARGUMENTS.items():
+        if not isinstance(counts, int):
+            forms = [form.split() for form in LINES[name].usage.replace(" [END]", "").split("|")]
+            assert counts == {verb: len(arguments) for verb, *arguments in forms}
+
+
+@pytest.mark.slow
+def test_terminal_is_told_which_cluster_was_chosen(shell, script, prod, staging):
+    (url,) = staging.urls()
+    assert shell.run("etcdtui get /flag") == "etcdtui: using prod, the default profile\n/flag\nprod"
+
+    shell.cli.env["ETCDCTL_ENDPOINTS"] = url
+    output = shell.run("etcdtui members")
+    assert "using prod, the default profile, and not ETCDCTL_ENDPOINTS" in output
+    assert prod.ids()["n1"] in output
+    output = shell.run("etcdtui member list")
+    assert f"using {url}, from ETCDCTL_ENDPOINTS, and not the default profile prod" in output
+    assert staging.ids()["n1"] in output
+
+    assert "using" not in shell.run("etcdtui member list staging") + shell.run("etcdtui ctl member list")
+    assert script("members").stderr == ""
+    shell.configure()
+    assert "using" not in shell.run("etcdtui member list")
+
+
+def test_suggested_command_names_the_profile(script, tmp_path):
+    assert "`etcdtui health staging`" in script("doctor staging").stderr
+    assert "plan.json staging`" in script(f"compact staging --keep 0 --save {tmp_path}/plan.json").stdout
