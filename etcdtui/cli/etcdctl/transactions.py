@@ -113,10 +113,11 @@ def words_of(line: str) -> list[str]:
 
 _ESCAPED = re.compile(rb"\\(x[0-9a-fA-F]{2}|u[0-9a-fA-F]{4}|U[0-9a-fA-F]{8}|[0-7]{3}|.)")
 _SIMPLE = {b"a": b"\a", b"b": b"\b", b"f": b"\f", b"n": b"\n", b"r": b"\r", b"t": b"\t", b"v": b"\v"}
+_SIMPLE |= {b"\\": b"\\", b'"': b'"'}
 
 
 def _unquoted(word: str) -> str:
-    """Unquote a double-quoted Go string."""
+    """Unquote a double-quoted Go string. Raises LineError."""
 
     def plain(match: re.Match[bytes]) -> bytes:
         escape = match[1]
@@ -124,9 +125,15 @@ def _unquoted(word: str) -> str:
             return chr(int(escape[1:], 16)).encode()
         if escape[:1] == b"x" and len(escape) > 1:
             return bytes((int(escape[1:], 16),))
-        return bytes((int(escape, 8),)) if len(escape) == 3 else _SIMPLE.get(escape, escape)
+        return bytes((int(escape, 8),)) if len(escape) == 3 else _SIMPLE[escape]
 
-    return _ESCAPED.sub(plain, encoded(word[1:-1])).decode(errors="surrogateescape")
+    try:
+        return _ESCAPED.sub(plain, encoded(word[1:-1])).decode(errors="surrogateescape")
+    except (KeyError, ValueError, OverflowError):
+        hint = "write a backslash as two, or use single quotes"
+        raise LineError(
+            f"invalid syntax: a quoted string has an invalid escape; {hint}", INVALID_INPUT
+        ) from None
 
 
 def _request(line: str) -> dict[str, Any]:
