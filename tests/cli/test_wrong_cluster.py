@@ -57,6 +57,9 @@ def test_last_word_selects_the_profile(script, prod, staging):
         "del /orders/ --prefix staging",
         "role add app staging",
         "role grant-permission app read /app/ --prefix staging",
+        "role get app staging",
+        "user add alice:secret staging",
+        "user get alice staging",
         "lease grant 600 staging",
         "alarm list staging",
     ):

@@ -8,6 +8,7 @@ from __future__ import annotations
 import argparse
 import os
 from collections.abc import Collection, Mapping, Sequence
+from typing import NamedTuple
 
 from etcdtui.cli.etcdctl.lines import LineError, abbreviated
 from etcdtui.cli.output.printing import can_ask, print_error
@@ -26,7 +27,12 @@ ARGUMENTS: Mapping[str, int | Mapping[str, int]] = {
     "role": {"list": 0, "get": 1, "add": 1, "delete": 1, "grant-permission": 3, "revoke-permission": 2},
 }  # fmt: skip
 """The number of arguments of each command or subcommand, without a range end."""
-_WITH_RANGE = ("get", "del", "watch", "grant-permission", "revoke-permission")
+_WITH_RANGE = ("get", "del", "watch", "role grant-permission", "role revoke-permission")
+_TOLERANT = (
+    "get", "put", "watch", "version", "lease list", "member list", "endpoint status", "endpoint health",
+    "endpoint hashkv", "role grant-permission", "role revoke-permission",
+)  # fmt: skip
+"""The commands that ignore surplus arguments. The others refuse them with etcdctl's error."""
 _TYPO_SIMILARITY = 0.75
 """Two swapped letters in a word of four still count as a typo."""
 
@@ -40,7 +46,7 @@ def take_profile(args: argparse.Namespace, line: Sequence[str]) -> None:
     # The words after `--` are a command that `watch` runs.
     tail = (args.after or []) if args.command == "watch" else []
     words = args.words[: len(args.words) - len(tail)]
-    usual, most = _expected(args, words)
+    usual, most, ignores_more = _arity(args, words)
     if len(words) <= usual:
         return
 
@@ -57,28 +63,37 @@ def take_profile(args: argparse.Namespace, line: Sequence[str]) -> None:
             raise LineError(f"profile {name} and --profile {args.profile} cannot be combined")
         args.profile = name
         args.words = [*words, *tail]
-    if len(words) > most:
+    if len(words) > most and (ignores_more or can_ask()):
         _report_surplus(args, line, words[-1], names)
 
 
-def _expected(args: argparse.Namespace, words: Sequence[str]) -> tuple[int, int]:
-    """Return the number of words that the command uses, without and with a range end."""
+class _Arity(NamedTuple):
+    usual: int
+    """The number of words without a range end, including the subcommand."""
+    most: int
+    ignores_more: bool = False
+
+
+def _arity(args: argparse.Namespace, words: Sequence[str]) -> _Arity:
     name = args.command
     count = ARGUMENTS[name]
     if not isinstance(count, int):
-        name = abbreviated(words[0], count) if words else None
-        if name is None:
+        verb = abbreviated(words[0], count) if words else None
+        if verb is None:
             # The command reports the unknown subcommand.
-            return len(words), len(words)
-        count = 1 + count[name]
+            return _Arity(len(words), len(words))
+        name += f" {verb}"
+        count = 1 + count[verb]
 
     if name == "put" and args.ignore_value:
-        return 1, 1
+        return _Arity(1, 1)
     if name == "watch" and (args.interactive or os.environ.get("ETCDCTL_WATCH_KEY")):
-        return 0, 0
-    if name in _WITH_RANGE and not (args.prefix or getattr(args, "from_key", False)):
-        return count, count + 1
-    return count, count
+        return _Arity(0, 0, ignores_more=bool(args.interactive))
+    if name not in _WITH_RANGE:
+        return _Arity(count, count, name in _TOLERANT)
+    if args.prefix or getattr(args, "from_key", False):
+        return _Arity(count, count, ignores_more=name == "watch")
+    return _Arity(count, count + 1, name in _TOLERANT)
 
 
 def _check_range_end(
