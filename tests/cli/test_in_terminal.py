@@ -6,6 +6,7 @@ import pytest
 
 from etcdtui.exit_codes import FAILED, INVALID, REFUSED
 from tests.examples.conftest import local, prod, shell, single
+from tests.support.sshd import profile_of, sshds
 
 __all__ = ["local", "prod", "shell", "single"]
 pytestmark = pytest.mark.timeout(300)
@@ -53,3 +54,58 @@ def test_pipes_and_chosen_formats_keep_the_frame(shell, single):
         shell.run("etcdtui members prod -o table") == shell.run("etcdtui members prod --wide | cat") == framed
     )
     assert "IS LEARNER  NODE" in shell.run("etcdtui members prod --wide")
+
+
+@pytest.mark.slow
+def test_passwords_are_asked_for_and_not_shown(shell, single):
+    single.etcdctl("user", "add", "root:first")
+    single.etcdctl("auth", "enable")
+    shell.configure(
+        "prod", prod={"kind": "endpoints", "endpoints": [*single.urls()], "user": "root", "password": "first"}
+    )
+    shell.answers["(?i)password.*:"] = "second"
+
+    assert "second" not in shell.run("etcdtui user add alice prod")
+    single.etcdctl("--user=root:first", "user", "grant-role", "alice", "root")
+    assert "yes" in single.etcdctl("--user=alice:second", "get", "/kept")
+
+    output = shell.run("etcdtui space / --user alice")
+    assert "Password of etcd user alice" in output and "in 1 key" in output and "second" not in output
+    assert "Password" not in shell.run("etcdtui space / --user root")
+
+
+@pytest.mark.slow
+def test_unknown_host_key_is_stored_only_after_a_yes(shell, single, tmp_path):
+    with sshds(tmp_path) as (server,):
+        login = profile_of(server, tmp_path)
+        login.known_hosts.write_text("")
+        (tmp_path / "pid").write_text(str(single.pids()["n1"]))
+        profile = {key: str(getattr(login, key)) for key in ("identity_file", "known_hosts", "ssh_config")}
+        profile |= {"kind": "ssh", "hosts": [server.spot], "pid_file": str(tmp_path / "pid")}
+        shell.configure(prod={**profile, "sudo": False, "discover": False})
+
+        shell.answers[r"\[yes/no\]"] = "no"
+        assert "SHA256:" in shell.run("etcdtui members prod", FAILED)
+        assert not login.known_hosts.read_text()
+
+        shell.answers[r"\[yes/no\]"] = "yes"
+        assert single.ids()["n1"] in shell.run("etcdtui members prod")
+        assert server.known_hosts_line.split()[2] in login.known_hosts.read_text()
+
+
+@pytest.mark.slow
+def test_console_of_one_profile_lists_the_others(shell, single):
+    shell.configure(prod=single.profile, second=single.profile)
+    with shell.started("etcdtui launch prod") as terminal:
+        terminal.wait_for("1 of 1 voter", 60)
+        terminal.press(":", "clusters", "Enter")
+        terminal.wait_for("second .* 1/1", 60)
+
+
+@pytest.mark.slow
+def test_cleanup_that_works_prints_no_warning(shell, single):
+    assert shell.cli("settings", "set", "max-wals=6", "prod", "--yes", "--override=prod").returncode == 0
+    assert list(single.directory.rglob("*.before-*"))
+
+    assert "warning" not in shell.run("etcdtui cleanup prod --remove backup --yes").lower()
+    assert not list(single.directory.rglob("*.before-*"))

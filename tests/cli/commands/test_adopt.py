@@ -8,6 +8,7 @@ import pytest
 
 from tests.cli.command import Cli, one_line
 from tests.support.etcd import running
+from tests.support.pki import make_pki
 from tests.support.tools import release
 
 
@@ -30,3 +31,13 @@ def test_adopt_by_endpoints_does_not_overwrite_a_profile_by_default(cli: Cli, tm
         assert "# mine" in file.read_text() and cli("status", "old").returncode == 0
     gone = cli("adopt", "late", "--endpoints", seed)
     assert gone.returncode == 2 and "cannot read the member list" in one_line(gone)
+
+
+def test_adopted_tls_files_are_found_from_another_directory(cli, tmp_path, monkeypatch):
+    files = make_pki(tmp_path / "pki")
+    flags = f"--cacert {files.ca.name} --cert {files.client_cert.name} --key {files.client_key.name}"
+    with running(tmp_path / "kv", 1, tls=files) as cluster:
+        monkeypatch.chdir(files.ca.parent)
+        assert cli("adopt", "new", "--endpoints", cluster.urls[0], *flags.split()).returncode == 0
+        monkeypatch.chdir("/")
+        assert cli("put", "a", "1", "new").stdout == "OK\n"

@@ -30,6 +30,7 @@ from tests.support.etcd import (
     make_cluster,
     running,
 )
+from tests.support.timeouts import scaled_timeout
 from tests.support.tools import etcd
 from tests.support.waiting import wait_until
 
@@ -90,7 +91,7 @@ class Local(Stage):
         assert self("stop", node, "--yes").returncode == 0
 
     def fail_to_start(self, node):
-        assert self("start", node, "--yes", "--deadline=3s").returncode != 0
+        assert self("start", node, "--yes", f"--deadline={scaled_timeout(3):.1f}s").returncode != 0
 
 
 @pytest.fixture

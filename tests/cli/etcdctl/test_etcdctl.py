@@ -23,9 +23,10 @@ from etcdtui.etcd.rpc import dial
 from etcdtui.providers.endpoints import target
 from tests.cli.command import Cli
 from tests.cli.etcdctl.both import Both
-from tests.support.etcd import EtcdCluster, etcdctl, running
+from tests.support.etcd import EtcdCluster, etcdctl, joining, running
 from tests.support.releases import USUAL
 from tests.support.tools import etcd as etcd_binary
+from tests.support.waiting import wait_until
 
 
 @pytest.fixture(scope="module")
@@ -432,3 +433,47 @@ def test_lone_member_is_defragmented(both: Both) -> None:
 def test_discovery_srv_variable_is_refused_instead_of_using_the_default_endpoint(cli: Cli) -> None:
     done = cli("get", "x", ETCDCTL_DISCOVERY_SRV="example.com")
     assert (done.returncode, "set ETCDCTL_ENDPOINTS" in done.stderr) == (128, True), done.stderr
+
+
+@pytest.mark.parametrize("form", ["json", "fields", "table"])
+def test_formats_of_endpoint_health(both, form):
+    def without_time(answer):
+        return re.sub(r"[\d.]+[mµ]?s|[ -]", "", answer[0]), answer[1]
+
+    line = f"endpoint health -w {form}"
+    assert without_time(both.etcdtui(line)) == without_time(both.etcdctl(line))
+
+
+@pytest.mark.parametrize(
+    "text", [r"\n\t\\\"\x80\101\u00e9\U0001F600", r"C:\data", r"\777", r"\UFFFFFFFF", r"\x1"]
+)
+def test_escapes_in_a_transaction(both, text):
+    script = f'\nput escaped "{text}"\nget escaped\n\n\n'
+    assert both.etcdtui("txn", script) == both.etcdctl("txn", script)
+    both.etcdctl("del escaped")
+
+
+def test_offline_snapshot_command_ignores_the_client_flags(both, cli, tmp_path):
+    both.etcdctl(f"snapshot save {tmp_path}/s.db")
+    flags = ("--endpoints", "127.0.0.1:1", "--cacert=ca.pem", "--debug", "-w", "json")
+    status = json.loads(cli.process("ctl", *flags, "snapshot", "status", f"{tmp_path}/s.db").stdout)
+    assert status["totalSize"] == (tmp_path / "s.db").stat().st_size - 32
+
+
+@pytest.mark.slow
+def test_learner_is_updated_and_promoted(cli, tmp_path):
+    with running(tmp_path / "etcd", 1) as cluster:
+        both = Both(cluster.urls, cli)
+        learner = joining(cluster, "new")
+        added, _ = both.etcdctl("member add new --learner --peer-urls=http://127.0.0.1:1")
+        member = added.split()[1]
+
+        assert (
+            f"{member} updated in"
+            in both.etcdtui(f"member update {member} --peer-urls={learner.peer_url}")[0]
+        ), both.errors
+        learner.start()
+        wait_until(lambda: learner.client_url in both.etcdctl("member list")[0])
+        assert f"{member} promoted in" in both.etcdtui(f"member promote {member}")[0], both.errors
+        assert f"{learner.peer_url}, {learner.client_url}, false" in both.etcdctl("member list")[0]
+        assert both.etcdtui(f"member promote {member}") == both.etcdctl(f"member promote {member}")

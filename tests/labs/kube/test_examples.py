@@ -87,3 +87,27 @@ def test_helm_release(shell, helm):
     helm.install("staying")
     shell.configure()
     shell.console("etcdtui launch --context prod -n milvus")
+
+
+@pytest.mark.long
+def test_password_of_a_helm_release_is_used_after_a_yes(shell, helm):
+    shell.replacements["-n etcd"] = f"-n {helm.place.name}"
+    helm.install("probing", 1)
+    output = shell.run("etcdtui user list --context prod -n etcd")
+    assert "Log in as root with the password in Secret" in output and output.endswith("\nroot")
+
+
+@pytest.mark.long
+def test_wizard_saves_a_profile_and_opens_its_review(shell, place):
+    shell.replacements["-n etcd"] = f"-n {place.name}"
+    with shell.started("etcdtui bootstrap --context prod -n etcd") as terminal:
+        terminal.wait_for("Cluster name")
+        terminal.press(*["PageDown"] * 5)
+        terminal.wait_for("kind: kube")
+        wait_until(
+            lambda: terminal.press("y") or "1 profile" in shell.cli("config", "check").stdout,
+            lambda: terminal.picture,
+            pause=2,
+        )
+        terminal.wait_for(r"Run \(y\)", 60)
+    assert f"namespace: {place.name}" in shell.cli("render", "etcd").stdout
