@@ -62,6 +62,13 @@ async def shows(app: EtcdtuiApp, pilot: Pilot[int], *words: str) -> str:
     return screen_text(app)
 
 
+async def click(app: EtcdtuiApp, pilot: Pilot[int], text: str) -> None:
+    """Wait until the screen shows a text, and click its first occurrence."""
+    before, _, _ = (await shows(app, pilot, text)).partition(text)
+    *above, left = before.split("\n")
+    await pilot.click(offset=(len(left), len(above)))
+
+
 async def focused(app: EtcdtuiApp, pilot: Pilot[int], id: str) -> None:
     """Wait until the widget with this ID has the focus. A panel is drawn before it gets the focus."""
     await until(pilot, lambda: app.focused is not None and app.focused.id == id)

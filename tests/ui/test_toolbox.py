@@ -18,7 +18,7 @@ from etcdtui.ui.rendering.spans import Span, folded
 from etcdtui.ui.screens.commands import commands, search, split_target
 from etcdtui.ui.screens.help import help_lines
 from etcdtui.ui.widgets.listing import Entry, matching, text_of
-from tests.ui.pilot import console, screen_text, shows, until
+from tests.ui.pilot import click, console, screen_text, shows, until
 from tests.ui.scripted import IDS, ScriptedSession, healthy, newer
 
 
@@ -95,6 +95,19 @@ async def test_every_pane_is_filtered_and_zoomed() -> None:
         await shows(app, pilot, "n1 follows", "follower n3", "c health")
 
 
+async def test_event_is_copied_from_the_timeline() -> None:
+    session = ScriptedSession(healthy())
+    session.note(Severity.OK, "n2 leads")
+    session.note(Severity.OK, "n1 follows")
+    async with console(session) as (app, pilot):
+        await pilot.press("3", "y")
+        await shows(app, pilot, "y: copy this value", "2023-11-1")
+        await pilot.press("y")
+        await until(pilot, lambda: app.clipboard == "n1 follows")
+        await pilot.press("enter")
+        await until(pilot, lambda: app.screen is app.main)
+
+
 async def test_screenshot_is_saved_and_its_notification_hides_nothing(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -121,7 +134,7 @@ async def test_columns_are_chosen_sorted_and_remembered(
         await pilot.press("o", "j", "space", "slash", *"learner", "enter", "space", "escape", "escape")
         await until(pilot, lambda: app.main.columns[:2] == ("state", "endpoint"))
         assert "is_learner" in app.main.columns and "name" not in app.main.columns
-        app.action_sort_by("id")
+        await click(app, pilot, "ID")
         text = await shows(app, pilot, "ID ▼")
         places = [text.index(f"{IDS[n]:x}") for n in range(3)]
         assert places[2] < places[1] < places[0]
@@ -131,6 +144,38 @@ async def test_columns_are_chosen_sorted_and_remembered(
     settings = UiSettings(columns=("name", "id"))
     async with console(ScriptedSession(healthy()), settings=settings) as (app, pilot):
         assert app.main.columns == ("name", "id")
+
+
+async def test_column_chooser_changes_only_a_selected_column(tmp_path, monkeypatch) -> None:
+    monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
+    async with console(ScriptedSession(healthy())) as (app, pilot):
+        usual = app.main.columns
+        await pilot.press("o")
+        await click(app, pilot, "✔ name")
+        await shows(app, pilot, "▸ ✔ name")
+        await pilot.press("s", "K")
+        await shows(app, pilot, "▼ largest first", "\n name ▼")
+
+        choice = app.main.choice
+        await pilot.press("slash", "1", "enter", "s", "space", "J", "escape")
+        assert app.main.choice == choice
+
+        await click(app, pilot, "▸ ✔ name")
+        await until(pilot, lambda: "name" not in app.main.columns)
+        await pilot.press("d", "z")
+        await until(pilot, lambda: screen_text(app).startswith(" Columns"))
+        assert app.main.columns == usual and "▼" not in screen_text(app)
+
+
+async def test_click_sorts_by_its_column_in_a_scrolled_table(tmp_path, monkeypatch) -> None:
+    monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
+    async with console(ScriptedSession(healthy())) as (app, pilot):
+        await pilot.press("w", "l", "l", "l")
+        await until(pilot, lambda: app.main.endpoints.scroll_offset.x)
+        await click(app, pilot, "state")
+        await shows(app, pilot, "state ▼")
+        await click(app, pilot, "db size")
+        await until(pilot, lambda: app.main.choice.sort == "-db_size")
 
 
 async def test_action_keys_work_in_member_details() -> None:

@@ -73,14 +73,17 @@ class ColumnsScreen(Panel[None]):
 
     def action_take(self) -> None:
         """Show or hide the selected column."""
-        self._choose(self._choice.toggled(self.selected, self._usual))
+        if self.selected:
+            self._choose(self._choice.toggled(self.selected, self._usual))
 
     def action_sort(self) -> None:
         """Cycle the sort order of the selected column: descending, ascending, unsorted."""
-        self._choose(self._choice.sorted_by(self.selected))
+        if self.selected:
+            self._choose(self._choice.sorted_by(self.selected))
 
     def action_shift(self, by: int) -> None:
-        self._choose(self._choice.moved(self.selected, by, self._usual))
+        if self.selected:
+            self._choose(self._choice.moved(self.selected, by, self._usual))
 
     def action_usual(self) -> None:
         """Return to the default columns and order."""

@@ -186,7 +186,10 @@ class Grid(ScrollView, can_focus=True):
         """Select the clicked row. Send `Selected` if it was already selected."""
         if event.y < self.header_height:
             ends = list(accumulate(slot.width + slot.gap for slot in self.slots))
-            at = bisect(ends, event.x - self.gutter.left + self.scroll_offset.x)
+            x = event.x - self.gutter.left
+            at = bisect(ends, x)
+            if at >= self.fixed:
+                at = bisect(ends, x + self.scroll_offset.x)
             if at < len(ends):
                 self.post_message(self.TitleClicked(self, self.slots[at].key))
             return
