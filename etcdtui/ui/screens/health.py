@@ -115,6 +115,11 @@ class HealthScreen(Panel[Finding]):
 
     def action_compare(self) -> None:
         self.hint("Comparing the members' data · Esc: close")
+        if self._spinner is not None:
+            # The report of the running check would replace the result.
+            self._compare_data = True
+            return
+
         session = self._console_app.session
         load(self, session.tasks, session.diagnosis.compare_data, self.show_finding, self.show_error)
 

@@ -5,11 +5,12 @@ from __future__ import annotations
 import threading
 from dataclasses import replace
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 
 from etcdtui.config.profiles import UiSettings
-from etcdtui.errors import GuardRefused
+from etcdtui.errors import EtcdtuiError, GuardRefused
 from etcdtui.model.cluster import Alarm
 from etcdtui.model.health import EndpointHealth, Finding, HealthReport
 from etcdtui.model.notes import Topic, effect, task
@@ -317,6 +318,29 @@ async def test_every_outcome_is_displayed_by_name(outcome: Outcome) -> None:
         await shows(app, pilot, outcome.value.capitalize())
 
 
+async def test_error_outside_a_step_fails_the_plan_and_enter_closes_it(monkeypatch) -> None:
+    session = ScriptedSession(healthy())
+    session.run_gate.clear()
+
+    def execute(*_, **__):
+        session.run_gate.wait(scaled_timeout(60))
+        raise EtcdtuiError("the plan cannot be stored")
+
+    monkeypatch.setattr(session, "execute", execute)
+    async with console(session) as (app, pilot):
+        await pilot.press("x")
+        await shows(app, pilot, "y: run")
+        await pilot.press("y")
+        await shows(app, pilot, "c: cancel")
+        await pilot.press("enter")
+        await shows(app, pilot, "Still running")
+
+        session.run_gate.set()
+        await shows(app, pilot, "Stop n1: Failed", "the plan cannot be stored", "Esc: close")
+        await pilot.press("enter")
+        await until(pilot, lambda: on_main(app) and not app.busy)
+
+
 async def test_health_check_keeps_the_old_result_while_it_runs_again() -> None:
     session = ScriptedSession(healthy())
     session.health_gate.clear()
@@ -382,8 +406,17 @@ async def test_data_mismatch_marks_the_health_check_unhealthy() -> None:
         await pilot.press("c")
         await shows(app, pilot, " Healthy ")
         assert isinstance(app.screen, HealthScreen)
-        app.screen.show_finding(Finding("data", Severity.CRITICAL, "the data of n1 differs"))
-        await shows(app, pilot, " Unhealthy ", "the data of n1 differs")
+        session.diagnosis.compare_data = lambda: Finding("data", Severity.OK, "3 voters hold the same data")
+        await pilot.press("h")
+        await shows(app, pilot, " Healthy ", "3 voters hold the same data")
+
+        session.diagnosis.compare_data = lambda: Finding("data", Severity.CRITICAL, "the data of n1 differs")
+        # A check that is still running must not replace the result of the comparison.
+        session.health_gate.clear()
+        await pilot.press("c", "h")
+        await shows(app, pilot, "still running")
+        session.health_gate.set()
+        assert "same data" not in await shows(app, pilot, " Unhealthy ", "the data of n1 differs")
 
 
 async def test_remedy_key_targets_the_member_of_the_finding() -> None:
@@ -417,7 +450,11 @@ async def test_help_shows_remapped_keys() -> None:
         for action in ACTIONS:
             assert action.title in text
         assert "f9" in text and "f5" in text
-        await pilot.press("escape", "f9")
+        assert "gracefully" not in text
+        await pilot.press("slash", "f", "9")
+        await until(pilot, lambda: "first row" not in screen_text(app))
+        assert "Stop: stop etcd on the node gracefully" in screen_text(app)
+        await pilot.press("escape", "escape", "f9")
         await shows(app, pilot, "Stop n1?")
 
 
@@ -461,6 +498,10 @@ async def test_audit_log_shows_one_line_per_change_and_details_on_enter() -> Non
         await until(pilot, lambda: "kill-node" not in screen_text(app))
         await pilot.press("enter")
         await shows(app, pilot, "kill -TERM 4711", "done: n2 stopped")
+        await pilot.press("enter")
+        assert "kill -TERM" not in await shows(app, pilot, "Enter: steps")
+        await pilot.press("enter")
+        await shows(app, pilot, "kill -TERM 4711")
         await pilot.press("escape", "escape")
         await shows(app, pilot, "kill-node")
         await pilot.press("escape")
@@ -490,3 +531,9 @@ async def test_prepare_result_appears_in_the_timeline() -> None:
     session = ScriptedSession(healthy())
     async with console(session, prepare=lambda: "3 nodes started") as (app, pilot):
         await shows(app, pilot, "3 nodes started")
+
+
+async def test_prepare_error_appears_in_the_timeline_and_as_a_notice() -> None:
+    prepare = Mock(side_effect=EtcdtuiError("n1 did not start"))
+    async with console(ScriptedSession(healthy()), prepare=prepare) as (app, pilot):
+        await shows(app, pilot, "✖ n1 did not start", "▌ n1 did not start")
