@@ -8,7 +8,7 @@ from etcdtui.errors import EtcdtuiError
 from etcdtui.ops.maintenance.actions import DISARM_ALARM, FREE_SPACE
 from etcdtui.ui.screens.lists.base import ListAction, ListColumn, ListScreen
 from tests.ui import scripted
-from tests.ui.pilot import console, screen_text, shows, until
+from tests.ui.pilot import click, console, screen_text, shows, until
 from tests.ui.scripted import ScriptedSession, healthy, nospace
 
 
@@ -57,6 +57,31 @@ async def test_sort_filter_and_copy():
         assert app.clipboard.splitlines() == ["name\trest", "n10\t[b]\ufffd[2J1"]
         await pilot.press("y", "y")
         await until(pilot, lambda: app.clipboard == "n10")
+
+
+async def test_clicks_sort_and_open_the_details():
+    session = ScriptedSession(healthy())
+    async with console(session) as (app, pilot):
+        app.push_screen(screen := Numbers(session, [10, 20, 9]))
+        await shows(app, pilot, "Numbers  3")
+        await click(app, pilot, "name")
+        await click(app, pilot, "name▲")
+        await shows(app, pilot, "name▼")
+        assert screen.shown == [20, 10, 9]
+        await click(app, pilot, "n20")
+        await shows(app, pilot, "▸ name  n20", "y: copy this value")
+
+
+async def test_filter_field_does_not_crop_the_last_column():
+    session = ScriptedSession(healthy())
+    screen = Numbers(session, [1, 2])
+    screen.rest = lambda _: "x" * 100
+    async with console(session) as (app, pilot):
+        app.push_screen(screen)
+        row = next(line for line in (await shows(app, pilot, "n2")).splitlines() if line.startswith(" n2"))
+        await pilot.press("slash", "2")
+        await shows(app, pilot, "1 of 2")
+        assert row.endswith("…") and row in screen_text(app)
 
 
 @pytest.mark.parametrize("read_only", [False, True])
