@@ -25,7 +25,7 @@ from etcdtui.model.monitoring.log_line import is_event, is_warning, read_line, s
 from etcdtui.model.text import has_words, sanitize
 from etcdtui.ui.console import AboutMember
 from etcdtui.ui.rendering.spans import Line, Span, prose
-from etcdtui.ui.screens.text import chopped
+from etcdtui.ui.screens.text import chopped, shifted
 from etcdtui.ui.widgets.logfeed import MAX_LOG_LINES, LogFeed, MergedFeed, NodeLine
 from etcdtui.ui.widgets.tables import strip_of
 
@@ -206,7 +206,10 @@ class LogView(ScrollView, can_focus=True, inherit_bindings=False):
         self.go(int(self.app.scroll_sensitivity_y))
 
     def sideways(self, cells: int) -> None:
-        self._shift = max(0, self._shift + cells)
+        """Scroll horizontally, but not beyond the longest line on the screen."""
+        top = self.scroll_offset.y
+        lengths = (len(read_line(line).text) for line in self._shown[top : top + self.size.height])
+        self._shift = shifted(self._shift, cells, max(lengths, default=0))
         self.refresh()
 
     def _resize(self) -> None:
@@ -310,7 +313,7 @@ class LogScreen(ModalScreen[None], AboutMember):
     LogScreen { align: center bottom; background: transparent; }
     LogScreen #log-panel { width: 100%; height: 85%; background: $bar; border-top: heavy $accent; }
     LogScreen #log-title { height: 1; padding: 0 1; }
-    LogScreen #log { height: 1fr; padding: 0 1; background: $bar; scrollbar-size: 1 1; }
+    LogScreen #log { height: 1fr; padding: 0 1; background: $bar; scrollbar-size: 1 1; overflow-x: hidden; }
     LogScreen #log-hint { height: 1; padding: 0 1; color: $tone-dim; }
     LogScreen Input { background: $background; border: none; height: 1; margin: 0 1; padding: 0 1; }
     LogScreen Input:focus { border: none; }
@@ -435,7 +438,7 @@ class LogScreen(ModalScreen[None], AboutMember):
 
     def action_other_run(self) -> None:
         """Switch between the logs of the current and the previous run of etcd."""
-        if self._feed.has_previous:
+        if isinstance(self._feed, LogFeed) and self._feed.has_previous:
             self._feed = self._feed.other_run()
             self.query_one(LogView).clear(following=True)
             self._hint(self._keys)

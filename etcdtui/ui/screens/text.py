@@ -108,7 +108,8 @@ class TextView(ScrollView, can_focus=True):
         self.scroll_to(y=target, animate=False, force=True)
 
     def action_sideways(self, cells: int) -> None:
-        self._shift = 0 if self.wrap else max(0, self._shift + cells)
+        longest = max(map(len, self._rows), default=0)
+        self._shift = 0 if self.wrap else shifted(self._shift, cells, longest)
         self.refresh()
 
     def render_line(self, y: int) -> Strip:
@@ -120,6 +121,13 @@ class TextView(ScrollView, can_focus=True):
         if self._first_rows and (first := self._first_rows[index]) != index:
             line = (Span(part, self._style(self._rows[first])[0].tone),)
         return strip_of(self, line, self.size.width)
+
+
+def shifted(offset: int, step: int, length: int) -> int:
+    """Return the next horizontal scroll offset. The last `step` characters of a line stay visible."""
+    if step > 0 and length - (offset + step) < step:
+        return offset
+    return max(0, offset + step)
 
 
 def chopped(text: str, width: int) -> list[str]:

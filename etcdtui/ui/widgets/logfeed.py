@@ -164,9 +164,6 @@ class MergedFeed:
             {node: feed.restart(moment) for node, feed in self._feeds.items()}, self._names, moment
         )
 
-    def other_run(self) -> MergedFeed:
-        return self
-
     def take(self) -> list[str]:
         width = min(_MAX_NAME_WIDTH, max(map(len, self._feeds)))
         lines = list[str]()

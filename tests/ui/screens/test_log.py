@@ -86,12 +86,18 @@ async def test_merged_log_can_show_only_important_lines() -> None:
     texts = "a1 became leader at term 3", "added member", "starting an etcd server", "compact tree index"
     lines = (JSON, JSON, *(JSON.replace("warn", "info").replace("slow", text) for text in texts))
     async with console(session(Source(lines)), (80, 24)) as (app, pilot):
-        await app.run_action("all_logs")
+        await pilot.press("v")
+        await shows(app, pilot, "Log of n1")
+        await pilot.press("a")
         await shows(app, pilot, "18 lines", "!: important")
         await pilot.press("exclamation_mark")
         assert texts[3] not in await shows(app, pilot, "12 of 18 lines", "slow", *texts[:3])
         await pilot.press("exclamation_mark")
         await shows(app, pilot, texts[3])
+        await pilot.press("t", *"-1m", "enter", "p")
+        await shows(app, pilot, "all members  18 lines · from 2026-01-01 09:59:00 · not following")
+        await pilot.press("space")
+        await shows(app, pilot, "09:59:00 · following")
 
 
 async def test_wrapping_shows_long_lines_in_full() -> None:
@@ -101,6 +107,10 @@ async def test_wrapping_shows_long_lines_in_full() -> None:
         await pilot.press("v")
         text = await shows(app, pilot, "32 lines", "w: wrap")
         assert "the end of it" not in text
+        assert not app.screen.query_one(LogView).show_horizontal_scrollbar
+        # Scrolling stops before the longest line has left the screen.
+        await pilot.press(*"l" * 12)
+        assert "line 29" not in await shows(app, pilot, "the end of it")
         await pilot.press("w")
         await shows(app, pilot, "the end of it", "fin", "following")
         await pilot.press("g")
