@@ -33,7 +33,7 @@ from etcdtui.ui.widgets.tables import Grid
 from tests.etcd.encoded import text
 from tests.model.views.samples import POD, metadata, stored
 from tests.support.etcd import EtcdCluster, running
-from tests.ui.pilot import escape_until, screen_text, shows, until
+from tests.ui.pilot import click, escape_until, screen_text, shows, until
 
 SECRET = stored(b"v1", b"Secret", metadata(b"token") + text(2, text(1, b"password") + text(2, b"hunter2")))
 
@@ -197,6 +197,65 @@ async def test_edit_is_refused_after_a_concurrent_write(
         await shows(app, pilot, "Done")
         await shows(app, pilot, "0 keys")
         assert api.read_range(*prefix_range(b"/app/config"), 5).count == 0
+
+
+async def test_value_is_scrolled_and_followed_through_its_revisions(
+    cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
+) -> None:
+    api.put(b"/a-dump", b"first", 20)
+    revision = api.put(b"/a-dump", b"\xff" * 1008 + b"end of the value", 20)
+    async with browser(cluster, tmp_path, size=(80, 24), keys=7) as (app, pilot):
+        await click(app, pilot, "/a-dump")
+        await shows(app, pilot, "earlier, later", "00000000")
+        await pilot.press("G")
+        await shows(app, pilot, "000003f0")
+        # Scrolling stops before the text has left the screen.
+        await pilot.press(*"l" * 6)
+        assert "000003f0" not in await shows(app, pilot, "|end of the value|")
+
+        await pilot.press("left_square_bracket")
+        await shows(app, pilot, "an earlier revision", "first")
+        await pilot.press("right_square_bracket")
+        assert "an earlier revision" not in await shows(app, pilot, "version 2", "00000000")
+        api.compact(revision, 20)
+        await pilot.press("left_square_bracket")
+        await shows(app, pilot, "earlier revisions have been compacted", "version 2")
+
+
+async def test_new_key_is_selected_and_its_watch_ends_with_the_member(
+    cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
+) -> None:
+    async with browser(cluster, tmp_path) as (app, pilot):
+        await pilot.press("n")
+        await shows(app, pilot, "Enter: edit the value")
+        await pilot.press("z", "enter")
+        await shows(app, pilot, "Ctrl+S")
+        await pilot.press("v", "ctrl+s")
+        await shows(app, pilot, "y: run")
+        await pilot.press("y")
+        await shows(app, pilot, "7 keys", "version 1")
+        await pilot.press("enter")
+        await shows(app, pilot, "earlier, later")
+        await pilot.press("w")
+        await shows(app, pilot, "Changes  z", "watching")
+        api.put(b"z", b"second", 20)
+        await shows(app, pilot, "+ second")
+
+        (member,) = cluster.procs
+        member.kill()
+        try:
+            await shows(app, pilot, "The watch has ended", "+ second")
+        finally:
+            member.start()
+            cluster.wait_healthy()
+
+
+async def test_undelete_reports_a_file_of_an_unknown_user(
+    cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
+) -> None:
+    async with browser(cluster, tmp_path) as (app, pilot):
+        app.action_undelete(["--from", "~no-such-user/keys"])
+        await shows(app, pilot, "~no-such-user/keys: not a file of deleted keys")
 
 
 async def test_wide_terminal_shows_values_beside_their_keys(

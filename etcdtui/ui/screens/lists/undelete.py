@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack, closing
@@ -140,7 +141,9 @@ class UndeleteScreen(ListScreen[_Row, bool]):
         screen._options = replace(
             screen._options, since=options.since, leased=options.leased, short_lived=options.short_lived
         )
-        screen._saved = Path(options.file).expanduser() if options.file else None
+        if options.file:
+            # Path.expanduser raises for an unknown user.
+            screen._saved = Path(os.path.expanduser(options.file))  # noqa: PTH111
         return screen
 
     def on_unmount(self) -> None:
