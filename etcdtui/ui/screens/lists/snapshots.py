@@ -54,6 +54,8 @@ class SnapshotsScreen(ListScreen[Backup, None]):
         super().__init__(session)
         default = [str(directory_for(name)) for name in (session.profile, session.state().name)]
         self._places = list(dict.fromkeys(filter(None, (*default, session.snapshots.to))))
+        self._last_added = ""
+        """The location that the operator has typed last. It is reported if it has no snapshots."""
         self._feed: Feed[Backup | EtcdtuiError] | None = None
         self._verified: dict[str, SnapshotStatus | EtcdtuiError | None] = {}
         """By location: the result of a verification; None while it runs."""
@@ -72,7 +74,12 @@ class SnapshotsScreen(ListScreen[Backup, None]):
         def read(_feed: object) -> Iterator[Backup | EtcdtuiError]:
             for place in places:
                 try:
-                    yield from backups_in(place)
+                    is_empty = True
+                    for backup in backups_in(place):
+                        is_empty = False
+                        yield backup
+                    if is_empty and place == self._last_added:
+                        yield UsageError(f"No snapshots in {place}")
                 except EtcdtuiError as error:
                     yield error
 
@@ -193,6 +200,7 @@ class SnapshotsScreen(ListScreen[Backup, None]):
 
     def _ask_for_place(self) -> None:
         def add(place: str) -> None:
+            self._last_added = place
             self._places = list(dict.fromkeys((*self._places, place)))
             self.action_reload()
 

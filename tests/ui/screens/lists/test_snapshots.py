@@ -1,9 +1,11 @@
 """From the list of snapshots, a real cluster's backups are verified, browsed, compared and restored."""
 
 import os
+import threading
 import time
 from contextlib import asynccontextmanager
 from pathlib import Path
+from unittest.mock import Mock
 
 import pytest
 
@@ -15,7 +17,9 @@ from etcdtui.ui.app import EtcdtuiApp
 from tests.ops.backups.conftest import fake_s3, save
 from tests.support import consoles
 from tests.support.object_storage import BUCKET
-from tests.ui.pilot import escape_until, focused, screen_text, shows, until
+from tests.support.timeouts import scaled_timeout
+from tests.ui.pilot import click, console, escape_until, focused, screen_text, shows, until
+from tests.ui.scripted import ScriptedSession, healthy
 
 __all__ = ["fake_s3"]
 
@@ -107,3 +111,36 @@ async def test_remote_encrypted_foreign_and_damaged_snapshots_are_told_apart(tmp
 
         await pilot.press("j", "v", "G", "v")
         await shows(app, pilot, "✖ failed", "✔ just now", "cron[b]")
+
+
+async def test_added_directory_is_listed_and_opening_can_be_cancelled(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    Path("zq").mkdir()
+    for name, saved_at in (("old.db", 1000), ("new.db", 2000)):
+        Path("zq", name).touch()
+        os.utime(Path("zq", name), (0, saved_at))
+    verified, file = threading.Event(), Mock()
+
+    def verify_slowly(*_):
+        verified.wait(scaled_timeout(60))
+        return file
+
+    monkeypatch.setattr("etcdtui.ui.screens.lists.snapshots.verified_keys", verify_slowly)
+    session = ScriptedSession(healthy())
+    session.snapshots = Snapshots()
+    async with console(session) as (app, pilot):
+        app.action_list("snapshots")
+        await shows(app, pilot, "No snapshots")
+        await pilot.press("a", *"zq", "enter", "a", *"zz", "enter")
+        await shows(app, pilot, "Snapshots  2", "No snapshots in zz")
+        await click(app, pilot, "saved at")
+        await shows(app, pilot, "saved at▲")
+        assert [backup.name for backup in app.screen.shown] == ["old.db", "new.db"]
+        await pilot.press("slash", *"zq/n", "enter", "enter")
+        await shows(app, pilot, "1 of 2", "opening; Esc cancels")
+
+        await pilot.press("escape")
+        verified.set()
+        await until(pilot, lambda: file.close.called)
+        assert "opening" not in await shows(app, pilot, "Snapshots  1 of 2")
+        await escape_until(pilot, lambda: app.screen is app.main)
