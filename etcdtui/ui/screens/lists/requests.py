@@ -56,6 +56,10 @@ def _rate(value: float) -> str:
     return f"{value:,.0f}/s" if value >= 10 or not value else f"{value:.2g}/s"
 
 
+def _count(kind: Held, count: int) -> str:
+    return f"1 {kind.removesuffix('s')}" if count == 1 else f"{count:,} {kind}"
+
+
 def _latency(method: Method) -> str:
     mean, is_apply_time = method.latency
     return f"{'≥ ' * is_apply_time}{seconds(mean)}" if mean else "-"
@@ -113,7 +117,7 @@ class RequestsScreen(ListScreen[Method, None]):
             held = {kind: [own[-1].held.get(kind, 0) for own in periods.values()] for kind in Held}
             # Every member has all leases.
             counts = (
-                f"{max(0, *own) if kind is Held.LEASES else sum(own):,} {kind}" for kind, own in held.items()
+                _count(kind, max(0, *own) if kind is Held.LEASES else sum(own)) for kind, own in held.items()
             )
             notes.append((Span(f"Last {length}. Open: {', '.join(counts)} and files", "dim"),))
             notes.append((Span("The calls of this console count only in the column etcdtui.", "dim"),))
