@@ -13,6 +13,7 @@ from etcdtui.model.cluster import ClusterState
 from etcdtui.model.state.events import Severity
 from etcdtui.runtime.console_signals import handle_signals
 from etcdtui.ui.app import EtcdtuiApp, run_console
+from etcdtui.ui.threads import post
 from tests.ui.scripted import SCENES, ScriptedSession, interrupted
 
 
@@ -32,11 +33,44 @@ COMMANDS = (
 )
 
 
+def lag(app: EtcdtuiApp) -> None:
+    """Write to a terminal that is not being read, until the console drops its output."""
+    written = threading.Semaphore(0)
+
+    def write() -> None:
+        app.copy_to_clipboard("x" * 100_000)
+        written.release()
+
+    while not app._driver._output.behind:
+        post(app, write)
+        written.acquire()
+
+
+def wait_until_drawn(app: EtcdtuiApp) -> None:
+    drawn = threading.Event()
+    post(app, lambda: app.call_after_refresh(drawn.set))
+    drawn.wait()
+
+
+def hang(app: EtcdtuiApp) -> None:
+    """Block the event loop forever."""
+    blocked = threading.Event()
+
+    def block() -> None:
+        blocked.set()
+        while True:
+            time.sleep(0.1)
+
+    post(app, block)
+    blocked.wait()
+
+
 def main() -> int:
     commands, replies, scene = int(sys.argv[1]), int(sys.argv[2]), sys.argv[3]
     left = (interrupted("p1", "restart n2", "its console ended"),) if "left" in sys.argv else ()
     session = ScriptedSession(SCENES[scene](), left=left)
     session.note(Severity.OK, "watching demo")
+    app = EtcdtuiApp(session, UiSettings(commands=COMMANDS))
 
     def obey() -> None:
         with os.fdopen(commands) as lines:
@@ -50,11 +84,17 @@ def main() -> int:
                         time.sleep(0.2)
                 elif word == "bump":
                     session.feed(bumped(session.state(), int(number)))
+                elif word == "drawn":
+                    wait_until_drawn(app)
+                elif word == "lag":
+                    lag(app)
+                elif word == "hang":
+                    hang(app)
                 os.write(replies, f"{len(session.executed)} run\n".encode())
 
     threading.Thread(target=obey, daemon=True).start()
     with handle_signals():
-        return run_console(EtcdtuiApp(session, UiSettings(commands=COMMANDS)))
+        return run_console(app)
 
 
 if __name__ == "__main__":

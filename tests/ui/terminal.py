@@ -117,6 +117,12 @@ class Terminal:
         """Send a command without reading any output."""
         os.write(self._command, line.encode() + b"\n")
 
+    def wait_for_reply(self) -> None:
+        """Wait for the reply to `send` without reading any output."""
+        if not select.select([self._reply], [], [], scaled_timeout(20))[0]:
+            raise TimeoutError("no reply")
+        self.replied = os.read(self._reply, 100)
+
     def order(self, line: str, timeout: float = 20, shows: bytes = b"") -> bytes:
         """Send a command, wait for the child's reply, and return the output written in the meantime.
 

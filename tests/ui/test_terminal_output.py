@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import signal
-import time
+import termios
 from collections.abc import Callable, Iterator
 
 import pytest
@@ -69,6 +69,15 @@ def test_sigterm_exits_and_restores_terminal(open_terminal: Opener) -> None:
     assert b"\x1b[?1049l" in terminal.output
 
 
+def test_sigterm_restores_terminal_if_the_console_hangs(open_terminal: Opener) -> None:
+    terminal = open_terminal()
+    terminal.order("hang")
+    terminal.process.send_signal(signal.SIGTERM)
+    assert terminal.wait() == 128 + signal.SIGTERM
+    assert b"\x1b[?1049l" in terminal.output
+    assert termios.tcgetattr(terminal.master)[3] & termios.ECHO
+
+
 def test_console_exits_when_terminal_hangs_up(open_terminal: Opener) -> None:
     terminal = open_terminal()
     terminal.hang_up()
@@ -77,9 +86,8 @@ def test_console_exits_when_terminal_hangs_up(open_terminal: Opener) -> None:
 
 def block(terminal: Terminal) -> None:
     """Trigger more output than the terminal can buffer while it is not being read."""
-    for _ in range(40):
-        terminal.keys("w")
-        time.sleep(0.02)
+    terminal.send("lag")
+    terminal.wait_for_reply()
 
 
 @pytest.mark.parametrize("by_signal", [True, False])
@@ -98,7 +106,10 @@ def test_blocked_terminal_does_not_prevent_exit(open_terminal: Opener, by_signal
 def test_dropped_output_is_redrawn_when_terminal_catches_up(open_terminal: Opener) -> None:
     terminal = open_terminal(size=(200, 50))
     block(terminal)
-    terminal.send("bump 1")
-    time.sleep(0.5)
-    terminal.settle(limit=40)
-    assert b"1843" in terminal.output
+    for command in ("bump 1", "drawn"):
+        terminal.send(command)
+        terminal.wait_for_reply()
+    # The footer is unchanged, so only a full redraw writes it.
+    terminal.until(b"1843", b"quit")
+    terminal.keys("q")
+    assert terminal.wait() == 0

@@ -177,9 +177,6 @@ class TerminalOutput:
         self.behind = False
         """Whether the terminal is lagging. New output is dropped until it catches up."""
 
-    def fileno(self) -> int:
-        return self._file.fileno()
-
     def write(self, text: str) -> None:
         """Write to the terminal. Raises OSError unless the terminal is gone."""
         if not self.gone:
