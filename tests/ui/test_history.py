@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 import time
 from dataclasses import replace
 from pathlib import Path
@@ -11,7 +12,7 @@ import pytest
 from etcdtui.model.monitoring.measures import Measures
 from etcdtui.model.state.events import Event, Severity
 from tests.support.history import Written
-from tests.ui.pilot import console, feed, shows, until
+from tests.ui.pilot import console, feed, screen_text, shows, until
 from tests.ui.scripted import ScriptedSession, healthy, leader_killed
 
 
@@ -71,6 +72,17 @@ async def test_member_metrics_are_shown_as_charts(session: ScriptedSession) -> N
         await pilot.press("minus", "right")
         await shows(app, pilot, "Metrics of n2  last hour")
         await pilot.press("escape")
+
+
+async def test_charts_of_all_members_follow_the_cluster(session: ScriptedSession, monkeypatch) -> None:
+    monkeypatch.setattr("etcdtui.ui.screens.charts._INTERVAL", 0.0)
+    async with console(session) as (app, pilot):
+        await pilot.press("m", "a")
+        assert (await shows(app, pilot, "Metrics of all members", "50 MB")).count("50 MB") == 3
+        session.feed(leader_killed())
+        await until(pilot, lambda: re.search(r"memory +- +50 MB +50 MB", screen_text(app)))
+        await pilot.press("a")
+        await shows(app, pilot, "Metrics of n1")
 
 
 async def test_dead_member_has_no_current_metrics(session: ScriptedSession) -> None:

@@ -85,6 +85,10 @@ async def test_choice_prompt_returns_the_selected_index() -> None:
             await until(pilot, question.answered)
             assert question.answer == answer
 
+        # The provider ends the console, which is then opened for the chosen cluster.
+        Question(prompter, "leave")
+        await until(pilot, lambda: app.return_value == 0)
+
 
 async def test_console_exit_unblocks_pending_prompts() -> None:
     prompter = ConsolePrompter()

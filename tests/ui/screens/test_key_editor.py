@@ -8,12 +8,13 @@ from collections.abc import AsyncIterator, Iterator
 from contextlib import asynccontextmanager
 from pathlib import Path
 from typing import Any
+from unittest.mock import patch
 
 import pytest
 from textual.events import Paste
 from textual.pilot import Pilot
 
-from etcdtui.errors import UsageError
+from etcdtui.errors import EtcdtuiError, UsageError
 from etcdtui.etcd.access import Target
 from etcdtui.etcd.rpc import dial
 from etcdtui.ops.arguments.keys import PutKey
@@ -110,6 +111,25 @@ async def test_expired_key_is_only_created_again_on_request(session: Session, ap
         await pilot.press("y")
         await until(pilot, lambda: app.screen is app.main)
     assert api.get(b"/k", 20).value == "1\n2\u2028a\rb\x1b[2J\n".encode()
+
+
+async def test_text_survives_a_failed_read_and_is_not_written_twice(session: Session, api: Any) -> None:
+    api.put(b"/k", b"\x1b", 20)
+    async with console(session) as (app, pilot):
+        edit_key(app, session, b"/k", lambda _: None)
+        await answer(app, pilot, "a", "␛", "Ctrl+S")
+        await pilot.press("shift+right", "ctrl+c")
+        assert app.clipboard == "\x1b"
+
+        with patch.object(KeyReader, "get", side_effect=EtcdtuiError("no member answers")):
+            await pilot.press("ctrl+s")
+            await shows(app, pilot, "the key cannot be read: no member answers", "a␛")
+
+        revision = api.put(b"/k", b"ab", 20)
+        await pilot.press("b", "ctrl+s")
+        await shows(app, pilot, "The key already has this value")
+        await until(pilot, lambda: app.screen is app.main)
+    assert api.get(b"/k", 20).mod_revision == revision
 
 
 async def test_new_key_with_a_ttl(session: Session, api: Any) -> None:

@@ -7,6 +7,7 @@ from collections.abc import AsyncIterator, Sequence
 from contextlib import asynccontextmanager
 from functools import partialmethod
 from typing import Any
+from unittest.mock import Mock
 
 import pytest
 from textual.events import Key
@@ -151,6 +152,24 @@ async def test_kubernetes_draft_shows_name_preflight_and_field_errors() -> None:
         await until(pilot, lambda: "expected an integer" in text(app))
         await pilot.press("escape", "escape")
     assert app.return_value is None
+
+
+async def test_enter_moves_on_and_a_failed_preview_cannot_be_approved() -> None:
+    async with wizard(draft=Draft(rows=[{"host": "h1"}])) as (app, pilot, script):
+        script.preview = Mock(side_effect=ProviderError("cannot render [/x]"))
+        await pilot.press("a", "enter")
+        await until(pilot, lambda: "←→: select" in text(app))
+        await pilot.press(*["enter"] * 4)
+        await until(pilot, lambda: "^n: add" in text(app))
+
+        await pilot.press("pagedown", "pagedown")
+        await until(pilot, lambda: "cannot render [/x]" in text(app))
+        await pilot.press("y")
+        assert "y: save" not in text(app) and app.return_value is None
+
+        # A terminal sends the same bytes for Alt+X as for Esc followed by X.
+        await pilot.press("alt+x")
+        await until(pilot, lambda: "Installation source" in text(app))
 
 
 def test_wizard_crash_prints_no_local_variables(monkeypatch, capfd):

@@ -62,6 +62,9 @@ async def test_only_visible_leases_are_read_until_a_filter_needs_all(api: EtcdWr
         assert row(app, f"{HOLDER:016x}")[2:] == ["50m02s", "1", "lock", "holder", "/lock/2"]
         assert "lock" not in row(app, f"{0x10000:016x}")
         assert len(app.screen.reader.known) <= 24
+        await pilot.press(*["pagedown"] * 5)
+        await shows(app, pilot, " 50m25s     0")
+        assert LAST not in app.screen.reader.known
         await pilot.press("D")
         await shows(app, pilot, "not available in read-only mode")
         await pilot.press("slash", "slash", "f", "a", "r", "enter")

@@ -6,6 +6,7 @@ from etcdtui.model.findings.base import warning
 from etcdtui.model.health import HealthReport, Remedy
 from etcdtui.model.observed.facts import Certificate, CertificateFact, ClusterFacts, Role
 from etcdtui.ops.certs.actions import RENEW
+from etcdtui.ops.settings.addresses import CHANGE_ADDRESS
 from etcdtui.ops.settings.set_unset import SET, UNSET
 from etcdtui.providers.endpoints import EndpointsProvider
 from etcdtui.runtime.member_config import TUNED, SettingsReport
@@ -16,7 +17,7 @@ from tests.ui.pilot import console, focused, shows, until
 
 @pytest.fixture
 def session(monkeypatch):
-    monkeypatch.setattr(scripted, "ACTIONS", (*scripted.ACTIONS, SET, UNSET, RENEW))
+    monkeypatch.setattr(scripted, "ACTIONS", (*scripted.ACTIONS, SET, UNSET, RENEW, CHANGE_ADDRESS))
     session = scripted.ScriptedSession(scripted.healthy())
     session.provider = EndpointsProvider("demo", ["http://127.0.0.1:2379"])
     return session
@@ -37,6 +38,22 @@ async def test_differences_come_first_and_fill_the_form(session, monkeypatch, ke
         assert app.focused.value == prefilled
 
 
+async def test_url_is_found_by_its_member_and_starts_an_address_change(session, monkeypatch):
+    members = {
+        f"n{n}": {"listen-peer-urls": {"value": f"http://h{n}:2380", "source": "unit"}} for n in (1, 2)
+    }
+    monkeypatch.setattr(settings, "settings_report", lambda *_: SettingsReport(members, {}, True))
+    async with console(session) as (app, pilot):
+        await pilot.press("j")
+        app.action_list("settings")
+        await shows(app, pilot, "listen-peer-urls")
+        await pilot.press("slash", *"n2", "enter")
+        await shows(app, pilot, "1 of 1", "Enter: change address")
+        await pilot.press("enter")
+        await focused(app, pilot, "field-0")
+        assert app.focused.value == "n2="
+
+
 async def test_certificate_shows_its_problem_and_starts_a_renewal(session, monkeypatch):
     expired = Certificate("CN=n1", "CN=shop", ("10.0.0.1",), (), 0, 86_400, False, "")
     facts = ClusterFacts((CertificateFact(Role.PEER, "n1", expired, "/etc/peer.pem"),))
@@ -45,6 +62,9 @@ async def test_certificate_shows_its_problem_and_starts_a_renewal(session, monke
         app.action_list("certificates")
         text = await shows(app, pilot, "1970-01-02", "expired", "CN=shop", "10.0.0.1", "r: renew")
         assert "rotate" not in text
+        # The issuer is only in the details.
+        await pilot.press("slash", *"shop", "enter")
+        await shows(app, pilot, "1 of 1")
         await pilot.press("r")
         await until(pilot, lambda: session.prepared == [("certs-renew", None)])
 
