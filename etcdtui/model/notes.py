@@ -78,9 +78,6 @@ class Note:
     def labelled(self, target: Sequence[str] = ()) -> str:
         """Return the sentence as a line of plain output: it starts with its kind, and has no console keys."""
         label = {NoteKind.EFFECT: "", NoteKind.WARNING: "warning: "}.get(self.kind, "next: ")
-        if self.topic is Topic.LOSS:
-            # Its text may only complete the review's heading.
-            label += "data loss: "
         return label + sanitize(f"{self.text}: `{self.command.line(target)}`" if self.command else self.text)
 
 

@@ -90,7 +90,9 @@ def _candidates(name: str, rest: list[str], names: Collection[str]) -> Iterator[
     first_flag = next((at for at, word in enumerate(rest) if word.startswith("-")), len(rest))
     command, flags = rest[:first_flag], rest[first_flag:]
     if not command:
-        yield f"{name} names a cluster, not a command", ["launch", name, *flags]
+        # A profile can have the name of a command, as demo does.
+        if _parse([name]) is None:
+            yield f"{name} names a cluster, not a command", ["launch", name, *flags]
         return
 
     problem = f"{name} names a cluster, so it goes after the command's arguments"

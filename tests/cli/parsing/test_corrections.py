@@ -52,6 +52,7 @@ def test_error_shows_the_right_line(cli, guess, right):
 @pytest.mark.parametrize(
     ("line", "error"),
     [
+        ("demo --read-only", "needs a terminal"),
         ("stauts prod", "did you mean status?"),
         ("status prdo", "did you mean prod?"),
         ("status prod demo", "unrecognized arguments: demo"),
