@@ -38,7 +38,8 @@ class Lab:
         if host != OPERATOR:
             enter += ["nsenter", "-t", self._hosts[host - 1], "-m", "-n", "-p", "-i", "-u", "-C"]
         variables = f"HOME={self.top}/home", "PATH=/usr/sbin:/usr/bin", "LANG=C.UTF-8", "USER=root"
-        return [*enter, "env", "-i", "-C", f"{self.top}/home", *variables, *words]
+        coverage = [f"{name}={value}" for name, value in os.environ.items() if name.startswith("COVERAGE_")]
+        return [*enter, "env", "-i", "-C", f"{self.top}/home", *variables, *coverage, *words]
 
     def call(self, host: int, *words: str, stdin: str = "") -> subprocess.CompletedProcess[str]:
         return subprocess.run(

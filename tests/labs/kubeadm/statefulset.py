@@ -81,6 +81,9 @@ class Etcd:
             if "etcdtui/helper" not in item["metadata"].get("labels", {})
         }
 
+    def wait_until_lost(self, *pods: str) -> None:
+        wait_until(lambda: not {*pods} & {*self.place.ready()}, f"Kubernetes marks {pods}", 180, 1)
+
     def machines(self) -> dict[str, str]:
         return {name: pod["spec"].get("nodeName", "") for name, pod in self.place.pods().items()}
 

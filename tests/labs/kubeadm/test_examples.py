@@ -8,7 +8,6 @@ from etcdtui.exit_codes import WARNINGS
 from tests.examples.shell import shell
 from tests.labs.kubeadm.commands import sizes
 from tests.labs.kubeadm.statefulset import OURS
-from tests.support.waiting import wait_until
 
 __all__ = ["shell"]
 pytestmark = pytest.mark.long
@@ -42,13 +41,9 @@ def k8s(shell, etcd):
     return etcd
 
 
-def wait_until_ready(etcd, *pods):
-    wait_until(lambda: {*etcd.place.ready()} == {*pods}, "Kubernetes notices the lost nodes", 180, 1)
-
-
 def test_replacement_of_a_lost_pod(shell, k8s, workers):
     with workers.powered_off("n2"):
-        wait_until_ready(k8s, "etcd-0", "etcd-2")
+        k8s.wait_until_lost("etcd-1")
         shell.run("etcdtui replace-member etcd-1 k8s")
         k8s.assert_intact()
 
@@ -56,13 +51,13 @@ def test_replacement_of_a_lost_pod(shell, k8s, workers):
 def test_restore_without_a_lost_pod(shell, k8s, workers):
     shell.run("etcdtui snapshot save k8s --file snapshot.db")
     with workers.powered_off("n2"):
-        wait_until_ready(k8s, "etcd-0", "etcd-2")
+        k8s.wait_until_lost("etcd-1")
         shell.run("etcdtui restore snapshot.db k8s --lost etcd-1 --waive quorum-after-loss")
         k8s.assert_intact()
 
 
 def test_recovery_without_two_lost_pods(shell, k8s, workers):
     with workers.powered_off("n2", "n3"):
-        wait_until_ready(k8s, "etcd-0")
+        k8s.wait_until_lost("etcd-1", "etcd-2")
         shell.run("etcdtui recover-quorum k8s --lost etcd-1,etcd-2 --waive quorum-gone")
     k8s.assert_intact()

@@ -33,10 +33,6 @@ def save_snapshot(etcd):
     return path
 
 
-def wait_until_lost(etcd, *pods):
-    wait_until(lambda: not {*pods} & {*etcd.place.ready()}, f"Kubernetes marks {pods}", 180, 1)
-
-
 def try_every_action(etcd):
     """etcd-1 is out of reach."""
     for words in NEED_THE_POD:
@@ -76,7 +72,7 @@ def test_member_of_a_dead_node_is_replaced_with_a_namespaced_role(etcd, workers)
     etcd.use(as_somebody(etcd.place, etcd.folder / "kubeconfig", rules))
     with workers.powered_off("n2"), etcd.client.writing():
         assert "Kubernetes node n2" in etcd.refused("restore", snapshot)
-        wait_until_lost(etcd, "etcd-1")
+        etcd.wait_until_lost("etcd-1")
         assert "--lost=etcd-1" in etcd.refused("restore", snapshot)
         etcd.do("replace-member", "etcd-1")
     assert etcd.machines()["etcd-1"] != "n2"
@@ -109,7 +105,7 @@ def test_dead_node_refuses_actions_and_is_restored_without(etcd, workers, manife
     etcd.install(manifests)
     snapshot = save_snapshot(etcd)
     with workers.powered_off("n2"):
-        wait_until_lost(etcd, "etcd-1")
+        etcd.wait_until_lost("etcd-1")
         try_every_action(etcd)
         etcd.do("restore", snapshot, "--lost=etcd-1", "--override=prod")
         etcd.assert_intact()
@@ -120,7 +116,7 @@ def test_dead_node_refuses_actions_and_is_restored_without(etcd, workers, manife
 def test_quorum_is_recovered_without_two_dead_nodes(etcd, workers):
     etcd.install(OURS)
     with workers.powered_off("n2", "n3"):
-        wait_until_lost(etcd, "etcd-1", "etcd-2")
+        etcd.wait_until_lost("etcd-1", "etcd-2")
         assert "--lost=etcd-1,etcd-2" in etcd.refused("recover-quorum")
         etcd.do("recover-quorum", "--lost=etcd-1,etcd-2", "--override=prod")
     etcd.assert_intact()
@@ -134,7 +130,7 @@ def test_leader_that_is_cut_off_from_the_api_server_is_replaced(etcd, workers, m
     if etcd.leader() != "etcd-1":
         etcd.do("move-leader", "etcd-1")
     with etcd.client.writing(), workers.cut_off("n2"):
-        wait_until_lost(etcd, "etcd-1")
+        etcd.wait_until_lost("etcd-1")
         assert etcd.leader() == "etcd-1"
         for words in (("restore", snapshot), ("stop-all",), ("kill", "etcd-1")):
             assert "n2 is not Ready" in etcd.refused(*words)

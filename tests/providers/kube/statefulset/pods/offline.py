@@ -19,6 +19,7 @@ from etcdtui.providers.kube.statefulset.data.data_dir import DataDir
 from etcdtui.providers.kube.statefulset.observe import reader
 from etcdtui.providers.kube.statefulset.settings import trial_start
 from etcdtui.providers.offline.data_dir import StoredData
+from etcdtui.suggestions import Kubectl
 from tests.model.build import CLUSTER
 from tests.providers.kube.sets import SIZE, Shape, objects
 from tests.support.releases import BUILT
@@ -114,7 +115,7 @@ def offline(monkeypatch: pytest.MonkeyPatch) -> Iterator[Any]:
     monkeypatch.setattr(
         provider_base,
         "open_access",
-        lambda *_, **given: SimpleNamespace(namespace=SPACE, context="x", **given),
+        lambda *_, **given: SimpleNamespace(namespace=SPACE, context="x", kubectl=Kubectl("x"), **given),
     )
 
     def inspected(data_dir: DataDir, node: str) -> StoredData:
