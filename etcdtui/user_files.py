@@ -17,6 +17,11 @@ PIPE_TIMEOUT = 5.0
 _BOMS = {codecs.BOM_UTF8: "utf-8", codecs.BOM_UTF16_LE: "utf-16-le", codecs.BOM_UTF16_BE: "utf-16-be"}
 
 
+def user_path(typed: str | Path) -> Path:
+    """Expand ``~``. An unknown user stays as typed, as in a shell, whereas Path.expanduser would raise."""
+    return Path(os.path.expanduser(typed))  # noqa: PTH111
+
+
 def read_user_file(path: str | Path) -> bytes:
     """Return the contents of a file or a pipe, such as the shell's ``<(COMMAND)``.
 

@@ -12,6 +12,7 @@ from pathlib import Path
 from etcdtui import debug_log, paths
 from etcdtui.cli.version import version_line
 from etcdtui.errors import UsageError
+from etcdtui.user_files import user_path
 
 FLAG = "--log-file"
 VARIABLE = "ETCDTUI_LOG_FILE"
@@ -42,7 +43,7 @@ def writing(path: str, command: str, config: str | None) -> Iterator[None]:
 
     if not path:
         raise UsageError(f"{FLAG} needs a file name", f"for example, {FLAG} etcdtui.log")
-    file = Path(os.path.expanduser(path))  # noqa: PTH111  # Path.expanduser raises for an unknown user
+    file = user_path(path)
     hint = f"choose another file with {FLAG} or {VARIABLE}"
     try:
         if _is_configuration(file, config):

@@ -35,6 +35,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.providers.base import NoPrompter, Prompter
 from etcdtui.suggestions import Invocation
 from etcdtui.ui.keymap import KEYS
+from etcdtui.user_files import user_path
 
 if TYPE_CHECKING:
     from etcdtui.config.remote import KubeProfile, SshProfile
@@ -133,8 +134,7 @@ def profile_names(config: Config) -> set[str]:
 
 def kubeconfig_path(word: str) -> Path:
     """Return the file of --kubeconfig as an absolute path, because it may be saved in a profile."""
-    # Path.expanduser() raises for an unknown user.
-    return Path(os.path.expanduser(word)).absolute()  # noqa: PTH111
+    return user_path(word).absolute()
 
 
 def remember_invocation(args: argparse.Namespace) -> None:
@@ -359,7 +359,7 @@ def local(directory: str | None) -> LocalProfile:
     """Return the profile of the demo cluster, or of a local cluster named after its directory."""
     if not directory:
         return LocalProfile(name=DEMO)
-    path = Path(directory).expanduser().absolute()
+    path = user_path(directory).absolute()
     return LocalProfile(name=path.name if re.fullmatch(NAME, path.name) else DEMO, directory=path)
 
 
@@ -427,7 +427,7 @@ def _tls(args: argparse.Namespace, env: EtcdctlEnvironment) -> TlsPaths | None:
 
 def _files(ca: str, cert: str, key: str, server_name: str) -> TlsPaths:
     def path(word: str) -> Path | None:
-        return Path(word).expanduser() if word else None
+        return user_path(word) if word else None
 
     return TlsPaths(path(ca), path(cert), path(key), server_name)
 

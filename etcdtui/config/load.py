@@ -11,7 +11,7 @@ from etcdtui import paths
 from etcdtui.config.profiles import ClientProfile, Config
 from etcdtui.errors import ConfigError
 from etcdtui.model.text import sanitize
-from etcdtui.user_files import decode_text, read_user_file
+from etcdtui.user_files import decode_text, read_user_file, user_path
 
 MAX_BYTES = 1_000_000
 """A size limit, in case a device or log file is given by mistake."""
@@ -20,7 +20,7 @@ MAX_BYTES = 1_000_000
 def find_file(named: str | None, environ: Mapping[str, str] = os.environ) -> tuple[Path, bool]:
     """Return the configuration file, and whether it was set explicitly."""
     if word := named or environ.get("ETCDTUI_CONFIG", ""):
-        return Path(word).expanduser(), True
+        return user_path(word), True
     return paths.config_file(), False
 
 

@@ -24,7 +24,7 @@ from etcdtui.providers.base import (
     Provider,
 )
 from etcdtui.providers.released.shapes import adapt
-from etcdtui.user_files import first_line, read_user_file
+from etcdtui.user_files import first_line, read_user_file, user_path
 
 if TYPE_CHECKING:
     from etcdtui.config.remote import KubeProfile, SshProfile
@@ -197,7 +197,7 @@ def _sources(profile: Profile) -> CredentialSources:
     files = [*((tls.ca, tls.cert, tls.key) if tls else ()), client.password_file]
     rereadable = client.password_file is not None or bool(client.password_command)
     return CredentialSources(
-        tuple(path.expanduser() for path in files if path is not None),
+        tuple(user_path(path) for path in files if path is not None),
         partial(_tls, tls) if tls else None,
         partial(_credentials, client, {}, None, quiet=True) if client.user and rereadable else None,
     )

@@ -10,7 +10,6 @@ import sys
 from collections.abc import Sequence
 from contextlib import closing
 from functools import partial
-from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from etcdtui import exit_codes
@@ -30,7 +29,7 @@ from etcdtui.cli.target import choose_several, read_config, target_arguments
 from etcdtui.config.profiles import DEMO, Profile
 from etcdtui.debug_log import suppress
 from etcdtui.errors import AlreadyDone, EtcdtuiError, GuardRefused, UsageError, os_errors
-from etcdtui.model.notes import NoteKind
+from etcdtui.model.notes import NoteKind, Topic
 from etcdtui.model.text import sanitize
 from etcdtui.ops.cleanup.survey import describe_remaining
 from etcdtui.ops.engine.action import Kind
@@ -45,6 +44,7 @@ from etcdtui.ops.summary import next_steps
 from etcdtui.runtime import lost_terminal
 from etcdtui.runtime.session import Session
 from etcdtui.suggestions import Command
+from etcdtui.user_files import user_path
 
 if TYPE_CHECKING:
     from etcdtui.cli.output.live_output import LivePlan
@@ -119,7 +119,9 @@ def decide(args: argparse.Namespace, session: Session, plan: Plan, **details: An
         confirm(sanitize(plan.title), "--yes or --dry-run", "cancelled", review())
     elif not _refusals(args, plan, verdicts):
         for warning in leading_warnings(plan):
-            print(warning.labelled(target_arguments(args)), file=sys.stderr)
+            # Such a text may only complete the review's heading.
+            heading = "data loss: " if warning.topic is Topic.LOSS else ""
+            print(f"warning: {heading}{warning.sentence(target_arguments(args))}", file=sys.stderr)
     return _run_plan(args, session, plan, consent_of(args), **details)
 
 
@@ -141,7 +143,7 @@ def _refuse_before_asking(
 
 def save(args: argparse.Namespace, plan: Plan, session: Session) -> int:
     """Save a plan to a new file with mode 0600, for `etcdtui run`."""
-    path = Path(args.save).expanduser()
+    path = user_path(args.save)
     action = next(candidate for candidate in session.actions() if candidate.id == plan.action)
     if any(field.kind is Kind.SECRET for field in action.fields):
         raise UsageError(f"{sanitize(plan.title)}: plans with passwords cannot be saved", "run it directly")
@@ -365,7 +367,7 @@ def resume(args: argparse.Namespace) -> int:
 
 def run(args: argparse.Namespace) -> int:
     """Run a saved plan if it was created for this cluster."""
-    saved = read_file(Path(args.file).expanduser())
+    saved = read_file(user_path(args.file))
     with opened(args, read_only=False) as session:
         session.settled()
         if session.read_only:

@@ -34,6 +34,7 @@ from etcdtui.providers.factory import DEFAULT_STATEFULSET_NAME, open_provider
 from etcdtui.providers.kube.connection.kubeconfig import namespace_of
 from etcdtui.providers.setup.bootstrap import PreflightResult
 from etcdtui.runtime import console_signals
+from etcdtui.user_files import user_path
 
 NAMESPACE = "default"
 """Namespace to use if neither the profile nor its context sets one."""
@@ -299,10 +300,10 @@ def _address(endpoint: str) -> str:
 def _kubeconfig() -> str:
     """Return the only path in ``KUBECONFIG``, if any, so that the profile also works in other shells."""
     named = [part for part in os.environ.get("KUBECONFIG", "").split(os.pathsep) if part]
-    return str(Path(named[0]).expanduser().absolute()) if len(named) == 1 else ""
+    return str(user_path(named[0]).absolute()) if len(named) == 1 else ""
 
 
 def _tls(files: TlsPaths) -> dict[str, str]:
     given = {"ca": files.ca, "cert": files.cert, "key": files.key}
-    paths = {key: str(path.expanduser().absolute()) for key, path in given.items() if path}
+    paths = {key: str(user_path(path).absolute()) for key, path in given.items() if path}
     return without_empty({**paths, "server_name": files.server_name})

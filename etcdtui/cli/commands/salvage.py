@@ -9,7 +9,6 @@ import os
 import sys
 from dataclasses import asdict
 from itertools import dropwhile
-from pathlib import Path
 
 from etcdtui import exit_codes
 from etcdtui.cli.commands import actions
@@ -22,6 +21,7 @@ from etcdtui.model.notes import Note, NoteKind
 from etcdtui.model.text import sanitize
 from etcdtui.ops.recovery import salvage_file
 from etcdtui.ops.recovery.member_files import find_files, work_directory
+from etcdtui.user_files import user_path
 
 
 def salvage(args: argparse.Namespace) -> int:
@@ -56,9 +56,9 @@ def _line(note: Note) -> str:
 
 def _write_snapshot(args: argparse.Namespace) -> int:
     """Salvage a directory on this machine. The exit code is 1 if the result may be incomplete."""
-    source = Path(args.node).expanduser()
-    path = Path(args.to).expanduser()
-    wal_dir = Path(args.wal_dir).expanduser() if args.wal_dir else None
+    source = user_path(args.node)
+    path = user_path(args.to)
+    wal_dir = user_path(args.wal_dir) if args.wal_dir else None
     if args.profile or args.save:
         raise UsageError("--to salvages a directory on this machine", "leave out the profile and --save")
     if os.path.lexists(path):

@@ -41,6 +41,7 @@ from etcdtui.runtime.diagnosis import held_before
 from etcdtui.runtime.identify import note_process
 from etcdtui.runtime.session import Session
 from etcdtui.suggestions import Command
+from etcdtui.user_files import user_path
 
 if TYPE_CHECKING:
     from etcdtui.cli.fleet import Reply
@@ -119,7 +120,7 @@ def _save(args: argparse.Namespace, config: Config, session: Session, *, has_bar
         if not loss.keeper:
             session.accept_data()
     row = save_snapshot.source(state, args.member)
-    file = Path(args.file).expanduser().absolute() if args.file else None
+    file = user_path(args.file).absolute() if args.file else None
     location = file.parent if file else args.to or args.directory or default_location(settings, profile)
     keep = settings.keep if args.keep is None else args.keep
     api = session.reader(row.endpoint)
@@ -248,7 +249,7 @@ def verify(args: argparse.Namespace) -> int:
         status = store.verify(name, Path(args.identity) if args.identity else None)
         record = store.record(name)
     else:
-        path = Path(args.file).expanduser()
+        path = user_path(args.file)
         location = str(path)
         status = snapshot_status(path)
         record = origin_of(path)

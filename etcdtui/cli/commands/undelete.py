@@ -10,7 +10,6 @@ from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
 from functools import cache, partial
-from pathlib import Path
 from typing import Any, NamedTuple
 
 from etcdtui.cli.output.results import print_json, print_outcome
@@ -43,6 +42,7 @@ from etcdtui.runtime.keys import revisions
 from etcdtui.runtime.keys.browser import was_compacted
 from etcdtui.runtime.keys.revisions import MOMENT, ClusterMoment, find_revision, open_source
 from etcdtui.runtime.session import Session
+from etcdtui.user_files import user_path
 
 
 def add_commands(commands: Any) -> None:
@@ -185,7 +185,7 @@ def _to_files(args: argparse.Namespace) -> int:
     if args.yes or args.dry_run or args.changed:
         raise UsageError("--to-files changes no cluster", "leave out --yes, --dry-run and --changed")
     options = _filter(args)
-    directory = Path(args.to_files).expanduser()
+    directory = user_path(args.to_files)
     selection = Selection()
     with contextlib.ExitStack() as stack:
         file = _open_file(stack, args.source, args)
@@ -356,7 +356,7 @@ def opened_file(path: str, identity: str | None = None, prefix: bytes = b"") -> 
         prefix: the keys that will mainly be read.
     """
     with contextlib.ExitStack() as stack:
-        file = stack.enter_context(readable_file(path, Path(identity).expanduser() if identity else None))
+        file = stack.enter_context(readable_file(path, user_path(identity) if identity else None))
         keys = None
         if file.is_file():
             # `readable_keys` reports or salvages a damaged file.
@@ -376,8 +376,8 @@ def _open_file(
 ) -> SnapshotFile | DeletedKeysFile | None:
     if path is None:
         return None
-    if is_deleted_keys_file(Path(path).expanduser()):
-        return stack.enter_context(contextlib.closing(DeletedKeysFile(Path(path).expanduser())))
+    if is_deleted_keys_file(user_path(path)):
+        return stack.enter_context(contextlib.closing(DeletedKeysFile(user_path(path))))
     return stack.enter_context(opened_file(path, args.identity, to_bytes(args.prefix)))
 
 
@@ -385,8 +385,8 @@ def _is_file(word: str | None) -> bool:
     """Return whether an argument names a file or a data directory, and not a prefix or a point in time."""
     if not word:
         return False
-    with suppress(OSError, RuntimeError):
-        path = Path(word).expanduser()
+    with suppress(OSError):
+        path = user_path(word)
         return is_address(word) or path.is_file() or (path / "member/snap/db").is_file()
     return False
 

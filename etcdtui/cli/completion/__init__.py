@@ -16,7 +16,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING
 
 from etcdtui import __version__, paths
-from etcdtui.user_files import decode_text, read_user_file
+from etcdtui.user_files import decode_text, read_user_file, user_path
 
 if TYPE_CHECKING:
     from etcdtui.cli.completion.table import Table
@@ -115,7 +115,7 @@ def _of_kind(kind: str, word: str) -> Iterator[str]:
 def _profiles() -> Iterator[str]:
     """Yield the profile names in the configuration file. Uses regexes, because a YAML parser is too slow."""
     named = os.environ.get("ETCDTUI_CONFIG")
-    text = _read(Path(named).expanduser() if named else paths.config_file())
+    text = _read(user_path(named) if named else paths.config_file())
     match = re.search(
         r"^profiles:[ \t]*(?:#.*)?\n((?:[ \t].*\n|[ \t]*#.*\n|[ \t]*\n)*)", f"{text}\n", re.MULTILINE
     )

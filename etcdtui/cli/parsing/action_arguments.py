@@ -6,7 +6,6 @@ import argparse
 import getpass
 import re
 import sys
-from pathlib import Path
 from typing import Any
 
 from etcdtui.cli.parsing.arguments import (
@@ -26,7 +25,7 @@ from etcdtui.model.text import lower_first
 from etcdtui.ops.command_lines import OWN_COMMAND, flag_of
 from etcdtui.ops.engine.action import Action, Field, Kind, Scope, as_typed, values
 from etcdtui.ops.registry import ACTIONS
-from etcdtui.user_files import first_line, read_user_file
+from etcdtui.user_files import first_line, read_user_file, user_path
 
 CONFIRMATION_FIELD = "again"
 """Name of a field in which a secret is repeated."""
@@ -135,7 +134,7 @@ def _read_secret(field: Field, file: str | None, needed: bool) -> str | None:
     """Read a secret from its file or the terminal. Raises UsageError."""
     if file:
         with os_errors(UsageError, file):
-            line = first_line(read_user_file(Path(file).expanduser()))
+            line = first_line(read_user_file(user_path(file)))
         if not line:
             raise UsageError(f"{file}: its first line is empty")
         return line

@@ -19,6 +19,7 @@ from typing import Any
 
 from etcdtui.errors import UsageError, os_errors
 from etcdtui.model.text import sanitize
+from etcdtui.user_files import user_path
 
 Options = dict[str, Any]
 """The keyword arguments for a store of obstore."""
@@ -35,7 +36,7 @@ def _with_client(config: Options, endpoint: str, ca: str) -> Options:
     client: Options = {"connect_timeout": "10s", "allow_http": endpoint.startswith("http://")}
     if ca:
         with os_errors(UsageError, ca, "check AWS_CA_BUNDLE"):
-            client["root_certificate"] = Path(ca).expanduser().read_bytes()
+            client["root_certificate"] = user_path(ca).read_bytes()
     return {**config, "client_options": client}
 
 
@@ -120,7 +121,7 @@ def _aws_settings(environ: Mapping[str, str], profile: str) -> dict[str, str]:
 def _read_ini(path: str | Path) -> configparser.RawConfigParser:
     parser = configparser.RawConfigParser(default_section="\0", strict=False)
     try:
-        parser.read(Path(path).expanduser(), encoding="utf-8")
+        parser.read(user_path(path), encoding="utf-8")
     except (configparser.Error, OSError, UnicodeDecodeError):
         raise UsageError(f"{path}: cannot be read", "expected a configuration file of the AWS CLI") from None
     return parser

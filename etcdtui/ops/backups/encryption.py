@@ -13,7 +13,7 @@ from etcdtui.ops.backups.snapshots import SnapshotError
 from etcdtui.ops.backups.storage import Write
 from etcdtui.paths import install_command
 from etcdtui.providers.certs.client import clean_pem
-from etcdtui.user_files import decode_text, read_user_file
+from etcdtui.user_files import decode_text, read_user_file, user_path
 
 SUFFIX = ".age"
 MAGIC = b"age-encryption.org/"
@@ -49,7 +49,7 @@ def identities(file: Path | None, encrypted: str) -> list[object]:
         raise UsageError(f"{encrypted}: encrypted", "specify the file with its secret key: --identity FILE")
     pyrage = _pyrage()
     try:
-        data = read_user_file(file.expanduser())
+        data = read_user_file(user_path(file))
         if b"PRIVATE KEY" in data:
             return [pyrage.ssh.Identity.from_buffer(clean_pem(data))]
         lines = (line.strip() for line in decode_text(data).splitlines())

@@ -28,6 +28,7 @@ from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.plan import Plan, Step, all_args
 from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.tasks import Tasks
+from etcdtui.user_files import user_path
 
 _locks: dict[Path, int] = {}
 """For each copy that this process uses, the locked descriptor of the cache directory."""
@@ -38,7 +39,7 @@ def locate(location: str) -> tuple[SnapshotStore, str]:
     if is_address(location):
         folder, name = split(location)
         return SnapshotStore.at(folder), name
-    path = Path(location).expanduser().absolute()
+    path = user_path(location).absolute()
     return SnapshotStore.at(path.parent), path.name
 
 
@@ -53,7 +54,7 @@ def local_file(location: str, identity: Path | None = None) -> Path:
         SnapshotError: the snapshot is missing or damaged.
         UsageError: the secret key or the storage credentials are missing.
     """
-    if not is_address(location) and not _is_encrypted(path := Path(location).expanduser().absolute()):
+    if not is_address(location) and not _is_encrypted(path := user_path(location).absolute()):
         return path
     store, name = locate(location)
     copy = paths.snapshot_cache_dir() / name.removesuffix(encryption.SUFFIX)

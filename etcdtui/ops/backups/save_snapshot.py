@@ -26,6 +26,7 @@ from etcdtui.model.text import describe_v2_keys, name_list, plural, sanitize
 from etcdtui.ops.backups import encryption, ownership, series, snapshots
 from etcdtui.ops.backups.snapshots import Link, Origin, Saved, SnapshotError, SnapshotStatus
 from etcdtui.ops.backups.store import Pruned, SnapshotStore
+from etcdtui.user_files import user_path
 
 _TRANSFER_TIMEOUT = 3600.0
 _COUNT_TIMEOUT = 30.0
@@ -102,7 +103,7 @@ def file_for(state: ClusterState, cluster_id: int | None, label: str, directory:
         directory: None or empty for the cluster's default directory.
     """
     stamp = time.strftime("%Y%m%dT%H%M%SZ", time.gmtime(state.wall_time))
-    folder = Path(directory).expanduser() if directory else snapshots.directory_for(state.name)
+    folder = user_path(directory) if directory else snapshots.directory_for(state.name)
     cluster = f"{cluster_id:x}" if cluster_id is not None else "unknown"
     return folder / f"{cluster}-{stamp}-{label}-{secrets.token_hex(3)}.db"
 

@@ -26,6 +26,7 @@ from etcdtui.ops.backups.address import Address, is_address, parse
 from etcdtui.ops.backups.snapshots import SnapshotError
 from etcdtui.paths import install_command
 from etcdtui.tasks import Tasks
+from etcdtui.user_files import user_path
 
 Write = Callable[[bytes], None]
 """Takes the next chunk of an object."""
@@ -71,7 +72,7 @@ def open_storage(location: str) -> Storage:
     """Return the storage at an address or in a directory. Raises UsageError."""
     if is_address(location):
         return Bucket(parse(location))
-    return Directory(Path(location).expanduser().absolute())
+    return Directory(user_path(location).absolute())
 
 
 # -- a directory ------------------------------------------------------------------------------

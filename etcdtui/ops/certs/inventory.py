@@ -31,7 +31,7 @@ from etcdtui.providers.certs.validate import judge, kubernetes_facts
 from etcdtui.providers.settings.facts import read_tls
 from etcdtui.providers.settings.node_config import TlsFile
 from etcdtui.tasks import parallel
-from etcdtui.user_files import read_user_file
+from etcdtui.user_files import read_user_file, user_path
 
 HERE = ""
 """The node name of this machine."""
@@ -168,7 +168,7 @@ class Inventory:
 
     def _add_local_files(self, request: Request) -> None:
         def read(path: Path) -> File:
-            file = File(HERE, str(path.expanduser().absolute()))
+            file = File(HERE, str(user_path(path).absolute()))
             self.files[file] = read_public(Path(file.path))
             return file
 

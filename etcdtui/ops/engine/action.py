@@ -6,7 +6,6 @@ import re
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from enum import StrEnum
-from pathlib import Path
 from typing import Any, ClassVar, Literal, Self, overload
 
 from etcdtui.config.profiles import Snapshots
@@ -24,6 +23,7 @@ from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.records.plan_migration import notes_of
 from etcdtui.providers.base import Provider
 from etcdtui.providers.released.shapes import adapt
+from etcdtui.user_files import user_path
 
 
 class Scope(StrEnum):
@@ -363,6 +363,6 @@ def _parsed(field: Field, text: str) -> Any:
             return text.lower() in _YES
         case Kind.PATH:
             # An object storage URL must not be treated as a path.
-            return text if "://" in text else str(Path(text).expanduser())
+            return text if "://" in text else str(user_path(text))
         case _:
             return text

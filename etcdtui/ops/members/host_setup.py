@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from pathlib import Path
 
 from msgspec import structs
 
@@ -19,13 +18,14 @@ from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import NewNode
+from etcdtui.user_files import user_path
 
 
 def with_host_setup(request: Request, plan: Plan) -> Plan:
     """Return the plan with a first step for each new member's host that lacks files. Raises ProviderError."""
     if (provider := request.provider).host_access is None:
         return plan
-    ca_key = str(Path(given).expanduser().absolute()) if (given := CaKeyOption.of(request).ca_key) else ""
+    ca_key = str(user_path(given).absolute()) if (given := CaKeyOption.of(request).ca_key) else ""
     names = {member.name for member in request.state.members}
     setups = []
     steps = []

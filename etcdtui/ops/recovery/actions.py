@@ -62,6 +62,7 @@ from etcdtui.providers.capabilities import data_of, has_pods, is_managed, offlin
 from etcdtui.providers.offline.data_dir import StoredData, find_gap, largest
 from etcdtui.providers.offline.sole_member import SoleMember
 from etcdtui.suggestions import Command
+from etcdtui.user_files import user_path
 
 
 def newest(request: Request) -> str | None:
@@ -88,7 +89,7 @@ def _last_before_loss(request: Request, loss: DataLoss) -> str | None:
         # Planning a restore downloads its snapshot, which a diagnosis must not do.
         if not is_address(place):
             with suppress(snapshots.SnapshotError):
-                candidates += snapshots.list_snapshots(Path(place).expanduser())
+                candidates += snapshots.list_snapshots(user_path(place))
     cluster = Identity.of(state)._replace(cluster_id=f"{loss.cluster_id:x}")
     ours = [
         saved
@@ -123,7 +124,7 @@ def _leave_to_distribution(request: Request, snapshot: str = "") -> None:
         # Path.is_file() raises for a path such as /root/FILE, which may be meant for the host.
         is_here = is_address(snapshot) or os.path.isfile(os.path.expanduser(snapshot))  # noqa: PTH111, PTH113
         if is_here and snapshot.endswith(".db") and not is_address(snapshot):
-            snapshots.snapshot_status(Path(snapshot).expanduser())
+            snapshots.snapshot_status(user_path(snapshot))
         backup = procedures.Backup(snapshot, not is_here)
         survivor = pairs[0][1]
     else:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable
 from dataclasses import replace
-from pathlib import Path
 
 from etcdtui.errors import AlreadyDone, GuardRefused, UsageError
 from etcdtui.model.cluster import ClusterState, State
@@ -55,6 +54,7 @@ from etcdtui.providers.capabilities import (
     offline_tools,
     on_hosts,
 )
+from etcdtui.user_files import user_path
 
 _NEWEST_MINOR = (3, 7)
 """The newest minor version that this release of etcdtui is tested with."""
@@ -191,7 +191,7 @@ def _require_switchable(request: Request, version: str) -> None:
 def _tarball(request: Request) -> str:
     """Return the absolute path or URL of the requested tarball, or an empty string."""
     given = VersionOptions.of(request).release
-    return str(Path(given).expanduser().absolute()) if given and "://" not in given else given
+    return str(user_path(given).absolute()) if given and "://" not in given else given
 
 
 def _install_steps(request: Request, version: str) -> tuple[Step, ...]:

@@ -4,11 +4,10 @@ from __future__ import annotations
 
 import re
 import ssl
-from pathlib import Path
 
 from etcdtui.errors import UsageError, os_errors
 from etcdtui.etcd.access import ClientTls
-from etcdtui.user_files import decode_text, read_user_file
+from etcdtui.user_files import decode_text, read_user_file, user_path
 
 CERTIFICATE = re.compile(rb"-----BEGIN (?:TRUSTED |X509 )?CERTIFICATE-----")
 PRIVATE_KEY = re.compile(rb"-----BEGIN (?:[A-Z]+ )?PRIVATE KEY-----")
@@ -81,7 +80,7 @@ def client_context(ca: str | None = None, data: str | None = None, *, verify: bo
 
 def _read(path: str, what: str, expected: re.Pattern[bytes]) -> bytes:
     with os_errors(UsageError, f"{path}: cannot read {what}"):
-        data = clean_pem(read_user_file(Path(path).expanduser()))
+        data = clean_pem(read_user_file(user_path(path)))
     if _ENCRYPTED.search(data):
         hint = "decrypt it with `openssl pkey -in FILE -out NEWFILE` and chmod 600 the result"
         raise UsageError(f"{path}: the private key is encrypted, which gRPC cannot use", hint)

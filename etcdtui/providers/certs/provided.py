@@ -17,7 +17,7 @@ from etcdtui.providers.certs.member import CA_SETTINGS, MemberTls
 from etcdtui.providers.certs.parse import load, public_key_of
 from etcdtui.providers.certs.validate import judge, key_problems
 from etcdtui.providers.settings.node_config import NodeConfig, TlsFile
-from etcdtui.user_files import read_user_file
+from etcdtui.user_files import read_user_file, user_path
 
 
 def problems_of(
@@ -44,7 +44,7 @@ def files_of(given: ProvidedTls, member: MemberPlan) -> dict[str, Path]:
         "peer.pem": given.peer_cert or given.cert,
         "peer-key.pem": given.peer_key or given.key,
     }
-    return {name: Path(text.replace("{name}", member.name)).expanduser() for name, text in paths.items()}
+    return {name: user_path(text.replace("{name}", member.name)) for name, text in paths.items()}
 
 
 def texts_of(given: ProvidedTls, member: MemberPlan) -> dict[str, str]:

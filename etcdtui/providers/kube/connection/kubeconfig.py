@@ -19,6 +19,7 @@ from etcdtui.providers.kube.connection.login import ca_file, log_in
 from etcdtui.providers.kube.connection.proxy import set_proxy
 from etcdtui.providers.kube.connection.stanzas import Stanza, Stanzas, read_stanzas, text_of
 from etcdtui.suggestions import Kubectl
+from etcdtui.user_files import user_path
 
 IN_CLUSTER = "in-cluster"
 SERVICE_ACCOUNT = Path("/var/run/secrets/kubernetes.io/serviceaccount")
@@ -103,9 +104,9 @@ def contexts(environ: Mapping[str, str] = os.environ) -> dict[str, str]:
 
 def _files(kubeconfig: Path | None, environ: Mapping[str, str]) -> list[Path]:
     if kubeconfig is not None:
-        return [kubeconfig.expanduser()]
+        return [user_path(kubeconfig)]
     words = [word for word in environ.get("KUBECONFIG", "").split(os.pathsep) if word]
-    return [Path(word).expanduser() for word in words or ["~/.kube/config"]]
+    return [user_path(word) for word in words or ["~/.kube/config"]]
 
 
 def _in_cluster(environ: Mapping[str, str], keys: Path) -> KubeContext:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import os
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import ExitStack, closing
@@ -42,6 +41,7 @@ from etcdtui.ui.screens.lists.base import ListAction, ListColumn, ListScreen
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.suggested import UndeleteOptions
 from etcdtui.ui.widgets.feed import Feed
+from etcdtui.user_files import user_path
 
 MAX_ROWS = 100_000
 _DIFF_KEYS = "/: filter · Esc: close"
@@ -142,8 +142,7 @@ class UndeleteScreen(ListScreen[_Row, bool]):
             screen._options, since=options.since, leased=options.leased, short_lived=options.short_lived
         )
         if options.file:
-            # Path.expanduser raises for an unknown user.
-            screen._saved = Path(os.path.expanduser(options.file))  # noqa: PTH111
+            screen._saved = user_path(options.file)
         return screen
 
     def on_unmount(self) -> None:
