@@ -45,6 +45,9 @@ def test_member_that_is_down_is_explained_on_one_screen(shell, prod):
     assert page.endswith("Next step:\n  etcdtui start n2 prod") and len(page.splitlines()) <= 22
     assert "ok: alarms" in shell.table("etcdtui health prod --verbose", FAILED)
 
+    # This plan starts by moving the leader, so its refusal must come before that.
+    assert "n2 is down" in shell.run(f"etcdtui defrag-member {prod.leader()} prod --dry-run", REFUSED)
+
 
 @pytest.mark.slow
 def test_pipes_and_chosen_formats_keep_the_frame(shell, single):

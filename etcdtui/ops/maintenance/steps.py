@@ -25,7 +25,7 @@ from etcdtui.ops.arguments.maintenance import (
 )
 from etcdtui.ops.arguments.rolling import OthersHealthy
 from etcdtui.ops.engine.executors import CALL_TIMEOUT
-from etcdtui.ops.engine.plan import Step, wait_step
+from etcdtui.ops.engine.plan import Step, wait_step, with_guard
 from etcdtui.ops.engine.safety.service import PROBE
 from etcdtui.ops.maintenance.checks import about
 from etcdtui.ops.maintenance.executors import compact_timeout, defrag_timeout
@@ -68,7 +68,8 @@ def defrag_steps(state: ClusterState, rows: Sequence[EndpointRow], pause: float 
         member = row.member_id or 0
         target = transferee(state, prefer=defragmented)
         if member == state.leader_id and target is not None:
-            plan_steps.append(steps.move_step(row, target))
+            # A defragmentation that will be refused must not move the leader first.
+            plan_steps += with_guard((steps.move_step(row, target),), OthersHealthy(apart=(member,)))
         plan_steps.append(_defrag_step(row, member, stable_for))
         defragmented.append(member)
     before = {f"{row.member_id or 0:x}": _space(row).size for row in rows}
