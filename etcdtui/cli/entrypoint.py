@@ -149,12 +149,15 @@ def _run_and_report(argv: Sequence[str] | None, log: contextlib.ExitStack) -> in
 
 
 def _with_right_line(error: EtcdtuiError, args: Sequence[str]) -> EtcdtuiError:
-    """Replace a usage error with one that shows the line that was meant, unless a cluster has been opened."""
-    if not isinstance(error, UsageError) or Output.cluster or Output.as_etcdctl:
+    """Return an error that shows the line that was meant, or else the original one."""
+    if Output.as_etcdctl or not error.exit_code:
         return error
-    from etcdtui.cli.parsing.corrections import correction
+    from etcdtui.cli.parsing.corrections import correction, snapshot_correction
 
-    return correction(args) or error
+    # Once a cluster is open, the order of the arguments was right.
+    if isinstance(error, UsageError) and not Output.cluster and (corrected := correction(args)):
+        return corrected
+    return snapshot_correction(args) or error
 
 
 def _report_exit(args: Sequence[str], code: int, text: str, steps: Sequence[str] = ()) -> int:

@@ -9,7 +9,7 @@ import os
 import re
 import sys
 import threading
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from fnmatch import fnmatchcase
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -83,7 +83,7 @@ def choose(args: argparse.Namespace, config: Config, environ: Mapping[str, str] 
     remember_invocation(args)
     if not has_selector(args):
         is_default = profile.name == config.default
-        announce_cluster(config, profile.name, AS_DEFAULT if is_default else FROM_VARIABLE)
+        announce_cluster(args, config, profile.name, AS_DEFAULT if is_default else FROM_VARIABLE)
     if args.ssh_transport:
         from etcdtui.config.remote import SshProfile
 
@@ -113,7 +113,7 @@ def has_selector(args: argparse.Namespace) -> bool:
     return any(named) or means_kubernetes(args)
 
 
-def announce_cluster(config: Config, name: str, reason: str) -> None:
+def announce_cluster(args: argparse.Namespace, config: Config, name: str, reason: str) -> None:
     """In a terminal, print the cluster that was chosen for the operator, unless there is no other."""
     if not (Output.announces_cluster and sys.stderr.isatty()):
         return
@@ -125,6 +125,20 @@ def announce_cluster(config: Config, name: str, reason: str) -> None:
         print_error(f"using {name}, {reason}, and not {AS_DEFAULT} {config.default}")
     elif {*config.profiles, *config.errors} - {name}:
         print_error(f"using {name}, {reason}")
+
+    others = profile_names(config) - {name}
+    for what, value in _arguments(args):
+        if value in others:
+            print_error(f"warning: {value} is read as the {what}; for that cluster, put the {what} first")
+    for value in others.intersection(getattr(args, "words", ())):
+        print_error(f"warning: {value} is read as an argument; for that cluster, use --profile {value}")
+
+
+def _arguments(args: argparse.Namespace) -> Iterator[tuple[str, str]]:
+    """Yield the name and the value of each argument of an action or of a command on a prefix."""
+    for place, value in vars(args).items():
+        if (place in ("node", "prefix") or place.startswith("field_")) and isinstance(value, str):
+            yield place.removeprefix("field_").replace("_", " "), value
 
 
 def profile_names(config: Config) -> set[str]:
@@ -374,11 +388,8 @@ def _plain(args: argparse.Namespace, config: Config, environ: Mapping[str, str])
     endpoints = args.endpoints or env.endpoints
     if not endpoints:
         known = {*config.profiles, DEMO}
-        for place, value in vars(args).items():
-            # Skip the command name and option values, which may be the same word.
-            first = place in ("node", "prefix") or place.startswith("field_")
-            if first and isinstance(value, str) and value in known:
-                what = place.removeprefix("field_").replace("_", " ")
+        for what, value in _arguments(args):
+            if value in known:
                 raise UsageError(
                     f"no cluster specified: {value} was read as the {what}, which is the first argument",
                     f"`etcdtui {args.command} --help` shows all arguments",

@@ -2,6 +2,7 @@
 
 import re
 import shlex
+from pathlib import Path
 
 import pytest
 
@@ -165,3 +166,19 @@ def test_terminal_is_told_which_cluster_was_chosen(shell, script, prod, staging)
 def test_suggested_command_names_the_profile(script, tmp_path):
     assert "`etcdtui health staging`" in script("doctor staging").stderr
     assert "plan.json staging`" in script(f"compact staging --keep 0 --save {tmp_path}/plan.json").stdout
+
+
+@pytest.mark.slow
+def test_terminal_warns_of_a_profile_in_the_place_of_an_argument(shell, prod):
+    assert "for that cluster, use --profile staging" in shell.run("etcdtui put /env staging")
+    assert prod.value("/env") == "staging"
+    assert "staging is read as the prefix" in shell.run("etcdtui diff staging")
+    assert re.search(r"^prod: compact .*\[y/N\]", shell.run("etcdtui compact --keep 0"), re.MULTILINE)
+
+
+def test_listed_name_of_a_snapshot_leads_to_its_path(shell, script):
+    file = Path(shell.cli.json("snapshot", "save", "staging", "-o", "json")["file"])
+    for guess in ("snapshot verify {}", "diff / staging --from {}", "snapshot delete {} staging --yes"):
+        (right,) = re.findall("run `etcdtui (.*)`", script(guess.format(file.name)).stderr)
+        assert script(right).returncode == 0
+    assert not file.exists()

@@ -25,7 +25,7 @@ from etcdtui.cli.output.table import Heading, print_table, print_text
 from etcdtui.cli.parsing.action_arguments import options
 from etcdtui.cli.planning import prepared
 from etcdtui.cli.session import opened
-from etcdtui.cli.target import choose_several, read_config, target_arguments
+from etcdtui.cli.target import choose_several, has_selector, read_config, target_arguments
 from etcdtui.config.profiles import DEMO, Profile
 from etcdtui.debug_log import suppress
 from etcdtui.errors import AlreadyDone, EtcdtuiError, GuardRefused, UsageError, os_errors
@@ -116,7 +116,8 @@ def decide(args: argparse.Namespace, session: Session, plan: Plan, **details: An
             _refuse_before_asking(args, session, plan, verdicts, **details)
         review = partial(_review, args, session, plan, verdicts, _valid_consent(args, plan))
         print(review(Detail.BRIEF if can_ask() else Detail.STEPS), file=sys.stderr)
-        confirm(sanitize(plan.title), "--yes or --dry-run", "cancelled", review())
+        cluster = "" if has_selector(args) else f"{session.profile}: "
+        confirm(sanitize(cluster + plan.title), "--yes or --dry-run", "cancelled", review())
     elif not _refusals(args, plan, verdicts):
         for warning in leading_warnings(plan):
             # Such a text may only complete the review's heading.

@@ -11,7 +11,7 @@ from typing import Any
 from etcdtui import exit_codes, paths
 from etcdtui.cli.output.printing import print_error
 from etcdtui.cli.output.results import print_json
-from etcdtui.cli.output.table import Heading, print_table
+from etcdtui.cli.output.table import Heading, is_for_terminal, print_table
 from etcdtui.cli.target import default_keys
 from etcdtui.config.load import find_file, load
 from etcdtui.config.yaml_tree import did_you_mean
@@ -28,6 +28,8 @@ _AUDIT_HEADINGS = (
     Heading("phase"),
     Heading("what", 2, is_needed=True),
 )
+_MAX_CALL = 100
+"""A call can be the whole command line of etcd. Its result is never cut."""
 
 
 def config_check(args: argparse.Namespace) -> int:
@@ -92,14 +94,15 @@ def audit(args: argparse.Namespace) -> int:
     if not records:
         print(f"{log.path}: no records")
         return 0
-    print_table(args, _AUDIT_HEADINGS, map(_cells, records))
+    max_call = _MAX_CALL if is_for_terminal(args) and not args.wide else 0
+    print_table(args, _AUDIT_HEADINGS, (_cells(record, max_call) for record in records))
     return 0
 
 
-def _cells(record: Mapping[str, Any]) -> list[str]:
+def _cells(record: Mapping[str, Any], max_call: int) -> list[str]:
     """Return a record as sanitized cells."""
     who = record.get("who")
-    details = [record.get(key) or "" for key in ("call", "outcome", "result")]
+    details = [sanitize(str(record.get("call") or ""), max_call), record.get("outcome"), record.get("result")]
     cells = [
         record.get("time"),
         who.get("user") if isinstance(who, dict) else "",

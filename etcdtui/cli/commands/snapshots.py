@@ -231,7 +231,7 @@ def _location(args: argparse.Namespace) -> str:
         return word
 
     if not word and config.default:
-        announce_cluster(config, config.default, AS_DEFAULT)
+        announce_cluster(args, config, config.default, AS_DEFAULT)
     profile = by_name(word, config) if (word := word or config.default) else None
     if profile is None:
         raise UsageError(

@@ -92,10 +92,10 @@ def _select(args: argparse.Namespace, config: Config) -> None:
         # Ignoring this variable would select the default endpoint, which may be a different cluster.
         raise LineError("ETCDCTL_DISCOVERY_SRV is not supported: set ETCDCTL_ENDPOINTS")
     if args.endpoints:
-        announce_cluster(config, ",".join(args.endpoints), FROM_VARIABLE)
+        announce_cluster(args, config, ",".join(args.endpoints), FROM_VARIABLE)
     elif not config.default or args.cacert or args.cert or args.key or args.user:
         args.endpoints = DEFAULT_ENDPOINTS
-        announce_cluster(config, ",".join(args.endpoints), "etcdctl's default endpoint")
+        announce_cluster(args, config, ",".join(args.endpoints), "etcdctl's default endpoint")
 
 
 class Cluster:

@@ -14,6 +14,8 @@ from etcdtui.ops.engine.plan import Plan
 from etcdtui.ops.engine.review import MAX_LISTED_STEPS, command_lines, summary
 
 _PREFIXES = {"refused": "REFUSED: ", "warning": "warning: ", "task": "  next: ", "passed": "ok: "}
+_MAX_BRIEF_CALL = 155
+"""Two rows of a small terminal. The command line of etcd alone can take ten."""
 
 
 class Detail(IntEnum):
@@ -50,7 +52,8 @@ def format_review(
 
     omits_steps = detail is Detail.REFUSAL or (is_brief and len(plan.steps) > MAX_LISTED_STEPS)
     for number, step in enumerate(() if omits_steps else plan.steps, 1):
-        lines += [f"{number}. {sanitize(step.title)}", f"     {sanitize(step.call)}"]
+        call = sanitize(step.call, _MAX_BRIEF_CALL if is_brief else 0)
+        lines += [f"{number}. {sanitize(step.title)}", f"     {call}"]
         lines += [f"       {line}" for line in command_lines(step) if detail is Detail.COMMANDS]
     if detail is Detail.REFUSAL:
         lines.append(f"{plural(len(plan.steps), 'step')}; --dry-run shows the details")

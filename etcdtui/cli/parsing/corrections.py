@@ -12,10 +12,12 @@ from itertools import pairwise
 
 from etcdtui.cli.output.results import Output
 from etcdtui.cli.parsing.parser import build_parser
-from etcdtui.cli.target import profile_names
+from etcdtui.cli.target import all_profiles, profile_names
 from etcdtui.config.load import find_file, load
+from etcdtui.config.profiles import Config
 from etcdtui.errors import ConfigError, EtcdtuiError, UsageError
 from etcdtui.model.redaction import MASK
+from etcdtui.user_files import user_path
 
 _YES = ("-y", "--yes")
 _PASSWORD_FLAGS = ("--password", "--new-user-password")
@@ -25,7 +27,8 @@ def correction(words: Sequence[str]) -> UsageError | None:
     """Return an error that shows the right line, if these arguments have a known mistake."""
     if {"-h", "--help"} & set(words):
         return None
-    names = _cluster_names(words)
+    config = _config(words)
+    names = profile_names(config).union(*(profile.groups for profile in config.profiles.values()))
     typed = _parse(words)
     if typed is not None and _profile_of(typed) in names:
         return None
@@ -38,6 +41,27 @@ def correction(words: Sequence[str]) -> UsageError | None:
         for problem, line in _candidates(name, rest, names):
             if (parsed := _parse(line)) and _profile_of(parsed) == name:
                 return UsageError(problem, f"run {shown(line)}")
+    return None
+
+
+def snapshot_correction(words: Sequence[str]) -> UsageError | None:
+    """Return an error with the path of a snapshot that was given only by its name, as it is listed."""
+    names = [word for word in words if word.endswith((".db", ".age")) and "/" not in word]
+    missing = [name for name in names if not os.path.lexists(name)]
+    if not missing or "save" in words[:2]:
+        return None
+    from etcdtui.ops.backups.snapshots import default_location
+
+    config = _config(words)
+    for profile in all_profiles(config):
+        path = user_path(default_location(profile.snapshots, profile.name)) / missing[0]
+        if os.path.lexists(path):
+            line = [str(path) if word == path.name else word for word in words]
+            # `snapshot verify` and `delete` take no profile.
+            if line[:2] in (["snapshot", "verify"], ["snapshot", "delete"]) and profile.name in line:
+                line.remove(profile.name)
+            problem = f"{path.name} is not in this directory, but among the snapshots of {profile.name}"
+            return UsageError(problem, f"run {shown(line)}")
     return None
 
 
@@ -62,18 +86,17 @@ def _without_password(before: str, value: str) -> str:
     return value
 
 
-def _cluster_names(words: Sequence[str]) -> set[str]:
-    """Return the profiles and groups. The words may not parse, so --config is searched for."""
+def _config(words: Sequence[str]) -> Config:
+    """The words may not parse, so --config is searched for."""
     file = None
     for previous, word in pairwise(("", *words)):
         if previous == "--config" or word.startswith("--config="):
             file = word.removeprefix("--config=")
 
     try:
-        config = load(find_file(file)[0], required=False)
+        return load(find_file(file)[0], required=False)
     except ConfigError:
-        return set()
-    return profile_names(config).union(*(profile.groups for profile in config.profiles.values()))
+        return Config()
 
 
 def _without_cluster(words: Sequence[str], names: Collection[str]) -> Iterator[tuple[str, list[str]]]:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import os
+import shlex
 from collections.abc import Sequence
 from pathlib import Path
 
@@ -73,7 +74,8 @@ def attach_demo(directory: Path | None = None, binary: Path | None = None) -> Lo
     """
     where = directory or paths.demo_dir()
     if SpecFile(where).read() is None:
-        raise ProviderError(f"no demo cluster here: {where}", "run etcdtui demo")
+        flag = "" if where == paths.demo_dir() else f" --dir {shlex.quote(str(where))}"
+        raise ProviderError(f"no demo cluster here: {where}", f"run etcdtui demo{flag}")
     return LocalProvider(where, binary=binary)
 
 

@@ -101,7 +101,8 @@ def test_removal_of_a_lost_host_says_how_to_keep_it_from_returning(distribution)
     made = plan(cluster(distribution, lost=[3], members=members), "remove-member", "n3")
     assert "cluster" in texts(made, NoteKind.WARNING)
     assert "systemctl disable own.service" in texts(made, NoteKind.TASK)
-    delete = f"kubectl --kubeconfig '{ROOT}/server/cred/admin.kubeconfig' delete node cp-3`"
+    kubectl = f"'{ROOT}/bin/kubectl'" if distribution is Distribution.RKE2 else "kubectl"
+    delete = f"`{kubectl} --kubeconfig '{ROOT}/server/cred/admin.kubeconfig' delete node cp-3`"
     assert (delete in texts(made, NoteKind.TASK)) is distribution.is_rancher
 
 

@@ -168,7 +168,7 @@ def test_concurrent_opens_by_processes_start_each_node_once(tmp_path: Path) -> N
 
 
 def test_attach_starts_nothing(tmp_path: Path) -> None:
-    with pytest.raises(ProviderError, match=r"no demo cluster here: .*run etcdtui demo"):
+    with pytest.raises(ProviderError, match=r"no demo cluster here: .*run etcdtui demo --dir "):
         attach_demo(tmp_path / "nowhere")
     assert not (tmp_path / "nowhere").exists()
     with demo(tmp_path, launch=False):
