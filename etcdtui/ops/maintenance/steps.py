@@ -25,7 +25,7 @@ from etcdtui.ops.arguments.maintenance import (
 )
 from etcdtui.ops.arguments.rolling import OthersHealthy
 from etcdtui.ops.engine.executors import CALL_TIMEOUT
-from etcdtui.ops.engine.plan import Step, wait_step, with_guard
+from etcdtui.ops.engine.plan import Step, guarded_like, wait_step
 from etcdtui.ops.engine.safety.service import PROBE
 from etcdtui.ops.maintenance.checks import about
 from etcdtui.ops.maintenance.executors import compact_timeout, defrag_timeout
@@ -66,11 +66,11 @@ def defrag_steps(state: ClusterState, rows: Sequence[EndpointRow], pause: float 
     defragmented: list[int] = []
     for row in rows:
         member = row.member_id or 0
+        defragment = _defrag_step(row, member, stable_for)
         target = transferee(state, prefer=defragmented)
         if member == state.leader_id and target is not None:
-            # A defragmentation that will be refused must not move the leader first.
-            plan_steps += with_guard((steps.move_step(row, target),), OthersHealthy(apart=(member,)))
-        plan_steps.append(_defrag_step(row, member, stable_for))
+            plan_steps.append(guarded_like(steps.move_step(row, target), defragment))
+        plan_steps.append(defragment)
         defragmented.append(member)
     before = {f"{row.member_id or 0:x}": _space(row).size for row in rows}
     total = SpaceReclaimed(before)
