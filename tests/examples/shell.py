@@ -39,7 +39,7 @@ class Shell:
             "XDG_CACHE_HOME": str(FOLDER.parents[1]),
         }
         self.replacements = {}
-        """The lab's own hosts, versions and IDs, for those of the manual."""
+        """Maps the manual's hosts, versions and IDs to the lab's."""
         self.answers = {r"\[y/N\]": "y"}
         """By a pattern for the end of the prompt."""
         self.enter = lambda line: line

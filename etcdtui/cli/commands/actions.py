@@ -120,7 +120,7 @@ def decide(args: argparse.Namespace, session: Session, plan: Plan, **details: An
         confirm(sanitize(cluster + plan.title), "--yes or --dry-run", "cancelled", review())
     elif not _refusals(args, plan, verdicts):
         for warning in leading_warnings(plan):
-            # Such a text may only complete the review's heading.
+            # The text of a loss may be unclear without the review's heading.
             heading = "data loss: " if warning.topic is Topic.LOSS else ""
             print(f"warning: {heading}{warning.sentence(target_arguments(args))}", file=sys.stderr)
     return _run_plan(args, session, plan, consent_of(args), **details)
