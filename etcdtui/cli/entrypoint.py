@@ -86,6 +86,9 @@ def main(argv: Sequence[str] | None = None) -> int:
             log_file.LOG.debug("exit code %d", code)
             return code
     finally:
+        # The caller's later suggestions must not name this command's cluster.
+        Invocation.program = ("etcdtui",)
+        Invocation.target = ()
         # The interpreter flushes both streams on exit, and changes the exit code to 120 if that fails.
         for stream in (sys.stdout, sys.stderr):
             discard_unwritable(stream)
@@ -111,8 +114,6 @@ def _run_and_report(argv: Sequence[str] | None, log: contextlib.ExitStack) -> in
     Output.printed, Output.action, Output.cluster, Output.as_etcdctl = False, args[0], None, False
     # `ctl` prints only what etcdctl does. It may also have been added to a command that both tools have.
     Output.announces_cluster = args[0] != "ctl" or "ctl" not in words
-    Invocation.program = ("etcdtui",)
-    Invocation.target = ()
     try:
         for stream in (sys.stdout, sys.stderr):
             # Print a question mark instead of crashing if the terminal cannot encode a character.

@@ -6,8 +6,10 @@ from pathlib import Path
 
 import pytest
 
+from etcdtui.cli.entrypoint import main
 from etcdtui.cli.etcdctl.lines import BAD_ARGUMENTS, LINES
 from etcdtui.cli.etcdctl.surplus import ARGUMENTS
+from etcdtui.suggestions import Command
 from tests.examples.judge import Judge
 from tests.examples.shell import shell
 from tests.support.etcd import etcdctl, running
@@ -169,6 +171,11 @@ def test_suggested_command_names_the_profile(script, tmp_path):
 
 
 @pytest.mark.slow
+def test_suggestions_forget_the_cluster_after_the_command(staging):
+    assert main(["members", "--endpoints", staging.urls()[0]]) == 0
+    assert Command("status").line() == "etcdtui status"
+
+
 def test_terminal_warns_of_a_profile_in_the_place_of_an_argument(shell, prod):
     assert "for that cluster, use --profile staging" in shell.run("etcdtui put /env staging")
     assert prod.value("/env") == "staging"
