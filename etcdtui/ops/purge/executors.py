@@ -231,8 +231,8 @@ class _Deleter:
     def _delete_ranges(self, batch: Sequence[KeyValue]) -> bool:
         """Delete runs of adjacent keys without a transaction. False if the keys are too far apart.
 
-        Above its quota, etcd before 3.6 rejects even a transaction that only deletes. It also rejects every
-        write, so no key can change between the read and the deletion.
+        Above its quota, an old etcd such as 3.5.1 rejects even a transaction that only deletes. It also
+        rejects every write, so no key can change between the read and the deletion.
         """
         start = batch[0].key
         end = batch[-1].key + b"\0"

@@ -19,6 +19,8 @@ from etcdtui.providers.endpoints import target
 from tests.cli.command import one_line
 from tests.cli.commands.runs import interrupt_after_one_batch, put_all, saved_files, secret, stored
 from tests.support.etcd import CURRENT, running
+from tests.support.releases import PYPI
+from tests.support.waiting import wait_until
 
 ENCRYPTED = b"k8s:enc:aescbc:v1:key1:\x01\x02"
 
@@ -288,6 +290,35 @@ def test_purge_works_under_nospace(tmp_path, cli, version):
         assert "shrink the database: `etcdtui free-space" in result.stdout, result.stderr
         assert "--before-alarm" not in result.stdout
         assert stored(api) == kept
+
+
+@pytest.mark.slow
+def test_purge_works_if_etcd_rejects_every_transaction(tmp_path, cli):
+    """etcd 3.5.1 does that above its quota, unlike 3.4.23 and 3.5.36."""
+    with running(tmp_path / "etcd", 1, PYPI) as cluster:
+        with contextlib.closing(dial(target(cluster.urls[0]))) as api:
+            put_all(
+                api,
+                {
+                    f"/jobs/{number:03}{end}": bytes(5000)
+                    for number in range(100)
+                    for end in ("", "-keep", "z")
+                },
+            )
+            kept = {key: value for key, value in stored(api).items() if key.endswith("-keep")}
+        (member,) = cluster.procs
+        member.process.terminate()
+        member.process.wait()
+        member.argv.append("--quota-backend-bytes=100000")
+        member.start()
+
+        with contextlib.closing(dial(target(cluster.urls[0]))) as api:
+            wait_until(lambda: stored(api), "it serves reads", ignore=EtcdError)
+            with pytest.raises(EtcdError, match="space"):
+                api.change("Txn", 20, success=[{"request_delete_range": {"key": b"absent"}}])
+            result = cli("purge", "/jobs/", "--except", "*-keep", "--endpoints", cluster.urls[0], "--yes")
+            assert "200 keys deleted" in result.stdout, result.stderr
+            assert stored(api) == kept
 
 
 @pytest.mark.slow

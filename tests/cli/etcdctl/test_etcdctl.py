@@ -462,7 +462,7 @@ def test_offline_snapshot_command_ignores_the_client_flags(both, cli, tmp_path):
 
 @pytest.mark.slow
 def test_learner_is_updated_and_promoted(cli, tmp_path):
-    with running(tmp_path / "etcd", 1) as cluster:
+    with running(tmp_path / "etcd", 1, USUAL) as cluster:
         both = Both(cluster.urls, cli)
         learner = joining(cluster, "new")
         added, _ = both.etcdctl("member add new --learner --peer-urls=http://127.0.0.1:1")

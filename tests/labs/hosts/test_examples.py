@@ -143,6 +143,21 @@ def test_nodes_with_a_sudo_password(shell, hosts, prod):
     assert hosts["n2"].run("ls", "/var/lib/etcd") == archives
 
 
+def test_recovery_from_a_member_that_joined_later(shell, hosts, prod):
+    """On etcd 3.4, its ID cannot be kept, so its configuration gets a new token."""
+    shell.run("etcdtui stop n1 prod")
+    shell.run("etcdtui replace-member n1 prod")
+    for name in ("n2", "n3"):
+        hosts[name].run("sh", "-c", "systemctl stop etcd; rm -r /var/lib/etcd/default")
+
+    shell.run("etcdtui recover-quorum prod")
+    assert 'ETCD_INITIAL_CLUSTER_TOKEN="lab"' not in hosts["n1"].run("cat", "/etc/default/etcd")
+    hosts["n1"].run("systemctl", "restart", "etcd")
+    prod.assert_serves(1)
+    shell.run("etcdtui scale 3 prod")
+    prod.assert_serves()
+
+
 def test_new_member(shell, hosts):
     for line in (
         "etcdtui add-member prod --node etcd-e --name m5",

@@ -103,11 +103,8 @@ def test_wizard_saves_a_profile_and_opens_its_review(shell, place):
     with shell.started("etcdtui bootstrap --context prod -n etcd") as terminal:
         terminal.wait_for("Cluster name")
         terminal.press(*["PageDown"] * 5)
-        terminal.wait_for("kind: kube")
-        wait_until(
-            lambda: terminal.press("y") or "1 profile" in shell.cli("config", "check").stdout,
-            lambda: terminal.picture,
-            pause=2,
-        )
+        terminal.wait_for("y: save the profile", 60)
+        terminal.press("y")
         terminal.wait_for(r"Run \(y\)", 60)
     assert f"namespace: {place.name}" in shell.cli("render", "etcd").stdout
+    assert not place.get("statefulsets")["items"]

@@ -448,6 +448,14 @@ def test_members_join_through_a_discovery_service(stage: Stage, tmp_path: Path) 
             server.drop()
         assert "deleted 1 key " in retract(session.provider.dial, plan, "new")
         assert "expects 3 members" in announce(session.provider.dial, plan, "new")
+
+        # An undo deletes only a registration that this bootstrap has made.
+        session.provider.plan_step("undo announce").run()
+        assert service.etcdctl("del", "/_etcd/registry/tok/_config/size").strip() == "1"
+        service.etcdctl("put", "/_etcd/registry/token-of-another/_config/size", "5")
+        for step in ("announce", "undo announce"):
+            session.provider.plan_step(step).run()
+        assert service.etcdctl("get", "/", "--prefix", "--print-value-only").split() == ["5"]
         session.close()
 
 
