@@ -145,6 +145,7 @@ class Code(StrEnum):
     WATCH_FAN_OUT = "watch-fan-out", "request load"
     SLOW_DISK = "slow-disk", "disk latency"
     PEERS_DISCONNECTED = "peers-disconnected", "network", "although both respond"
+    PEER_MARKED_INACTIVE = "peer-marked-inactive", "network", "although its heartbeats arrive"
     PEER_CONNECTION_FLAPS = "peer-connection-flaps", "network"
     PEER_MESSAGES_LOST = "peer-messages-lost", "network"
     PEER_LATENCY = "peer-latency", "network"

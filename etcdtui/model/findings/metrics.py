@@ -178,6 +178,14 @@ def _links(state: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[F
             update = Remedy("update-peer-urls", other.key, (("peer_urls", ",".join(own)),))
             manual = f"etcdctl member update {other.key} --peer-urls={sanitize(','.join(own), 120)}"
             yield critical(Code.PEER_URL_MISMATCH, text, update, row=other, manual=manual, terms=(*own, urls))
+        elif row.key in (other_peers or ()) and _hears_all_peers(state, row, stats):
+            text = (
+                f"{_name(row)} still marks {_name(other)} as inactive, although their link works: "
+                "it can refuse membership changes"
+            )
+            yield warning(
+                Code.PEER_MARKED_INACTIVE, text, Remedy("restart-node", row.key), about=(row, other)
+            )
         else:
             text = f"{_name(row)} is not connected to {_name(other)}, though both respond"
             steps = [f"check the route from {_name(row)} to {urls}"]
@@ -185,6 +193,28 @@ def _links(state: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[F
                 # After a late error of a message, etcd can keep a peer marked as inactive although it works.
                 steps.append(f"if the route works, restart {_name(row)}")
             yield critical(Code.PEERS_DISCONNECTED, text, about=(row, other), manual=steps)
+
+
+def _hears_all_peers(state: ClusterState, row: EndpointRow, stats: Measures) -> bool:
+    """Return whether a member gets as many link heartbeats as those that are connected to all their peers.
+
+    All peers send them at the same rate. Their size depends on the receiver's version.
+    """
+    peers = sum(other.member is not None for other in state.rows) - 1
+    full_rates = [
+        measures.link_heartbeats
+        for other, measures in _measured(state)
+        if measures.link_heartbeats
+        and len(measures.active_peers or ()) == peers
+        and _version(other) == _version(row)
+    ]
+    if not full_rates or stats.link_heartbeats is None:
+        return False
+    return round(peers * stats.link_heartbeats / max(full_rates)) == peers
+
+
+def _version(row: EndpointRow) -> str:
+    return row.reading.status.version if row.reading.status else ""
 
 
 def _network(state: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Finding]:

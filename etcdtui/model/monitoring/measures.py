@@ -11,6 +11,8 @@ RATE_WINDOW = 60.0
 """Window in seconds for latencies and rates. A shorter window has too few samples for a p99."""
 TREND_WINDOW = 900.0
 """Window in seconds for rare events, the same as in etcd's own alerts."""
+HEARTBEAT_WINDOW = 20.0
+"""Seconds for twelve heartbeats on each stream. That is enough to notice if one of six peers is silent."""
 SLOW_FSYNC_THRESHOLD, SLOW_COMMIT_THRESHOLD = 0.5, 0.25
 """The p99 latency thresholds of etcd's own alerts, in seconds."""
 
@@ -78,3 +80,5 @@ class Measures:
     """The lowest `slow_watchers` in the scrapes of the last minute, if events are waiting for them."""
     served_since: float | None = None
     """Time of the previous scrape, if the member has a leader and has served clients since then."""
+    link_heartbeats: float | None = None
+    """Bytes per second of the heartbeats on all peers' streams; None if `active_peers` has just changed."""

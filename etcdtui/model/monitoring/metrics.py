@@ -13,6 +13,7 @@ from dataclasses import dataclass, replace
 from functools import lru_cache
 
 from etcdtui.model.monitoring.measures import (
+    HEARTBEAT_WINDOW,
     RATE_WINDOW,
     SLOW_COMMIT_THRESHOLD,
     SLOW_FSYNC_THRESHOLD,
@@ -28,6 +29,7 @@ FSYNC = "etcd_disk_wal_fsync_duration_seconds"
 COMMIT = "etcd_disk_backend_commit_duration_seconds"
 ROUND_TRIP = "etcd_network_peer_round_trip_time_seconds"
 ACTIVE_PEERS = "etcd_network_active_peers"
+PEER_BYTES = "etcd_network_peer_received_bytes_total"
 SEND_FAILURES = "etcd_network_peer_sent_failures_total"
 LEADER_CHANGES = "etcd_server_leader_changes_seen_total"
 HANDLED = "grpc_server_handled_total"
@@ -50,7 +52,7 @@ _WANTED = tuple(
     sorted(
         (
             *(FSYNC, COMMIT, ROUND_TRIP, ACTIVE_PEERS, SEND_FAILURES, LEADER_CHANGES, HANDLED, STARTED),
-            *(SERVER_ID, BEGUN, APPLIED, *_LATENCIES),
+            *(SERVER_ID, BEGUN, APPLIED, PEER_BYTES, *_LATENCIES),
             "etcd_debugging_auth_revision",
             "etcd_debugging_lease_granted_total",
             "etcd_debugging_lease_revoked_total",
@@ -320,6 +322,7 @@ def measure(scrapes: Sequence[Scrape]) -> Measures:
             for peer in _first_labels(last, SEND_FAILURES)
             if (lost := minute.increase(SEND_FAILURES, peer)) > 0
         },
+        link_heartbeats=_link_heartbeats(run),
         proposals=minute.rate("etcd_server_proposals_committed_total"),
         calls=sum(handled.values()),
         failed_calls=sum(count for code, count in handled.items() if code in SERVER_FAILURES),
@@ -370,6 +373,14 @@ def _active_peers(scrape: Scrape) -> frozenset[str] | None:
     series = scrape.families.get(ACTIVE_PEERS)
     # The labels are the IDs of the member and of the peer.
     return None if series is None else frozenset(key[2] for key in series if len(key) > 2)
+
+
+def _link_heartbeats(run: Sequence[Scrape]) -> float | None:
+    period = Period(_since(run, run[-1].at - HEARTBEAT_WINDOW), run[-1])
+    if period.seconds < HEARTBEAT_WINDOW or _active_peers(period.before) != _active_peers(period.after):
+        return None
+    # These heartbeats name no sender, so etcd counts them under the ID 0.
+    return period.increase(PEER_BYTES, "0") / period.seconds
 
 
 def _first_labels(scrape: Scrape, family: str) -> frozenset[str]:
