@@ -18,6 +18,7 @@ import pytest
 import pytest_timeout  # type: ignore[import-untyped]
 from hypothesis import HealthCheck, settings
 
+from etcdtui.suggestions import Invocation
 from tests.support.isolation import DEMO_PORTS, SERVER_PORTS, pid_namespace, reserve
 from tests.support.kube import kube, place
 from tests.support.object_storage import NOWHERE
@@ -102,6 +103,13 @@ _states = itertools.count()
 def own_state(monkeypatch: pytest.MonkeyPatch, tmp_path_factory: pytest.TempPathFactory) -> None:
     """Give each test its own state directory, because clusters at the same addresses have the same IDs."""
     monkeypatch.setenv("XDG_STATE_HOME", f"{tmp_path_factory.getbasetemp()}/state-{next(_states)}")
+
+
+@pytest.fixture(autouse=True)
+def own_invocation(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Forget the cluster that a test selects without `main`. Later tests' suggestions would name it."""
+    monkeypatch.setattr(Invocation, "program", ("etcdtui",))
+    monkeypatch.setattr(Invocation, "target", ())
 
 
 MEMORY = Path("/dev/shm")

@@ -61,7 +61,7 @@ def test_first_signal_finishes_the_node_and_second_signal_prints_how_to_resume(d
     assert code == 130, err
     left = next(line for line in err.splitlines() if "`etcdtui resume " in line)
     assert "interrupted in step" in left
-    assert demo("resume", left.split("`etcdtui resume ")[1].split("`")[0], "demo", "-y").returncode == 0
+    assert demo("resume", *left.split("`etcdtui resume ")[1].split("`")[0].split(), "-y").returncode == 0
     assert down(demo) == []
 
     with started(demo, "restart", "n2", "demo", "-y") as process:

@@ -25,7 +25,7 @@ from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.reach import require_nodes
 from etcdtui.providers.discovery import with_this_host
 from etcdtui.providers.ssh.provider import SshProvider
-from etcdtui.suggestions import Command, Invocation
+from etcdtui.suggestions import Command
 from tests.cli.command import Cli, one_line
 from tests.support.etcd import running
 from tests.support.pki import make_pki
@@ -176,8 +176,6 @@ def test_flag_cannot_be_combined_with_another_cluster(tmp_path, other):
 
 
 def test_suggested_commands_select_this_host_again(monkeypatch):
-    for name in ("program", "target"):
-        monkeypatch.setattr(Invocation, name, getattr(Invocation, name))
     monkeypatch.setattr(os, "getuid", lambda: 0)
     monkeypatch.setenv("SUDO_USER", "ops")
     remember_invocation(build_parser("plans").parse_args(["plans", "--this-host", "--ssh", "b,c"]))
