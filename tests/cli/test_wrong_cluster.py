@@ -170,12 +170,12 @@ def test_suggested_command_names_the_profile(script, tmp_path):
     assert "plan.json staging`" in script(f"compact staging --keep 0 --save {tmp_path}/plan.json").stdout
 
 
-@pytest.mark.slow
 def test_suggestions_forget_the_cluster_after_the_command(staging):
     assert main(["members", "--endpoints", staging.urls()[0]]) == 0
     assert Command("status").line() == "etcdtui status"
 
 
+@pytest.mark.slow
 def test_terminal_warns_of_a_profile_in_the_place_of_an_argument(shell, prod):
     assert "for that cluster, use --profile staging" in shell.run("etcdtui put /env staging")
     assert prod.value("/env") == "staging"

@@ -196,7 +196,7 @@ def _links(state: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[F
 
 
 def _hears_all_peers(state: ClusterState, row: EndpointRow, stats: Measures) -> bool:
-    """Return whether a member gets as many link heartbeats as those that are connected to all their peers.
+    """Return whether a member gets as many link heartbeats as the fully connected members.
 
     All peers send them at the same rate. Their size depends on the receiver's version.
     """

@@ -1,7 +1,6 @@
 """A peer that etcd marks as inactive is critical, unless its heartbeats show that the link works."""
 
 import contextlib
-import re
 import socket
 import subprocess
 import sys
@@ -10,6 +9,7 @@ from urllib.parse import urlsplit
 from urllib.request import urlopen
 
 import pytest
+from prometheus_client.parser import text_string_to_metric_families
 
 from etcdtui.model.findings.metrics import performance
 from etcdtui.model.monitoring.metrics import ACTIVE_PEERS, PEER_BYTES, STARTED, Scrape, measure
@@ -49,7 +49,7 @@ def test_only_heartbeats_show_that_the_link_works(seconds, received, was_active,
 
 
 def unanswered_message(sender, receiver):
-    """Start a member, and return the connection of a raft message that it sends to one that is down."""
+    """Start the sender, and return the connection of its raft message to the receiver, which is down."""
     with socket.create_server(("127.0.0.1", urlsplit(receiver.peer_url).port)) as listener:
         listener.settimeout(scaled_timeout(30))
         sender.start()
@@ -68,11 +68,13 @@ def test_late_error_of_a_message_is_a_warning_until_a_restart(tmp_path, version)
 
     def network_findings():
         with urlopen(f"http://127.0.0.1:{port}/metrics", timeout=scaled_timeout(10)) as response:
-            lines = re.findall(
-                r'^etcdtui_findings\{(.*check="network".*)\} 1', response.read().decode(), re.M
-            )
-        findings = [dict(re.findall(r'(\w+)="([^"]*)"', line)) for line in lines]
-        return [(finding["code"], finding["severity"]) for finding in findings]
+            families = text_string_to_metric_families(response.read().decode())
+        samples = {family.name: family.samples for family in families}
+        return [
+            (sample.labels["code"], sample.labels["severity"])
+            for sample in samples.get("etcdtui_findings", ())
+            if sample.value and sample.labels["check"] == "network"
+        ]
 
     with contextlib.closing(make_cluster(tmp_path, 3, version, election_ms=2000)) as cluster:
         n1, n2, n3 = cluster.procs

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-import subprocess
-from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
 
@@ -12,7 +10,7 @@ import pytest
 from etcdtui.errors import GuardRefused, Refused
 from etcdtui.etcd.access import Target
 from etcdtui.etcd.api import EtcdWriter
-from etcdtui.etcd.etcdctl import CtlEndpoint, EtcdctlResult
+from etcdtui.etcd.etcdctl import CtlEndpoint
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import EXECUTORS
 from etcdtui.ops.engine.plan import Outcome, Plan
@@ -25,6 +23,7 @@ from etcdtui.providers.local.provider import LocalProvider
 from tests.ops.rolling.contexts import context_of
 from tests.providers.local.support import QUICK, demo, wait_healthy
 from tests.support.etcd import running
+from tests.support.etcdctl_runner import etcdctl_runner
 from tests.support.provider import DirectContext, ProcProvider
 from tests.support.timeouts import scaled_timeout
 from tests.support.tools import etcd, release
@@ -36,15 +35,7 @@ class OldEtcdctl(ProcProvider):
     """A provider that queries the members with an older etcdctl."""
 
     def dial(self, url: str) -> EtcdWriter:
-        binary = str(etcd("3.5", "etcdctl"))
-
-        def ask(argv: Sequence[str], stdin: str, timeout: float) -> EtcdctlResult:
-            done = subprocess.run(
-                [binary, *argv], input=stdin, capture_output=True, text=True, timeout=timeout, check=False
-            )
-            return EtcdctlResult(done.returncode, done.stdout, done.stderr)
-
-        return CtlEndpoint(Target(url, url), ask)
+        return CtlEndpoint(Target(url, url), etcdctl_runner("3.5"))
 
 
 def test_downgrade_is_refused_if_etcdctl_cannot_report_its_status(tmp_path: Path) -> None:
