@@ -13,6 +13,9 @@ from etcdtui.model.text import duration
 
 BACKUP_PERIOD = 86_400
 """Seconds for which a colleague may want to undo a plan that is stored only in their account."""
+NOTE_FILE = "comparison.json"
+"""The file next to an archive's ``member`` that holds `Leftover.note`."""
+MAX_NOTE_BYTES = 4096
 
 
 class Lifetime(Enum):
@@ -243,6 +246,10 @@ class Leftover:
     """The directory with an archive's data; empty if it has none."""
     needed: str = ""
     """The reason why it must stay for now."""
+    note: str = ""
+    """The content of `NOTE_FILE` in `data_dir`; empty if there is none, or it cannot be read."""
+    stamp: str = ""
+    """A digest of the names, sizes and mtimes of the files in ``member`` of `data_dir`; empty if unknown."""
 
     @property
     def id(self) -> str:

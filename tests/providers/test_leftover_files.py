@@ -1,5 +1,6 @@
 """The search for leftovers and the fence, with a real shell on files of this machine."""
 
+import os
 import shutil
 import subprocess
 from dataclasses import replace
@@ -9,7 +10,7 @@ import pytest
 
 from etcdtui.errors import NodeError
 from etcdtui.model.leftovers import BACKUP_PERIOD, Area
-from etcdtui.providers.leftovers.files import Place, around_data, find_files, remove_files
+from etcdtui.providers.leftovers.files import Place, around_data, find_files, remove_files, write_note_file
 from etcdtui.providers.offline.fence import FENCE, IS_FENCE
 from etcdtui.providers.script import Script, script
 from tests.support.etcd import free_ports
@@ -105,6 +106,50 @@ def test_backup_is_unneeded_only_after_a_day(tmp_path):
     (backup,) = search(tmp_path)
     assert not backup.is_unneeded and not replace(backup, age=None).is_unneeded
     assert replace(backup, age=BACKUP_PERIOD + 1).is_unneeded
+
+
+@pytest.fixture(params=["system", "busybox"])
+def tools(request, tmp_path_factory, monkeypatch):
+    if request.param == "busybox":
+        busybox = shutil.which("busybox") or pytest.skip("needs busybox")
+        folder = tmp_path_factory.mktemp("busybox")
+        subprocess.run([busybox, "--install", "-s", folder], check=True)
+        monkeypatch.setenv("PATH", str(folder))
+
+
+def test_note_changes_neither_the_age_nor_the_stamp(tmp_path, tools):
+    archive = tmp_path / f"data.shelf-{PLAN}"
+    create(archive, "member/snap/db", "member/wal/0.wal")
+    os.utime(archive, (1000, 1000))
+    made = int(archive.stat().st_ctime)
+    (before,) = search(tmp_path)
+    assert before.stamp and not before.note
+
+    write_note_file(before.data_dir, "first", run)
+    assert (archive / "comparison.json").stat().st_mtime == made
+    os.utime(archive / "comparison.json", (made - 5000, made - 5000))
+    write_note_file(before.data_dir, '{"a": "%s $ä"}\n', run)
+    (after,) = search(tmp_path)
+    assert (after.note, after.stamp) == ('{"a": "%s $ä"}\n', before.stamp)
+    assert after.age >= 5000 and archive.stat().st_mtime == 1000
+
+    os.utime(archive / "member/wal/0.wal", (1000, 1000))
+    assert search(tmp_path)[0].stamp not in ("", before.stamp)
+    remove_files([after], run)
+    assert not files_in(tmp_path)
+
+
+def test_note_is_limited_and_follows_no_symlink(tmp_path, tools):
+    archive = tmp_path / f"data.shelf-{PLAN}"
+    create(tmp_path, f"{archive.name}/member/snap/db", "other")
+    for name in ("comparison.json", "comparison.json.etcdtui-part"):
+        (archive / name).symlink_to("../other")
+    assert not search(tmp_path)[0].note
+    write_note_file(str(archive), "note", run)
+    assert (search(tmp_path)[0].note, (tmp_path / "other").read_text()) == ("note", "x")
+
+    (archive / "comparison.json").write_text("\0" + "y" * 5000)
+    assert search(tmp_path)[0].note == "y" * 4095
 
 
 def fence(root):

@@ -2,11 +2,22 @@
 
 from __future__ import annotations
 
+import hashlib
 from collections.abc import Callable, Iterator, Sequence
 from typing import NamedTuple
 
 from etcdtui.errors import NodeError
-from etcdtui.model.leftovers import ARCHIVE, FENCE, Area, Kind, Leftover, Survey, kind_of_name
+from etcdtui.model.leftovers import (
+    ARCHIVE,
+    FENCE,
+    MAX_NOTE_BYTES,
+    NOTE_FILE,
+    Area,
+    Kind,
+    Leftover,
+    Survey,
+    kind_of_name,
+)
 from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.providers.offline.fence import IS_FENCE, UNFENCE
 from etcdtui.providers.preludes import EXISTS, LISTABLE
@@ -17,7 +28,26 @@ Run = Callable[[Sequence[str]], str]
 TIMEOUT = 300.0
 _PATHS_PER_COMMAND = 200
 _LIST = Script(LISTABLE, script_file(__name__, "list.sh"), needs="readlink")
-_MEASURE = Script(EXISTS, IS_FENCE, script_file(__name__, "measure.sh"), needs="date ls", optional="du")
+# A copy keeps the mtime of its original, so an age comes from the ctime. Writing a note changes the ctime of
+# its directory, and nothing can set that back. The note has the former ctime as its mtime.
+_NOTE = Script(
+    f"""
+note={NOTE_FILE}
+has_note() {{ [ -f "$1/$note" ] && [ ! -L "$1/$note" ]; }}
+made_at() {{ if has_note "$1"; then stat -c %Y -- "$1/$note"; else stat -c %Z -- "$1"; fi; }}
+""",
+    needs="stat",
+)
+_MEASURE = Script(
+    EXISTS,
+    IS_FENCE,
+    _NOTE,
+    f"note_bytes={MAX_NOTE_BYTES}",
+    script_file(__name__, "measure.sh"),
+    needs="date ls",
+    optional="du head tr",
+)
+_WRITE_NOTE = Script(_NOTE, script_file(__name__, "write_note.sh"), needs="mv rm", optional="sync touch")
 _REMOVE = Script(EXISTS, UNFENCE, script_file(__name__, "remove.sh"), needs="grep ls mv")
 
 
@@ -70,11 +100,12 @@ def find_files(node: str, places: Sequence[Place], run: Run) -> Survey:
 
 def _measure(node: str, kinds: dict[str, Kind], used: Sequence[str], run: Run) -> Iterator[Leftover]:
     output = "".join(run(script(_MEASURE, *paths)) for paths in _batches(list(kinds)))
-    records = _records(output, 4)
+    records = _records(output, 6)
     if len(records) != len(kinds):
         raise NodeError(f"{node}: unexpected output while measuring its files")
 
-    for (path, kind), (kilobytes, age, is_fence, data_dir) in zip(kinds.items(), records, strict=True):
+    for (path, kind), record in zip(kinds.items(), records, strict=True):
+        kilobytes, age, is_fence, data_dir, note, files = record
         if kind is FENCE and not is_fence:
             continue
         is_used = kind is not FENCE and any(f"{other}/".startswith(f"{path}/") for other in used)
@@ -86,7 +117,24 @@ def _measure(node: str, kinds: dict[str, Kind], used: Sequence[str], run: Run) -
             age=int(age) if age.isdecimal() else None,
             data_dir=data_dir if kind is ARCHIVE else "",
             needed="etcd uses it" if is_used else "",
+            note=note if kind is ARCHIVE else "",
+            stamp=_digest(files) if kind is ARCHIVE else "",
         )
+
+
+def _digest(files: str) -> str:
+    """Return a `Leftover.stamp`. The order depends on the locale, and only some tools print the time zone."""
+    lines = sorted(line.removesuffix(" +0000") for line in files.splitlines())  # text of stat
+    if not lines:
+        return ""
+    return hashlib.sha256("\n".join(lines).encode(errors="replace")).hexdigest()[:32]
+
+
+def write_note_file(data_dir: str, text: str, run: Run) -> None:
+    """See `Leftovers.write_note`."""
+    if len(text.encode()) > MAX_NOTE_BYTES:
+        raise NodeError(f"{data_dir}: the note is longer than {MAX_NOTE_BYTES} bytes")
+    run(script(_WRITE_NOTE, data_dir, text))
 
 
 def remove_files(leftovers: Sequence[Leftover], run: Run) -> None:

@@ -1,9 +1,18 @@
-# Prints for each path: kilobytes, seconds since it was made, whether it is a fence, and where it has data.
+# Prints for each path: kilobytes, seconds since it was made, whether it is a fence, where it has data, the
+# note of that data, and a line for each of its files.
+describe() {
+    for file in "$1"/* "$1"/.[!.]*; do
+        if [ -d "$file" ]; then
+            [ "$2" != .... ] && ls -- "$file" >/dev/null && (describe "$file" "$2.") || return 1
+        elif ! is_absent "$file"; then
+            LC_ALL=C TZ=UTC0 stat -L -c '%n %s %y' -- "$file" || return 1
+        fi
+    done
+}
 now=$(date +%s)
 for path; do
     size=$(du -sk -- "$path" 2>/dev/null) || size=''
-    # A copy keeps the mtime of its original, but not the ctime.
-    made=$(stat -c %Z -- "$path" 2>/dev/null) && age=$((now - made)) || age=''
+    made=$(made_at "$path" 2>/dev/null) && age=$((now - made)) || age=''
     fence=''
     case $path in */member) ! is_fenced "${path%/*}" || fence=1;; esac
     data=''
@@ -14,4 +23,11 @@ for path; do
         for inner in "$path"/* "$path"; do [ ! -d "$inner/member" ] || data=$inner; done
     fi
     printf '%s\0' "${size%%[!0-9]*}" "$age" "$fence" "$data"
+
+    files=''
+    if [ -n "$data" ]; then
+        ! has_note "$data" || head -c "$note_bytes" -- "$data/$note" 2>/dev/null | tr -d '\000'
+        files=$({ cd -- "$data" && describe member ''; } 2>/dev/null) || files=''
+    fi
+    printf '\0%s\0' "$files"
 done

@@ -9,7 +9,14 @@ from pathlib import Path
 
 from etcdtui.model.leftovers import ARCHIVE, Area, Leftover, Survey, merge_surveys
 from etcdtui.model.settings.tls import FILE_KINDS
-from etcdtui.providers.leftovers.files import TIMEOUT, Place, around_data, find_files, remove_files
+from etcdtui.providers.leftovers.files import (
+    TIMEOUT,
+    Place,
+    around_data,
+    find_files,
+    remove_files,
+    write_note_file,
+)
 from etcdtui.providers.local.cluster import LocalCluster
 from etcdtui.providers.local.cluster_file import CLUSTER_FILE
 from etcdtui.providers.local.data_dir import ARCHIVES, LocalData
@@ -50,6 +57,10 @@ class LocalLeftovers:
     def remove(self, node: str, leftovers: Sequence[Leftover]) -> None:
         del node
         remove_files(leftovers, self._run)
+
+    def write_note(self, node: str, data_dir: str, text: str) -> None:
+        del node
+        write_note_file(data_dir, text, self._run)
 
     def open_archive(self, node: str, data_dir: str) -> AbstractContextManager[DataFiles]:
         del node

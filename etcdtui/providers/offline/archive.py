@@ -18,6 +18,7 @@ from itertools import count
 from typing import Any, NamedTuple
 
 from etcdtui.errors import NodeError
+from etcdtui.model.leftovers import NOTE_FILE
 from etcdtui.model.notes import StepResult
 from etcdtui.model.state.membership import initial_cluster_flag, restore_flags
 from etcdtui.model.text import sanitize
@@ -74,7 +75,13 @@ synced -- "$3.part"; mv -- "$3.part" "$3"; synced -- "${3%/*}"
     needs="head wc",
 )
 _READ_NOTE = Script(DATA, f'exists "$3" || exit {NOTHING}; cat -- "$3"', needs="cat")
-_DELETE_NOTE = Script(DATA, 'rm -f -- "$3"; rmdir -- "$other" "${3%/*}" 2>/dev/null || :')
+_DELETE_NOTE = Script(
+    DATA,
+    f"""\
+rm -f -- "$other/{NOTE_FILE}" "$other/{NOTE_FILE}.{PART}" "$3"
+rmdir -- "$other" "${{3%/*}}" 2>/dev/null || :
+""",
+)
 _REQUIRE_EMPTY = Script(DATA, 'require_empty "$data"')
 _DELETE = f'case $other in *{PART}) rm -rf -- "$other";; *) exit 1;; esac'
 _DELETE_PART = Script(DATA, _DELETE)

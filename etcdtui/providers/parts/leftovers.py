@@ -19,5 +19,8 @@ class Leftovers(Protocol):
     def remove(self, node: str, leftovers: Sequence[Leftover]) -> None:
         """Remove leftovers that `find` has just returned."""
 
+    def write_note(self, node: str, data_dir: str, text: str) -> None:
+        """Replace the `Leftover.note` of an archive that has a ``member``, atomically. Its age stays."""
+
     def open_archive(self, node: str, data_dir: str) -> AbstractContextManager[DataFiles]:
         """Give read access to a `Leftover.data_dir`."""

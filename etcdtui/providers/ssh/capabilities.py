@@ -298,6 +298,13 @@ class SshLeftovers(_Part):
         if leftovers:
             remove_on_host(self._host(node), self.hosts().values(), leftovers)
 
+    def write_note(self, node: str, data_dir: str, text: str) -> None:
+        from etcdtui.providers.leftovers.files import write_note_file
+        from etcdtui.providers.ssh.leftovers import run_on
+
+        host = self._host(node)
+        write_note_file(data_dir, text, lambda argv: run_on(host, self.hosts().values(), argv).text)
+
     def open_archive(self, node: str, data_dir: str) -> AbstractContextManager[DataFiles]:
         from etcdtui.providers.offline.data_dir import ShellFiles
         from etcdtui.providers.ssh.leftovers import run_on

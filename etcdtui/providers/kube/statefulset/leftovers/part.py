@@ -16,7 +16,14 @@ from etcdtui.providers.kube.statefulset.observe.state import pod_state
 from etcdtui.providers.kube.statefulset.pods.lifecycle import Lifecycle
 from etcdtui.providers.kube.statefulset.pods.machines import Machines
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
-from etcdtui.providers.leftovers.files import TIMEOUT, around_data, find_files, or_unread, remove_files
+from etcdtui.providers.leftovers.files import (
+    TIMEOUT,
+    around_data,
+    find_files,
+    or_unread,
+    remove_files,
+    write_note_file,
+)
 from etcdtui.providers.offline.data_dir import DataFiles, ShellFiles
 from etcdtui.tasks import parallel
 
@@ -54,6 +61,10 @@ class SetLeftovers:
         elif node in self._pods_with_volumes():
             with self._shell(node, is_writable=True) as helper:
                 remove_files(leftovers, partial(self._run, helper))
+
+    def write_note(self, node: str, data_dir: str, text: str) -> None:
+        with self._shell(node, is_writable=True) as helper:
+            write_note_file(data_dir, text, partial(self._run, helper))
 
     @contextmanager
     def open_archive(self, node: str, data_dir: str) -> Iterator[DataFiles]:
