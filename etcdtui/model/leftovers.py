@@ -16,6 +16,10 @@ BACKUP_PERIOD = 86_400
 NOTE_FILE = "comparison.json"
 """The file next to an archive's ``member`` that holds `Leftover.note`."""
 MAX_NOTE_BYTES = 4096
+MADE_LIST = ".etcdtui-made"
+"""The file that lists what etcdtui has made in its directory, with a line ``SIZE MTIME NAME`` for each."""
+BACKED_UP = "etcdtui/backed-up-"
+"""With a backup's ID, the annotation that lists the keys which etcdtui has made in a Secret."""
 
 
 class Lifetime(Enum):
@@ -38,7 +42,8 @@ class Area(Enum):
     CONFIGURATION = auto()
     """Next to a unit, a configuration file or a certificate."""
     SAVED_COMMANDS = auto()
-    LOCKS = auto()
+    STATE = auto()
+    """The directory of etcdtui in an account's home."""
     SCRATCH = auto()
     CACHE = auto()
     VERSIONS = auto()
@@ -64,6 +69,9 @@ class Kind:
 _PLAN = r"(?!20\d{10})[0-9a-f]{12}"
 _STAMP = r"\d{8}T\d{6}(\.\d{6})?Z"
 _TAG = rf"({_PLAN}|{_STAMP})(-({_PLAN}|restored|forced|names|ca|drop|\d+))*"
+_SCRATCH = r"snapshot-[0-9a-f]{16}\.db|etcdtui-(replay|trial)-[0-9a-f]{16}"
+# These are work files, which a killed plan of any release leaves without a mark.
+_RESERVED_NAME = r"(.*\.)?etcdtui-(part(\.\d+)?|operations|(replay|trial)-[0-9a-f]{16})"
 
 ARCHIVE = Kind(
     "archive",
@@ -117,7 +125,8 @@ UPLOAD = Kind(
     "`etcdtui-*` in `/tmp` and `/var/tmp`",
     needed="until its plan finishes",
     patterns=(
-        (Area.SCRATCH, r"snapshot-[0-9a-f]{16}\.db|etcdtui-(replay|trial)-[0-9a-f]{16}"),
+        (Area.STATE, _SCRATCH),
+        (Area.SCRATCH, _SCRATCH),
         (Area.CACHE, r".*\.(tar\.gz|tgz)|[0-9a-f]{64}|[0-9a-f]{8}-[0-9a-f]{0,16}|part\.\w{6}"),
     ),
 )
@@ -215,9 +224,10 @@ BOOKKEEPING = Kind(
     Lifetime.IN_USE,
     origin="any plan",
     where="locks and saved start commands in `/run/etcdtui` and `~/.local/state/etcdtui`; "
-    "`NAME.unfinished` of a bootstrap; the Lease `etcdtui-NAME`; other `etcdtui/` annotations",
+    "`.etcdtui-made` next to backups; `NAME.unfinished` of a bootstrap; "
+    "the Lease `etcdtui-NAME`; other `etcdtui/` annotations",
     needed="while you use etcdtui",
-    patterns=((Area.LOCKS, r".*\.lock"), (Area.SAVED_COMMANDS, r"(retired\.)?json")),
+    patterns=((Area.STATE, r".*\.lock"), (Area.SAVED_COMMANDS, r"(retired\.)?json")),
     removed_by="`rm` or `kubectl`",
 )
 
@@ -250,6 +260,8 @@ class Leftover:
     """The content of `NOTE_FILE` in `data_dir`; empty if there is none, or it cannot be read."""
     stamp: str = ""
     """A digest of the names, sizes and mtimes of the files in ``member`` of `data_dir`; empty if unknown."""
+    is_ours: bool = True
+    """False if only its name suggests that etcdtui has made it. Only its own ID selects it then."""
 
     @property
     def id(self) -> str:
@@ -283,7 +295,7 @@ class Leftover:
     @property
     def is_unneeded(self) -> bool:
         """Whether `cleanup` removes it without being told to."""
-        if self.needed:
+        if self.needed or not self.is_ours:
             return False
         if self.kind.lifetime is Lifetime.BACKUP:
             return self.age is not None and self.age > BACKUP_PERIOD
@@ -311,6 +323,11 @@ def merge_surveys(surveys: Iterable[Survey]) -> Survey:
         leftovers |= {leftover.id: leftover for leftover in survey.leftovers}
         unread += survey.unread
     return Survey(tuple(leftovers.values()), tuple(dict.fromkeys(unread)))
+
+
+def is_reserved(area: Area, name: str) -> bool:
+    """Return whether a leftover has etcdtui's own name, or is in its state directory."""
+    return area in (Area.STATE, Area.SAVED_COMMANDS) or bool(re.fullmatch(_RESERVED_NAME, name, re.ASCII))
 
 
 def kind_of_name(area: Area, name: str) -> Kind | None:

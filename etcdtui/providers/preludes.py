@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from etcdtui.model.leftovers import MADE_LIST
 from etcdtui.providers.script import Script, script_file
 
 EXISTS = Script(script_file(__name__, "exists.sh"), needs="stat")
@@ -17,6 +18,18 @@ LISTABLE = Script(
     needs="ls",
 )
 """``listable DIRECTORY`` exits the script if a glob there would match nothing because of an error."""
+
+IN_USE = Script(script_file(__name__, "in_use.sh"), needs="grep stat tr", optional="flock lsof")
+"""``scan_processes PATH...`` reads what the processes have open. After that, ``use_of PATH`` prints why
+one of these paths is or may be in use, or nothing. Set ``is_hidden`` if etcd runs in another PID namespace.
+"""
+
+MADE = Script(f"\nmade_list={MADE_LIST}", script_file(__name__, "made.sh"), needs="grep rm stat")
+"""Keeps the evidence that etcdtui has made a file. A failure only leaves the file without evidence.
+
+``mark_made FILE PATH`` lists a file that is, or is about to be renamed to, PATH. ``is_made PATH`` is true
+while it is unchanged. ``prune_made PATH`` deletes the list next to PATH if none of its files is left.
+"""
 
 BECOME = Script(
     r"""

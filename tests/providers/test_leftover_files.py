@@ -1,5 +1,9 @@
 """The search for leftovers and the fence, with a real shell on files of this machine."""
 
+import contextlib
+import ctypes
+import fcntl
+import mmap
 import os
 import shutil
 import subprocess
@@ -9,10 +13,13 @@ from random import Random
 import pytest
 
 from etcdtui.errors import NodeError
-from etcdtui.model.leftovers import BACKUP_PERIOD, Area
+from etcdtui.model.leftovers import BACKUP_PERIOD, BOOKKEEPING, Area
 from etcdtui.providers.leftovers.files import Place, around_data, find_files, remove_files, write_note_file
+from etcdtui.providers.leftovers.named_paths import paths_in_settings, paths_in_text
 from etcdtui.providers.offline.fence import FENCE, IS_FENCE
+from etcdtui.providers.preludes import MADE
 from etcdtui.providers.script import Script, script
+from etcdtui.providers.ssh.host.writer import RESTORE, WRITER
 from tests.support.etcd import free_ports
 from tests.support.tools import BOTH, etcd
 
@@ -36,7 +43,11 @@ def search(root, *more):
     places = [*around_data(f"{root}/data"), Place(Area.CONFIGURATION, f"{root}/etcd.conf", "."), *more]
     found = find_files("n1", places, run)
     assert not found.unread
-    return found.leftovers
+    return [leftover for leftover in found.leftovers if leftover.kind is not BOOKKEEPING]
+
+
+def mark(path):
+    run(script(Script(MADE, 'mark_made "$1" "$1"'), str(path)))
 
 
 def files_in(root):
@@ -89,7 +100,10 @@ def test_leftover_that_was_linked_back_is_needed(tmp_path):
 def test_archive_that_a_process_uses_is_not_removed(tmp_path):
     database = f"data.shelf-{PLAN}/member/snap/db"
     create(tmp_path, database)
-    with (tmp_path / database).open(), pytest.raises(NodeError, match="has its files open"):
+    with (
+        (tmp_path / database).open(),
+        pytest.raises(NodeError, match=rf"is needed now: process {os.getpid()} "),
+    ):
         remove_files(search(tmp_path), run)
     assert files_in(tmp_path) == {database}
 
@@ -103,6 +117,7 @@ def test_unreadable_directory_is_reported(tmp_path):
 def test_backup_is_unneeded_only_after_a_day(tmp_path):
     create(tmp_path, f"etcd.conf.before-{PLAN}")
     subprocess.run(["touch", "-d", "2020-01-01", *tmp_path.iterdir()], check=True)
+    mark(tmp_path / f"etcd.conf.before-{PLAN}")
     (backup,) = search(tmp_path)
     assert not backup.is_unneeded and not replace(backup, age=None).is_unneeded
     assert replace(backup, age=BACKUP_PERIOD + 1).is_unneeded
@@ -150,6 +165,123 @@ def test_note_is_limited_and_follows_no_symlink(tmp_path, tools):
 
     (archive / "comparison.json").write_text("\0" + "y" * 5000)
     assert search(tmp_path)[0].note == "y" * 4095
+
+
+@contextlib.contextmanager
+def working_in(folder):
+    with subprocess.Popen(["cat"], stdin=subprocess.PIPE, cwd=folder):
+        yield
+
+
+@contextlib.contextmanager
+def running(folder):
+    binary = shutil.copy("/bin/cat", folder / "cat")
+    with subprocess.Popen([binary], stdin=subprocess.PIPE):
+        yield
+
+
+@contextlib.contextmanager
+def mapping(folder):
+    """Python's own mmap keeps the file open."""
+    libc = ctypes.CDLL(None)
+    libc.mmap.restype = ctypes.c_void_p
+    size = ctypes.c_size_t(1)
+    with (folder / "db").open() as file:
+        address = libc.mmap(None, size, mmap.PROT_READ, mmap.MAP_SHARED, file.fileno(), ctypes.c_long(0))
+    try:
+        yield
+    finally:
+        libc.munmap(ctypes.c_void_p(address), size)
+
+
+def reading(folder):
+    return (folder / "db").open()
+
+
+@pytest.mark.parametrize("use", [reading, mapping, running, working_in])
+def test_leftover_is_needed_while_a_process_uses_it(tmp_path, tools, use):
+    create(tmp_path, "data.etcdtui-part/member/snap/db", f"data.shelf-{PLAN}/member/snap/db")
+    unused = search(tmp_path)
+    with use(tmp_path / "data.etcdtui-part/member/snap"):
+        assert [leftover.status for leftover in search(tmp_path)] == ["needed", "optional"]
+        with pytest.raises(NodeError, match="is needed now: process"):
+            remove_files(unused, run)
+    remove_files(unused, run)
+    assert not files_in(tmp_path)
+
+
+def test_etcd_in_another_pod_is_found_by_its_lock_or_is_unknown(tmp_path):
+    create(tmp_path, "data.etcdtui-part/member/snap/db")
+
+    def needed(prefix):
+        def run_in_helper(argv):
+            return run([*argv[:2], prefix + argv[2].replace("handles 2>", ": 2>"), *argv[3:]])
+
+        places = around_data(f"{tmp_path}/data")
+        return find_files("n1", places, run_in_helper, is_etcd_hidden=True).leftovers[0].needed
+
+    assert not needed("")
+    assert "may be in use" in needed("command() { false; }\n")
+    with (tmp_path / "data.etcdtui-part/member/snap/db").open() as database:
+        fcntl.flock(database, fcntl.LOCK_EX)
+        assert "locked its database" in needed("")
+
+
+def test_symlink_on_the_way_to_a_certificate_is_needed(tmp_path):
+    create(tmp_path, f"data.shelf-{PLAN}/member/snap/db", "real.crt")
+    (tmp_path / f"data.shelf-{PLAN}/link").symlink_to("../real.crt")
+    (tmp_path / "server.crt").symlink_to(f"data.shelf-{PLAN}/link")
+    assert search(tmp_path, Place(Area.CONFIGURATION, f"{tmp_path}/server.crt"))[0].needed
+
+
+def test_paths_are_found_in_any_setting():
+    settings = {"cert-file": "my pki/a.crt", "auth-token": "jwt,priv-key=/k.pem,ttl=5m", "name": "http://a/b"}
+    assert paths_in_settings(settings.items(), "/srv") == ["/srv/my pki/a.crt", "/k.pem"]
+    assert paths_in_text("# path: /old\n  path: /new\n  - --wal-dir=/wal") == ["/new", "/wal"]
+
+
+def test_name_alone_does_not_make_a_file_ours(tmp_path, tools):
+    theirs = {
+        "etcd.conf.before-0123456789ab": "",
+        "etcd.conf.retired-20270101T010203Z": "",
+        "data.shelf-0123456789ab": "/photos/a.jpg",
+        "cache/foo.tar.gz": "",
+        "pki/.etcdtui-backup": "/ca.key",
+        "versions/v3.5.0": "/notes",
+    }
+    ours = {
+        f"data.shelf-{PLAN}": "/member/wal/0.wal",
+        f"data.aside-{PLAN}": "/node.json",
+        "versions/v3.6.0": "/etcd",
+    }
+    create(tmp_path, "etcd.conf", *(name + inner for name, inner in (theirs | ours).items()))
+    backup = tmp_path / f"etcd.conf.before-{PLAN}"
+    run(script(Script(WRITER, 'back_up "$@"'), f"{tmp_path}/etcd.conf", str(backup)))
+
+    def names(*, is_ours):
+        folders = {"cache": Area.CACHE, "pki": Area.CONFIGURATION, "versions": Area.VERSIONS}
+        found = search(tmp_path, *(Place(area, f"{tmp_path}/{name}", "/") for name, area in folders.items()))
+        assert not any(replace(item, age=BACKUP_PERIOD + 1).is_unneeded for item in found if not item.is_ours)
+        return {os.path.relpath(item.path, tmp_path) for item in found if item.is_ours is is_ours}
+
+    assert names(is_ours=False) == set(theirs)
+    assert names(is_ours=True) == {*ours, backup.name}
+
+    run(script(RESTORE, PLAN, f"{tmp_path}/etcd.conf"))
+    assert names(is_ours=True) == {*ours, f"etcd.conf.undone-{PLAN}"}
+    (tmp_path / f"etcd.conf.undone-{PLAN}").write_text("edited")
+    assert names(is_ours=True) == set(ours)
+
+
+def test_list_of_our_files_goes_with_the_last_of_them(tmp_path):
+    for name in (f"etcd.conf.before-{PLAN}", f"etcd.conf.undone-{PLAN}"):
+        create(tmp_path, name)
+        mark(tmp_path / name)
+    remove_files(search(tmp_path)[:1], run)
+    (last,) = search(tmp_path)
+    assert last.is_ours
+    remove_files([last], run)
+    assert not files_in(tmp_path)
 
 
 def fence(root):

@@ -9,7 +9,7 @@ from itertools import groupby
 from etcdtui.cli.output.table import Heading, print_table, print_text
 from etcdtui.model.leftovers import BOOKKEEPING, Leftover, Survey
 from etcdtui.model.text import sanitize, si_bytes
-from etcdtui.ops.cleanup.action import UNNEEDED, describe_amount
+from etcdtui.ops.cleanup.action import UNNEEDED, describe_amount, describe_unproven
 from etcdtui.suggestions import Command
 
 
@@ -26,6 +26,7 @@ def leftover_object(leftover: Leftover) -> dict[str, object]:
         "blocks": leftover.kind.blocks,
         "status": leftover.status,
         "reason": leftover.needed,
+        "only_by_id": not leftover.is_ours,
     }
 
 
@@ -67,6 +68,8 @@ def _print_section(args: argparse.Namespace, leftovers: Sequence[Leftover]) -> N
     print_table(args, [*map(Heading, ("ID", "node", "age", "size", "status", "place"))], rows)
     for reason in dict.fromkeys(leftover.needed for leftover in leftovers if leftover.needed):
         print_text(args, sanitize(f"needed: {reason}"))
+    if unproven := [leftover for leftover in leftovers if not (leftover.is_ours or leftover.needed)]:
+        print_text(args, describe_unproven(unproven))
 
 
 def _next_steps(leftovers: Sequence[Leftover], target: Sequence[str]) -> Iterator[str]:
@@ -75,4 +78,5 @@ def _next_steps(leftovers: Sequence[Leftover], target: Sequence[str]) -> Iterato
         amount = describe_amount(unneeded, "unneeded leftover")
         yield f"Remove {amount} with {command.with_option('remove', UNNEEDED).shown(target)}"
     if optional := [leftover for leftover in leftovers if not (leftover.needed or leftover.is_unneeded)]:
-        yield f"Select by ID or kind, as in {command.with_option('remove', optional[0].id).shown(target)}"
+        example = next((leftover for leftover in optional if leftover.is_ours), optional[0])
+        yield f"Select by ID or kind, as in {command.with_option('remove', example.id).shown(target)}"

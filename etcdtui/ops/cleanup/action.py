@@ -39,14 +39,17 @@ def plan_cleanup(request: Request) -> Plan:
     found = survey(request.provider, request.state, may_create_pod=is_reviewed)
     words = CleanupOptions.of(request).remove.replace(",", " ").split()
     selected = list(dict.fromkeys(leftover for word in words for leftover in _select(word, found)))
+    skipped = _skipped(words, selected, found)
     if not selected and found.unread:
         raise ProviderError(sanitize(f"found nothing to remove, but could not search {found.unread[0]}", 400))
+    if not selected and skipped:
+        raise AlreadyDone(f"nothing to remove; {describe_unproven(skipped)}")
     if not selected:
         raise AlreadyDone(f"nothing to remove; {Command('cleanup')} lists what stays")
 
     steps = tuple(_removal_step(node, leftovers) for node, leftovers in by_node(selected).items())
     amount = describe_amount(selected)
-    notes = _notes(selected, found)
+    notes = _notes(selected, skipped, found)
     return make_plan(request, CLEANUP.id, f"remove {amount}", steps, notes, (), closing=f"Removed {amount}")
 
 
@@ -55,9 +58,8 @@ def _select(word: str, found: Survey) -> list[Leftover]:
     if word == UNNEEDED:
         return [leftover for leftover in found.leftovers if leftover.is_unneeded]
 
-    kind = KINDS.get(word) or KINDS.get(word.removesuffix("s"))
-    matches = [item for item in found.leftovers if item.kind is kind or word in (item.id, item.plan)]
-    if not matches and kind is None:
+    matches = [item for item in found.leftovers if word == item.id or _is_in_group(item, word)]
+    if not matches and word not in KINDS and word.removesuffix("s") not in KINDS:
         raise UsageError(
             f"no leftover matches {sanitize(word, 60)!r}", "list them", command=Command("cleanup")
         )
@@ -65,7 +67,22 @@ def _select(word: str, found: Survey) -> list[Leftover]:
     removable = [leftover for leftover in matches if not leftover.needed]
     if matches and not removable:
         raise GuardRefused(sanitize(f"{matches[0].path} is needed: {matches[0].needed}"))
-    return removable
+    return [leftover for leftover in removable if leftover.is_ours or word == leftover.id]
+
+
+def _is_in_group(leftover: Leftover, word: str) -> bool:
+    return word in (leftover.kind.name, f"{leftover.kind.name}s", leftover.plan)
+
+
+def _skipped(words: Sequence[str], selected: Sequence[Leftover], found: Survey) -> list[Leftover]:
+    """Return the leftovers that a kind or a plan ID would select if they were known to be ours."""
+    unproven = (item for item in found.leftovers if not (item.is_ours or item.needed or item in selected))
+    return [leftover for leftover in unproven if any(_is_in_group(leftover, word) for word in words)]
+
+
+def describe_unproven(leftovers: Sequence[Leftover]) -> str:
+    ids = ",".join(leftover.id for leftover in leftovers)
+    return f"removed only by ID, because only the name suggests that etcdtui made it: {ids}"
 
 
 def describe_amount(leftovers: Sequence[Leftover], noun: str = "leftover") -> str:
@@ -85,9 +102,11 @@ def _removal_step(node: str, leftovers: Sequence[Leftover]) -> Step:
     )
 
 
-def _notes(selected: Sequence[Leftover], found: Survey) -> Iterator[Note]:
+def _notes(selected: Sequence[Leftover], skipped: Sequence[Leftover], found: Survey) -> Iterator[Note]:
     if fenced := [leftover.node for leftover in selected if leftover.kind is FENCE]:
         yield warning(f"{name_list(fenced)} can then start without data, and may form an empty cluster")
+    if skipped:
+        yield warning(f"keeps {plural(len(skipped), 'leftover')}; {describe_unproven(skipped)}")
     for reason in found.unread:
         yield warning(sanitize(f"not searched: {reason}", 300))
 

@@ -121,6 +121,15 @@ def _sweep(part: Leftovers, context: Context) -> None:
     if state.leader_id is None:
         # Staged data may be the only sound copy.
         temporary = [leftover for leftover in temporary if leftover.kind is not STAGED]
-    unneeded = (leftover for leftover in temporary if not reason_to_keep(leftover, state))
+    unneeded = (item for item in temporary if item.is_unneeded and not reason_to_keep(item, state))
     for node, leftovers in by_node(unneeded).items():
-        part.remove(node, leftovers)
+        part.remove(node, _still_unneeded(part, node, leftovers))
+
+
+def _still_unneeded(part: Leftovers, node: str, leftovers: list[Leftover]) -> list[Leftover]:
+    """Search for files again, because the settings may have changed while the cluster was settling."""
+    if not any(leftover.kind is STAGED for leftover in leftovers):
+        return leftovers
+    current = part.find(node, may_create_pod=False).leftovers
+    unneeded = {leftover.id for leftover in current if leftover.is_unneeded}
+    return [leftover for leftover in leftovers if leftover.id in unneeded]

@@ -3,31 +3,41 @@
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Callable, Iterator, Sequence
+import posixpath
+from collections.abc import Callable, Iterable, Sequence
+from dataclasses import replace
 from typing import NamedTuple
 
 from etcdtui.errors import NodeError
 from etcdtui.model.leftovers import (
     ARCHIVE,
+    BOOKKEEPING,
     FENCE,
+    MADE_LIST,
     MAX_NOTE_BYTES,
     NOTE_FILE,
+    STAGED,
+    UPLOAD,
+    VERSION,
     Area,
-    Kind,
     Leftover,
     Survey,
+    is_reserved,
     kind_of_name,
 )
+from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.providers.offline.fence import IS_FENCE, UNFENCE
-from etcdtui.providers.preludes import EXISTS, LISTABLE
+from etcdtui.providers.preludes import EXISTS, IN_USE, LISTABLE, MADE
 from etcdtui.providers.script import Script, script, script_file
 
 Run = Callable[[Sequence[str]], str]
 """Runs a command at a node and returns its output. Raises ProviderError."""
 TIMEOUT = 300.0
 _PATHS_PER_COMMAND = 200
-_LIST = Script(LISTABLE, script_file(__name__, "list.sh"), needs="readlink")
+_CONTENT = {ARCHIVE: "member", FENCE: "fence", STAGED: "work", UPLOAD: "binary", VERSION: "binary"}
+"""The word with which `_MEASURE` reports that a leftover has the content of its kind."""
+_LIST = Script(LISTABLE, f"made_list={MADE_LIST}", script_file(__name__, "list.sh"), needs="readlink")
 # A copy keeps the mtime of its original, so an age comes from the ctime. Writing a note changes the ctime of
 # its directory, and nothing can set that back. The note has the former ctime as its mtime.
 _NOTE = Script(
@@ -41,14 +51,16 @@ made_at() {{ if has_note "$1"; then stat -c %Y -- "$1/$note"; else stat -c %Z --
 _MEASURE = Script(
     EXISTS,
     IS_FENCE,
+    IN_USE,
+    MADE,
     _NOTE,
     f"note_bytes={MAX_NOTE_BYTES}",
     script_file(__name__, "measure.sh"),
     needs="date ls",
-    optional="du head tr",
+    optional="du head",
 )
 _WRITE_NOTE = Script(_NOTE, script_file(__name__, "write_note.sh"), needs="mv rm", optional="sync touch")
-_REMOVE = Script(EXISTS, UNFENCE, script_file(__name__, "remove.sh"), needs="grep ls mv")
+_REMOVE = Script(EXISTS, UNFENCE, IN_USE, MADE, script_file(__name__, "remove.sh"), needs="mv")
 
 
 class Place(NamedTuple):
@@ -66,6 +78,11 @@ def around_data(data_dir: str) -> list[Place]:
     return places + [Place(Area.DATA, f"{data_dir}/member/{part}") for part in ("wal", "snap/db")]
 
 
+def named_places(paths: Iterable[str]) -> list[Place]:
+    """Return places that are in use, and are not searched."""
+    return [Place(Area.CONFIGURATION, path) for path in paths]
+
+
 def or_unread(name: str, search: Callable[[], Survey]) -> Survey:
     """Return the result of a search, or a survey that says why it has failed."""
     survey = attempt(search)
@@ -74,57 +91,73 @@ def or_unread(name: str, search: Callable[[], Survey]) -> Survey:
     return survey
 
 
-def find_files(node: str, places: Sequence[Place], run: Run) -> Survey:
-    """Return the leftovers in these places. Symlinks are skipped. Raises ProviderError."""
+def find_files(node: str, places: Sequence[Place], run: Run, *, is_etcd_hidden: bool = False) -> Survey:
+    """Return the leftovers in these places. Symlinks are skipped. Raises ProviderError.
+
+    Args:
+        is_etcd_hidden: whether etcd may be running in a PID namespace that `run` cannot see.
+    """
     places = [place for place in dict.fromkeys(places) if place.path.startswith("/")]
     output = run(script(_LIST, *(word for place in places for word in (place.path, place.joint))))
 
-    used: list[str] = []
+    targets: list[str] = []
+    links = []
     unread = []
-    kinds: dict[str, Kind] = {}
+    found: dict[str, Leftover] = {}
     prefix = ""
     for word, value in _records(output, 2):
         if word == "place":
-            used.append(value)
+            targets.append(value)
+        elif word == "link":
+            links.append(value)
         elif word == "prefix":
             prefix = value
         elif word == "unread":
             unread.append(f"{node}: {value}")
-        elif word == "name" and (kind := kind_of_name(places[len(used) - 1].area, value)):
-            kinds[prefix + value] = kind
-    if len(used) != len(places):
+        elif word == "list":
+            found[value] = Leftover(BOOKKEEPING, node, value)
+        elif word == "name" and (kind := kind_of_name(area := places[len(targets) - 1].area, value)):
+            found[prefix + value] = Leftover(kind, node, prefix + value, is_ours=is_reserved(area, value))
+    if len(targets) != len(places):
         raise NodeError(f"{node}: unexpected output while listing its files")
 
-    return Survey(tuple(_measure(node, kinds, used, run)), tuple(dict.fromkeys(unread)))
-
-
-def _measure(node: str, kinds: dict[str, Kind], used: Sequence[str], run: Run) -> Iterator[Leftover]:
-    output = "".join(run(script(_MEASURE, *paths)) for paths in _batches(list(kinds)))
-    records = _records(output, 6)
-    if len(records) != len(kinds):
+    named = [*targets, *links, *(posixpath.normpath(place.path) for place in places)]
+    hidden = "1" if is_etcd_hidden else ""
+    output = "".join(run(script(_MEASURE, hidden, *paths)) for paths in _batches(list(found)))
+    records = _records(output, 7)
+    if len(records) != len(found):
         raise NodeError(f"{node}: unexpected output while measuring its files")
 
-    for (path, kind), record in zip(kinds.items(), records, strict=True):
-        kilobytes, age, is_fence, data_dir, note, files = record
-        if kind is FENCE and not is_fence:
-            continue
-        is_used = kind is not FENCE and any(f"{other}/".startswith(f"{path}/") for other in used)
-        yield Leftover(
-            kind,
-            node,
-            path,
-            size=int(kilobytes) * 1024 if kilobytes.isdecimal() else None,
-            age=int(age) if age.isdecimal() else None,
-            data_dir=data_dir if kind is ARCHIVE else "",
-            needed="etcd uses it" if is_used else "",
-            note=note if kind is ARCHIVE else "",
-            stamp=_digest(files) if kind is ARCHIVE else "",
-        )
+    leftovers = (_measured(*pair, named) for pair in zip(found.values(), records, strict=True))
+    return Survey(tuple(filter(None, leftovers)), tuple(dict.fromkeys(unread)))
 
 
-def _digest(files: str) -> str:
+def _measured(leftover: Leftover, record: Sequence[str], named: Sequence[str]) -> Leftover | None:
+    """Add a record of `_MEASURE` to a leftover. Returns None for a ``member`` that is not a fence."""
+    kilobytes, age, use, words, data_dir, note, files = record
+    kind = leftover.kind
+    evidence = set(words.split())
+    if kind is FENCE and "fence" not in evidence:
+        return None
+
+    if kind is not FENCE and any(f"{path}/".startswith(f"{leftover.path}/") for path in named):
+        use = "etcd uses it"
+    leftover = replace(
+        leftover,
+        size=int(kilobytes) * 1024 if kilobytes.isdecimal() else None,
+        age=int(age) if age.isdecimal() else None,
+        needed=sanitize(use, 200),
+        is_ours=leftover.is_ours or "listed" in evidence or _CONTENT.get(kind) in evidence,
+    )
+    if kind is not ARCHIVE:
+        return leftover
+    return replace(leftover, data_dir=data_dir, note=note, stamp=_digest(files, data_dir))
+
+
+def _digest(files: str, data_dir: str) -> str:
     """Return a `Leftover.stamp`. The order depends on the locale, and only some tools print the time zone."""
-    lines = sorted(line.removesuffix(" +0000") for line in files.splitlines())  # text of stat
+    relative = files.replace(f"{data_dir}/member/", "member/")
+    lines = sorted(line.removesuffix(" +0000") for line in relative.splitlines())  # text of stat
     if not lines:
         return ""
     return hashlib.sha256("\n".join(lines).encode(errors="replace")).hexdigest()[:32]
@@ -137,11 +170,12 @@ def write_note_file(data_dir: str, text: str, run: Run) -> None:
     run(script(_WRITE_NOTE, data_dir, text))
 
 
-def remove_files(leftovers: Sequence[Leftover], run: Run) -> None:
-    """Delete results of `find_files`. Raises ProviderError."""
+def remove_files(leftovers: Sequence[Leftover], run: Run, *, is_etcd_hidden: bool = False) -> None:
+    """Delete results of `find_files`. Raises ProviderError, also if a process has begun to use one."""
+    hidden = "1" if is_etcd_hidden else ""
     for kind in dict.fromkeys(leftover.kind for leftover in leftovers):
         for paths in _batches([leftover.path for leftover in leftovers if leftover.kind is kind]):
-            run(script(_REMOVE, kind.name, *paths))
+            run(script(_REMOVE, hidden, kind.name, *paths))
 
 
 def _batches(paths: Sequence[str]) -> list[Sequence[str]]:

@@ -4,6 +4,13 @@ while [ $# -gt 0 ]; do
     printf 'place\0%s\0' "$real"
     # A renamed symlink stays next to the link, and a backup is next to the target.
     folder=$(readlink -f -- "${1%/*}/") || folder=${1%/*}
+    # The symlinks on the way are in use too.
+    hop=${folder%/}/${1##*/} hops=''
+    while [ -L "$hop" ] && [ ${#hops} -lt 40 ] && target=$(readlink -- "$hop"); do
+        printf 'link\0%s\0' "$hop"
+        case $target in /*) ;; *) target=${hop%/*}/$target;; esac
+        hop=$(readlink -f -- "${target%/*}/")/${target##*/} hops=$hops.
+    done
     case $2 in .) link=${folder%/}/${1##*/};; *) link=$real;; esac
     for base in "$real" "$link"; do
         [ -n "$2" ] || break
@@ -13,6 +20,7 @@ while [ $# -gt 0 ]; do
             break
         fi
         printf 'prefix\0%s\0' "$prefix"
+        [ ! -f "${prefix%/*}/$made_list" ] || printf 'list\0%s\0' "${prefix%/*}/$made_list"
         for path in "$prefix"* "$prefix".etcdtui-*; do
             if [ -e "$path" ] && [ ! -L "$path" ]; then printf 'name\0%s\0' "${path#"$prefix"}"; fi
         done

@@ -1,5 +1,6 @@
-# Prints for each path: kilobytes, seconds since it was made, whether it is a fence, where it has data, the
-# note of that data, and a line for each of its files.
+# Arguments: 1 if etcd's processes cannot be seen from here, and the paths.
+# Prints for each path: kilobytes, seconds since it was made, why it is in use, the evidence that it is ours,
+# where it has data, the note of that data, and a line for each of its files.
 describe() {
     for file in "$1"/* "$1"/.[!.]*; do
         if [ -d "$file" ]; then
@@ -9,12 +10,27 @@ describe() {
         fi
     done
 }
+evidence_of() {
+    ! is_made "$1" || echo listed
+    case $1 in */member) ! is_fenced "${1%/*}" || echo fence;; esac
+    [ -d "$1" ] || return 0
+    name=${1##*/}
+    # The archive of a node without data has only its start settings, or its log.
+    for file in "$1"/member/snap "$1"/member/wal "$1"/*/member/snap "$1"/*/member/wal "$1"/snap/db "$1"/*.wal \
+        "$1"/node.json "$1"/as-it-started "$1/${name%%-*}.log" "$1/${name%%-*}.run.json"; do
+        [ ! -e "$file" ] || echo member
+    done
+    [ ! -f "$1/etcd" ] || echo binary
+    [ ! -f "$1/$made_list" ] || echo work
+}
+is_hidden=$1; shift
+scan_processes "$@"
 now=$(date +%s)
 for path; do
     size=$(du -sk -- "$path" 2>/dev/null) || size=''
     made=$(made_at "$path" 2>/dev/null) && age=$((now - made)) || age=''
-    fence=''
-    case $path in */member) ! is_fenced "${path%/*}" || fence=1;; esac
+    use=''
+    case $path in */member | *.lock | */"$made_list") ;; *) use=$(use_of "$path");; esac
     data=''
     if [ -d "$path" ]; then
         # Any directory inside counts as data, and so does anything that cannot be listed.
@@ -22,12 +38,12 @@ for path; do
         for inner in "$path"/*/ "$path"/*.db; do is_absent "$inner" || data=$path; done
         for inner in "$path"/* "$path"; do [ ! -d "$inner/member" ] || data=$inner; done
     fi
-    printf '%s\0' "${size%%[!0-9]*}" "$age" "$fence" "$data"
+    printf '%s\0' "${size%%[!0-9]*}" "$age" "$use" "$(evidence_of "$path")" "$data"
 
     files=''
     if [ -n "$data" ]; then
         ! has_note "$data" || head -c "$note_bytes" -- "$data/$note" 2>/dev/null | tr -d '\000'
-        files=$({ cd -- "$data" && describe member ''; } 2>/dev/null) || files=''
+        files=$(describe "$data/member" '' 2>/dev/null) || files=''
     fi
     printf '\0%s\0' "$files"
 done

@@ -1,5 +1,8 @@
+# Arguments: 1 if etcd's processes cannot be seen from here, the kind, and the paths.
 set -e
-kind=$1; shift
+is_hidden=$1 kind=$2; shift 2
+[ "$kind" = fence ] || scan_processes "$@"
+is_outdated=''
 for path; do
     # In the root directory, a leftover has a suffix, as in /etcd.shelf-ID.
     case $path in /[!/]*/?* | /[!/.]*.?*) ;; *) echo "not the path of a leftover: $path" >&2; exit 1;; esac
@@ -7,15 +10,19 @@ for path; do
         unfence "${path%/*}"
         continue
     fi
-    if [ "$kind" = archive ] && exists "$path"; then
-        # shellcheck disable=SC2010 # one process reads all links
-        if ls -l /proc/[0-9]*/fd 2>/dev/null | grep -qF -- "> $path/"; then
-            echo "$path: a process has its files open" >&2
-            exit 1
-        fi
+    exists "$path" || continue
+
+    [ -z "$is_outdated" ] || scan_processes "$@"
+    use=$(use_of "$path")
+    [ -z "$use" ] || { echo "$path is needed now: $use" >&2; exit 1; }
+    # Deleting a directory takes time.
+    if [ -d "$path" ]; then is_outdated=1; else is_outdated=''; fi
+
+    if [ "$kind" = archive ]; then
         # A half-deleted archive must not look like a whole one.
         mv -- "$path" "$path.etcdtui-part"
         path=$path.etcdtui-part
     fi
     rm -rf -- "$path"
+    prune_made "$path"
 done

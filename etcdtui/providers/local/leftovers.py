@@ -8,18 +8,22 @@ from dataclasses import replace
 from pathlib import Path
 
 from etcdtui.model.leftovers import ARCHIVE, Area, Leftover, Survey, merge_surveys
+from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.model.settings.tls import FILE_KINDS
 from etcdtui.providers.leftovers.files import (
     TIMEOUT,
     Place,
     around_data,
     find_files,
+    named_places,
     remove_files,
     write_note_file,
 )
+from etcdtui.providers.leftovers.named_paths import paths_in_settings
 from etcdtui.providers.local.cluster import LocalCluster
 from etcdtui.providers.local.cluster_file import CLUSTER_FILE
 from etcdtui.providers.local.data_dir import ARCHIVES, LocalData
+from etcdtui.providers.local.reconfigure import LocalSettings
 from etcdtui.providers.offline.data_dir import DataFiles, LocalFiles
 
 
@@ -41,10 +45,18 @@ class LocalLeftovers:
             places += (Place(Area.LOCAL_ARCHIVES, data.data_dir, joint) for joint in "./")
             settings = data.member_settings()
             places += (Place(Area.CONFIGURATION, settings.get(name), ".") for name in FILE_KINDS)
+            places += named_places(self._named_paths(spec.name))
 
         survey = find_files(self._cluster.spec.name, places, self._run)
         named = (replace(leftover, node=self._node_of(leftover)) for leftover in survey.leftovers)
         return merge_surveys([Survey(tuple(named), survey.unread)])
+
+    def _named_paths(self, node: str) -> list[str]:
+        """Return the paths of a node's next start, and of its running process."""
+        command = self._cluster.command(node)
+        running = LocalSettings(self._cluster).running_settings(node) or {}
+        settings = [*parse_flags(command).items(), *running.items()]
+        return [command[0], *paths_in_settings(settings, str(self._cluster.directory))]
 
     def _node_of(self, leftover: Leftover) -> str:
         for spec in self._cluster.spec.nodes:

@@ -20,8 +20,13 @@ from etcdtui.model.settings.setting import Changes, Setting
 from etcdtui.providers.child_process import run_program
 from etcdtui.providers.local.cluster import DIRECTORY_LOCK_TIMEOUT, LocalCluster
 from etcdtui.providers.local.cluster_file import CLUSTER_FILE, JsonFile, locked, write_json
+from etcdtui.providers.preludes import MADE
+from etcdtui.providers.script import Script, script
 from etcdtui.providers.settings.node_files import MIN_FREE_BYTES, FileEdit, mode_of_new_file
 from etcdtui.providers.settings.trial_start import SHELL, run_trial
+
+_MARK = Script(MADE, 'mark_made "$1" "$2"')
+_PRUNE = Script(MADE, 'prune_made "$1"')
 
 
 class LocalFiles:
@@ -50,7 +55,9 @@ class LocalFiles:
                     staged[file] = part = Path(f"{file}.etcdtui-part")
                     if not backup.exists() and not absent.exists():
                         _write_like(file, part, file.read_bytes() if file.exists() else b"")
-                        part.replace(backup if file.exists() else absent)
+                        copy = backup if file.exists() else absent
+                        _mark_made(part, copy)
+                        part.replace(copy)
                     _write_like(file, part, content)
             for file, part in staged.items():
                 with self._file(node, str(file)):
@@ -68,7 +75,9 @@ class LocalFiles:
                 if not backup.exists() and not absent.exists():
                     continue
                 with suppress(OSError):
-                    Path(f"{file}.undone-{backup_id}").hardlink_to(file)
+                    undone = Path(f"{file}.undone-{backup_id}")
+                    undone.hardlink_to(file)
+                    _mark_made(undone, undone)
                 if backup.exists():
                     backup.replace(file)
                 else:
@@ -111,6 +120,7 @@ class LocalSettings(LocalFiles):
                 return f"{file} has the settings already"
             if not backup.exists():
                 write_json(backup, JsonFile(file).read() or {}, durable=True)
+            _mark_made(backup, backup)
             self._cluster.save(replace(spec, options=self._options_with(changes)))
         return f"wrote {file} (backup: *.before-{backup_id})"
 
@@ -123,6 +133,8 @@ class LocalSettings(LocalFiles):
             # The rest of the file records versions and nodes, which may have changed since.
             self._cluster.save(replace(self._cluster.refresh(), options=tuple(old["options"])))
             backup.unlink()
+            with suppress(OSError):
+                run_program(script(_PRUNE, str(backup)), None)
         return f"restored the flags in {file}"
 
     def node_settings(self, node: str) -> tuple[Setting, ...]:
@@ -159,6 +171,12 @@ class LocalSettings(LocalFiles):
 def _backups(file: Path, backup_id: str) -> tuple[Path, Path]:
     """Return the backup of a file, and the marker that replaces the backup if the file did not exist."""
     return Path(f"{file}.before-{backup_id}"), Path(f"{file}.before-{backup_id}.absent")
+
+
+def _mark_made(file: Path, path: Path) -> None:
+    """See `MADE`."""
+    with suppress(OSError):
+        run_program(script(_MARK, str(file), str(path)), None)
 
 
 def _write_like(original: Path, path: Path, content: bytes) -> None:

@@ -9,13 +9,25 @@ from functools import partial
 from etcdtui.config.remote import HostTls
 from etcdtui.errors import NodeError
 from etcdtui.model.leftovers import RETIRED, Area, Leftover, Survey, merge_surveys
+from etcdtui.model.settings.arguments import parse_flags
+from etcdtui.model.settings.config_file import settings_of
+from etcdtui.model.settings.environment import parse_environment_file, parse_variables
 from etcdtui.model.settings.tls import FILE_KINDS
 from etcdtui.model.unknown import Unknown, attempt, split
-from etcdtui.providers.leftovers.files import TIMEOUT, Place, around_data, find_files, or_unread, remove_files
+from etcdtui.providers.leftovers.files import (
+    TIMEOUT,
+    Place,
+    around_data,
+    find_files,
+    named_places,
+    or_unread,
+    remove_files,
+)
+from etcdtui.providers.leftovers.named_paths import paths_in_settings, paths_in_text
 from etcdtui.providers.ssh.connection.commands.result import CommandResult
 from etcdtui.providers.ssh.connection.commands.shell import checked
 from etcdtui.providers.ssh.endpoint import tls_files
-from etcdtui.providers.ssh.host.detect.probe import stopped_manifest
+from etcdtui.providers.ssh.host.detect.probe import ProbeResult, host_path, stopped_manifest
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.host import RECORDS
 from etcdtui.providers.ssh.host.host import RETIRED as RETIREMENT_RECORD
@@ -23,7 +35,7 @@ from etcdtui.providers.ssh.host.releases.plain_binary import VERSIONS_DIR
 from etcdtui.providers.ssh.host.releases.versions import TARBALL_DIR
 from etcdtui.providers.ssh.host.service.image import CACHES
 from etcdtui.providers.ssh.host.service.managers import manager_of
-from etcdtui.providers.ssh.host.settings.sources import read
+from etcdtui.providers.ssh.host.settings.sources import Source, read
 from etcdtui.tasks import parallel
 
 _SCRATCH_DIRS = ("/tmp", "/var/tmp")  # noqa: S108  # only listed
@@ -47,6 +59,10 @@ def find_on_hosts(
             raise NodeError(known.reason)
         host = hosts[name]
         searched = [*(known or usual), *_account_places(host)]
+        # The members of one machine may share files.
+        for other, theirs in split(places)[0].items():
+            if other != name and hosts[other].connection.hop.name == host.connection.hop.name:
+                searched += named_places(place.path for place in theirs)
         if host.available:
             searched += [
                 place._replace(area=Area.FORMER_DATA) for place in searched if place.area is Area.DATA
@@ -66,6 +82,7 @@ def _etcd_places(host: EtcdHost, configured: HostTls | None) -> list[Place]:
     detected = host.etcd
     places = [*around_data(host.data_dir.data_files().path), Place(Area.DATA, detected.wal_dir)]
     files: list[str] = []
+    source = None
     if not detected.contained:
         source = read(host, probe)
         files += (source.config_file, *source.files, *manager_of(host).definition_files(probe))
@@ -91,7 +108,36 @@ def _etcd_places(host: EtcdHost, configured: HostTls | None) -> list[Place]:
 
     places += (Place(Area.CONFIGURATION, path, ".") for path in (*files, *certificates))
     places += (Place(Area.CONFIGURATION, path, "/") for path in folders)
-    return places
+    return places + named_places(_named_paths(host, probe, source))
+
+
+def _named_paths(host: EtcdHost, probe: ProbeResult, source: Source | None) -> list[str]:
+    """Return the paths with which etcd was started, and with which it starts next. Raises NodeError."""
+    detected = host.etcd
+    if detected.unit and not probe.unit:
+        raise NodeError(f"systemctl does not show {detected.unit}")
+
+    sets = [
+        detected.settings,
+        detected.next_settings,
+        parse_flags(detected.argv),
+        parse_variables(detected.env),
+    ]
+    sets += (parse_flags(process.argv) for process in probe.processes)
+    texts = [*detected.argv[:1], *host.configured.command]
+    if source is not None:
+        sets += (source.given, parse_variables(source.environment), settings_of(source.config_text))
+        sets += (parse_variables(parse_environment_file(text)) for text in source.files.values())
+        texts += (*source.argv, source.manifest_text)
+
+    settings = [setting for values in sets for setting in values.items()]
+    container = detected.container
+    cwds = {container.cwd} if container else {detected.cwd, manager_of(host).working_directory(probe)}
+    paths = [path for cwd in sorted(cwds) for path in paths_in_settings(settings, cwd)]
+    paths += (path for text in texts for path in paths_in_text(text))
+
+    mounts = container.mounts if container else detected.mounts
+    return [*paths, *mounts.values(), *(host_path(path, mounts) for path in paths)]
 
 
 def remove_on_host(host: EtcdHost, hosts: Collection[EtcdHost], leftovers: Sequence[Leftover]) -> None:
@@ -118,8 +164,8 @@ def _account_places(host: EtcdHost) -> list[Place]:
     home = host.data_dir.home
     return [
         Place(Area.SAVED_COMMANDS, f"{home}/{RECORDS}/{host.record_name}", "."),
-        Place(Area.LOCKS, f"{home}/{RECORDS}", "/"),
-        *(Place(Area.SCRATCH, path, "/") for path in (f"{home}/{RECORDS}", *_SCRATCH_DIRS)),
+        Place(Area.STATE, f"{home}/{RECORDS}", "/"),
+        *(Place(Area.SCRATCH, path, "/") for path in _SCRATCH_DIRS),
         *(Place(Area.CACHE, path, "/") for path in (f"{home}/{TARBALL_DIR}", *CACHES)),
     ]
 

@@ -14,6 +14,7 @@ from types import SimpleNamespace
 import pytest
 
 from etcdtui.errors import NodeError
+from etcdtui.model.leftovers import MADE_LIST
 from etcdtui.providers.local.reconfigure import LocalFiles
 from etcdtui.providers.ssh.capabilities import SshSettings
 from etcdtui.providers.ssh.host.files import UNDO_FILES, WRITE, Files, InstallRecord
@@ -78,7 +79,7 @@ def test_interrupted_transfer_replaces_no_file(tmp_path):
         (tmp_path / name).write_text("old")
     with pytest.raises(NodeError, match="key: only a part of it arrived"):
         on_host(tmp_path, cut=-9).replace_files("n1", {"cert": b"new", "key": KEY}, "id")
-    assert {path.read_text() for path in tmp_path.iterdir()} == {"old"}
+    assert {path.read_text() for path in tmp_path.iterdir() if path.name != MADE_LIST} == {"old"}
 
 
 def attributes(file):

@@ -24,7 +24,7 @@ from etcdtui.providers.certs.issue import Names
 from etcdtui.providers.certs.parse import describe, load, trust_anchor
 from etcdtui.providers.certs.store import PkiStore
 from etcdtui.providers.operation import Operation
-from etcdtui.providers.preludes import EXISTS
+from etcdtui.providers.preludes import EXISTS, MADE
 from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.setup import bootstrap
 from etcdtui.providers.ssh.connection.commands.shell import HostCommand
@@ -175,7 +175,7 @@ rm -rf -- "$1" && echo "deleted $1"
 )
 # Removes only files that contain the "written by etcdtui" header.
 _REMOVE_FILES = Script(
-    script_file(__name__, "remove_files.sh"), needs="dirname grep rm rmdir", optional="systemctl"
+    MADE, script_file(__name__, "remove_files.sh"), needs="dirname grep rm rmdir", optional="systemctl"
 )
 # systemd 219 (CentOS 7) does not support `disable --now`.
 _DISABLE = Script(

@@ -10,6 +10,7 @@ for file in "$unit" "$config"; do
     for was in "$file".before-*; do
         grep -q 'ritten by etcdtui' "$was" 2>/dev/null && rm -f -- "$was" && echo "removed $was"
     done
+    prune_made "$file"
 done
 rm -f -- "$record"
 [ -z "$pid" ] || rm -f -- "$pid"

@@ -13,7 +13,7 @@ from typing import Any
 from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError, os_errors
 from etcdtui.model.state.space import time_for
 from etcdtui.model.text import sanitize, si_bytes
-from etcdtui.providers.preludes import LIKE
+from etcdtui.providers.preludes import LIKE, MADE
 from etcdtui.providers.progress import report_progress
 from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.settings.node_files import MIN_FREE_BYTES, mode_of_new_file
@@ -24,8 +24,18 @@ from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.writer import CHECK, READ, REPLACE, RESTORE, WRITER
 
 _RENAME = Script(
-    'end=$1; shift; for f; do [ ! -e "$f" ] || mv -nT -- "$f" "$f.$end" || exit 1; done', needs="mv"
+    MADE,
+    """
+end=$1; shift
+for file; do
+    [ -e "$file" ] || continue
+    mark_made "$file" "$file.$end"
+    mv -nT -- "$file" "$file.$end" || exit 1
+done
+""",
+    needs="mv",
 )
+_MARK_MADE = Script(MADE, 'mark_made "$1" "$1"')
 _IN_HOME = Script('cd && mkdir -p -m 700 "$1" && cd "$1" && pwd', needs="mkdir")
 _SHA256 = Script('sha256sum -- "$1"', needs="sha256sum")
 MOVE_TIMEOUT = 60.0
@@ -123,6 +133,10 @@ class Files:
     def rename(self, paths: Sequence[str], ending: str) -> None:
         """Append a suffix to the names of the files that exist, so that they are no longer used."""
         self.run(script(_RENAME, ending, *paths))
+
+    def mark_made(self, path: str) -> None:
+        """Note that etcdtui has made a file of the login account, so that `cleanup` may select it."""
+        self.host.shell.run(script(_MARK_MADE, path))
 
     def upload(self, local: Path, path: str, digest: str) -> str:
         """Upload a file to the login account's home unless it is already there. Returns its absolute path.

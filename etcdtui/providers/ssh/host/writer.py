@@ -2,16 +2,16 @@
 
 from __future__ import annotations
 
-from etcdtui.providers.preludes import EXISTS, LIKE
+from etcdtui.providers.preludes import EXISTS, LIKE, MADE
 from etcdtui.providers.script import Script, script_file
 
 WRITER = Script(
-    EXISTS, LIKE, script_file(__name__, "writer.sh"), needs="cat chmod cp id ln mv readlink rm sync wc"
+    EXISTS, LIKE, MADE, script_file(__name__, "writer.sh"), needs="cat chmod cp id ln mv readlink rm sync wc"
 )
 """Shell prelude for scripts that run with ``set -e``. FILE must come from ``real``, so that symlinks stay.
 
 ``real PATH``: prints the file that a path leads to.
-``back_up FILE BACKUP``: copies a file. It keeps the owner, mode, ACL and SELinux label.
+``back_up FILE BACKUP``: copies a file with its owner, mode, ACL and SELinux label, and marks the copy.
 ``stage FILE BYTES MODE [OWNER]``: writes stdin to ``FILE.etcdtui-part``, which has the attributes of FILE.
 MODE applies only to a new file, or together with OWNER. The caller removes the part after a failure.
 ``commit SOURCE FILE [OLD]``: replaces FILE with a staged file or a backup, and tries to keep it as OLD.

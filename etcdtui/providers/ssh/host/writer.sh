@@ -11,9 +11,11 @@ clone() {
     label_like "$1" "$2"
 }
 back_up() {
-    clone "$1" "$2.part"
-    flush "$2.part"
-    mv -fT -- "$2.part" "$2"
+    clone "$1" "$2.etcdtui-part"
+    flush "$2.etcdtui-part"
+    # The record of a bootstrap lists its own backups.
+    case $2 in *.before) ;; *) mark_made "$2.etcdtui-part" "$2";; esac
+    mv -fT -- "$2.etcdtui-part" "$2"
 }
 stage() {
     local part="$1.etcdtui-part" mode="$3"

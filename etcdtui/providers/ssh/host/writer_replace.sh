@@ -8,7 +8,7 @@ for path; do
     if exists "$file"; then
         [ -e "$file.$backup" ] || [ -e "$file.$backup.absent" ] || back_up "$file" "$file.$backup"
     else
-        [ -e "$file.$backup" ] || : > "$file.$backup.absent"
+        [ -e "$file.$backup" ] || { : > "$file.$backup.absent"; mark_made "$file.$backup.absent" "$file.$backup.absent"; }
         [ "$(id -u)" != 0 ] || owner=$(stat -c %u:%g -- "$(dirname "$file")")
     fi
     printf %s "${content#:}" | base64 -d | stage "$file" "$size" "$mode" "$owner"

@@ -8,5 +8,7 @@ for path; do
         [ ! -e "$file" ] || mv -fT -- "$file" "$file.$undone"
         rm -f -- "$file.$backup.absent"
     fi
+    mark_made "$file.$undone" "$file.$undone"
+    prune_made "$file"
     echo "$path"
 done

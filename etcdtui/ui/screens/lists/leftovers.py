@@ -18,6 +18,10 @@ def _tone(leftover: Leftover) -> str:
     return "dim" if leftover.needed else ""
 
 
+def _origin(leftover: Leftover) -> str:
+    return leftover.kind.origin if leftover.is_ours else "unknown: only its name matches"
+
+
 class LeftoversScreen(ListScreen[Leftover, None]):
     TITLE_TEXT = "Leftovers"
     EMPTY_TEXT = "No leftovers were found"
@@ -45,7 +49,7 @@ class LeftoversScreen(ListScreen[Leftover, None]):
             ),
             ListColumn("status", "status", 8, lambda item: item.status),
             ListColumn("name", "name", 20, lambda item: item.name),
-            ListColumn("origin", "origin", 40, lambda item: item.kind.origin, rank=1),
+            ListColumn("origin", "origin", 40, _origin, rank=1),
         )
 
     def counts(self) -> Line:
@@ -55,7 +59,7 @@ class LeftoversScreen(ListScreen[Leftover, None]):
     def details(self, item: Leftover) -> Sequence[tuple[str, str]]:
         return [
             ("place", item.path),
-            ("origin", item.origin),
+            ("origin", item.origin if item.is_ours else _origin(item)),
             ("needed", item.needed or item.kind.needed),
             ("blocks", item.kind.blocks),
             ("ID", item.id),

@@ -150,15 +150,24 @@ class ObjectSearch:
 
             for key, value in (data.get("data") or {}).items():
                 if data["kind"] == "Secret" and _is_backup(key):
-                    is_used = key in str((self._statefulset["spec"], self._state.config))
-                    needed = "etcd uses it" if is_used else ""
                     leftover = Leftover(
-                        kinds.BACKUP, "", f"{_name_of(data)} {key}", len(value), needed=needed
+                        kinds.BACKUP,
+                        "",
+                        f"{_name_of(data)} {key}",
+                        len(value),
+                        needed="etcd uses it" if self._is_named(key) else "",
+                        is_ours=any(key in keys for keys in _made_keys(data).values()),
                     )
-                    yield Removable(leftover, partial(delete, {"data": {key: None}}))
+                    remove = partial(self._client.update_object, path, partial(_without_key, key))
+                    yield Removable(leftover, remove)
 
         if lease := self._read("the Lease", Lease(self._client).read):
             yield Removable(Leftover(kinds.BOOKKEEPING, "", _name_of(lease), age=_age(lease)))
+
+    def _is_named(self, key: str) -> bool:
+        """Return whether the template, the configuration or a current pod names a key of a Secret."""
+        pods = [pod["spec"] for pod in self._state.pods.values()]
+        return key in str((self._statefulset["spec"], self._state.config, pods))
 
     def _lift_gate(self) -> None:
         lift_hold(self._client)
@@ -178,6 +187,22 @@ def _require_no_task(tasks: tuple[Note, ...]) -> None:
 
 def _is_backup(name: str) -> bool:
     return kind_of_name(Area.CONFIGURATION, name) is kinds.BACKUP
+
+
+def _made_keys(secret: Json) -> dict[str, list[str]]:
+    """Return the keys that etcdtui has made in a Secret, by the annotation that lists them."""
+    annotations = read_annotations(secret).items()
+    return {name: keys.split() for name, keys in annotations if name.startswith(kinds.BACKED_UP)}
+
+
+def _without_key(key: str, secret: Json) -> Json:
+    """Return a merge patch that removes a key, also from its annotation."""
+    annotations = {
+        name: " ".join(other for other in keys if other != key) or None
+        for name, keys in _made_keys(secret).items()
+        if key in keys
+    }
+    return {"metadata": {"annotations": annotations}, "data": {key: None}}
 
 
 def _name_of(data: Json) -> str:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Iterator, Sequence
 from contextlib import AbstractContextManager, contextmanager, nullcontext
 from functools import partial
@@ -16,14 +17,17 @@ from etcdtui.providers.kube.statefulset.observe.state import pod_state
 from etcdtui.providers.kube.statefulset.pods.lifecycle import Lifecycle
 from etcdtui.providers.kube.statefulset.pods.machines import Machines
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
+from etcdtui.providers.kube.statefulset.settings.node_config import read_launch
 from etcdtui.providers.leftovers.files import (
     TIMEOUT,
     around_data,
     find_files,
+    named_places,
     or_unread,
     remove_files,
     write_note_file,
 )
+from etcdtui.providers.leftovers.named_paths import paths_in_settings, paths_in_text
 from etcdtui.providers.offline.data_dir import DataFiles, ShellFiles
 from etcdtui.tasks import parallel
 
@@ -45,7 +49,9 @@ class SetLeftovers:
 
         def on_volume(pod: str) -> Survey:
             with self._shell(pod, may_create_pod=may_create_pod) as helper:
-                return find_files(pod, around_data(helper.place.data_dir), partial(self._run, helper))
+                places = [*around_data(helper.place.data_dir), *named_places(self._named_paths(pod))]
+                run = partial(self._run, helper)
+                return find_files(pod, places, run, is_etcd_hidden=self._hides_etcd(helper, pod))
 
         pods = [pod for pod in self._pods_with_volumes() if node in (None, pod)]
         surveys += parallel("leftovers", lambda pod: or_unread(pod, partial(on_volume, pod)), pods)
@@ -60,7 +66,8 @@ class SetLeftovers:
                     remove()
         elif node in self._pods_with_volumes():
             with self._shell(node, is_writable=True) as helper:
-                remove_files(leftovers, partial(self._run, helper))
+                run = partial(self._run, helper)
+                remove_files(leftovers, run, is_etcd_hidden=self._hides_etcd(helper, node))
 
     def write_note(self, node: str, data_dir: str, text: str) -> None:
         with self._shell(node, is_writable=True) as helper:
@@ -70,6 +77,22 @@ class SetLeftovers:
     def open_archive(self, node: str, data_dir: str) -> Iterator[DataFiles]:
         with self._shell(node) as helper:
             yield ShellFiles(data_dir, lambda argv: b"".join(self._pods.stream(helper, argv)))
+
+    def _named_paths(self, node: str) -> list[str]:
+        """Return the paths in the template, in its configuration file, and in the current pod."""
+        launch = read_launch(self._client, node)
+        settings = [(setting.name, setting.value) for setting in (*launch.given, *launch.declared())]
+        pod = self._client.state().pods.get(node, {})
+        return [*paths_in_settings(settings, "/"), *paths_in_text(json.dumps(pod.get("spec", {})))]
+
+    def _hides_etcd(self, helper: Helper, node: str) -> bool:
+        return helper.pod != node and self._is_running(node)
+
+    def _is_running(self, node: str) -> bool:
+        state = self._client.state()
+        if node not in state.pods:
+            return False
+        return pod_state(state.pods[node], state.etcd.container).run_state is RunState.RUNNING
 
     def _pods_with_volumes(self) -> list[str]:
         state = self._client.refresh_all()
@@ -85,7 +108,7 @@ class SetLeftovers:
         self._pods.require_shell()
         state = self._client.state()
         status = pod_state(state.pods[node], state.etcd.container) if node in state.pods else None
-        is_running = status is not None and status.run_state is RunState.RUNNING
+        is_running = self._is_running(node)
         if is_running and not self._client.profile.helper_image:
             return nullcontext(Helper(node, node, self._pods.place(node), state.etcd.container))
 

@@ -15,6 +15,7 @@ from typing import Any
 
 from etcdtui.errors import NodeError
 from etcdtui.model.formats import read_annotations, with_format
+from etcdtui.model.leftovers import BACKED_UP
 from etcdtui.model.notes import Note, effect
 from etcdtui.model.settings.arguments import changed_flags, parse_flags
 from etcdtui.model.settings.config_file import changed_file, load_or_empty
@@ -258,7 +259,8 @@ def _body(kind: str, data: Json, new: Contents, backup: Contents, backup_id: str
     if kind == "secret":
         keys: Iterable[str] = {*_backup(kind, data, backup_id), *backup}
         copies = {f"{key}.before-{backup_id}": (backup[key] or "") if key in backup else None for key in keys}
-        return {"data": {**new, **copies}}
+        made = " ".join(f"{key}.before-{backup_id}" for key in sorted(backup)) or None
+        return {"metadata": {"annotations": {BACKED_UP + backup_id: made}}, "data": {**new, **copies}}
     saved = json.dumps(backup) if backup else None
     body = {"metadata": {"annotations": with_format({f"etcdtui/before-{backup_id}": saved})}}
     if kind != _SET:

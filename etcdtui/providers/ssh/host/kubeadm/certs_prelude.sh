@@ -13,3 +13,4 @@ quietly() { # kubeadm's last line of an error only says how to get a stack trace
     "$@" 2> "$work/errors" || fail "$(grep -v '^To see the stack trace' "$work/errors" | tail -n 1)"
 }
 work=$(mktemp -d "$etc/.etcdtui-XXXXXX") || exit; trap 'rm -rf -- "${work:?}"' EXIT
+: > "$work/$made_list"

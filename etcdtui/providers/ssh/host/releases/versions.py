@@ -296,6 +296,7 @@ class Releases:
         changes = []
         if version not in versions:
             file = self._transfer(release, tarball)
+            self.files.mark_made(file)
             record.script(unpacking.SCRIPT, file, target, version, about=file, timeout=UNPACK_TIMEOUT)
             if version not in installed()[:-1]:
                 raise NodeError(f"{name}: {target}/etcd is not etcd {version}")
