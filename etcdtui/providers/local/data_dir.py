@@ -209,7 +209,8 @@ class LocalData(RecoverableData):
     def revert_settings(self, settings: Mapping[str, Any], *, has_data: bool) -> None:
         del has_data
         for left in self._real.glob(f"{PART}.*"):  # from a recovery that was killed
-            shutil.rmtree(left, ignore_errors=True)
+            with suppress(ProviderError):
+                self.delete_part(str(left))
         self._change(**settings)
 
     def configure_restored(self, initial_cluster: str, token: str) -> None:

@@ -19,21 +19,21 @@ from typing import Any, NamedTuple
 
 from etcdtui.errors import NodeError
 from etcdtui.model.leftovers import NOTE_FILE
-from etcdtui.model.notes import StepResult
+from etcdtui.model.notes import StepResult, warning
 from etcdtui.model.state.membership import initial_cluster_flag, restore_flags
 from etcdtui.model.text import sanitize
 from etcdtui.providers.offline.data_dir import restore_timeout
 from etcdtui.providers.offline.fence import UNFENCE, operator
 from etcdtui.providers.operation import Operation
-from etcdtui.providers.preludes import EXISTS, LIKE
+from etcdtui.providers.preludes import EXISTS, IN_USE, LIKE
 from etcdtui.providers.script import Script, script, script_file
 
 SHELF, ASIDE = "shelf", "aside"
 """The kinds of archives: one that its plan can move back, and one for the data of a former member."""
 PART = "etcdtui-part"
 """The name of the directory that a snapshot is restored to, and the prefix of other work directories."""
-OCCUPIED, NOTHING = 21, 22
-"""Exit codes of the scripts: the target already holds other data; there is no data."""
+OCCUPIED, NOTHING, USED = 21, 22, 23
+"""Exit codes of the scripts: the target already holds other data; there is no data; it is in use."""
 COMMAND_TIMEOUT = 60.0
 _MAX_SUMMARY = 2000
 
@@ -84,7 +84,13 @@ rmdir -- "$other" "${{3%/*}}" 2>/dev/null || :
 )
 _REQUIRE_EMPTY = Script(DATA, 'require_empty "$data"')
 _DELETE = f'case $other in *{PART}) rm -rf -- "$other";; *) exit 1;; esac'
-_DELETE_PART = Script(DATA, _DELETE)
+_DELETE_PART = Script(
+    DATA,
+    IN_USE,
+    f"part={PART} in_use={USED}",
+    script_file(__name__, "delete_part.sh"),
+    needs="readlink sleep",
+)
 # A file that is named after the token marks a complete restore. It contains the name of the tool.
 _MARK = Script(DATA, 'synced -f -- "$other"; echo "$4" >"$other/$3"')
 
@@ -247,6 +253,10 @@ class NodeData(ABC):
         del snapshot
         restore()
 
+    def named_dirs(self) -> list[str]:
+        """Return the directories besides `data_dir` that etcd uses now, or at its next start."""
+        return []
+
     def is_restored(self, restore: Restore) -> bool:
         """Return whether the node's data is the result of this restore."""
         return self.stored_token() == restore.token
@@ -357,6 +367,14 @@ class NodeData(ABC):
     def part(self) -> str:
         return beside(self.data_dir, PART, is_mount=self.is_mount)
 
+    def delete_part_command(self, path: str) -> list[str]:
+        return self.script(_DELETE_PART, path, *self.named_dirs())
+
+    def delete_part(self, path: str) -> str:
+        """Delete a work directory. If it is in use, it stays, and the result says why."""
+        output = self.run(self.delete_part_command(path), USED)
+        return f"{path} is kept: {sanitize(output.out.strip(), 200)}" if output.code else ""
+
     def bump_flags(self, tool: str, bump: int) -> list[str]:
         """Return the flags that skip `bump` revisions; empty if the tool is too old for that."""
         if not bump:
@@ -389,14 +407,16 @@ class NodeData(ABC):
         argv = self.tool_command(
             tool.path, self.snapshot_path(restore.snapshot), "--data-dir", self.part, *flags
         )
-        delete = self.script(_DELETE_PART, self.part)
+        delete = self.delete_part_command(self.part)
         mark = self.script(_MARK, self.part, restore.token, tool.label)
 
         def run_tool() -> None:
-            self.run(delete)  # An interrupted restore may have left files.
+            # An interrupted restore may have left files.
+            if kept := self.delete_part(self.part):
+                raise self._error(kept, "stop using it, or move it elsewhere")
             timeout = restore_timeout(restore.snapshot)
             if (output := self.call_tool(argv, timeout)).code:
-                self.run(delete)
+                self.delete_part(self.part)
                 raise self._error(f"{posixpath.basename(tool.path)}: {_reason(output)}")
             self.run(mark, timeout=timeout)
 
@@ -408,10 +428,11 @@ class NodeData(ABC):
         return summary, perform, (delete, argv, mark)
 
     def plan_unstage_restore(self) -> Operation:
-        delete = self.script(_DELETE_PART, self.part)
+        delete = self.delete_part_command(self.part)
 
-        def perform() -> str:
-            self.run(delete)
+        def perform() -> StepResult | str:
+            if kept := self.delete_part(self.part):
+                return StepResult(f"{self.node}: nothing is deleted", (warning(f"{self.node}: {kept}"),))
             return f"{self.node}: the temporary directory is deleted"
 
         return self.operation(f"delete {self.part}", perform, delete)

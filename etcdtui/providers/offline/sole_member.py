@@ -23,7 +23,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.providers.offline.archive import MOVE, PART, SHELF, Archive, NodeData
 from etcdtui.providers.offline.data_dir import DataFiles, StoredData, inspect_survivor
 from etcdtui.providers.operation import Operation
-from etcdtui.providers.preludes import BECOME, LIKE
+from etcdtui.providers.preludes import BECOME, IN_USE, LIKE
 from etcdtui.providers.script import Script, script, script_file
 
 READY = "ready to serve client requests"
@@ -167,6 +167,7 @@ as_owner() {
 SCRIPT = Script(
     MOVE,
     AS_OWNER,
+    IN_USE,
     f"part={PART} ready='{READY}' commit='{COMMIT.splitlines()[-1]}'",
     script_file(__name__, "sole_member.sh"),
     needs="cp dd env grep ln sleep tail",

@@ -6,7 +6,9 @@ like=$archive/member # the account that etcd runs as
 as_owner "$like"
 if [ ! -d "$data" ]; then mkdir -m 700 -- "$data"; own_like "$like" "$data"; label_like "$like" "$data"; fi
 for left in "$data/$part".*; do
-    kill -0 "${left##*.}" 2>/dev/null || rm -rf -- "$left"
+    [ -e "$left" ] && ! kill -0 "${left##*.}" 2>/dev/null || continue
+    scan_processes "$left"
+    [ -n "$(use_of "$left")" ] || rm -rf -- "$left"
 done
 work=$data/$part.$$ pid=''
 end() {

@@ -15,6 +15,9 @@ from etcdtui.ops.engine.plan import Outcome, wait_step
 from tests.ops.recovery.stores import NAME, saved, value
 from tests.providers.local.support import node
 from tests.support.consoles import cluster, console, cut_off, do, done, prepare, ready
+from tests.support.etcd import free_ports
+from tests.support.tools import CURRENT, etcd
+from tests.support.waiting import wait_until
 
 pytestmark = pytest.mark.timeout(240)
 
@@ -152,3 +155,73 @@ def test_staged_restore_of_a_stopped_cluster_goes_only_with_consent(session, tmp
     assert Path(staged.path).exists()
     done(session.execute(prepare(session, "cleanup"), accept_data_loss=True))
     assert not Path(staged.path).exists()
+
+
+@contextlib.contextmanager
+def etcd_on(data_dir, tmp_path):
+    """Run a colleague's etcd. Its command line does not name the directory."""
+    client, peer = (f"http://127.0.0.1:{port}" for port in free_ports(2))
+    config, log = tmp_path / "colleague.yaml", tmp_path / "colleague.log"
+    config.write_text(
+        f"data-dir: {data_dir}\nlisten-peer-urls: {peer}\n"
+        f"listen-client-urls: {client}\nadvertise-client-urls: {client}\n"
+    )
+    with (
+        log.open("w") as out,
+        subprocess.Popen([etcd(CURRENT), f"--config-file={config}"], stderr=out) as process,
+    ):
+        try:
+            wait_until(lambda: "ready to serve" in log.read_text(), "the colleague's etcd serves")
+            yield
+        finally:
+            process.kill()
+
+
+def test_staged_data_stays_while_an_etcd_runs_on_it(session, tmp_path):
+    snapshot = saved(session, tmp_path / "saved")
+    interrupt_restore(session, snapshot, "node.stop")
+    (staged,) = listed(session, "staged")
+    database = Path(staged.path, "member/snap/db")
+
+    with etcd_on(staged.path, tmp_path):
+        inode = database.stat().st_ino
+        # Both the step of the undo and the sweep after it would delete the directory.
+        done(session.execute(session.undo(*session.interrupted()), override=NAME))
+        assert "(etcd) uses it" in listed(session, "staged")[0].needed
+        with pytest.raises(GuardRefused, match="is needed"):
+            session.prepare("cleanup", None, {"remove": staged.id})
+
+        result = do(session, "restore", override=NAME, snapshot=snapshot)
+        assert result.outcome is Outcome.FAILED and "is kept: process" in result.message
+        assert database.stat().st_ino == inode
+
+    for interrupted in session.interrupted():
+        session.dismiss(interrupted)
+    done(do(session, "restore", override=NAME, snapshot=snapshot))
+    assert not Path(staged.path).exists()
+
+
+def test_backup_goes_by_its_kind_only_if_it_is_ours_and_no_setting_names_it(session, tmp_path):
+    plan = done(do(session, "settings-set", override=NAME, settings="max-wals=6")).plan
+    (ours,) = listed(session, "backup")
+    theirs = tmp_path / "c/cluster.json.before-0123456789ab"
+    theirs.write_text("a person's copy")
+    reviewed = prepare(session, "cleanup", options={"remove": "backup"})
+
+    (tmp_path / "ca.crt").symlink_to(ours.path)
+    settings = session.provider.settings
+    settings.apply_settings("n1", {"peer-trusted-ca-file": str(tmp_path / "ca.crt")}, (), "by-hand")
+    result = session.execute(reviewed)
+    assert result.outcome is Outcome.FAILED and "is needed now" in result.message
+    settings.revert_settings("n1", (), "by-hand")
+    for interrupted in session.interrupted():
+        session.dismiss(interrupted)
+
+    done(do(session, "cleanup", remove=f"backup,{plan.id}"))
+    (left,) = listed(session, "backup")
+    assert left.path == str(theirs)
+    for word in ("backup", "0123456789ab"):
+        with pytest.raises(AlreadyDone, match=f"only by ID.*{left.id}"):
+            session.prepare("cleanup", None, {"remove": word})
+    done(do(session, "cleanup", remove=left.id))
+    assert not theirs.exists()

@@ -199,6 +199,11 @@ class HostData(RecoverableData):
 
     # -- restores ------------------------------------------------------------------------------------
 
+    def named_dirs(self) -> list[str]:
+        detected = self._host.etcd
+        upcoming = (detected.next_settings.get(name, "") for name in ("data-dir", "wal-dir"))
+        return [path for path in (detected.wal_dir, *upcoming) if path]
+
     def find_tool(self) -> RestoreTool:
         self._directory.path()
         tool = self.run(script(_TOOL, *tool_arguments(self._host))).out.strip()

@@ -1,0 +1,17 @@
+# The arguments from $3 are the directories that etcd's settings name.
+case $other in *"$part" | *"$part".[0-9]*) ;; *) exit 1;; esac
+shift 2
+exists "$other" || [ -L "$other" ] || exit 0
+for named in "$data/member/snap/db" "$data/member/wal" "$@"; do
+    real=$(readlink -f -- "$named") || real=$named
+    case $real/ in "$other"/*) echo 'the settings of etcd name it'; exit "$in_use";; esac
+done
+
+# The restore tool of an interrupted plan may still be writing.
+seconds=0
+while scan_processes "$other" && use=$(use_of "$other") && [ -n "$use" ]; do
+    case $use in *'(etcdutl)'* | *'(etcdctl)'*) seconds=$((seconds + 1));; *) seconds=50;; esac
+    [ $seconds -lt 50 ] || { echo "$use"; exit "$in_use"; }
+    sleep 1
+done
+rm -rf -- "$other"
