@@ -38,6 +38,7 @@ from etcdtui.ops.copies.retirement import check_writes_kept
 from etcdtui.ops.engine.preconditions import Precondition, Repeat
 from etcdtui.ops.engine.safety.disk_space import check_database_space
 from etcdtui.ops.engine.safety.tools import check_tools
+from etcdtui.ops.interrupted.reviewed_inputs import check_snapshot_unchanged
 from etcdtui.ops.nodes.preconditions import (
     check_election,
     check_expectations,
@@ -89,6 +90,7 @@ PRECONDITIONS = (
     Precondition(
         "restarts", (StopNode, RestartNode, RestartWithVersion, Reconfigure), check_restarts, is_slow=_always
     ),
+    Precondition("same-snapshot", (StageRestore, RestoreNode), check_snapshot_unchanged, Repeat.NEVER),
     Precondition(
         "rebuilt-nodes", (ArchiveData, RestoreNode), check_rebuilt_nodes, Repeat.NEVER, is_slow=_always
     ),

@@ -49,6 +49,7 @@ from etcdtui.ops.engine.retry import retry_during_transition
 from etcdtui.ops.engine.safety import node_records
 from etcdtui.ops.interrupted.as_record import record_of
 from etcdtui.ops.interrupted.intent import closing_plan, current_target, reached_goal
+from etcdtui.ops.interrupted.reviewed_inputs import find_unreviewed, options_to_continue, reviewed_options
 from etcdtui.ops.interrupted.staleness import changes_since, foreign_nodes
 from etcdtui.ops.interrupted.stored_steps import adapt_stored
 from etcdtui.ops.members.host_setup import adds_on_hosts, learner_removal
@@ -129,6 +130,13 @@ class _Stale(NamedTuple):
             changed_since=self.changes,
             starts_over=bool(foreign_nodes(self.interrupted, self.copies)),
         )
+
+    def require_as_reviewed(self, plan: Plan, request: Request) -> None:
+        """Raise GuardRefused if the new plan has a file or a target that the interrupted plan lacks."""
+        state = request.state
+        if other := find_unreviewed(self.interrupted.all_steps, plan, state, request.provider):
+            hint, command = resume.way_back(self.interrupted, state)
+            raise GuardRefused(other.problem, other.advice(hint), command=command)
 
     def sentence(self) -> str:
         return f"the cluster has changed since the interruption ({'; '.join(self.changes)})"
@@ -219,8 +227,13 @@ class ActionService:
         else:
             state = self._with_repairs(state)
         request = self._full_request(state, row, values)
-        public = engine_action.without_secret_values(action, values)
-        plan = replace(draft_plan(action, request), target="" if row is None else row.key, options=public)
+        if stale is not None:
+            request = replace(request, leaving=guards.removed_by(stale.interrupted.all_steps))
+
+        stored = engine_action.options_to_store(action, request)
+        plan = replace(draft_plan(action, request), target="" if row is None else row.key, options=stored)
+        if stale is not None:
+            stale.require_as_reviewed(plan, request)
         report_draft(plan)
         if stale is not None:
             return self._make_safe(stale.replaced_by(plan), request, stale.interrupted, stale.copies)
@@ -299,17 +312,19 @@ class ActionService:
         """Plan the action of a saved plan again, with the same options. Blocks for a few seconds.
 
         Raises:
-            PlanStale: if the cluster, its members or the steps have changed.
+            PlanStale: if the cluster, its members, an input file or the steps have changed.
             UsageError: if nothing is left to do or the action is not available.
         """
         state = self._session.settled()
         check_plan(plan, state)
         plan = with_current_node_names(plan, state)
         row = find_target(plan, state, self._session.provider) if plan.target else None
-        new_plan = self.prepare(plan.action, row, plan.options)
+        new_plan = self.prepare(plan.action, row, reviewed_options(plan, plan.steps))
         if not has_same_steps(plan, new_plan, state, self._session.provider):
             steps = ", ".join(step.title for step in new_plan.steps)
             raise PlanStale(f"the steps have changed since the plan was saved: {steps}", "make a new plan")
+        if other := find_unreviewed(plan.steps, new_plan, state, self._session.provider):
+            raise PlanStale(f"the saved plan cannot run: {other.problem}", other.advice("make a new plan"))
         return replace(new_plan, mode=Mode.SAVED) if new_plan.mode is Mode.FRESH else new_plan
 
     def prompts(
@@ -575,14 +590,14 @@ class ActionService:
         try:
             if goal := reached_goal(interrupted, request, stale.copies):
                 raise AlreadyDone(goal)
-            return self._prepare(old.action, current_target(interrupted, request.state), old.options, stale)
+            options = options_to_continue(interrupted, request.provider)
+            return self._prepare(old.action, current_target(interrupted, request.state), options, stale)
         except AlreadyDone as done:
             return closing_plan(interrupted, request, done.message)
         except (UsageError, GuardRefused, ProviderError) as error:
             error.message = f"{stale.sentence()}, and a new plan is not possible: {error.message}"
             if not error.advice or error.command == interrupted.command("resume"):
-                error.hint = f"revert it with {interrupted.command('undo')}, or dismiss it"
-                error.command = interrupted.command("forget")
+                error.hint, error.command = resume.way_back(interrupted, request.state)
             raise
 
     def undo(self, plan: InterruptedPlan) -> Plan:

@@ -50,6 +50,8 @@ class Request:
     """Returns an endpoint's client, for review details that are expensive to read. None skips them."""
     scan: Scan | None = None
     """Reads key ranges without overloading etcd. Set whenever `reader` is."""
+    leaving: frozenset[int] = frozenset()
+    """If an interrupted plan is planned again: the IDs of the members that it was to remove."""
 
     def __post_init__(self) -> None:
         object.__setattr__(self, "provider", adapt(self.provider))
@@ -211,10 +213,18 @@ def require_member_list(state: ClusterState) -> None:
         raise MembersUnknown(problem, sanitize(state.members_error))
 
 
-def without_secret_values(action: Action, options: Mapping[str, Any]) -> dict[str, Any]:
-    """Return the options without secret fields, so that they can be stored and logged."""
-    secret = {item.name for item in action.fields if item.kind is Kind.SECRET}
-    return {name: value for name, value in options.items() if name not in secret}
+def options_to_store(action: Action, request: Request) -> dict[str, Any]:
+    """Return the options for storing and logging: without secrets, and with the computed defaults.
+
+    These defaults depend on the profile and the environment, which may differ when the plan is used again.
+    """
+    options = dict(request.options)
+    for spec in action.fields:
+        if spec.kind is Kind.SECRET:
+            options.pop(spec.name, None)
+        elif spec.name not in options and callable(spec.default) and (value := spec.default(request)):
+            options[spec.name] = _parsed(spec, as_typed(spec, value))
+    return options
 
 
 def with_time_for(steps: Iterable[Step], size: int) -> tuple[Step, ...]:
@@ -363,6 +373,6 @@ def _parsed(field: Field, text: str) -> Any:
             return text.lower() in _YES
         case Kind.PATH:
             # An object storage URL must not be treated as a path.
-            return text if "://" in text else str(user_path(text))
+            return text if "://" in text else str(user_path(text).absolute())
         case _:
             return text

@@ -105,6 +105,11 @@ class InterruptedPlan:
         return tuple((step, mark) for step, mark in self._marked if mark is not StepStatus.DONE)
 
     @property
+    def all_steps(self) -> tuple[Step, ...]:
+        """The steps of this plan, after the completed steps of the plans that it resumed."""
+        return (*self.entry.before, *self.entry.plan.steps)
+
+    @property
     def executed(self) -> tuple[Step, ...]:
         """The completed steps, followed by the steps that may have taken effect."""
         return (*self.done, *(step for step, mark in self.open if mark is not StepStatus.PENDING))
@@ -360,6 +365,15 @@ def can_undo(interrupted: InterruptedPlan, state: ClusterState) -> bool:
     return True
 
 
+def way_back(interrupted: InterruptedPlan, state: ClusterState) -> tuple[str, Command]:
+    """Return the hint and the command for a plan that cannot be finished. A refused undo advises `resume`."""
+    if can_undo(interrupted, state):
+        return f"revert the plan with {interrupted.command('undo')}, or dismiss it", interrupted.command(
+            "forget"
+        )
+    return "dismiss the plan", interrupted.command("forget")
+
+
 def _start_again(interrupted: InterruptedPlan, state: ClusterState) -> list[Step]:
     """Return steps to restart the nodes that the plan had started and that have stopped since."""
     last = {step.node: step for step in interrupted.done if step.has(Trait.ON_OWN_NODE)}
@@ -449,15 +463,17 @@ def undo_plan(interrupted: InterruptedPlan, state: ClusterState, plan_id: str) -
     if not steps:
         text = f"nothing of {sanitize(plan.title)!r} can be undone" if changes else "nothing was changed yet"
         hint = f"finish it with {interrupted.command('resume')}, or dismiss it"
+        if plan.rebuilds:
+            # Finishing it would replace the data that the operator wants to keep.
+            hint = "dismiss it"
         raise UsageError(text, hint, command=interrupted.command("forget"))
     limits = [f"cannot be undone: {', '.join(sanitize(step.title) for step in lasting)}"] if lasting else []
-    effects = (f"undoes: {', '.join(sanitize(step.title) for step in steps)}", *limits)
     return replace(
         plan,
         id=plan_id,
         title=f"undo: {plan.subject}",
         steps=steps,
-        notes=(_progress_note(interrupted), *map(effect, effects)),
+        notes=(_progress_note(interrupted), undoes_note(steps), *map(effect, limits)),
         closing="; ".join((f'Undid "{plan.subject}"', *limits)),
         cluster_id=plan.cluster_id if plan.cluster_id is not None else state.cluster_id,
         member_ids=(),
@@ -470,6 +486,10 @@ def undo_plan(interrupted: InterruptedPlan, state: ClusterState, plan_id: str) -
         starts_over=False,
         undone_before=0,
     )
+
+
+def undoes_note(steps: Sequence[Step]) -> Note:
+    return effect(f"undoes: {', '.join(sanitize(step.title) for step in steps)}")
 
 
 def _copies_in_use(interrupted: InterruptedPlan, state: ClusterState) -> set[str]:

@@ -136,7 +136,7 @@ def _grow(request: Request, wanted: int, count: int) -> Scaling:
 def _shrink(request: Request, wanted: int, count: int) -> Scaling:
     provider = request.provider
     state = request.state
-    going = members_steps.select_for_removal(state, count)
+    going = members_steps.select_for_removal(state, count, request.leaving)
     exclude = members_steps.require_healthy(state, (member.id for _, member in going))
     steps: list[Step] = []
     for row, member in going:

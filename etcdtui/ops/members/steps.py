@@ -427,8 +427,10 @@ def removal_steps(
     return steps
 
 
-def select_for_removal(state: ClusterState, count: int) -> list[tuple[EndpointRow, Member]]:
-    """Select the voters to remove: unhealthy members first, then the newest, and the leader last.
+def select_for_removal(
+    state: ClusterState, count: int, reviewed: frozenset[int] = frozenset()
+) -> list[tuple[EndpointRow, Member]]:
+    """Select the voters to remove: `reviewed` first, then unhealthy ones, the newest, and the leader last.
 
     Providers list their nodes from oldest to newest. The age of a member without a node is guessed from its
     name.
@@ -438,7 +440,8 @@ def select_for_removal(state: ClusterState, count: int) -> list[tuple[EndpointRo
     def rank(pair: tuple[EndpointRow, Member]) -> tuple[Any, ...]:
         row, member = pair
         age = order.get(row.node.name, -1) if row.node is not None else -1
-        return (is_healthy(state, row), member.id == state.leader_id, -age, _descending(member.label))
+        leads = member.id == state.leader_id
+        return (member.id not in reviewed, is_healthy(state, row), leads, -age, _descending(member.label))
 
     voters = [(row, row.member) for row in state.voters if row.member is not None]
     return sorted(voters, key=rank)[:count]

@@ -76,7 +76,7 @@ def _check(args: CheckSnapshot, context: Context) -> str:
                 progress(written := written + len(chunk))
     # etcdutl has read the content with this checksum for the review. On hosts, the restore tool compares the
     # content with it again before any node is stopped.
-    is_left_to_hosts = has_hosts(context.provider) and _is_as_reviewed(args)
+    is_left_to_hosts = has_hosts(context.provider) and _ends_with_checksum(path, args)
     size, sha256 = (args.size, args.sha256) if is_left_to_hosts else snapshots.check(path)
     if sha256 != args.sha256 or size < args.size:
         raise SnapshotError(
@@ -85,9 +85,15 @@ def _check(args: CheckSnapshot, context: Context) -> str:
     return f"{path}: {si_bytes(size)}, SHA-256 {'as reviewed' if is_left_to_hosts else 'verified'}"
 
 
-def _is_as_reviewed(args: CheckSnapshot) -> bool:
+def has_checksum(path: Path, args: CheckSnapshot) -> bool:
+    """Return whether a file is the reviewed snapshot. The restore tool verifies the checksum at its end."""
+    with suppress(SnapshotError):
+        return _ends_with_checksum(path, args) or snapshots.check(path)[1] == args.sha256
+    return False
+
+
+def _ends_with_checksum(path: Path, args: CheckSnapshot) -> bool:
     """Return whether the file still has the reviewed size, and ends with the reviewed checksum."""
-    path = Path(args.path)
     with suppress(OSError):
         return path.is_file() and snapshots.stated_checksum(path) == (args.size, args.sha256)
     return False

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 from collections.abc import Callable, Iterable
 from dataclasses import replace
 
@@ -201,6 +202,9 @@ def _install_steps(request: Request, version: str) -> tuple[Step, ...]:
         return ()
     source = _tarball(request)
     digest = VersionOptions.of(request).sha256.lower()
+    # The step needs no file if all hosts have the version, and otherwise reports a missing one.
+    if not digest and os.access(source, os.R_OK):
+        digest = provider.host_access.tarball_checksum(source)
     title = f"install etcd {version}" if source else f"check that etcd {version} is installed"
     call = provider.host_access.plan_install(version, source, digest)
     return (Step.of(InstallVersion(version, source, digest), title, call),)

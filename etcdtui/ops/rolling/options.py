@@ -32,7 +32,7 @@ class VersionOptions(PauseOption):
     )
     release = option(
         "Release",
-        Kind.TEXT,
+        Kind.PATH,
         "path or URL of the tarball, for a version that is not installed on the hosts",
         offered=has_hosts,
         flag_help="install the version from this tarball, a path or a URL (default: use the version that "

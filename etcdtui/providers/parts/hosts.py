@@ -111,6 +111,9 @@ class HostAccess(Protocol):
     def resolve_on(self, node: str, name: str) -> tuple[str, ...]:
         """Return the IP addresses of a DNS name, as the node resolves it."""
 
+    def tarball_checksum(self, path: str) -> str:
+        """Return the SHA-256 of a local release tarball. Raises ProviderError if it is not one."""
+
     def plan_install(self, version: str, source: str, sha256: str) -> Operation:
         """Install a version on all nodes that have a member, without restarting them. Idempotent.
 

@@ -48,7 +48,7 @@ _OPTIONAL: dict[str, object] = {
     "in_place_notes": (),
     **dict.fromkeys(("missing_tools", "planned_nodes", "tasks_after_removal", "tasks_after_move"), ()),
     **dict.fromkeys(("end_plan", "revert_warnings", "tasks_to_keep", "former_nodes"), ()),
-    "shared_api_endpoint": "",
+    **dict.fromkeys(("shared_api_endpoint", "tarball_checksum"), ""),
     "plan_setup": HostSetup(),
     "require_channels": None,
 }

@@ -379,6 +379,11 @@ class SshHostAccess(_Part):
 
         return missing_tools(self._host(node).files, work)
 
+    def tarball_checksum(self, path: str) -> str:
+        from etcdtui.providers.ssh.host.releases.versions import checked_tarball
+
+        return checked_tarball(Path(path))
+
     def plan_install(self, version: str, source: str, sha256: str) -> Operation:
         from etcdtui.providers.ssh.host.releases.versions import plan_install, release_at
 

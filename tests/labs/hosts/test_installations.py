@@ -151,6 +151,8 @@ def test_plain_binary_is_replaced_while_a_second_etcd_keeps_running(hosts, tmp_p
         plan = prepare(
             session, "upgrade", "", {"version": NEW, "release": tarball(tmp_path, NEW, "etcdutl").where}
         )
+        (install,) = (step for step in plan.steps if step.verb == "release.install")
+        assert len(install.args["sha256"]) == 64
         (warning,) = (line for line in plan.consequences if "same binary" in line)
         assert warning.startswith("warning: kvstore.service on n1 uses")
         cut_off(session, plan, 4)

@@ -76,18 +76,36 @@ def test_stale_add_member_plan_does_not_touch_a_newer_member(tmp_path: Path) -> 
 
 @pytest.mark.timeout(120)
 @pytest.mark.slow
-def test_resumed_scale_is_planned_again_if_the_voter_count_has_changed(tmp_path: Path) -> None:
+def test_resumed_scale_does_not_remove_a_newer_member_with_the_same_name(tmp_path: Path) -> None:
     with lab(tmp_path, 3) as session:
         plan = prepare(session, "scale", options={"voters": 1})
         removals = [n for n, step in enumerate(plan.steps) if step.verb == "node.retire"]
         cut_off(session, plan, removals[0] + 1)
         assert len(members(session)) == 2
         done(do(session, "add-member"))
+        with pytest.raises(
+            GuardRefused, match=r"has joined as member .* it would remove n\d .* not reviewed"
+        ):
+            session.resume(*session.interrupted())
+        assert len(members(session)) == 3
+
+
+@pytest.mark.timeout(120)
+@pytest.mark.slow
+def test_resumed_scale_is_planned_again_for_the_reviewed_members(tmp_path: Path) -> None:
+    """A new plan would keep the leader."""
+    with lab(tmp_path, 3) as session:
+        plan = prepare(session, "scale", options={"voters": 1})
+        first, second = (step.node for step in plan.steps if step.verb == "node.retire")
+        (kept,) = set(members(session)) - {first, second}
+        cut_off(session, plan, 1)
+        done(do(session, "remove-member", first, override="demo"))
+        done(do(session, "move-leader", second))
+
         plan = session.resume(*session.interrupted())
-        assert "has joined as member" in plan.changed_since[0]
-        assert [step.verb for step in plan.steps].count("member.remove") == 2
+        assert "was removed" in plan.changed_since[0]
         done(session.execute(plan, override="demo"))
-        assert (len(members(session)), session.interrupted()) == (1, ())
+        assert (members(session), session.interrupted()) == ([kept], ())
 
 
 @pytest.mark.timeout(60)

@@ -411,6 +411,12 @@ def _install_everywhere(hosts: Sequence[Releases], release: ReleasePlan, cache: 
     return "; ".join(parallel("release", install, lacking))
 
 
+def checked_tarball(path: Path) -> str:
+    """Validate a tarball that was given without a checksum, and return its SHA-256. Raises ProviderError."""
+    _check_tarball(path)
+    return sha256(path)
+
+
 def _check_tarball(path: Path) -> None:
     """Validate a tarball that has no checksum by reading it completely. Raises ProviderError."""
     try:
