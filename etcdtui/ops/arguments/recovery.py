@@ -104,6 +104,13 @@ class UnarchiveData(_Move, frozen=True):
     traits = Trait.REPLACES_DATA
 
 
+class RevertStartSettings(_Archive, frozen=True):
+    """Do the rest of `UnarchiveData` on a running node whose data someone else has moved back."""
+
+    verb = "data.revert-settings"
+    traits = Trait.NOTHING_TO_UNDO
+
+
 class CopyData(_Archive, frozen=True):
     """Copy archived data back as the data of a single-member cluster."""
 

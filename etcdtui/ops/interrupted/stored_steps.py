@@ -6,20 +6,20 @@ from dataclasses import replace
 
 from etcdtui.errors import GuardRefused
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.notes import Topic, warning
-from etcdtui.model.text import sanitize
+from etcdtui.model.notes import Topic, effect, warning
+from etcdtui.model.text import name_list, sanitize
 from etcdtui.model.unknown import Unknown, attempt, split
 from etcdtui.ops.arguments.base import Trait
-from etcdtui.ops.arguments.nodes import StartNode, StopNode
+from etcdtui.ops.arguments.nodes import StartNode, StopAll, StopNode
 from etcdtui.ops.arguments.recovery import ArchiveData, UnarchiveData
 from etcdtui.ops.arguments.rolling import CanSwitchBack, RestartWithVersion, SwitchVersion
 from etcdtui.ops.copies.reading import NO_DATA, CopyReader
 from etcdtui.ops.engine.plan import Plan, Step, all_args, with_guard
-from etcdtui.ops.engine.resume import InterruptedPlan
+from etcdtui.ops.engine.resume import InterruptedPlan, undoes_note
 from etcdtui.ops.engine.safety.data_checks import check_start
 from etcdtui.ops.interrupted.staleness import foreign_nodes
 from etcdtui.ops.nodes.steps import loss, stop_step, with_data
-from etcdtui.ops.recovery.steps import make_way_step
+from etcdtui.ops.recovery.steps import make_way_step, revert_settings_step
 from etcdtui.providers.base import Provider
 from etcdtui.suggestions import Command
 from etcdtui.tasks import parallel
@@ -28,8 +28,12 @@ from etcdtui.tasks import parallel
 def adapt_stored(plan: Plan, interrupted: InterruptedPlan, reader: CopyReader) -> Plan:
     """Return the plan with the steps that the nodes need now. Raises GuardRefused."""
     if plan.undoes:
+        listed = undoes_note(plan.steps)
         plan = _with_way_made(plan, interrupted, reader)
+        plan = _without_needless_moves(plan, interrupted, reader)
         plan = _with_safe_switches(plan, reader.state, reader.provider)
+        notes = (undoes_note(plan.steps) if note == listed else note for note in plan.notes)
+        plan = replace(plan, notes=tuple(notes))
     plan = _with_current_data(plan, reader.state, reader.provider)
     return _with_lasting_outage(plan, interrupted, reader.state)
 
@@ -74,6 +78,44 @@ def _with_way_made(undo: Plan, interrupted: InterruptedPlan, reader: CopyReader)
     # All new data goes before any old data returns, so that a reboot cannot start both clusters.
     at = next(index for index, step in enumerate(undo.steps) if step.is_a(UnarchiveData))
     return replace(undo, steps=(*undo.steps[:at], *added, *undo.steps[at:]))
+
+
+def _without_needless_moves(undo: Plan, interrupted: InterruptedPlan, reader: CopyReader) -> Plan:
+    """Leave the nodes running whose old data is back already."""
+    shelves = {move.node: move.shelf for move in all_args(undo.steps, UnarchiveData)}
+    back = [name for name, shelf in shelves.items() if _runs_on_old_data(name, shelf, interrupted, reader)]
+    # Pods are stopped together, or not at all.
+    must_stop_all = bool(all_args(undo.steps, StopAll)) and len(back) < len(shelves)
+    if not back or must_stop_all:
+        return undo
+
+    steps = []
+    for step in undo.steps:
+        is_back = step.node in back
+        if is_back and step.is_a(UnarchiveData):
+            steps.append(revert_settings_step(step.node, shelves[step.node]))
+        elif not step.is_a(StopAll) and not (is_back and step.is_a(StopNode, ArchiveData)):
+            steps.append(step)
+
+    kept = effect(f"the old data is back already on {name_list(back)}: etcd keeps running there")
+    return replace(undo, steps=tuple(steps), notes=(kept, *undo.notes))
+
+
+def _runs_on_old_data(name: str, shelf: str, interrupted: InterruptedPlan, reader: CopyReader) -> bool:
+    """Return True only if both the data directory and the archive were read."""
+    node = reader.state.node(name)
+    if node is None or not node.run_state.has_process:
+        return False
+
+    archive = reader.read([name], shelf)[name]
+    if isinstance(archive, Unknown) or not archive.data.empty or archive.fingerprint:
+        return False
+    current = reader.read([name])[name]
+    if isinstance(current, Unknown) or current.data.empty:
+        return False
+
+    plan = interrupted.forward.entry.plan
+    return current.data.cluster_id in (plan.clusters or (plan.cluster_id,))
 
 
 def _with_lasting_outage(plan: Plan, interrupted: InterruptedPlan, state: ClusterState) -> Plan:

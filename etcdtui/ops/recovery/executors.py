@@ -11,6 +11,7 @@ from etcdtui.ops.arguments.recovery import (
     CopyData,
     ForceNewCluster,
     RestoreNode,
+    RevertStartSettings,
     StageRestore,
     UnarchiveData,
     UnstageRestore,
@@ -75,6 +76,17 @@ def _unarchive(args: UnarchiveData, context: Context) -> StepResult:
         # Allow it to start with the older data.
         accept(args.node, held, context.state())
     return result
+
+
+@executor(RevertStartSettings)
+def _revert_start_settings(args: RevertStartSettings, context: Context) -> StepResult:
+    try:
+        return data_of(context.provider).plan_revert_start_settings(args.node, args.shelf).run()
+    except ProviderError as error:
+        # The member serves, so this must not keep the plan open.
+        text = f"the start settings of {sanitize(args.node)} were not reverted"
+        reason = f"{sanitize(error.message, 200)}; etcd ignores them while it has data"
+        return StepResult(text, (warning(f"{text}: {reason}"),))
 
 
 def plan_stage(provider: Provider, args: StageRestore) -> Operation:

@@ -19,6 +19,7 @@ from etcdtui.ops.arguments.recovery import (
     ArchiveData,
     NewClusterHealthy,
     RestoreNode,
+    RevertStartSettings,
     StageRestore,
     UnarchiveData,
     UnstageRestore,
@@ -219,6 +220,12 @@ def unarchive_step(provider: Provider, node: Node, archive_id: str, *, optional:
         f"unarchive the data of {sanitize(node.name)}",
         data_of(provider).plan_unarchive(node.name, archive_id),
     )
+
+
+def revert_settings_step(node: str, archive_id: str) -> Step:
+    title = f"revert the start settings of {sanitize(node)}"
+    call = "restore its initial cluster settings, unless that would restart etcd"
+    return Step.of(RevertStartSettings(node, archive_id), title, call)
 
 
 def make_way_step(provider: Provider, node: Node, archive_id: str, suffix: str, founds: int = 0) -> Step:

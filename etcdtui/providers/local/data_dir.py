@@ -81,6 +81,7 @@ class LocalData(RecoverableData):
         self._is_elsewhere = self.is_mount or self._real != self._configured
         self._lock: tuple[int, ...] = ()
         """The file descriptor of the directory's lock, while it is held."""
+        self._may_run = False
 
     def call(
         self, argv: Sequence[str], timeout: float, stdin: bytes = b"", fds: Sequence[int] = ()
@@ -113,7 +114,8 @@ class LocalData(RecoverableData):
         del what
         with self._locked(DIRECTORY_LOCK_TIMEOUT):
             self._cluster.refresh()
-            self._cluster.node(self.node).check_stopped()
+            if not self._may_run:
+                self._cluster.node(self.node).check_stopped()
             yield
 
     def run_staging(self, snapshot: str, restore: Callable[[], None]) -> None:
@@ -181,6 +183,11 @@ class LocalData(RecoverableData):
             return result
 
         return replace(operation, perform=perform)
+
+    def plan_revert_start_settings(self, archive_id: str) -> Operation:
+        """Unarchiving never replaces a member's data, so here it only reverts the settings."""
+        self._may_run = True
+        return self.plan_unarchive(archive_id)
 
     # -- start settings ------------------------------------------------------------------------------
 
@@ -335,6 +342,9 @@ class LocalArchive:
 
     def plan_unarchive(self, node: str, archive_id: str) -> Operation:
         return self._data(node).plan_unarchive(archive_id)
+
+    def plan_revert_start_settings(self, node: str, archive_id: str) -> Operation:
+        return self._data(node).plan_revert_start_settings(archive_id)
 
     def plan_stage_restore(
         self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str, *, bump: int = 0

@@ -176,6 +176,12 @@ class Data(Protocol):
         Raises NodeError if the node is running or has different data.
         """
 
+    def plan_revert_start_settings(self, node: str, archive_id: str) -> Operation:
+        """Like `plan_unarchive`, for a running node whose data is back already.
+
+        Raises ProviderError if that would restart etcd, or if the archive has data.
+        """
+
     def plan_stage_restore(
         self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str, *, bump: int = 0
     ) -> Operation:

@@ -241,6 +241,9 @@ class SshData(_Part):
     can_bump = _delegate(lambda host: host.data_dir.locate().can_bump)
     plan_archive = _delegate(lambda host: host.data_dir.locate().plan_archive, host_of=_Part._data_host)
     plan_unarchive = _delegate(lambda host: host.data_dir.locate().plan_unarchive, host_of=_Part._data_host)
+    plan_revert_start_settings = _delegate(
+        lambda host: host.data_dir.locate().plan_revert_start_settings, host_of=_Part._data_host
+    )
     plan_unstage_restore = _delegate(
         lambda host: host.data_dir.locate().plan_unstage_restore, host_of=_Part._data_host
     )

@@ -32,7 +32,8 @@ def test_fence_outlasts_the_old_configuration_and_leads_back(stage):
     restore = BY_NAME["restore a snapshot"]
     restore.prepare(stage)
     stage.etcdctl("put", "late", "yes")
-    Account(stage, "operator", []).run(*restore.argv(stage), "--yes", kill=Kill(2, verb="data.shelve"))
+    operator = Account(stage, "operator", [])
+    operator.run(*restore.argv(stage), "--yes", kill=Kill(2, verb="data.shelve"))
 
     site.start(site.names, {})
     for name in site.names:
@@ -44,6 +45,15 @@ def test_fence_outlasts_the_old_configuration_and_leads_back(stage):
     site.start(site.names, {})
     stage.cluster.wait_healthy()
     assert stage.etcdctl("get", "late", "--print-value-only").strip() == "yes"
+
+    def processes():
+        return [site.run(name, "systemctl", "show", "-p", "MainPID", "kvstore") for name in site.names]
+
+    before = processes()
+    wait_until(lambda: not stage.etcdctl("get", "/etcdtui/lock").strip(), "the lock has expired", 120)
+    undo = operator.run("undo", "--yes")
+    assert (undo.code, processes()) == (0, before), undo.stderr
+    assert "not reverted" not in undo.stdout + undo.stderr
 
 
 @pytest.mark.long

@@ -260,6 +260,10 @@ class DataDir:
     def plan_unarchive(self, node: str, archive_id: str) -> Operation:
         return self._data(node).plan_unarchive(archive_id)
 
+    def plan_revert_start_settings(self, node: str, archive_id: str) -> Operation:
+        del archive_id
+        raise NotOffered(f"{node}: the saved settings are on its volume, which the running pod holds")
+
     def archive_path(self, node: str, archive_id: str) -> str:
         return self._data(node).archive_path(archive_id)
 

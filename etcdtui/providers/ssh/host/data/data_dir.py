@@ -173,6 +173,7 @@ class HostData(RecoverableData):
         self.data_dir, mount, *self._old_archives = location
         self.is_mount = bool(mount)
         self._probe: ProbeResult | None = None
+        self._may_run = False
 
     def call(self, argv: Sequence[str], timeout: float, stdin: bytes = b"") -> Output:
         result = self._files.call(argv, stdin=stdin, timeout=timeout)
@@ -183,7 +184,7 @@ class HostData(RecoverableData):
 
     @contextlib.contextmanager
     def stopped(self, what: str) -> Iterator[None]:
-        self._probe = self._host.require_stopped(what)
+        self._probe = self._host.probe(full=True) if self._may_run else self._host.require_stopped(what)
         if (path := self._directory.path()) != self._configured:
             raise NodeError(f"{self.node}: its data directory has changed to {sanitize(path)}")
         yield
@@ -192,6 +193,11 @@ class HostData(RecoverableData):
         """Only a rebuild sets a fence: the host of a removed member must be free for any new one."""
         self.archive_script = self.fencing_script
         return super().plan_archive(archive_id)
+
+    def plan_revert_start_settings(self, archive_id: str) -> Operation:
+        """Unarchiving never replaces a member's data, so here it only reverts the settings."""
+        self._may_run = True
+        return self.plan_unarchive(archive_id)
 
     def archive_of(self, kind: str, archive_id: str) -> Archive:
         old = f"{self._configured}.{kind}-{archive_id}"
@@ -270,8 +276,11 @@ class HostData(RecoverableData):
 
     def revert_settings(self, settings: Mapping[str, Any], *, has_data: bool) -> None:
         del has_data
-        if any(self._source.settings.get(key) != value for key, value in settings.items()):
-            self._change_settings(settings)
+        if all(self._source.settings.get(key) == value for key, value in settings.items()):
+            return
+        if self._may_run and self._source.manifest_text:
+            raise NodeError(f"{self.node}: the kubelet would restart etcd if its manifest changed")
+        self._change_settings(settings)
 
     def configure_restored(self, initial_cluster: str, token: str) -> None:
         values = initial_cluster, "existing", token
