@@ -24,6 +24,7 @@ from etcdtui.ops.engine.safety.data_checks import (
     data_without_leader,
     quorum_to_elect,
     stored_data,
+    unmounted,
     unread_warning,
 )
 from etcdtui.ops.nodes.start_stop import may_be_looping, start_sentence
@@ -79,7 +80,7 @@ def plan_start_all(request: Request) -> Plan:
     left: list[Note | str] = [_stays_stopped(checks[node.name]) for node in lost]
     if not down:
         require_finished(request)
-        raise GuardRefused("; ".join(checks[node.name].problem for node in lost), checks[lost[0].name].hint)
+        raise _nothing_can_start(request, [checks[node.name] for node in lost], len(wanted) - len(lost))
     rows = [state.row_of_node(node.name) for node in down]
     steps = [
         with_data(start_step(request.provider, row, node, wait=False, guard=False), checks[node.name])
@@ -133,6 +134,17 @@ def plan_start_all(request: Request) -> Plan:
         size=largest(data.values()),
         closing=f"Started {names}",
     )
+
+
+def _nothing_can_start(request: Request, lost: list[StartCheck], running: int) -> GuardRefused:
+    """Without a quorum no member can be replaced, so the advice of a single node would lead back here."""
+    problems = "; ".join(check.problem for check in lost)
+    is_minority = request.state.leader_id is None and 0 < running < quorum_to_elect(request.state)
+    are_empty = all(check.held is not None and check.held.empty for check in lost)
+    if is_minority and are_empty and not unmounted(request.provider, [check.node for check in lost]):
+        hint = "too few members have data to form a quorum, so recover it"
+        return GuardRefused(problems, hint, command=Command("recover-quorum"))
+    return GuardRefused(problems, lost[0].hint)
 
 
 def _check_node(request: Request, node: Node) -> StartCheck:
