@@ -6,7 +6,7 @@ DEV := $(VENV)/.dev-installed
 DEMO := $(VENV)/.demo-installed
 INSTALL := $(BIN)/python -m pip install --quiet --disable-pip-version-check --use-pep517
 
-.PHONY: demo test test-quick test-slow test-without-go test-busy test-disturbed test-labs test-discovery test-kube test-kubeadm test-containers test-examples check lint coverage bench bench-kubeadm mutants chaos routine faults soak test-matrix lab-hosts lab-kube lab-kubeadm tools compiled docs site runbooks runbooks-hosts pictures pictures-hosts pictures-kube pictures-bootstrap lock wheel standalone man clean
+.PHONY: demo test test-quick test-slow test-without-go test-busy test-disturbed test-labs test-discovery test-kube test-kubeadm test-containers test-examples check lint coverage bench bench-kubeadm mutants chaos histories routine faults soak test-matrix lab-hosts lab-kube lab-kubeadm tools compiled docs site runbooks runbooks-hosts pictures pictures-hosts pictures-kube pictures-bootstrap lock wheel standalone man clean
 
 demo: $(DEMO)
 	$(BIN)/etcdtui demo --sample-data
@@ -142,6 +142,10 @@ SHARE ?= 1.0
 PROVIDER ?= local
 chaos: $(DEV) tools compiled
 	$(BIN)/python -m tests.chaos --provider $(PROVIDER) --seed $(SEED) --share $(SHARE) --jobs 4 $(MORE)
+
+# Judge the comparison of copies on pairs of histories. One pair: make histories SEED=7 PAIRS=1 MORE=--verbose
+histories: $(DEV) tools compiled
+	$(BIN)/python -m tests.histories --pairs $(or $(PAIRS),300) --seed $(SEED) --jobs 2 $(MORE)
 
 # A month of routine work under `record`, which must cause no false alert and no refusal. Needs root: make routine SEED=7
 # One lab, or selected events: make routine MORE="--provider kube --events reboot restore"

@@ -1,0 +1,1 @@
+"""Pairs of histories on real etcd, with a ledger of acknowledged writes that judges their comparison."""
