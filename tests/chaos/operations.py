@@ -51,6 +51,8 @@ class Operation:
     """Whether to rerun the operation after an undo, because the cluster cannot recover without it."""
     local: bool = True
     """Whether the operation can run on local nodes."""
+    needs_history: bool = False
+    """Whether the operation reads old revisions, so that the writers must not compact."""
     check: Callable[[Stage, bool], None] | None = None
     """Asserts the operation's own result. The flag says whether the plan has finished."""
 
@@ -178,6 +180,7 @@ OPERATIONS: tuple[Operation, ...] = (
         "undelete keys",
         lambda _s: ["undelete", "/registry/"],
         objects.create_and_delete,
+        needs_history=True,
         check=objects.check_undelete,
     ),
     Operation(

@@ -24,6 +24,7 @@ from tests.cli.command import Cli
 from tests.providers.local.support import QUICK
 from tests.support.etcd import etcdctl, free_ports
 from tests.support.tools import etcd
+from tests.support.varied_writer import VariedWriter
 from tests.support.waiting import wait_until
 from tests.support.writer import PREFIX, Writer
 
@@ -324,10 +325,18 @@ def _well(stage: Stage) -> bool:
     return True
 
 
-def writing(stage: Stage, prefix: bytes = PREFIX) -> Writer:
+def writing(stage: Stage, seed: str, prefix: bytes = PREFIX, *, compacts: bool = True) -> Writer:
     """Return a writer that follows the nodes as they are added and removed."""
 
     def current() -> list[str]:
         return stage.urls() or [n.client_urls[0] for n in stage.provider.nodes()]
 
-    return Writer(current(), current=current, reach=stage.provider.dial, pause=0.05, prefix=prefix)
+    return VariedWriter(
+        current(),
+        seed=seed,
+        compacts=compacts,
+        current=current,
+        reach=stage.provider.dial,
+        pause=0.05,
+        prefix=prefix,
+    )

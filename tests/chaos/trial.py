@@ -140,7 +140,9 @@ def attempt(
     outcome = Outcome(operation.name, size, version, point)
     with staging(root, size, version, operation.options) as stage:
         stage.clocks = random if clocks else None
-        writer = writing(stage)
+        # The point's delay comes from the run's seed.
+        seed = f"{operation.name} {size} {version} {point!r}"
+        writer = writing(stage, seed, compacts=not operation.needs_history)
         try:
             with writer:
                 if not operation.online:
@@ -155,7 +157,7 @@ def attempt(
                 with watching_quorum(stage, writer) if must_serve else contextlib.nullcontext(()) as losses:
                     _disturb(stage, argv, point, outcome)
                     # Clients start writing as soon as any member serves, even during recovery.
-                    with meanwhile(stage) as clients:
+                    with meanwhile(stage, operation, seed) as clients:
                         _settle(stage, point, outcome, random)
                         _revive(stage, operation, outcome)
                 outcome.quorum_losses = sorted(losses)
@@ -316,9 +318,9 @@ def _revive(stage: Stage, operation: Operation, outcome: Outcome) -> None:
 
 
 @contextlib.contextmanager
-def meanwhile(stage: Stage) -> Iterator[Writer]:
+def meanwhile(stage: Stage, operation: Operation, seed: str) -> Iterator[Writer]:
     """Run a second writer during recovery. None of its writes may be lost, because no override is used."""
-    clients = writing(stage, b"later/")
+    clients = writing(stage, f"{seed} later", b"later/", compacts=not operation.needs_history)
     clients.begin()
     try:
         yield clients

@@ -27,7 +27,9 @@ LABS = ("hosts", "kube")
 def main() -> int:
     parser = argparse.ArgumentParser(prog="python -m tests.routine", description=__doc__)
     parser.add_argument("--provider", choices=LABS, help="default: both, one after the other")
-    parser.add_argument("--seed", type=int, default=1, help="of the events' order and their members")
+    parser.add_argument(
+        "--seed", type=int, default=1, help="of the events' order, their members and the writes"
+    )
     parser.add_argument(
         "--events", nargs="+", choices=EVENTS, metavar="EVENT", help="only these, in this order: %(choices)s"
     )
@@ -48,7 +50,7 @@ def _play(provider: str, args: argparse.Namespace) -> bool:
 
     ca = Authority()
     with _world(provider, root, ca) as world:
-        month = Month(world, root, ca)
+        month = Month(world, root, ca, seed=args.seed)
         problems = Run(month, args.seed).play(names)
 
     writes = sum(writer.count for writer in month.writers)

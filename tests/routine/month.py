@@ -13,6 +13,7 @@ from tests.ops.certs.support import Authority
 from tests.routine.recorder import Alert, Recorder
 from tests.routine.world import World
 from tests.support.timeouts import scaled_timeout
+from tests.support.varied_writer import VariedWriter
 from tests.support.waiting import wait_until
 from tests.support.writer import Writer
 
@@ -27,9 +28,12 @@ class Month:
         is_patient: allow for a machine that is so busy that elections and snapshots are really late.
     """
 
-    def __init__(self, world: World, root: Path, ca: Authority, *, is_patient: bool = False) -> None:
+    def __init__(
+        self, world: World, root: Path, ca: Authority, *, seed: int = 1, is_patient: bool = False
+    ) -> None:
         self.world = world
         self.root = root
+        self._seed = seed
         self._is_patient = is_patient
         self.backups = root / "backups"
         self.operator = Cli(root / "operator")
@@ -61,8 +65,11 @@ class Month:
 
     def start_writer(self) -> None:
         prefix = b"writer-%d/" % len(self.writers)
-        self.writers.append(Writer(self.world.urls(), current=self.world.urls, pause=0.2, prefix=prefix))
-        self.writers[-1].start()
+        writer = VariedWriter(
+            self.world.urls(), seed=self._seed, current=self.world.urls, pause=0.2, prefix=prefix
+        )
+        self.writers.append(writer)
+        writer.start()
 
     def restart_recorder(self) -> None:
         """Write the profiles as they are now, and start `record` with them."""

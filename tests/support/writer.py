@@ -13,7 +13,7 @@ from etcdtui.errors import EtcdError
 from etcdtui.etcd.access import Target
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.rpc import dial
-from etcdtui.etcd.values import prefix_range
+from etcdtui.etcd.values import KeyPage, prefix_range
 from tests.support.timeouts import scaled_timeout
 
 PREFIX = b"writer/"
@@ -128,20 +128,25 @@ class Writer:
         self.stop()
         lost: set[int] = set()
         for url in urls if urls is not None else self._known():
-            held = self._read(url, timeout)
-            lost |= {n for n in self._acknowledged if held.get(self._key(n)) != _value(n)}
+            lost |= self._lost(self._read(url, timeout))
         moments = [self._began, *self._times, self._ended]
         gaps = (later - earlier for earlier, later in pairwise(moments))
         return Tally(len(self._acknowledged), tuple(sorted(lost)), max(gaps, default=0.0))
 
-    def _read(self, url: str, timeout: float) -> dict[bytes, bytes]:
+    def _write(self, api: EtcdWriter, number: int) -> None:
+        api.put(self._key(number), _value(number), self._timeout)
+
+    def _lost(self, page: KeyPage) -> set[int]:
+        held = {pair.key: pair.value for pair in page.keys}
+        return {n for n in self._acknowledged if held.get(self._key(n)) != _value(n)}
+
+    def _read(self, url: str, timeout: float) -> KeyPage:
         """Return an endpoint's keys and values. Like etcd's own client, retry reads during an election."""
         api, deadline = self._reach(url), time.monotonic() + scaled_timeout(timeout)
         try:
             while True:
                 try:
-                    entries = api.read_range(*prefix_range(self._prefix), timeout).keys
-                    return {pair.key: pair.value for pair in entries}
+                    return api.read_range(*prefix_range(self._prefix), timeout)
                 except EtcdError:
                     if time.monotonic() >= deadline:
                         raise
@@ -159,7 +164,7 @@ class Writer:
             try:
                 if url not in self._apis:
                     self._apis[url] = self._reach(url)
-                self._apis[url].put(self._key(number), _value(number), self._timeout)
+                self._write(self._apis[url], number)
             except EtcdError as error:
                 self.errors.append(f"{url}: {error.message}")
                 if self._known() != self._urls:
