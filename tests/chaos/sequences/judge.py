@@ -1,4 +1,4 @@
-"""Writes keys and checks the invariants about data, with nothing but etcdctl."""
+"""Writes keys, and checks the invariants about data with nothing but etcdctl."""
 
 from __future__ import annotations
 
@@ -12,11 +12,13 @@ from dataclasses import dataclass
 from enum import StrEnum
 from typing import Any
 
+from tests.chaos.sequences.traffic import Traffic
 from tests.chaos.stage import Stage
 from tests.support.timeouts import scaled_timeout
 from tests.support.waiting import wait_until
 
 PREFIX = "/sequence/"
+HEALTH = f"{PREFIX}health"
 
 
 class Invariant(StrEnum):
@@ -44,14 +46,17 @@ class Serving:
     member: int
     members: list[dict[str, Any]]
     keys: set[str]
+    """Its keys, and the name of each `Traffic` that it has completely."""
 
     def knows(self, other: Serving) -> bool:
         return self.cluster == other.cluster and any(member["ID"] == other.member for member in self.members)
 
 
 class Judge:
-    def __init__(self, stage: Stage) -> None:
+    def __init__(self, stage: Stage, seed: int = 1) -> None:
         self._stage = stage
+        self._seed = seed
+        self._traffic: list[Traffic] = []
         self._numbers = itertools.count()
         self.owed: set[str] = set()
         """The acknowledged writes that the operator has not given up."""
@@ -73,11 +78,10 @@ class Judge:
             return None
 
     def write(self) -> set[str]:
-        """Write a key through each running node, and return the acknowledged keys."""
+        """Write a key and varied traffic through each running node, and return the acknowledged names."""
         keys = {url: f"{PREFIX}{next(self._numbers)}" for url in self._stage.listening()}
         with ThreadPoolExecutor() as pool:
-            answers = pool.map(lambda url: self.ask(url, "put", keys[url], "x"), keys)
-            written = {key for key, answer in zip(keys.values(), answers, strict=True) if answer}
+            written = set().union(*pool.map(self._write_through, keys, keys.values()))
         self.owed |= written
         self.acknowledged += len(written)
         return written
@@ -117,6 +121,18 @@ class Judge:
                 )
         return serving
 
+    def _write_through(self, url: str, key: str) -> set[str]:
+        if not self.ask(url, "put", key, "x"):
+            return set()
+
+        traffic = Traffic(self._seed, key, HEALTH)
+        traffic.send(self._stage.provider.dial, url)
+        if not traffic.has_changes:
+            return {key}
+
+        self._traffic.append(traffic)
+        return {key, traffic.name}
+
     def _excuse(self, member: Serving) -> None:
         """Give up the writes that the colleague has displaced, or that a review has named."""
         if self.may_start_empty and not self.is_empty and self.saved.isdisjoint(member.keys):
@@ -132,10 +148,17 @@ class Judge:
             self._named.clear()
 
     def _read(self, url: str) -> Serving | None:
-        page = self.ask(url, "get", "--prefix", "--keys-only", PREFIX)
+        page = self.ask(url, "get", "--prefix", PREFIX)
         if not (listed := page and self.ask(url, "member", "list")):
             return None
-        keys = {base64.b64decode(item["key"]).decode() for item in page.get("kvs", ())}
+
+        stored = {
+            base64.b64decode(item["key"]): (base64.b64decode(item.get("value", "")), item["mod_revision"])
+            for item in page.get("kvs", ())
+        }
+        revision = page["header"]["revision"]
+        keys = {key.decode() for key in stored}
+        keys |= {traffic.name for traffic in self._traffic if traffic.is_intact(stored, revision)}
         return Serving(
             url, page["header"]["cluster_id"], page["header"]["member_id"], listed["members"], keys
         )

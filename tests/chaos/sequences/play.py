@@ -76,7 +76,7 @@ class _Sequence:
         self.stage = stage
         self.operation = operation
         self.report = report
-        self.judge = Judge(stage)
+        self.judge = Judge(stage, report.script.seed)
         self.random = Random(report.script.seed)
         self.account = "state"
         self.command: list[str] = []

@@ -48,7 +48,7 @@ def test_judge_notices_a_lost_write_and_a_second_cluster(tmp_path, monkeypatch):
     with staged(tmp_path / "a", 1, CURRENT) as stage, staged(tmp_path / "b", 1, CURRENT) as other:
         judge = Judge(stage)
         wait_until(judge.write, "a write")
-        (key,) = judge.owed
+        key, _traffic = sorted(judge.owed)
         assert judge.check(10)
         stage.etcdctl("del", key)
         with pytest.raises(Violation) as caught:
@@ -59,3 +59,15 @@ def test_judge_notices_a_lost_write_and_a_second_cluster(tmp_path, monkeypatch):
         with pytest.raises(Violation) as caught:
             wait_until(lambda: len(judge.check()) == 2, "both answer")
         assert caught.value.invariant is Invariant.ONE_CLUSTER
+
+
+def test_judge_notices_a_loss_in_the_varied_traffic(tmp_path):
+    with staged(tmp_path, 1, CURRENT) as stage:
+        judge = Judge(stage)
+        wait_until(judge.write, "a write")
+        _key, traffic = sorted(judge.owed)
+        assert judge.check(10)
+
+        stage.etcdctl("put", f"{traffic}app/0", "a value that was deleted or overwritten")
+        with pytest.raises(Violation, match="lacks 1 of 2 writes"):
+            judge.check(10)
