@@ -40,6 +40,8 @@ MODULES = (
     "ops.planners.hosts", "ops.planners.statefulsets",
     "ops.recovery.steps", "ops.copies.reviewed", "ops.backups.lineage", "ops.recovery.disk_space",
     "ops.backups.retention", "ops.maintenance.compare", "ops.undelete.plan",
+    "ops.copies.comparison", "ops.copies.logs", "ops.copies.records", "ops.copies.mark", "ops.copies.notes",
+    "ops.copies.given_up", "ops.copies.retirement", "ops.cleanup.preconditions", "ops.cleanup.survey",
 )  # fmt: skip
 TESTS = ("tests/model", "tests/ops")
 """Only the tests in these folders that start no process are used."""
@@ -96,11 +98,14 @@ class Mutants:
             f"{len(self.items)} tests start no process; run once in {time.monotonic() - began:.0f} s",
             flush=True,
         )
+        # `get_objects` omits frozen objects, and no fault would then be installed.
+        gc.unfreeze()
         functions = {
             (code.co_filename, code.co_qualname): function
             for function in gc.get_objects()
             if isinstance(function, FunctionType) and (code := function.__code__).co_filename in self.modules
         }
+        assert functions, "found no function to mutate"
         gc.freeze()
         total, survived = self._try_all(functions)
         for module in self.modules.values():
