@@ -31,6 +31,11 @@ name_process() { # FILE: prints the process of a file in /proc
     { read -r program <"/proc/${1%%/*}/comm"; } 2>/dev/null || program='?'
     echo "process ${1%%/*} ($program) uses it"
 }
+has_moved_on() { # PATH DATABASE: whether etcd has written to the data directory of a leftover since
+    directory=${1%[./]shelf-*}; directory=${directory%[./]aside-*}; directory=${directory%[./]etcdtui-part}
+    # shellcheck disable=SC3013
+    [ "$directory/member/snap/db" -nt "$2" ]
+}
 use_of() (
     set +e
     if [ -z "$is_scanned" ]; then
@@ -66,7 +71,7 @@ use_of() (
         [ -f "$database" ] || continue
         if command -v flock >/dev/null && [ -r "$database" ]; then
             flock -n -s 9 9<"$database" 2>/dev/null || { echo 'a process has locked its database'; exit 0; }
-        elif [ -n "$is_hidden" ]; then
+        elif [ -n "$is_hidden" ] && ! has_moved_on "$1" "$database"; then
             echo 'the files of a running etcd cannot be listed, so it may be in use'
             exit 0
         fi

@@ -221,7 +221,13 @@ def test_etcd_in_another_pod_is_found_by_its_lock_or_is_unknown(tmp_path):
         return find_files("n1", places, run_in_helper, is_etcd_hidden=True).leftovers[0].needed
 
     assert not needed("")
-    assert "may be in use" in needed("command() { false; }\n")
+    without_flock = "command() { false; }\n"
+    assert "may be in use" in needed(without_flock)
+    create(tmp_path, "data/member/snap/db")
+    os.utime(tmp_path / "data/member/snap/db", (0, 0))
+    assert "may be in use" in needed(without_flock)
+    os.utime(tmp_path / "data/member/snap/db", (0, 2**32))
+    assert not needed(without_flock)
     with (tmp_path / "data.etcdtui-part/member/snap/db").open() as database:
         fcntl.flock(database, fcntl.LOCK_EX)
         assert "locked its database" in needed("")
@@ -253,8 +259,11 @@ def test_name_alone_does_not_make_a_file_ours(tmp_path, tools):
         f"data.shelf-{PLAN}": "/member/wal/0.wal",
         f"data.aside-{PLAN}": "/node.json",
         "versions/v3.6.0": "/etcd",
+        # It has the content of etcd.conf.
+        "etcd.conf.before-ba9876543210": "",
     }
     create(tmp_path, "etcd.conf", *(name + inner for name, inner in (theirs | ours).items()))
+    (tmp_path / "etcd.conf.before-0123456789ab").write_text("another configuration")
     backup = tmp_path / f"etcd.conf.before-{PLAN}"
     run(script(Script(WRITER, 'back_up "$@"'), f"{tmp_path}/etcd.conf", str(backup)))
 

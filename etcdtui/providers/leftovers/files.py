@@ -11,6 +11,7 @@ from typing import NamedTuple
 from etcdtui.errors import NodeError
 from etcdtui.model.leftovers import (
     ARCHIVE,
+    BACKUP,
     BOOKKEEPING,
     FENCE,
     MADE_LIST,
@@ -35,7 +36,14 @@ Run = Callable[[Sequence[str]], str]
 """Runs a command at a node and returns its output. Raises ProviderError."""
 TIMEOUT = 300.0
 _PATHS_PER_COMMAND = 200
-_CONTENT = {ARCHIVE: "member", FENCE: "fence", STAGED: "work", UPLOAD: "binary", VERSION: "binary"}
+_CONTENT = {
+    ARCHIVE: "member",
+    BACKUP: "copy",
+    FENCE: "fence",
+    STAGED: "work",
+    UPLOAD: "binary",
+    VERSION: "binary",
+}
 """The word with which `_MEASURE` reports that a leftover has the content of its kind."""
 _LIST = Script(LISTABLE, f"made_list={MADE_LIST}", script_file(__name__, "list.sh"), needs="readlink")
 # A copy keeps the mtime of its original, so an age comes from the ctime. Writing a note changes the ctime of
@@ -57,7 +65,7 @@ _MEASURE = Script(
     f"note_bytes={MAX_NOTE_BYTES}",
     script_file(__name__, "measure.sh"),
     needs="date ls",
-    optional="du head",
+    optional="cmp du head",
 )
 _WRITE_NOTE = Script(_NOTE, script_file(__name__, "write_note.sh"), needs="mv rm", optional="sync touch")
 _REMOVE = Script(EXISTS, UNFENCE, IN_USE, MADE, script_file(__name__, "remove.sh"), needs="mv")

@@ -13,6 +13,7 @@ describe() {
 evidence_of() {
     ! is_made "$1" || echo listed
     case $1 in */member) ! is_fenced "${1%/*}" || echo fence;; esac
+    [ ! -f "$1" ] || [ ! -f "${1%.*}" ] || ! cmp -s -- "$1" "${1%.*}" 2>/dev/null || echo copy
     [ -d "$1" ] || return 0
     name=${1##*/}
     # The archive of a node without data has only its start settings, or its log.

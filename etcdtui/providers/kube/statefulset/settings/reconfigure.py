@@ -257,7 +257,7 @@ def _backup(kind: str, data: Json, backup_id: str) -> Contents:
 def _body(kind: str, data: Json, new: Contents, backup: Contents, backup_id: str) -> Json:
     """Return a merge patch that writes the new contents and their backup."""
     if kind == "secret":
-        keys: Iterable[str] = {*_backup(kind, data, backup_id), *backup}
+        keys: Iterable[str] = sorted({*_backup(kind, data, backup_id), *backup})
         copies = {f"{key}.before-{backup_id}": (backup[key] or "") if key in backup else None for key in keys}
         made = " ".join(f"{key}.before-{backup_id}" for key in sorted(backup)) or None
         return {"metadata": {"annotations": {BACKED_UP + backup_id: made}}, "data": {**new, **copies}}
