@@ -34,7 +34,7 @@ class LocalProvisioning:
         the earlier proposal was not used.
 
         Raises:
-            ProviderError: if the cluster's files are damaged or there are too few free ports.
+            ProviderError: if the cluster's files are damaged, a node has data, or too few ports are free.
             UsageError: if ``ETCDTUI_PORTS`` is not a valid port range.
         """
         spec = self._cluster.refresh()
@@ -44,6 +44,9 @@ class LocalProvisioning:
             if is_archived and not self._cluster.node(node.name).process():
                 proposed.append(NewNode(node.name, node.peer_url, node.client_url))
         proposed = proposed[:count]
+        for new_node in proposed:
+            # Its old data may have been put back.
+            check_no_member(new_node.name, self._cluster.node(new_node.name).data_dir)
 
         missing = count - len(proposed)
         ports = self._reserve_ports(spec, missing)
