@@ -5,12 +5,15 @@ docs/decisions/0022-comparing-copies.md has the argument behind each `Proof`.
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from enum import Enum, auto
 from typing import Literal
 
-from etcdtui.model.text import plural
+from etcdtui.model.text import name_list, plural
 from etcdtui.model.unknown import Unknown
+from etcdtui.model.waivers import WAIVE_ABSENT_MEMBERS, WAIVE_OUTAGE
+from etcdtui.suggestions import Command
 
 
 class Proof(Enum):
@@ -24,8 +27,10 @@ class Proof(Enum):
     """The copy's last write is in both raft logs."""
     ALL_KEYS = "all-keys"
     """Every record of the copy's database was compared."""
+    RECOVERED = "recovered"
+    """The cluster was recovered from the copy, with all of its entries."""
     ONLY_SNAPSHOT = "only-snapshot"
-    """The copy has only the data that our own plan gave it."""
+    """The copy's whole raft log shows no write since it was restored."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -42,7 +47,7 @@ class OwnWrites:
 
 
 Side = Proof | OwnWrites | Unknown
-"""What one side has that the other lacks: provably nothing, some writes, or unknown."""
+"""The writes that only one side has: provably none, some, or unknown."""
 NOT_COMPARED = Unknown("it was not compared")
 
 
@@ -56,9 +61,9 @@ class Outcome(Enum):
 @dataclass(frozen=True, slots=True)
 class Comparison:
     copy: Side
-    """What is lost with the copy."""
+    """The writes that are lost with the copy."""
     kept: Side = NOT_COMPARED
-    """What is lost by going back to the copy. It is examined only if the copy has writes of its own."""
+    """The writes that going back to the copy would lose. Examined only if the copy has writes of its own."""
 
     @property
     def outcome(self) -> Outcome:
@@ -72,3 +77,44 @@ class Comparison:
     def can_go_back(self) -> bool:
         """Whether the copy has writes of its own, and provably all of the other side's too."""
         return isinstance(self.copy, OwnWrites) and isinstance(self.kept, Proof)
+
+
+FETCH_COMMANDS = (
+    Command("diff", ("PREFIX",), ("--from", "DIR")),
+    Command("undelete", ("PREFIX",), ("--from", "DIR")),
+)
+"""List and restore the keys of a copy, once it is in DIR on this machine."""
+
+
+def describe_fetching(place: str) -> str:
+    diff, undelete = FETCH_COMMANDS
+    return f"to fetch their keys, copy {place} to DIR on this machine, and use {diff} and {undelete}"
+
+
+def going_back_commands(node: str) -> tuple[Command, Command]:
+    """Return the commands that replace the serving cluster with a node's data."""
+    return (
+        Command("stop-all", flags=(WAIVE_OUTAGE,), options=()),
+        Command("recover-quorum", flags=(f"--node={node}", WAIVE_ABSENT_MEMBERS), options=()),
+    )
+
+
+def state_writes(writes: OwnWrites | Unknown, context: str, verb: str = "has") -> str:
+    """Return a text such as ``has 3 writes that the cluster lacks``."""
+    if isinstance(writes, Unknown):
+        return f"may have writes {context} ({writes.reason})"
+    uncounted = " (how many is unknown)" if writes.count is None else ""
+    return f"{verb} {writes} {context}{uncounted}"
+
+
+def describe_writes(holders: Sequence[str], writes: OwnWrites | Unknown, context: str) -> str:
+    return f"{name_list(holders)} {state_writes(writes, context, 'has' if len(holders) == 1 else 'have')}"
+
+
+def describe_going_back(kept: Side, node: str) -> str:
+    """Return the clause that adds the cluster's own writes to a copy's; empty if it has none."""
+    if isinstance(kept, Proof):
+        return ""
+    if isinstance(kept, Unknown):
+        return f", and the cluster may have writes that {node} lacks"
+    return f", and {describe_writes(['the cluster'], kept, f'that {node} lacks')}"

@@ -16,6 +16,7 @@ BACKUP_PERIOD = 86_400
 NOTE_FILE = "comparison.json"
 """The file next to an archive's ``member`` that holds `Leftover.note`."""
 MAX_NOTE_BYTES = 4096
+NOT_COMPARED = "not compared with this cluster yet"
 MADE_LIST = ".etcdtui-made"
 """The file that lists what etcdtui has made in its directory, with a line ``SIZE MTIME NAME`` for each."""
 BACKED_UP = "etcdtui/backed-up-"
@@ -260,6 +261,10 @@ class Leftover:
     """The content of `NOTE_FILE` in `data_dir`; empty if there is none, or it cannot be read."""
     stamp: str = ""
     """A digest of the names, sizes and mtimes of the files in ``member`` of `data_dir`; empty if unknown."""
+    writes: str = ""
+    """Completes "the archive has ..." with its stored answer; empty if it has none that still holds."""
+    is_harmless: bool | None = None
+    """Whether that answer says that it has no writes of its own."""
     is_ours: bool = True
     """False if only its name suggests that etcdtui has made it. Only its own ID selects it then."""
 
@@ -314,6 +319,13 @@ class Survey(NamedTuple):
     leftovers: tuple[Leftover, ...] = ()
     unread: tuple[str, ...] = ()
     """For each place that could not be searched, its name and the reason."""
+
+
+def by_node(leftovers: Iterable[Leftover]) -> dict[str, list[Leftover]]:
+    groups: dict[str, list[Leftover]] = {}
+    for leftover in leftovers:
+        groups.setdefault(leftover.node, []).append(leftover)
+    return groups
 
 
 def merge_surveys(surveys: Iterable[Survey]) -> Survey:

@@ -30,6 +30,7 @@ from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.cluster import WaitForDependents
 from etcdtui.ops.arguments.recovery import EndOperation
 from etcdtui.ops.backups import files as snapshot_copies
+from etcdtui.ops.copies.archiving import ArchiveJudge, record_consent
 from etcdtui.ops.copies.reading import CopyReader
 from etcdtui.ops.engine import action as engine_action
 from etcdtui.ops.engine import guards, resume, runner
@@ -277,11 +278,13 @@ class ActionService:
         self._reviewed_at = {plan.id: time.monotonic()}
         return plan
 
-    def _preconditions(self, plan: Plan) -> RunningChecks:
+    def _continued_by(self, plan: Plan) -> InterruptedPlan | None:
+        if not (plan.mode.continues or plan.changed_since):
+            return None
+        return next((found for found in self.interrupted() if found.id == plan.origin), None)
+
+    def _preconditions(self, plan: Plan, interrupted: InterruptedPlan | None) -> RunningChecks:
         session = self._session
-        interrupted = None
-        if plan.mode.continues or plan.changed_since:
-            interrupted = next((found for found in self.interrupted() if found.id == plan.origin), None)
 
         def facts_of(current: Plan, state: ClusterState) -> Facts:
             request = Request(state, session.provider, reader=session.reader, scan=session.scan)
@@ -477,17 +480,24 @@ class ActionService:
         progress: Callable[[runner.Progress], None] | None,
         cancel: threading.Event | None = None,
     ) -> Result:
-        return runner.run(
-            plan,
-            self._session,
-            consent=consent,
-            progress=progress,
-            cancel=cancel,
-            lock=self._lock,
-            store=self.store,
-            preconditions=self._preconditions(plan),
-            check_data=self._recheck_data if self._has_pods_at_risk(plan) else None,
-        )
+        if consent.accept_data_loss:
+            record_consent(plan, self._copies(self._session.state()))
+
+        interrupted = self._continued_by(plan)
+        earlier = _executed_before(plan, interrupted)
+        with ArchiveJudge(plan, earlier, self._session.provider) as judge:
+            return runner.run(
+                plan,
+                self._session,
+                consent=consent,
+                progress=progress,
+                cancel=cancel,
+                lock=self._lock,
+                store=self.store,
+                preconditions=self._preconditions(plan, interrupted),
+                check_data=self._recheck_data if self._has_pods_at_risk(plan) else None,
+                after_steps=judge,
+            )
 
     def _has_pods_at_risk(self, plan: Plan) -> bool:
         """Return whether a plan may start pods whose scripts can delete their data."""

@@ -49,7 +49,7 @@ def test_archive_needs_consent_only_if_it_has_later_writes(aged, cli, tmp_path):
         gateway.call("kv/put", key=b"/later")
         succeed(cli, "restore", tmp_path / "saved.db", *CONFIRMED)
         refused = cli(*cleanup)
-        assert refused.returncode == 3 and "that the cluster lacks" in refused.stderr
+        assert refused.returncode == 3 and "has 1 revision that the restore of" in refused.stderr
 
 
 def test_recover_quorum_keeps_all_data_of_the_newest_survivor(aged_trio, cli):

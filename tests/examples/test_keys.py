@@ -100,6 +100,20 @@ def test_undelete_plain_keys(shell, single):
     assert single.value(keys[0]) == "old"
 
 
+@pytest.mark.long
+def test_fetch_keys_from_another_copy(shell, single):
+    single.etcdctl("snapshot", "save", str(shell.home / "snapshot.db"))
+    single.etcdctl("put", "/app/late", "old")
+    (shell.home / "old-n2/member/snap").mkdir(parents=True)
+    single.etcdctl("snapshot", "save", str(shell.home / "old-n2/member/snap/db"))
+    shell.run("etcdtui restore snapshot.db prod --waive quorum-after-loss")
+    single.etcdctl("put", "/app/new", "kept")
+
+    assert "/app/late" in shell.table("etcdtui diff /app/ prod --from old-n2")
+    shell.run("etcdtui undelete /app/ prod --from old-n2")
+    assert (single.value("/app/late"), single.value("/app/new")) == ("old", "kept")
+
+
 def test_purge(shell, single):
     shell.answers["press Enter to skip:"] = ""
     put_object(single, "Event", "old", "ci")

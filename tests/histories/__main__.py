@@ -42,7 +42,7 @@ def main() -> int:
             if result.problems or args.verbose:
                 print(report.describe(result), flush=True)
 
-    for state in ("serving", "stopped"):
+    for state in ("serving", "stopped", "snapshot"):
         print(f"\n{report.table(results, state)}")
     failed = [result.seed for result in results if result.problems]
     print(f"\n{len(results)} pairs in {time.monotonic() - began:.0f} s; failed seeds: {failed or 'none'}")

@@ -2,12 +2,10 @@
 
 from __future__ import annotations
 
-from importlib.util import find_spec
-
 import pytest
 
 from tests.histories.report import describe
-from tests.histories.trial import SUBJECT, run_trial
+from tests.histories.trial import run_trial
 from tests.support.releases import USUAL
 from tests.support.tools import CURRENT, OLD, release
 
@@ -24,9 +22,8 @@ PAIRS = [
 @pytest.mark.parametrize(("seed", "version", "way"), PAIRS)
 def test_etcd_and_the_comparison_agree_with_the_ledger(seed, version, way, tmp_path):
     release(version)
-    subject = SUBJECT if find_spec(SUBJECT) else ""
 
-    result = run_trial(seed, version, tmp_path, subject=subject, verify_copy=True)
+    result = run_trial(seed, version, tmp_path, verify_copy=True)
 
     assert not result.problems, describe(result)
     assert result.way == way

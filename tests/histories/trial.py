@@ -14,7 +14,7 @@ from tests.histories.judge import wrong_answers
 from tests.histories.pairs import pair
 
 SUBJECT = "tests.histories.subject"
-"""Has ``compare_serving(pair)`` and ``compare_stopped(pair)``, which return a `Comparison`."""
+"""Has a function ``compare_STATE(pair)`` for each state of the kept data, which returns a `Comparison`."""
 MEMORY = "/dev/shm"
 
 
@@ -26,7 +26,7 @@ class Result:
     description: str = ""
     is_harmless: bool = False
     comparisons: dict[str, Comparison] = field(default_factory=dict)
-    """By the state of the kept cluster: ``serving`` or ``stopped``."""
+    """By the state of the kept cluster: ``serving``, ``stopped`` or ``snapshot``."""
     problems: dict[str, list[str]] = field(default_factory=dict)
     """The wrong answers and exceptions, by that state or under ``ledger``."""
 
@@ -55,6 +55,7 @@ def run_trial(seed, version, directory, *, subject=SUBJECT, verify_copy=False) -
                 _judge(result, "serving", functions.compare_serving, generated)
                 generated.stop_kept()
                 _judge(result, "stopped", functions.compare_stopped, generated)
+                _judge(result, "snapshot", functions.compare_snapshot, generated)
             if verify_copy:
                 generated.verify_copy()
     except Exception:  # noqa: BLE001  # report this seed, and continue with the others

@@ -227,8 +227,8 @@ def test_only_member_with_data_is_not_replaced(tmp_path: Path) -> None:
             plan = prepare(session, "replace-member", "n3")
             result = session.execute(plan, override="demo")
             assert (result.outcome, result.loses_data) == (Outcome.REFUSED, True)
-            assert re.search(r"n3 has at least \d\d writes that the cluster lacks", result.message)
-            assert re.search(r"`etcdtui recover-quorum --node[ =]n3`", result.message)
+            assert re.search(r"n3 has \d\d writes that the cluster lacks", result.message)
+            assert re.search(r"`etcdtui recover-quorum --node[ =]n3 --waive.quorum-gone`", result.message)
             done(do(session, "stop-all", override="demo"))
             done(do(session, "recover-quorum", "n3", override="demo"))
             assert keys(provider, "n3") == 20

@@ -117,8 +117,8 @@ def test_resumed_membership_change_does_not_wait_for_a_lost_quorum(down, is_refu
 def test_cleanup_of_a_removal_is_no_plain_success_while_the_cluster_is_down():
     cleanup = plan_of(Step.of(DecommissionNode("n3"), "retire n3", ""), mode=Mode.RESUMED)
     plan = safe(cleanup, simple(3, down=(1, 2, 3)))
-    assert [note.topic for note in plan.notes] == [Topic.INCOMPLETE]
-    assert not safe(plan).notes
+    assert [note.topic for note in plan.notes] == [Topic.INCOMPLETE, Topic.LOSS]
+    assert [note.text for note in safe(plan).notes] == ["none expected: n3 has no writes of its own"]
 
 
 def running(version, state=UP, **fields):

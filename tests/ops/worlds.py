@@ -104,7 +104,12 @@ class ManagingProvider(PlanningProvider, stubs(Provisioning, Data, Settings)):
 
     def data_files(self, node):
         return SimpleNamespace(
-            path="/data", list=dict, read=_must_not_act, has_only_zeros=None, may_have_v2=None
+            path="/data",
+            list=dict,
+            read=_must_not_act,
+            has_only_zeros=None,
+            may_have_v2=None,
+            clock_offset=0.0,
         )
 
     def can_bump(self, node: str) -> bool:

@@ -127,7 +127,9 @@ def prepare(session: Session, action: str, node: str = "", options: Mapping[str,
     return session.prepare(action, row, options or {})
 
 
-def cut_off(session: Session, plan: Plan, steps: int, override: str | None = None) -> Result:
+def cut_off(
+    session: Session, plan: Plan, steps: int, override: str | None = None, *, accept_data_loss: bool = False
+) -> Result:
     """Execute the first `steps` steps of a plan, then abort it as if the console had crashed.
 
     Canceling is not enough, because a canceled plan continues until no node is left stopped.
@@ -137,7 +139,7 @@ def cut_off(session: Session, plan: Plan, steps: int, override: str | None = Non
         if (report.phase, report.step_index) == ("guard", steps):
             raise _PlanStopped(Outcome.CANCELLED, f"cancelled before step {steps + 1}")
 
-    result = session.execute(plan, override=override, progress=watch)
+    result = session.execute(plan, override=override, accept_data_loss=accept_data_loss, progress=watch)
     assert result.outcome is Outcome.CANCELLED, result.message
     assert result.steps_done == steps
     return result

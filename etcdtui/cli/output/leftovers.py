@@ -7,7 +7,8 @@ from collections.abc import Iterator, Sequence
 from itertools import groupby
 
 from etcdtui.cli.output.table import Heading, print_table, print_text
-from etcdtui.model.leftovers import BOOKKEEPING, Leftover, Survey
+from etcdtui.model.copies import describe_fetching
+from etcdtui.model.leftovers import BOOKKEEPING, NOT_COMPARED, Leftover, Survey
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.ops.cleanup.action import UNNEEDED, describe_amount, describe_unproven
 from etcdtui.suggestions import Command
@@ -27,6 +28,8 @@ def leftover_object(leftover: Leftover) -> dict[str, object]:
         "status": leftover.status,
         "reason": leftover.needed,
         "only_by_id": not leftover.is_ours,
+        "own_writes": None if leftover.is_harmless is None else not leftover.is_harmless,
+        "comparison": leftover.writes,
     }
 
 
@@ -66,10 +69,21 @@ def _print_section(args: argparse.Namespace, leftovers: Sequence[Leftover]) -> N
         for item in leftovers
     ]
     print_table(args, [*map(Heading, ("ID", "node", "age", "size", "status", "place"))], rows)
+    for line in _describe_writes(leftovers):
+        print_text(args, line)
     for reason in dict.fromkeys(leftover.needed for leftover in leftovers if leftover.needed):
         print_text(args, sanitize(f"needed: {reason}"))
     if unproven := [leftover for leftover in leftovers if not (leftover.is_ours or leftover.needed)]:
         print_text(args, describe_unproven(unproven))
+
+
+def _describe_writes(leftovers: Sequence[Leftover]) -> Iterator[str]:
+    """Yield a line for each answer of the archives, with their IDs."""
+    ids: dict[str, list[str]] = {}
+    for archive in (leftover for leftover in leftovers if leftover.data_dir):
+        ids.setdefault(archive.writes or NOT_COMPARED, []).append(archive.id)
+    for writes, group in ids.items():
+        yield f"{','.join(group)}: {writes}"
 
 
 def _next_steps(leftovers: Sequence[Leftover], target: Sequence[str]) -> Iterator[str]:
@@ -77,6 +91,16 @@ def _next_steps(leftovers: Sequence[Leftover], target: Sequence[str]) -> Iterato
     if unneeded := [leftover for leftover in leftovers if leftover.is_unneeded]:
         amount = describe_amount(unneeded, "unneeded leftover")
         yield f"Remove {amount} with {command.with_option('remove', UNNEEDED).shown(target)}"
-    if optional := [leftover for leftover in leftovers if not (leftover.needed or leftover.is_unneeded)]:
-        example = next((leftover for leftover in optional if leftover.is_ours), optional[0])
+
+    # The example must not be an archive whose removal may be refused.
+    optional = [leftover for leftover in leftovers if not (leftover.needed or leftover.is_unneeded)]
+    if safe := [leftover for leftover in optional if leftover.is_harmless or not leftover.data_dir]:
+        example = next((leftover for leftover in safe if leftover.is_ours), safe[0])
         yield f"Select by ID or kind, as in {command.with_option('remove', example.id).shown(target)}"
+    elif unknown := [leftover for leftover in optional if leftover.is_harmless is None]:
+        compare = command.with_option("remove", unknown[0].id).with_option("dry_run")
+        yield f"Compare an archive with the cluster, as in {compare.shown(target)}"
+
+    if lossy := [leftover for leftover in optional if leftover.is_harmless is False]:
+        place = sanitize(f"{lossy[0].node}:{lossy[0].data_dir}")
+        yield f"Archives with writes of their own need --accept-data-loss; {describe_fetching(place)}"

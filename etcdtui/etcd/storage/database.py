@@ -10,7 +10,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from itertools import islice
 from pathlib import Path
-from typing import Any
+from typing import IO, Any
 
 from etcdtui.model.untrusted import read_json
 from etcdtui.model.wire import decode
@@ -76,6 +76,21 @@ class File:
         return start
 
 
+class UncachedFile(File):
+    """A local file that is read without a cache, so that memory does not grow with it."""
+
+    def __init__(self, stream: IO[bytes]) -> None:
+        super().__init__(lambda _parts: (), str(stream.name), os.fstat(stream.fileno()).st_size)
+        self._descriptor = stream.fileno()
+
+    def read(self, at: int, length: int) -> bytes:
+        """Return a byte range. Raises ValueError if the file is shorter."""
+        data = os.pread(self._descriptor, length, at) if at + length <= self.size else b""
+        if len(data) < length:
+            raise ValueError("the file is truncated")
+        return data
+
+
 MAGIC = 0xED0CDAED
 BRANCH = 0x01
 LEAF = 0x02
@@ -118,6 +133,8 @@ class Database:
     """IDs of former members."""
     size: int
     """The size of all pages in bytes. A shorter file is incomplete."""
+    compacted: int = 0
+    """The revision of the last compaction, which may still be running."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -175,15 +192,16 @@ def read_database(file: File) -> Database:
     )
     revisions = [key[:8] for key, _, _ in islice(keys.items(backwards=True), 1)] if keys else []
     values = {key: value for key, value, _ in meta.items()} if meta else {}
-    # If the last revision was a deletion, a compaction may have removed it from the key bucket.
-    revisions += [value[:8] for key, value in values.items() if key.endswith(b"CompactRev")]
+    compactions = [value[:8] for key, value in values.items() if key.endswith(b"CompactRev")]
     return Database(
-        revision=max((int.from_bytes(revision) for revision in revisions), default=1),
+        # If the last revision was a deletion, a compaction may have removed it from the key bucket.
+        revision=max(map(int.from_bytes, (*revisions, *compactions)), default=1),
         applied=int.from_bytes(values.get(b"consistent_index", b"")),
         members=len(members),
         peers=tuple(filter(None, (parse_peer(value) for _, value, _ in members))),
         removed=tuple(int(key, 16) for key, _, _ in removed),
         size=size,
+        compacted=max(map(int.from_bytes, compactions), default=0),
     )
 
 

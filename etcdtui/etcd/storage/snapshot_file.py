@@ -10,7 +10,6 @@ blocks, which is much faster. They are indexed when they are asked for, such as 
 from __future__ import annotations
 
 import fcntl
-import os
 import sqlite3
 import struct
 import threading
@@ -18,7 +17,6 @@ from array import array
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import islice
 from pathlib import Path
-from typing import BinaryIO
 
 from etcdtui.errors import NodeError, UsageError, os_errors
 from etcdtui.etcd.storage.database import (
@@ -26,8 +24,8 @@ from etcdtui.etcd.storage.database import (
     BRANCH,
     DAMAGED,
     LEAF,
-    File,
     Tree,
+    UncachedFile,
     key_value_fields,
     page_length,
     read_root,
@@ -116,7 +114,7 @@ class SnapshotFile:
         self._stream.close()
 
     def _read(self) -> None:
-        top, _ = read_root(_Uncached(self._stream))
+        top, _ = read_root(UncachedFile(self._stream))
         keys = top.bucket(b"key")
         meta = top.bucket(b"meta")
         if keys is None or meta is None:
@@ -238,21 +236,6 @@ class SnapshotFile:
         return KeyValue(
             fields.get(1, b""), fields.get(5, b""), *(fields.get(number, 0) for number in (2, 3, 4, 6))
         )
-
-
-class _Uncached(File):
-    """A local file that is read without a cache."""
-
-    def __init__(self, stream: BinaryIO) -> None:
-        super().__init__(lambda _parts: (), stream.name, os.fstat(stream.fileno()).st_size)
-        self._descriptor = stream.fileno()
-
-    def read(self, at: int, length: int) -> bytes:
-        """Return a byte range. Raises ValueError if the file is shorter."""
-        data = os.pread(self._descriptor, length, at) if at + length <= self.size else b""
-        if len(data) < length:
-            raise ValueError("the file is truncated")
-        return data
 
 
 def _changes(page: bytes) -> list[tuple[bytes, bytes, int, int]]:

@@ -10,7 +10,7 @@ import re
 import struct
 from collections.abc import Callable, Iterator
 from importlib import import_module
-from itertools import islice, pairwise, takewhile
+from itertools import islice, pairwise
 from typing import NamedTuple
 
 from etcdtui.etcd.storage.database import BLOCK, CHUNK, File
@@ -152,8 +152,14 @@ def read_last_entries(file: File, length: int) -> dict[int, bytes]:
     return {index: file.read(*frame.data_range) for index, frame in entries.items()}
 
 
-def read_entries_near(file: File, index: int, length: int) -> dict[int, bytes]:
-    """Return the raft entries within about `length` bytes before and after the entry with an index."""
+def read_entries_near(file: File, index: int, length: int, committed_at_end: int) -> dict[int, bytes]:
+    """Return the committed raft entries within about `length` bytes before and after the one with an index.
+
+    Any other entry may have been overwritten later in the WAL.
+
+    Args:
+        committed_at_end: the commit index that holds at the end of this file, if it is known otherwise.
+    """
     low = 0
     high = file.filled()
     while high - low > length:
@@ -167,8 +173,22 @@ def read_entries_near(file: File, index: int, length: int) -> dict[int, bytes]:
     start = _find_frame_before(file, low - length)
     end = min(file.size, high + length)
     file.read(start, end - start)  # Fills the cache in one round trip.
-    entries = _entries(list(takewhile(lambda frame: frame.data_range[0] < end, read_frames(file, start))))
-    return {number: file.read(*frame.data_range) for number, frame in entries.items()}
+
+    log: dict[int, _Frame] = {}
+    committed = 0
+    for frame in _complete_frames(file, start):
+        if frame.data_range[0] >= end and committed >= index:
+            break
+        if frame.kind == ENTRY:
+            _append(log, frame)
+        elif frame.kind == STATE:
+            committed = integer_fields(frame.data).get(3, 0)
+        elif frame.kind == SNAPSHOT and integer_fields(frame.data).get(1, 0) > committed:
+            # A leader's snapshot replaces the uncommitted entries.
+            log = {number: entry for number, entry in log.items() if number <= committed}
+    else:
+        committed = max(committed, committed_at_end)
+    return {number: file.read(*frame.data_range) for number, frame in log.items() if number <= committed}
 
 
 def first_index(name: str) -> int:
@@ -181,12 +201,16 @@ def _entries(frames: list[_Frame]) -> dict[int, _Frame]:
     log: dict[int, _Frame] = {}
     for frame in frames:
         if frame.kind == ENTRY:
-            index = integer_fields(frame.data).get(3, 0)
-            # A new leader can overwrite the uncommitted entries of an earlier term.
-            while log and next(reversed(log)) >= index:
-                log.popitem()
-            log[index] = frame
+            _append(log, frame)
     return log
+
+
+def _append(log: dict[int, _Frame], entry: _Frame) -> None:
+    index = integer_fields(entry.data).get(3, 0)
+    # A new leader can overwrite the uncommitted entries of an earlier term.
+    while log and next(reversed(log)) >= index:
+        log.popitem()
+    log[index] = entry
 
 
 def frame_of(kind: int, data: bytes, checksum: int) -> bytes:

@@ -6,12 +6,20 @@ from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, EndpointStatus
+from etcdtui.model.copies import (
+    FETCH_COMMANDS,
+    Comparison,
+    Proof,
+    describe_going_back,
+    describe_writes,
+    going_back_commands,
+)
 from etcdtui.model.findings.base import critical, observing, run, warning
 from etcdtui.model.findings.codes import Code
-from etcdtui.model.health import Finding, Remedy
+from etcdtui.model.health import Finding, Manual, Remedy
 from etcdtui.model.observed.facts import DAY
 from etcdtui.model.state.quorum import quorum_status
-from etcdtui.model.text import as_sentence, duration, name_list, plural, sanitize
+from etcdtui.model.text import as_sentence, duration, name_list, sanitize
 from etcdtui.model.waivers import WAIVE_ABSENT_MEMBERS, WAIVE_OUTAGE
 from etcdtui.suggestions import Command
 
@@ -97,20 +105,38 @@ def restored_data(leader: EndpointStatus, revision: int, raft_index: int, ago: f
 
 
 @observing
-def newer_data(writes: Mapping[str, int], *, is_archived: bool) -> Finding:
-    """Report copies with writes that the serving cluster lacks, given their number by node, newest first."""
-    newest = next(iter(writes))
-    place = f"{'in the archives of' if is_archived else 'on'} {name_list(writes)}"
-    text = f"newer data is {place}: the cluster lacks at least {plural(writes[newest], 'committed write')}"
+def newer_data(
+    copies: Mapping[str, Comparison], path: str, *, is_archived: bool, is_emptied: bool
+) -> Iterator[Finding]:
+    """Report copies with writes that the serving cluster lacks.
 
-    if is_archived:
-        keep = [Command("take-over", flags=(WAIVE_OUTAGE,), options=())]
+    Args:
+        copies: by node, newest first.
+        path: the directory of the newest.
+        is_emptied: whether etcd has started without data after these archives were made.
+    """
+    newest, comparison = next(iter(copies.items()))
+    if isinstance(comparison.copy, Proof):
+        return
+    place = f"{'in the archives of' if is_archived else 'on'} {name_list(copies)}"
+    losses = describe_writes([newest], comparison.copy, "that the cluster lacks")
+    text = f"newer data is {place}: {losses}{describe_going_back(comparison.kept, newest)}"
+    give_up = "add --accept-data-loss to the action that is refused"
+
+    manual: Manual
+    if is_emptied or (comparison.can_go_back and not is_archived):
+        take_over = Command("take-over", flags=(WAIVE_OUTAGE,), options=())
+        keep = (take_over,) if is_archived else going_back_commands(newest)
+        manual = (
+            run("first save the cluster's current data with", Command("snapshot save")),
+            run("to go back to the newer data, run", *keep),
+            f"to give it up instead, {give_up}",
+        )
     else:
-        recover = Command("recover-quorum", flags=(f"--node={newest}", WAIVE_ABSENT_MEMBERS), options=())
-        keep = [Command("stop-all", flags=(WAIVE_OUTAGE,), options=()), recover]
-    manual = (
-        run("first save the cluster's current data with", Command("snapshot save")),
-        run("to go back to the newer data, run", *keep),
-        "to give it up instead, add --accept-data-loss to the action that is refused",
-    )
-    return critical(Code.NEWER_DATA_ELSEWHERE, text, manual=manual)
+        last_step = "take over the operation" if is_archived else f"replace {name_list(copies)}"
+        manual = (
+            f"keep the serving cluster, and copy {newest}:{path} to a directory DIR on this machine",
+            run("fetch the keys that you need with", *FETCH_COMMANDS),
+            f"then {last_step}, and {give_up}",
+        )
+    yield critical(Code.NEWER_DATA_ELSEWHERE, text, manual=manual)

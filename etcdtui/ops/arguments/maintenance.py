@@ -4,6 +4,9 @@ from __future__ import annotations
 
 from etcdtui.ops.arguments.base import CheckArgs, Lock, StepArgs, Trait
 
+PROBE = "/etcdtui/probe"
+"""The key of test writes."""
+
 
 class Compact(StepArgs, frozen=True):
     verb = "store.compact"

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import Literal, TypedDict
 
+from msgspec import UNSET, UnsetType
+
 from etcdtui.ops.arguments.base import Arguments, CheckArgs, Lock, StepArgs, Trait
 
 
@@ -58,6 +60,8 @@ class RemoveMember(OfMember, StepArgs, frozen=True):
     traits = Trait.STOPS | Trait.CHANGES_MEMBERS
     halt: bool = False
     """Whether to halt its node too, whose scripts would add the member again."""
+    had_started: bool | UnsetType = UNSET
+    """Whether the member had ever run in this cluster. The executor records it for the node's archive."""
 
 
 class UpdatePeerUrls(StepArgs, frozen=True):

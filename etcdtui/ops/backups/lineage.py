@@ -176,6 +176,11 @@ def _behind(revision: int, state: ClusterState, held: Mapping[str, StoredData]) 
             f"{text}: it has lost data, or the snapshot is of another cluster with the same addresses"
         )
     text = f"writes after revision {revision} will be lost"
+    # Each revision has its own raft entry, unless a bump has skipped it.
+    indexes = [status.raft_index for status in state.answers] + [data.raft_index for data in held.values()]
+    if 0 < max(indexes) < highest - saved:
+        return effect(f"{text}; how many is unknown, because a restore or recovery has bumped the revision")
+
     lost = plural(highest - saved, "revision")
     if highest > now:
         return effect(f"{text}: up to {lost}, the cluster is at {now} or later")

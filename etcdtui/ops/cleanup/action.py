@@ -5,11 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from etcdtui.errors import AlreadyDone, GuardRefused, ProviderError, UsageError
-from etcdtui.model.leftovers import ARCHIVE, FENCE, KINDS, Leftover, Survey
+from etcdtui.model.leftovers import ARCHIVE, FENCE, KINDS, Leftover, Survey, by_node
 from etcdtui.model.notes import Note, Topic, effect, warning
 from etcdtui.model.text import name_list, plural, sanitize, si_bytes
 from etcdtui.ops.arguments.cleanup import RemoveLeftovers, Selected
-from etcdtui.ops.cleanup.removal import by_node
 from etcdtui.ops.cleanup.survey import survey
 from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, make_plan, option
 from etcdtui.ops.engine.lock import node_lock_refusal

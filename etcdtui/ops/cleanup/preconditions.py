@@ -2,20 +2,30 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from functools import partial
 
-from etcdtui.model.leftovers import STAGED, Leftover
+from etcdtui.debug_log import suppress
+from etcdtui.errors import EtcdtuiError
+from etcdtui.model.copies import OwnWrites, Proof, Side, describe_fetching, state_writes
+from etcdtui.model.leftovers import STAGED, Leftover, by_node
 from etcdtui.model.notes import Topic, effect, warning
+from etcdtui.model.text import name_list
 from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.ops.arguments.cleanup import RemoveLeftovers
 from etcdtui.ops.cleanup.removal import leftovers_of, selected_in
 from etcdtui.ops.cleanup.survey import reason_to_keep
-from etcdtui.ops.copies.comparison import missing_from_cluster
-from etcdtui.ops.copies.retirement import describe_writes
+from etcdtui.ops.copies.comparison import Effort
+from etcdtui.ops.copies.given_up import compare_former_member
+from etcdtui.ops.copies.mark import ClusterMark
+from etcdtui.ops.copies.notes import ArchiveNote, stored_note
 from etcdtui.ops.engine.guards import Answer
 from etcdtui.ops.engine.plan import all_args
-from etcdtui.ops.engine.preconditions import Answers, Facts
-from etcdtui.providers.offline.recent_writes import read_copy
+from etcdtui.ops.engine.preconditions import Answers, Facts, Moment
+
+_REVIEWED: dict[tuple[str, str], ArchiveNote] = {}
+"""The proofs of this process, by the archive's ID and stamp. A review may store nothing on a node, and the
+check before each step must not download the data again."""
 
 
 def _selected(facts: Facts) -> list[Leftover]:
@@ -40,28 +50,70 @@ def check_staged_data(facts: Facts) -> Answers:
 
 def check_archives(facts: Facts) -> Answers:
     """Deleting cannot be undone, so an archive that cannot be compared needs consent too."""
-    archives = [leftover for leftover in _selected(facts) if leftover.data_dir]
-    losses = []
-    for archive in archives:
-        place = f"{archive.node}:{archive.path}"
-        missing = attempt(partial(_missing_writes, archive, facts))
-        if isinstance(missing, Unknown):
-            losses.append(f"{place} may have writes that the cluster lacks ({missing.reason})")
-        elif missing:
-            losses.append(describe_writes([place], missing, "that the cluster lacks"))
+    selected = [leftover for leftover in _selected(facts) if leftover.data_dir]
+    if not selected:
+        return
 
-    for loss in losses:
-        yield warning(loss, topic=Topic.LOSS)
-    if losses:
-        yield Answer(False, f"{losses[0]}: copy the archive elsewhere if you need them", loses_data=True)
-    elif archives:
-        text = "only values that were changed or deleted since: the cluster has had the archives' last writes"
+    # The members' archives usually have the same answer.
+    lossy: dict[str, list[Leftover]] = {}
+    for archive in _with_notes(selected, facts):
+        if loss := _describe_loss(_compare(archive, facts)):
+            lossy.setdefault(loss, []).append(archive)
+    if not lossy:
+        text = "only values that were changed or deleted since: no archive has writes of its own"
         yield effect(text, topic=Topic.LOSS)
+        return
+
+    texts = [
+        f"the archive on {name_list(archive.node for archive in archives)} {loss}"
+        for loss, archives in lossy.items()
+    ]
+    yield from (warning(text, topic=Topic.LOSS) for text in texts)
+    first = next(iter(lossy.values()))[0]
+    yield Answer(False, f"{texts[0]}: {describe_fetching(f'{first.node}:{first.data_dir}')}", loses_data=True)
 
 
-def _missing_writes(archive: Leftover, facts: Facts) -> int | Unknown:
-    with leftovers_of(facts.provider).open_archive(archive.node, archive.data_dir) as files:
-        copy = read_copy(archive.node, files, facts.copies.own_keys)
-    if copy.data.empty:
-        return Unknown("it has no WAL")
-    return missing_from_cluster(copy, facts.copies)
+def _describe_loss(answer: ArchiveNote | Side) -> str:
+    """Complete "the archive ..."; empty if it has no writes of its own."""
+    if isinstance(answer, ArchiveNote):
+        return "" if answer.proof else f"has {answer.phrase()}"
+    return "" if isinstance(answer, Proof) else state_writes(answer, "that the cluster lacks")
+
+
+def _with_notes(selected: Sequence[Leftover], facts: Facts) -> list[Leftover]:
+    """A plan stores only the paths, and the data may have changed since its review."""
+    part = leftovers_of(facts.provider)
+    current: dict[tuple[str, str], Leftover] = {}
+    for node in by_node(selected):
+        found = attempt(partial(part.find, node))
+        if not isinstance(found, Unknown):
+            current |= {(leftover.id, leftover.data_dir): leftover for leftover in found.leftovers}
+    return [current.get((archive.id, archive.data_dir), archive) for archive in selected]
+
+
+def _compare(archive: Leftover, facts: Facts) -> ArchiveNote | Side:
+    """Return the stored answer if it still holds, and otherwise compare the archive now."""
+    reader = facts.copies
+    copy = reader.archive(archive)
+    note = _REVIEWED.get((archive.id, archive.stamp)) or stored_note(archive)
+
+    with reader.serving() as cluster:
+        holds = note is not None and facts.state.data_loss is None and note.cluster.is_continued_by(cluster)
+        if note is not None and holds:
+            # A loss that can be seen now outranks the note.
+            writes = reader.own_writes(copy, cluster, Effort.QUICK) if note.proof else None
+            return writes if isinstance(writes, OwnWrites) else note
+
+        effort = Effort.THOROUGH if facts.moment is Moment.REVIEW else Effort.NORMAL
+        writes = compare_former_member(reader, copy, effort).copy
+        if isinstance(writes, Proof) and archive.stamp and not isinstance(cluster, Unknown):
+            with suppress(EtcdtuiError):
+                _REVIEWED[archive.id, archive.stamp] = ArchiveNote.of(
+                    archive, ClusterMark.of(cluster), writes
+                )
+
+    # The cluster has been rebuilt since, but the note may still say more about the loss.
+    is_vague = isinstance(writes, Unknown) or (isinstance(writes, OwnWrites) and writes.count is None)
+    if note is not None and note.proof is None and is_vague:
+        return note
+    return writes

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from dataclasses import replace
 from functools import partial
 
 from etcdtui.errors import NodeError, NotOffered
-from etcdtui.model.leftovers import KINDS, RECORD, STAGED, Leftover, Lifetime
+from etcdtui.model.leftovers import KINDS, RECORD, STAGED, Leftover, Lifetime, by_node
 from etcdtui.model.notes import Note, StepResult, task
 from etcdtui.model.text import plural, sanitize
 from etcdtui.model.unknown import Unknown, attempt
@@ -36,13 +36,6 @@ def selected_in(args: RemoveLeftovers) -> list[Leftover]:
         for selected in args.selected
         if selected.kind in KINDS
     ]
-
-
-def by_node(leftovers: Iterable[Leftover]) -> dict[str, list[Leftover]]:
-    groups: dict[str, list[Leftover]] = {}
-    for leftover in leftovers:
-        groups.setdefault(leftover.node, []).append(leftover)
-    return groups
 
 
 @executor(RemoveLeftovers)

@@ -13,6 +13,7 @@ from etcdtui.model.leftovers import KINDS, Leftover, Lifetime, Survey
 from etcdtui.model.state.unfinished import OperationRecord, merge_records
 from etcdtui.model.text import natural_order, sanitize
 from etcdtui.ops.arguments.base import Lock
+from etcdtui.ops.copies.notes import current_note
 from etcdtui.ops.engine.executors import required_lock
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.providers.base import Provider
@@ -29,12 +30,19 @@ def survey(provider: Provider, state: ClusterState, *, may_create_pod: bool = Tr
     found = provider.inspector.find_leftovers(may_create_pod)
     records = merge_records(record for node in state.nodes for record in node.operations)
     leftovers = [*found.leftovers, *(record_leftover(record, state) for record in records)]
-    leftovers = [replace(leftover, needed=reason_to_keep(leftover, state)) for leftover in leftovers]
+    leftovers = [_judged(leftover, state) for leftover in leftovers]
 
     order = list(KINDS.values())
     leftovers.sort(key=lambda leftover: (order.index(leftover.kind), natural_order(leftover.node)))
     unreached = [f"{row.name}: its node is not in the profile" for row in state.rows if row.node is None]
     return Survey(tuple(leftovers), (*found.unread, *unreached))
+
+
+def _judged(leftover: Leftover, state: ClusterState) -> Leftover:
+    leftover = replace(leftover, needed=reason_to_keep(leftover, state))
+    if (note := current_note(leftover, state)) is None:
+        return leftover
+    return replace(leftover, writes=note.phrase(), is_harmless=note.proof is not None)
 
 
 def describe_remaining(provider: Provider, dismissed: InterruptedPlan) -> list[str]:

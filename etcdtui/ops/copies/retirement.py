@@ -2,15 +2,25 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping
 from typing import NamedTuple
 
-from etcdtui.model.cluster import ClusterState
+from etcdtui.model.cluster import ClusterState, EndpointRow
+from etcdtui.model.copies import (
+    OwnWrites,
+    Proof,
+    Side,
+    describe_fetching,
+    describe_going_back,
+    describe_writes,
+    going_back_commands,
+)
+from etcdtui.model.leftovers import ARCHIVE, Leftover
 from etcdtui.model.notes import Note, Topic, effect, warning
 from etcdtui.model.state.quorum import TRANSFER_LAG, quorum_of
 from etcdtui.model.state.unfinished import OperationRecord
 from etcdtui.model.text import name_list, plural
-from etcdtui.model.unknown import Unknown, split
+from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.backups import SaveStoppedNode
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.maintenance import CountKeys
@@ -30,20 +40,18 @@ from etcdtui.ops.arguments.recovery import (
     EndOperation,
     UnarchiveData,
 )
-from etcdtui.ops.copies.comparison import (
-    missing_from_cluster,
-    missing_from_copy,
-    missing_from_others,
-    missing_from_survivor,
-)
-from etcdtui.ops.copies.reading import NO_DATA, CopyReader, Damaged
+from etcdtui.ops.copies.comparison import writes_since_restore
+from etcdtui.ops.copies.given_up import compare_former_member, is_given_up
+from etcdtui.ops.copies.logs import began_empty, has_same_log
+from etcdtui.ops.copies.reading import CopyReader, Damaged
 from etcdtui.ops.copies.reviewed import ReviewedData, old_data_steps
+from etcdtui.ops.copies.stores import Directory
 from etcdtui.ops.engine.guards import Answer
 from etcdtui.ops.engine.plan import Mode, Step, all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts, Moment
+from etcdtui.ops.engine.resume import InterruptedPlan, can_undo, serves_again
 from etcdtui.ops.engine.safety.data_checks import stored_data
 from etcdtui.ops.engine.safety.last_seen import last_seen
-from etcdtui.ops.recovery.successors import was_replaced_by
 from etcdtui.providers.offline.data_dir import StoredData
 from etcdtui.providers.offline.recent_writes import DataCopy
 from etcdtui.suggestions import Command
@@ -53,7 +61,8 @@ class Discarded(NamedTuple):
     """The writes that exist only in a copy which a plan takes out of service."""
 
     node: str
-    writes: int | Unknown
+    writes: Side | None
+    """None if the operator has already agreed to lose them all."""
     context: str
     """Completes "has 3 writes ...", such as ``that the cluster lacks``."""
     way_out: str = ""
@@ -62,6 +71,10 @@ class Discarded(NamedTuple):
     """Whether the copy may well be the only one, so that a failed comparison needs consent too."""
     is_suspect: bool = False
     """Whether a weaker sign of newer data calls at least for a waiver if the comparison fails."""
+    other_loss: str = ""
+    """The clause about the writes that going back to the copy would lose."""
+    remark: str = ""
+    """A further note for the review."""
 
 
 def check_writes_kept(facts: Facts) -> Answers:
@@ -71,21 +84,24 @@ def check_writes_kept(facts: Facts) -> Answers:
 
     nodes: dict[Discarded, list[str]] = {}
     for discarded in dict.fromkeys(_discarded(facts)):
-        if discarded.writes != 0:
-            nodes.setdefault(discarded._replace(node=""), []).append(discarded.node)
+        nodes.setdefault(discarded._replace(node=""), []).append(discarded.node)
+
+    yield from _state_proof(facts, nodes)
 
     # One refusal for each piece of advice is enough, because the notes list all copies.
     refusals: dict[str, Answer] = {}
     for discarded, names in nodes.items():
-        where = name_list(names)
+        if discarded.writes is None or isinstance(discarded.writes, Proof):
+            continue
+        text = describe_writes(names, discarded.writes, discarded.context)
         if isinstance(discarded.writes, Unknown):
-            text = f"{where} may have writes {discarded.context} ({discarded.writes.reason})"
             needs_consent = discarded.must_be_known
             yield warning(f"unknown: {text}", topic=Topic.LOSS)
         else:
-            text = describe_writes(names, discarded.writes, discarded.context)
             needs_consent = bool(discarded.way_out)
-            yield warning(text, topic=Topic.LOSS)
+            yield warning(text + discarded.other_loss, topic=Topic.LOSS)
+        if discarded.remark:
+            yield effect(discarded.remark)
         if needs_consent:
             reason = f"{text}, which would be lost: {discarded.way_out}"
             refusals.setdefault(discarded.way_out, Answer(False, reason, loses_data=True))
@@ -94,9 +110,17 @@ def check_writes_kept(facts: Facts) -> Answers:
     yield from refusals.values()
 
 
-def describe_writes(nodes: Sequence[str], writes: int, context: str) -> str:
-    verb = "has" if len(nodes) == 1 else "have"
-    return f"{name_list(nodes)} {verb} at least {plural(writes, 'write')} {context}"
+def _state_proof(facts: Facts, nodes: Mapping[Discarded, list[str]]) -> Iterator[Note]:
+    """Answer the review's question about a loss, unless the planner or a deletion has another answer."""
+    answers = [discarded.writes for discarded in nodes if discarded.writes is not None]
+    if not answers or not all(isinstance(answer, Proof) for answer in answers):
+        return
+    if facts.plan.has(Trait.DELETES_DATA) or any(note.topic is Topic.LOSS for note in facts.plan.notes):
+        return
+
+    names = list(dict.fromkeys(name for group in nodes.values() for name in group))
+    claim = "has no writes of its own" if len(names) == 1 else "have no writes of their own"
+    yield effect(f"none expected: {name_list(names)} {claim}", topic=Topic.LOSS)
 
 
 def _discarded(facts: Facts) -> Iterator[Discarded]:
@@ -115,18 +139,45 @@ def _discarded(facts: Facts) -> Iterator[Discarded]:
 
 
 def _recover_from(node: str) -> str:
-    recover = Command.action("recover-quorum").with_option("node", node)
-    return f"to keep them, run {Command('stop-all')}, then {recover}"
+    stop, recover = going_back_commands(node)
+    return f"to keep them, run {stop}, then {recover}"
+
+
+def _fetch_from(copy: Directory) -> str:
+    if isinstance(copy.copy, Unknown):
+        return describe_fetching(f"the data of {copy.node}")
+    return describe_fetching(f"{copy.node}:{copy.copy.data.path}")
+
+
+def _against_cluster(facts: Facts, copy: Directory) -> Discarded:
+    """Advise going back to a copy only if that loses nothing, or if the cluster has lost all its data."""
+    comparison = compare_former_member(facts.copies, copy)
+    discarded = Discarded(copy.node, comparison.copy, "that the cluster lacks")
+    if not isinstance(comparison.copy, OwnWrites):
+        return discarded
+
+    goes_back = comparison.can_go_back or _has_only_copy(facts.state, copy.node)
+    way_out = _recover_from(copy.node) if goes_back else _fetch_from(copy)
+    return discarded._replace(way_out=way_out, other_loss=describe_going_back(comparison.kept, copy.node))
+
+
+def _has_only_copy(state: ClusterState, node: str) -> bool:
+    return state.data_loss is not None and state.data_loss.keeper == node
 
 
 def _of_members(facts: Facts) -> Iterator[Discarded]:
-    """Raft gives the leader every committed write of a member, unless a quorum has lost its disks."""
+    """Raft gives the leader every committed write of a member, if that has the leader's raft log."""
     state = facts.state
     leader = state.leader_row.reading.answer if state.leader_row else None
     if leader is None:
         return
     for removal in all_args(facts.steps, RemoveMember):
         row = state.row_of_member(removal.member or 0)
+        if row is not None and (copy := _with_other_log(facts, row)):
+            yield _unless_given_up(facts, copy, _against_cluster(facts, copy))
+            continue
+
+        # A quorum may have lost its disks.
         last = last_seen(leader.cluster_id, state).get(removal.member or 0)
         if row is None or last is None:
             continue
@@ -136,9 +187,10 @@ def _of_members(facts: Facts) -> Iterator[Discarded]:
             continue
 
         if row.node is not None and facts.may_read_data:
-            writes = missing_from_cluster(facts.copies.read([row.node.name])[row.node.name], facts.copies)
-            if not isinstance(writes, Unknown):
-                yield Discarded(row.name, writes, "that the cluster lacks", _recover_from(row.name))
+            copy = facts.copies.directory(row.node.name)
+            discarded = _against_cluster(facts, copy)
+            if not isinstance(discarded.writes, Unknown):
+                yield _unless_given_up(facts, copy, discarded)
                 continue
 
         # A revision above the raft index means that the cluster was restored on purpose.
@@ -154,6 +206,21 @@ def _of_members(facts: Facts) -> Iterator[Discarded]:
         )
 
 
+def _with_other_log(facts: Facts, row: EndpointRow) -> Directory | None:
+    """Return the data of a stopped member if it was restored or recovered apart from the leader's."""
+    is_stopped = row.node is not None and row.node.run_state.has_ended
+    if row.node is None or not is_stopped or facts.provider.inspector.needs_helper_pod:
+        return None
+    if facts.plan.undoes or facts.provider.data is None:
+        return None
+
+    copy = facts.copies.directory(row.node.name)
+    if isinstance(copy.copy, Unknown) or copy.copy.data.cluster_id != facts.state.cluster_id:
+        return None
+    leader = _leader_data(facts.copies)
+    return copy if leader is not None and not has_same_log(copy.copy.data, leader) else None
+
+
 def _of_former_members(facts: Facts) -> Iterator[Discarded]:
     if facts.plan.undoes or facts.plan.may_lack_nodes:
         # An undo removes only the data that its plan has created, and `destroy` has its own confirmation.
@@ -164,19 +231,42 @@ def _of_former_members(facts: Facts) -> Iterator[Discarded]:
         if step.is_a(ArchiveOldData, DecommissionNode, DiscardData, ReplaceVolume)
         and not _was_member(facts, step.node)
     ]
-    for node, copy in facts.copies.read(nodes).items():
-        # The review of that restore or recovery has named the loss.
-        is_given_up = isinstance(copy, DataCopy) and is_superseded(copy, facts.state)
-        way_out = "" if is_given_up else _recover_from(node)
-        yield Discarded(
-            node, missing_from_others(node, copy, facts.copies), "that the cluster lacks", way_out
-        )
+    for node in facts.copies.read(nodes):
+        copy = facts.copies.directory(node)
+        if facts.state.leader_id is None:
+            writes = _against_other_nodes(copy, facts.copies)
+            discarded = Discarded(node, writes, "that the cluster lacks", _recover_from(node))
+        else:
+            discarded = _against_cluster(facts, copy)
+        yield _unless_given_up(facts, copy, discarded)
 
 
-def is_superseded(copy: DataCopy, state: ClusterState) -> bool:
-    """Return whether this account has replaced a copy's cluster with the serving one."""
-    old_id = copy.data.cluster_id
-    return old_id != state.cluster_id and was_replaced_by(old_id, state.cluster_id)
+def _against_other_nodes(copy: Directory, reader: CopyReader) -> Side:
+    """Without a leader, it is enough that one other node has the writes."""
+    if isinstance(copy.copy, Unknown):
+        return copy.copy
+    if copy.copy.is_blank:
+        return Proof.NO_WRITES
+
+    own: list[OwnWrites] = []
+    for other in reader.read(node.name for node in reader.state.nodes if node.name != copy.node):
+        writes = reader.own_writes(copy, reader.directory(other))
+        if isinstance(writes, Proof):
+            return writes
+        if isinstance(writes, OwnWrites):
+            own.append(writes)
+    if not own:
+        return Unknown("the cluster has no leader")
+    return own[0] if len(set(own)) == 1 else OwnWrites()
+
+
+def _unless_given_up(facts: Facts, copy: Directory, discarded: Discarded) -> Discarded:
+    """An earlier review has named the loss. Only deleting the data needs another consent."""
+    is_deleted = any(step.node == copy.node and step.has(Trait.DELETES_DATA) for step in facts.plan.steps)
+    if not is_deleted and is_given_up(copy.copy, facts.state.cluster_id):
+        remark = f"you have given up these writes before, and they stay archived; {_fetch_from(copy)}"
+        return discarded._replace(way_out="", remark=remark)
+    return discarded
 
 
 def _was_member(facts: Facts, node: str) -> bool:
@@ -201,33 +291,55 @@ def _of_archives(facts: Facts) -> Iterator[Discarded]:
 
 
 def _of_operation(facts: Facts, record: OperationRecord) -> Iterator[Discarded]:
-    archives = facts.copies.read((node.name for node in facts.state.nodes), record.id)
-    missing = {}
-    for node, archive in archives.items():
-        if isinstance(archive, Unknown) or archive.fingerprint:
-            missing[node] = missing_from_cluster(archive, facts.copies)
+    reader = facts.copies
+    archives = [
+        reader.directory(node, record.id)
+        for node in reader.read((node.name for node in facts.state.nodes), record.id)
+    ]
+    comparisons = {archive: reader.compare_with_cluster(archive) for archive in archives if has_data(archive)}
+    is_intended = facts.state.cluster_id == record.founds or is_restored(reader)
 
-    way_out = ""
-    must_be_known = False
-    is_intended = facts.state.cluster_id == record.founds or is_restored(facts.copies)
-    if not is_intended:
-        way_out = f"to keep them, run {Command('take-over')} without --dismiss"
-        # One compared archive shows whether the cluster has the old data. Lost hosts then block nothing.
-        compared, unknown = split(missing)
-        unread = [why for why in unknown.values() if not isinstance(why, Damaged)]
-        must_be_known = not compared and len(unread) >= quorum_of(record.voters)
+    # One compared archive shows whether the cluster has the old data. Lost hosts then block nothing.
+    unknown = [comparison.copy for comparison in comparisons.values() if isinstance(comparison.copy, Unknown)]
+    unread = [why for why in unknown if not isinstance(why, Damaged)]
+    must_be_known = len(unknown) == len(comparisons) and len(unread) >= quorum_of(record.voters)
 
-    for node, writes in missing.items():
-        yield Discarded(node, writes, "in an archive that the cluster lacks", way_out, must_be_known)
+    for archive, comparison in comparisons.items():
+        discarded = Discarded(archive.node, comparison.copy, "in an archive that the cluster lacks")
+        if isinstance(comparison.copy, OwnWrites):
+            discarded = discarded._replace(other_loss=describe_going_back(comparison.kept, "the archive"))
+        if is_intended:
+            yield discarded
+            continue
+
+        way_out = _fetch_from(archive)
+        if isinstance(archive.copy, DataCopy) and has_begun_empty(reader, archive.copy.data):
+            way_out = f"to keep them, run {Command('take-over')} without --dismiss"
+        yield discarded._replace(way_out=way_out, must_be_known=must_be_known)
+
+
+def has_data(copy: Directory) -> bool:
+    return isinstance(copy.copy, Unknown) or not copy.copy.is_blank
 
 
 def is_restored(reader: CopyReader) -> bool:
     """Return whether the serving cluster is known to have begun with a snapshot."""
+    leader = _leader_data(reader)
+    return leader is not None and leader.start.is_restored
+
+
+def has_begun_empty(reader: CopyReader, earlier: StoredData) -> bool:
+    """Return whether the serving cluster is known to have been bootstrapped without a copy's data."""
+    leader = _leader_data(reader)
+    return leader is not None and began_empty(leader, earlier)
+
+
+def _leader_data(reader: CopyReader) -> StoredData | None:
     leader = reader.state.leader_row
     if leader is None or leader.node is None:
-        return False
+        return None
     copy = reader.read([leader.node.name])[leader.node.name]
-    return isinstance(copy, DataCopy) and copy.data.start.is_restored
+    return copy.data if isinstance(copy, DataCopy) else None
 
 
 # -- the archives come back ------------------------------------------------------------------
@@ -238,7 +350,7 @@ def _of_new_cluster(facts: Facts) -> Iterator[Discarded]:
     copies = facts.copies.read(move.node for move in moves)
     for move in moves:
         copy = copies[move.node]
-        writes = copy if isinstance(copy, Unknown) else _missing_from_archive(facts, move, copy)
+        writes = copy if isinstance(copy, Unknown) else _against_archive(facts, move, copy)
         way_out = _way_to_keep(facts, copy)
         must_be_known = not isinstance(copy, Damaged)
         yield Discarded(move.node, writes, "that the old data lacks", way_out, must_be_known)
@@ -259,30 +371,44 @@ def _way_to_keep(facts: Facts, copy: DataCopy | Unknown) -> str:
             # Keeping that cluster would give up all earlier data.
             return f"etcd has started without data, so {no_way}"
 
-    if is_foreign or facts.plan.mode is Mode.RESUMED_UNDO:
+    if is_foreign or not _can_turn_around(facts, facts.interrupted, copy):
         return f"to keep them, use {Command('forget')}, then {Command('start-all')} if members are stopped"
     return f"to keep them, use {Command('resume' if facts.plan.undoes else 'undo')}"
 
 
-def _missing_from_archive(facts: Facts, move: ArchiveData, copy: DataCopy) -> int | Unknown:
-    is_restored_by_plan = copy.data.cluster_id == facts.plan.founds
-    if not copy.fingerprint or (is_restored_by_plan and copy.is_whole_log):
-        return len(copy.logged)
+def _can_turn_around(facts: Facts, interrupted: InterruptedPlan, copy: DataCopy | Unknown) -> bool:
+    """Return whether the opposite of `resume` or `undo` would keep a copy, and not refuse in turn."""
+    if facts.plan.mode is Mode.RESUMED_UNDO:
+        return False
+    if not facts.plan.undoes:
+        return can_undo(interrupted, facts.state)
+
+    forward = interrupted.forward
+    is_new = isinstance(copy, DataCopy) and copy.data.cluster_id == forward.entry.plan.founds
+    is_made_by_plan = is_new or bool(all_args(forward.executed, CopyData))
+    return is_made_by_plan and not serves_again(forward, facts.state)
+
+
+def _against_archive(facts: Facts, move: ArchiveData, copy: DataCopy) -> Side | None:
+    since_restore = writes_since_restore(copy)
+    is_restored_by_plan = copy.data.cluster_id == facts.plan.founds and not isinstance(since_restore, Unknown)
+    if copy.is_blank:
+        return Proof.NO_WRITES
+    if is_restored_by_plan or isinstance(since_restore, Proof):
+        return since_restore
 
     # Earlier releases named the archive only in the step that moves it back.
     shelves = [back.shelf for back in all_args(facts.plan.steps, UnarchiveData) if back.node == move.node]
     archive_id = move.makes_way_for or next(iter(shelves), "")
-    archive = facts.copies.read([move.node], archive_id)[move.node] if archive_id else NO_DATA
-    if isinstance(archive, Unknown):
-        return len(copy.logged) or archive
-    if move.makes_way_for and archive.data.empty and copy.data.cluster_id != move.founds:
-        # The old data is back already, and the step leaves it in place.
-        return 0
-    if copy.logged:
-        return missing_from_copy(copy, archive)
-    if copy.is_whole_log or copy.stored[:1] == archive.stored[:1]:
-        return max(0, copy.stored_revision - archive.data.revision - archive.data.replayed)
-    return Unknown("the end of its WAL has no write to compare")
+    if not archive_id:
+        return OwnWrites()
+
+    archive = facts.copies.directory(move.node, archive_id)
+    is_back = isinstance(archive.copy, DataCopy) and archive.copy.data.empty
+    if move.makes_way_for and is_back and copy.data.cluster_id != move.founds:
+        # The step leaves the old data in place.
+        return None
+    return facts.copies.own_writes(facts.copies.directory(move.node), archive)
 
 
 # -- a snapshot or one survivor remains ------------------------------------------------------
@@ -309,20 +435,31 @@ def _of_old_cluster(facts: Facts) -> Iterator[Discarded]:
         if survivor is not None and isinstance(copy, DataCopy):
             if copy.data.empty and node in nodes and not plan.mode.continues:
                 yield from _of_earlier_archive(facts, node, source, survivor)
-            missing = _missing_from_source(copy, source, survivor)
-            if missing == 0:
+            writes = facts.copies.own_writes(facts.copies.directory(node), facts.copies.directory(source))
+            if isinstance(writes, Proof):
                 continue
-            yield Discarded(node, missing, f"that {source} lacks")
+            yield _against_source(facts, node, copy, source, writes)
         if reviewed is not None and node in nodes:
             yield _since_review(facts, reviewed, node, copy)
 
 
-def _missing_from_source(copy: DataCopy, source: str, survivor: DataCopy | Unknown) -> int | Unknown:
-    if isinstance(survivor, DataCopy):
-        return missing_from_survivor(copy, survivor)
-    if not copy.fingerprint:
-        return 0
-    return _unread(source, survivor)
+def _against_source(facts: Facts, node: str, copy: DataCopy, source: str, writes: Side) -> Discarded:
+    """Losing the newer writes of the same cluster is the purpose of a recovery. Another cluster's is not."""
+    discarded = Discarded(node, writes, f"that {source} lacks")
+    survivor = facts.copies.read([source])[source]
+    if isinstance(survivor, Unknown) or has_same_log(copy.data, survivor.data):
+        return discarded
+
+    if (
+        _has_only_copy(facts.state, source)
+        or facts.interrupted
+        or is_given_up(copy, survivor.data.cluster_id)
+    ):
+        return discarded
+    start = Command.action("start", node)
+    return discarded._replace(
+        way_out=f"{node} has gone on without {source}; to keep its cluster, run {start}"
+    )
 
 
 def _unread(node: str, why: Unknown) -> Unknown:
@@ -339,11 +476,18 @@ def _since_snapshot(facts: Facts) -> Iterator[Note]:
     copies = list(facts.copies.read(archive.node for archive in old_data_steps(facts.steps)).values())
     moved = old_data_steps(facts.executed)
     copies += facts.copies.read((archive.node for archive in moved), archives[-1].shelf).values()
-    revisions = [copy.data.latest_revision for copy in copies if isinstance(copy, DataCopy)]
+    old = [copy.data for copy in copies if isinstance(copy, DataCopy) and not copy.data.empty]
     saved = counts[0].revisions[-1]
     amount = "how many is unknown, because the old data could not be read"
-    if newest := max(revisions, default=0):
-        amount = f"the old data is at revision {newest}, {plural(max(0, newest - saved), 'revision')} later"
+    if newest := max(old, key=lambda data: data.latest_revision, default=None):
+        later = max(0, newest.latest_revision - saved)
+        # Each revision has its own raft entry, unless a bump has skipped it.
+        count = (
+            f"{plural(later, 'revision')} later"
+            if later <= newest.raft_index
+            else "after a bump, so how many is unknown"
+        )
+        amount = f"the old data is at revision {newest.latest_revision}, {count}"
     text = f"writes after revision {saved} will be lost: {amount}"
     yield effect(text, topic=Topic.LOSS)
 
@@ -367,7 +511,7 @@ def _reviewed(facts: Facts) -> ReviewedData | None:
 def _since_review(facts: Facts, reviewed: ReviewedData, node: str, copy: DataCopy | Unknown) -> Discarded:
     row = facts.state.row_of_node(node)
     status = row.reading.answer if row else None
-    writes: int | Unknown
+    writes: Side | None
     if isinstance(copy, DataCopy):
         writes = reviewed.later_writes(copy)
     elif status is not None:
@@ -409,10 +553,13 @@ def _of_earlier_archive(
     kept = _position_of(facts.state, source, survivor)
     if isinstance(kept, Unknown):
         yield Discarded(node, kept, context)
-    elif archive.cluster_id == kept.cluster_id and archive.raft_index > kept.raft_index:
-        writes = max(0, archive.latest_revision - kept.latest_revision)
+    elif archive.cluster_id == kept.cluster_id:
+        # The archives of a replaced cluster were given up by the plan that made them.
+        archived = facts.copies.archive(Leftover(ARCHIVE, node, data.archived, data_dir=archive.path))
+        writes = facts.copies.own_writes(archived, facts.copies.directory(source))
         way_out = f"resume or undo the plan that archived it, or move {archive.path}/member to {data.path}/"
-        yield Discarded(node, writes, context, way_out)
+        is_ahead = archive.raft_index > kept.raft_index and archive.latest_revision > kept.latest_revision
+        yield Discarded(node, writes, context, way_out if is_ahead else "", must_be_known=is_ahead)
 
 
 def _position_of(state: ClusterState, node: str, copy: DataCopy | Unknown) -> StoredData | Unknown:

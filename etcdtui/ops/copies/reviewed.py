@@ -9,6 +9,7 @@ from datetime import datetime
 from itertools import takewhile
 
 from etcdtui.model.cluster import EndpointStatus
+from etcdtui.model.copies import OwnWrites
 from etcdtui.model.state.quorum import quorum_of
 from etcdtui.model.unknown import Unknown, split
 from etcdtui.ops.arguments.base import Trait
@@ -20,8 +21,8 @@ from etcdtui.ops.engine.records.data_seen import LOCK_REVISIONS, DataSeen
 from etcdtui.ops.engine.records.store import StepStatus
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.providers.base import STOP_TIMEOUT
-from etcdtui.providers.offline.raft_log import sender_start, started_before
-from etcdtui.providers.offline.recent_writes import DataCopy, LoggedWrite
+from etcdtui.providers.offline.raft_log import LogEntry, sender_of, sender_start
+from etcdtui.providers.offline.recent_writes import DataCopy
 
 
 def old_data_steps(steps: Iterable[Step]) -> list[ArchiveData]:
@@ -81,55 +82,56 @@ class ReviewedData:
         if self.clusters and copy.data.cluster_id not in self.clusters:
             return False
         # Without the start of both logs, only the node's clock can tell.
-        return not founded or (not any(self.seen.logs) and self._is_earlier(founded))
+        is_earlier = copy.has_started_before(copy.data.start.founder, founded, self.seen.time)
+        return not founded or (not any(self.seen.logs) and is_earlier)
 
-    def later_writes(self, copy: DataCopy) -> int:
-        """Count the writes of a copy that the review has not covered."""
-        if not copy.fingerprint or copy.fingerprint in self.seen.fingerprints:
-            return 0
-        is_same_log = self.has_log_of(copy)
-        if not copy.logged:
-            return self._beyond(copy.stored_revision, self.margin if is_same_log else 0)
-        if not is_same_log:
-            return len(copy.logged)
+    def later_writes(self, copy: DataCopy) -> OwnWrites | None:
+        """Return the writes of a copy that the review has not covered."""
+        if copy.is_blank or (copy.fingerprint and copy.fingerprint in self.seen.fingerprints):
+            return None
+        if not self.has_log_of(copy):
+            if copy.logged or not copy.is_whole_log:
+                return OwnWrites(len(copy.logged) if copy.is_whole_log else None)
+            return self._beyond(copy.stored_revision, 0)
 
         later = sum(1 for _ in takewhile(lambda write: not self._covers(copy, write), copy.logged))
-        if self.seen.raft_index is None:
-            revision = copy.data.revision + len(copy.unapplied) if copy.unapplied else copy.stored_revision
-            return max(later, self._beyond(revision, self.margin))
-        return later
+        if later:
+            return OwnWrites(later if later < len(copy.logged) or copy.is_whole_log else None)
+        if not copy.logged or self.seen.raft_index is None:
+            applied = copy.data.raft_index - copy.data.replayed
+            unapplied = sum(write.raft_index > applied for write in copy.logged)
+            revision = copy.data.revision + unapplied if unapplied else copy.stored_revision
+            return self._beyond(revision, self.margin)
+        return None
 
-    def later_revisions(self, status: EndpointStatus) -> int | Unknown:
+    def later_revisions(self, status: EndpointStatus) -> OwnWrites | Unknown | None:
         """Like `later_writes`, for a member that responds but whose files cannot be read."""
         if status.cluster_id not in self.clusters or status.raft_index < (self.seen.raft_index or 0):
             return Unknown("it runs another cluster now")
         return self._beyond(status.revision, LOCK_REVISIONS)
 
-    def _beyond(self, revision: int, margin: float) -> int:
-        excess = revision - self.seen.revision
-        return excess if excess > margin else 0
+    def _beyond(self, revision: int, margin: float) -> OwnWrites | None:
+        """The difference is no count, because it may include etcdtui's lock and a revision bump."""
+        return OwnWrites() if revision - self.seen.revision > margin else None
 
-    def _covers(self, copy: DataCopy, write: LoggedWrite) -> bool:
+    def _covers(self, copy: DataCopy, write: LogEntry) -> bool:
         seen = self.seen
         if str(write.request) in seen.fingerprints:
             return True
 
         founded = copy.data.start.founded
         is_proven_log = bool(founded) and founded in seen.logs
-        if not is_proven_log and not self._is_earlier(sender_start(write.request)):
+        is_earlier = copy.has_started_before(sender_of(write.request), sender_start(write.request), seen.time)
+        if not is_proven_log and not is_earlier:
             return False
         # Pods stop at the same time, and their leader hands over to a pod that is a little slower.
-        is_handover = self.margin and self._is_earlier(sender_start(write.request))
+        is_handover = self.margin and is_earlier
         if write.raft_term > seen.raft_term and not is_handover:
             return False
         if seen.raft_index is None or write.raft_index <= seen.raft_index + self.margin:
             return True
         # A leader still logs requests for a moment after it has lost its quorum.
         return not seen.has_quorum and write.raft_index > copy.data.committed
-
-    def _is_earlier(self, start: int) -> bool:
-        """Return whether an etcd process was started before the plan last saw the cluster."""
-        return started_before(start, self.seen.time)
 
 
 def _ends_quorum(interrupted: InterruptedPlan) -> bool:

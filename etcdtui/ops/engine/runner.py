@@ -151,6 +151,10 @@ class Progress:
     """The running plan, which is an undo once the reviewed plan goes back."""
 
 
+AfterSteps = Callable[[Plan, Sequence[StepResult], ClusterState], None]
+"""Gets the plan with the arguments that its executors have recorded, and the steps' results."""
+
+
 @dataclass
 class _PlanStopped(Exception):
     """Raised inside a step to stop the plan. See `Result` for the fields."""
@@ -178,6 +182,7 @@ def run(
     store: PlanStore | None = None,
     check_data: Callable[[ClusterState], ClusterState] | None = None,
     preconditions: RunningChecks | None = None,
+    after_steps: AfterSteps | None = None,
 ) -> Result:
     """Execute a reviewed plan, blocking until it finishes.
 
@@ -193,6 +198,8 @@ def run(
         store: persists the plan so that it can be resumed after an interruption. None disables this.
         check_data: updates `ClusterState.data_loss` before the first step and before each restart.
         preconditions: evaluates them again. Without it, the answers of the review count.
+        after_steps: is called after the closing check, while the lock is still held.
+            After a cancellation, its progress reports raise StepCancelled, which it must catch.
 
     Raises:
         PlanStale: the endpoints belong to another cluster, or a member is gone. Nothing was changed.
@@ -206,7 +213,9 @@ def run(
             log = PlanLog(plan, context, store)
             stop = cancel or threading.Event()
             consent = consent or Consent(override, accept_data_loss)
-            run = _Run(plan, context, log, consent, progress, stop, executors, check_data, preconditions)
+            run = _Run(
+                plan, context, log, consent, progress, stop, executors, check_data, preconditions, after_steps
+            )
             result = run.all(None if only_reads(plan.steps) else lock)
             result = log.end(replace(result, waivable=run.waivable, waived=tuple(run.waived)))
             logged.outcome = result.outcome
@@ -228,6 +237,7 @@ class _Run:
     executors: Mapping[str, Executor]
     check_data: Callable[[ClusterState], ClusterState] | None = None
     preconditions: RunningChecks | None = None
+    after_steps: AfterSteps | None = None
     lock: HeldLock | None = None
     index: int = 0
     has_begun: bool = False
@@ -432,9 +442,18 @@ class _Run:
                 self.closing = self.closing_check.run(self.plan, state, report, self.cancel.is_set)
                 logged.outcome = "failed" if self.closing.broken else "ok"
 
+        if self.after_steps is not None and self.index == len(self.plan.steps) - 1:
+            with reporting_to(self._report_until_cancelled):
+                self.after_steps(self.plan, (*self.results, result), self.context.state())
+
         self._report(StepPhase.DONE, text)
         self.results.append(result)
         self.reports.append(text)
+
+    def _report_until_cancelled(self, text: str, fraction: float | None) -> None:
+        if self.cancel.is_set():
+            raise StepCancelled(text)
+        self._report(StepPhase.VERIFY, text, fraction)
 
     def _owes_start(self, done: int) -> bool:
         """Return whether ending after `done` steps would leave members down, or half a rebuild."""

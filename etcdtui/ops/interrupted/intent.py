@@ -2,32 +2,32 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
 from dataclasses import replace
 from pathlib import Path
 
-from etcdtui.debug_log import suppress
-from etcdtui.errors import EtcdtuiError, UsageError
-from etcdtui.etcd.storage.database import DAMAGED, local_file
+from etcdtui.errors import UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow
+from etcdtui.model.copies import Outcome
 from etcdtui.model.notes import effect
 from etcdtui.model.state.membership import member_by_urls
 from etcdtui.model.state.quorum import is_healthy_voter
 from etcdtui.model.text import sanitize
+from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.cluster import Wait
 from etcdtui.ops.arguments.members import AddMember
-from etcdtui.ops.arguments.recovery import EndOperation, RestoreNode
+from etcdtui.ops.arguments.recovery import CheckSnapshot, EndOperation, RestoreNode
 from etcdtui.ops.cleanup.removal import with_hand_back
-from etcdtui.ops.copies.comparison import count_missing, missing_from_cluster
+from etcdtui.ops.copies.comparison import Effort
 from etcdtui.ops.copies.reading import CopyReader
-from etcdtui.ops.copies.retirement import is_restored, source_node
-from etcdtui.ops.copies.reviewed import old_data_steps
+from etcdtui.ops.copies.restored import was_restored_from
+from etcdtui.ops.copies.retirement import has_data, source_node
+from etcdtui.ops.copies.reviewed import ReviewedData, old_data_steps
 from etcdtui.ops.engine import guards
 from etcdtui.ops.engine.action import Request, make_plan
 from etcdtui.ops.engine.plan import Mode, Plan, Step, all_args
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.interrupted.staleness import foreign_nodes
-from etcdtui.providers.offline.recent_writes import stored_writes
+from etcdtui.ops.recovery.restore_source import has_checksum
 from etcdtui.suggestions import Command
 
 CLOSE = "close"
@@ -46,11 +46,7 @@ def reached_goal(interrupted: InterruptedPlan, request: Request, reader: CopyRea
         return "the membership is as planned" if _has_members(steps, state) else ""
     if not all(is_healthy_voter(state, row) for row in state.voters):
         return ""
-    if (
-        plan.performs("restore")
-        and foreign_nodes(interrupted, reader)
-        and _has_snapshot(steps, request, reader)
-    ):
+    if plan.performs("restore") and foreign_nodes(interrupted, reader) and _has_snapshot(steps, reader):
         return "the cluster serves, and has been restored with the data of the snapshot"
     if plan.performs("recover-quorum") and _has_all_writes(interrupted, reader):
         return "the cluster has its quorum again, and all of its data"
@@ -71,24 +67,35 @@ def _has_members(steps: tuple[Step, ...], state: ClusterState) -> bool:
     return has_ids and all(row is None or row.member is not None for row in rows)
 
 
-def _has_snapshot(steps: Iterable[Step], request: Request, reader: CopyReader) -> bool:
-    leader = request.state.leader_row
-    if leader is None or request.reader is None or not is_restored(reader):
-        return False
-    with suppress(OSError, EtcdtuiError, *DAMAGED):
-        with local_file(Path(all_args(steps, RestoreNode)[-1].snapshot)) as snapshot:
-            writes = stored_writes(snapshot, reader.own_keys)
-        return count_missing(writes, request.reader(leader.endpoint)) == 0
-    return False
+def _has_snapshot(steps: tuple[Step, ...], reader: CopyReader) -> bool:
+    snapshot = Path(all_args(steps, RestoreNode)[-1].snapshot)
+    is_as_reviewed = all(has_checksum(snapshot, check) for check in all_args(steps, CheckSnapshot))
+    return is_as_reviewed and was_restored_from(snapshot, reader)
 
 
 def _has_all_writes(interrupted: InterruptedPlan, reader: CopyReader) -> bool:
     state = reader.state
-    former = [row.node.name for row in state.rows if row.node and row.member is None]
-    copies = list(reader.read(former).values())
-    for archive in old_data_steps(interrupted.executed):
-        copies += reader.read([archive.node], archive.shelf).values()
-    return all(missing_from_cluster(copy, reader) == 0 for copy in copies)
+    copies = [reader.directory(row.node.name) for row in state.rows if row.node and row.member is None]
+    copies += (reader.directory(move.node, move.shelf) for move in old_data_steps(interrupted.executed))
+
+    # Without the old data to compare, only raft shows that the cluster has it.
+    source = source_node(interrupted.all_steps)
+    has_source = any(copy.node == source and has_data(copy) for copy in copies)
+    if not has_source and not _continues_reviewed_log(interrupted, reader):
+        return False
+
+    comparisons = (reader.compare_with_cluster(copy, Effort.THOROUGH) for copy in copies)
+    return all(comparison.outcome is Outcome.NOTHING_LOST for comparison in comparisons)
+
+
+def _continues_reviewed_log(interrupted: InterruptedPlan, reader: CopyReader) -> bool:
+    reviewed = ReviewedData.of(interrupted)
+    leader = reader.state.leader_row
+    if leader is None or leader.node is None or (status := leader.reading.answer) is None:
+        return False
+    copy = reader.directory(leader.node.name).copy
+    is_same_log = not isinstance(copy, Unknown) and reviewed.has_log_of(copy)
+    return is_same_log and status.revision >= reviewed.seen.revision
 
 
 def current_target(interrupted: InterruptedPlan, state: ClusterState) -> EndpointRow | None:

@@ -15,11 +15,10 @@ from etcdtui.model.releases.versions import parse_version, safe_defrag
 from etcdtui.model.state.quorum import transferee
 from etcdtui.model.state.space import largest_database, space_of, spaces, time_for
 from etcdtui.model.text import name_list, sanitize, si_bytes
-from etcdtui.ops.arguments.maintenance import Compact, Defragment, DisarmAlarm, VerifyWrites
+from etcdtui.ops.arguments.maintenance import PROBE, Compact, Defragment, DisarmAlarm, VerifyWrites
 from etcdtui.ops.arguments.rolling import MoveLeader
 from etcdtui.ops.engine.executors import CALL_TIMEOUT, EXECUTORS, Context, executor, report_progress
 from etcdtui.ops.engine.lock import candidates
-from etcdtui.ops.engine.safety.service import PROBE
 from etcdtui.ops.maintenance.checks import NEGLIGIBLE_FREE_BYTES, NEGLIGIBLE_FREE_PERCENT, describe_reclaimed
 from etcdtui.suggestions import Command
 

@@ -12,6 +12,7 @@ from etcdtui.model.state.quorum import transferee
 from etcdtui.model.state.space import Space, space_of
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.ops.arguments.maintenance import (
+    PROBE,
     AlarmCauseResolved,
     AlarmGone,
     CanDefragment,
@@ -26,7 +27,6 @@ from etcdtui.ops.arguments.maintenance import (
 from etcdtui.ops.arguments.rolling import OthersHealthy
 from etcdtui.ops.engine.executors import CALL_TIMEOUT
 from etcdtui.ops.engine.plan import Step, guarded_like, wait_step
-from etcdtui.ops.engine.safety.service import PROBE
 from etcdtui.ops.maintenance.checks import about
 from etcdtui.ops.maintenance.executors import compact_timeout, defrag_timeout
 from etcdtui.ops.rolling import steps

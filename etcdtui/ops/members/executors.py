@@ -179,7 +179,8 @@ def _remove_member(args: RemoveMember, context: Context) -> StepResult:
     if state.leader_id == member.id:
         # The others name the removed leader until their election, and the next change would go to it.
         wait_until(lambda: context.fresh().leader_id not in (None, member.id), CONFIRM_TIMEOUT, POLL_INTERVAL)
-    return StepResult(f"{moved}removed {name}, confirmed by {confirmed_by}", notes)
+    result = StepResult(f"{moved}removed {name}, confirmed by {confirmed_by}", notes)
+    return result.with_args(had_started=bool(member.client_urls))
 
 
 def _persist_removal(name: str, remaining: int, context: Context) -> tuple[Note, ...]:

@@ -20,7 +20,7 @@ from etcdtui.model.unknown import Unknown, attempt, split
 from etcdtui.model.waivers import WAIVE_OUTAGE
 from etcdtui.ops.arguments.cluster import ClusterHealthy, HasQuorum
 from etcdtui.ops.arguments.recovery import ConfirmCopies, EndOperation, NoQuorum
-from etcdtui.ops.copies.comparison import began_empty
+from etcdtui.ops.copies.logs import began_empty
 from etcdtui.ops.copies.reading import NO_DATA, CopyReader, Damaged
 from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, make_plan, option
 from etcdtui.ops.engine.executors import Context, executor

@@ -99,6 +99,8 @@ class StoredData:
     start: LogStart = field(default_factory=LogStart)
     absent: tuple[int, ...] = ()
     """The IDs of the members that have never published their client URLs."""
+    clock_offset: float | None = field(default=0.0, compare=False)
+    """See `DataFiles.clock_offset`."""
 
     @property
     def latest_revision(self) -> int:
@@ -199,6 +201,10 @@ class DataFiles(Protocol):
 
     path: str
     """The data directory."""
+
+    @property
+    def clock_offset(self) -> float | None:
+        """The seconds that the node's clock was ahead of ours during `list`; None if it was not measured."""
 
     def list(self) -> Mapping[str, tuple[int, int]]:
         """Return the size and mtime of `DATABASE`, ``snap/*.snap`` and ``wal/*.wal``.
@@ -301,6 +307,7 @@ def inspect(node: str, files: DataFiles, *, wal_members: bool = False) -> Stored
         files.path, *log, database.revision, max(0, unapplied), size, latest,
         database.members, database.peers, database.removed,
         unapplied < 0, committed, commit=commit, unapplied_writes=writes, start=start, absent=absent,
+        clock_offset=files.clock_offset,
     )  # fmt: skip
 
 
@@ -357,6 +364,8 @@ def inspect_survivor(node: str, files: DataFiles) -> StoredData:
 
 
 class LocalFiles:
+    clock_offset = 0.0
+
     def __init__(self, data_dir: Path) -> None:
         self.path = str(data_dir)
         self._member = data_dir / "member"
@@ -406,9 +415,11 @@ echo none
 """,
     needs="grep",
 )
+# Prints the node's time, and then a line for each file.
 _LIST = Script(
     LISTABLE,
     """
+date +%s 2>/dev/null || echo
 exists "$1/member" || exit 0
 listable "$1/member/snap"; listable "$2"
 for file in "$1/member/snap/db" "$1"/member/snap/*.snap "$2"/*.wal; do
@@ -416,6 +427,7 @@ for file in "$1/member/snap/db" "$1"/member/snap/*.snap "$2"/*.wal; do
 done
 """,
     needs="stat",
+    optional="date",
 )
 # An archive with a further dash in its name has the new data of an operation that was undone.
 _LAST_ARCHIVE = Script(
@@ -467,6 +479,13 @@ def _dd_operands(first: int, count: int) -> str:
     return f"bs={blocks * BLOCK} skip={first // blocks} count={count // blocks}"
 
 
+def _clock_offset(node_seconds: int, asked_at: float, answered_at: float) -> float:
+    """Return the smallest offset that explains a node's time, which was read during a round trip."""
+    if node_seconds > answered_at:
+        return node_seconds - answered_at
+    return min(0.0, node_seconds + 1 - asked_at)
+
+
 class ShellFiles:
     """The files of a remote data directory, read with ``stat`` and ``dd``.
 
@@ -480,13 +499,18 @@ class ShellFiles:
         self._run = run
         self._wal = wal_dir or f"{data_dir}/member/wal"
         self._sizes: dict[str, int] = {}
+        self.clock_offset: float | None = None
 
     def list(self) -> Mapping[str, tuple[int, int]]:
-        return self._parse_listing(self._run(script(_LIST, self.path, self._wal)))
+        asked_at = time.time()
+        return self._parse_listing(self._run(script(_LIST, self.path, self._wal)), asked_at)
 
-    def _parse_listing(self, output: bytes) -> Mapping[str, tuple[int, int]]:
+    def _parse_listing(self, output: bytes, asked_at: float) -> Mapping[str, tuple[int, int]]:
+        now, _, lines = output.decode().partition("\n")
+        self.clock_offset = _clock_offset(int(now), asked_at, time.time()) if now.isdecimal() else None
+
         listing: dict[str, tuple[int, int]] = {}
-        for line in output.decode().splitlines():
+        for line in lines.splitlines():
             size, modified, path = line.split(" ", 2)
             name = path.rpartition("/")[2]
             listing[f"wal/{name}" if name.endswith(".wal") else f"snap/{name}"] = int(size), int(modified)
@@ -551,6 +575,7 @@ class HintedFiles(ShellFiles):
         for name, parts in groupby(self._hints, key=lambda part: part.name):
             operands.append(f"if={self._path(name)}")
             operands += [_dd_operands(part.first, part.blocks) for part in parts]
+        asked_at = time.time()
         output = self._run(script(_LIST_AND_READ, self.path, self._wal, *operands))
         listing, _, contents = output.partition(b"\0")
 
@@ -558,7 +583,7 @@ class HintedFiles(ShellFiles):
         if len(contents) == sum(part.blocks for part in self._hints) * BLOCK:
             stream = io.BytesIO(contents)
             self._contents = {part: stream.read(part.blocks * BLOCK) for part in self._hints}
-        return self._parse_listing(listing)
+        return self._parse_listing(listing, asked_at)
 
     def read(self, name: str, parts: Parts) -> Sequence[bytes]:
         end = math.ceil(self._sizes[name] / BLOCK)

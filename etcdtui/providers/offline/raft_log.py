@@ -4,8 +4,10 @@ from __future__ import annotations
 
 import re
 import zlib
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass, field
+from enum import Enum, auto
+from typing import NamedTuple
 
 from etcdtui.etcd.storage.database import CHUNK, File
 from etcdtui.etcd.storage.wal import ENTRY, SNAPSHOT, STATE, integer_fields, read_frames, read_tail
@@ -19,9 +21,32 @@ _V3_WRITES = {4, 5, 6}
 """The fields put, delete_range and txn of InternalRaftRequest."""
 _V2_WRITE = re.compile(rb"\x12(\x03PUT|\x04POST|\x06DELETE)\x1a.{1,2}/1/", re.DOTALL)
 """The method and the path of a v2 request. Clients' keys are below /1."""
+_LEASE_REVOKE = 9
 _HEADER = 100
+_KEY_OFFSET = 24
+"""A request has its first key within this many bytes."""
 TIME_RANGE = 1 << 40
 """The timestamps in request IDs wrap around after this many milliseconds."""
+
+
+class Effect(Enum):
+    """The possible effect of a raft entry on the clients' keys."""
+
+    WRITE = auto()
+    """A client's request. It may be a transaction that changes nothing."""
+    REVOKE = auto()
+    """The end of a lease, which deletes its keys."""
+    ELECTION = auto()
+    """The empty entry with which a leader begins its term."""
+    NONE = auto()
+
+
+class LogEntry(NamedTuple):
+    raft_index: int
+    raft_term: int
+    request: int
+    """The ID of its request, which is unique among all clusters; 0 if it has none."""
+    effect: Effect = Effect.WRITE
 
 
 @dataclass(frozen=True, slots=True)
@@ -38,9 +63,11 @@ class LogStart:
     """The indexes of the first client writes."""
     checksums: Mapping[int, int] = field(default_factory=dict, repr=False, hash=False)
     """Of all committed entries, by index. Empty if the log is long, or a leader's snapshot replaced it."""
+    founder: int = 0
+    """The `sender_of` the first request. `founded` is by its clock."""
 
     def predates(self, other: LogStart) -> bool:
-        """Return whether the other log was started later, and without data."""
+        """Return whether the other log was started later, and without data. Both must be on one clock."""
         is_older = self.is_purged or 0 < self.founded < other.founded
         return bool(other.founded) and not other.is_restored and is_older
 
@@ -74,9 +101,10 @@ def read_start(file: File, *, is_only_file: bool) -> LogStart:
         if not is_whole and frame.end > CHUNK:
             break
     entries = dict(enumerate(log[:committed], 1))
-    first = next(filter(None, entries.values()), b"")
+    first = request_id(next(filter(None, entries.values()), b""))
     return LogStart(
-        founded=sender_start(request_id(first)),
+        founded=sender_start(first),
+        founder=sender_of(first),
         is_restored=is_restored,
         writes=frozenset(index for index, request in entries.items() if is_write(request)),
         checksums={index: zlib.crc32(request) for index, request in entries.items()} if is_whole else {},
@@ -88,6 +116,26 @@ def count_writes(file: File, applied: int, last: int) -> int:
     _, entries = read_tail(file, max(applied, last - MAX_READ_ENTRIES))
     frames = (frame for index, frame in entries.items() if applied < index <= last)
     return last - applied - sum(not is_write(request_of(file.read(*frame.data_range))) for frame in frames)
+
+
+def parse_entries(entries: Mapping[int, bytes], own_keys: Collection[bytes]) -> dict[int, LogEntry]:
+    """Parse raft entries by index. A write to one of `own_keys` has no effect. Raises one of `DAMAGED`."""
+    # Without its tag, a protobuf field is a length and the bytes.
+    encoded_keys = [wire.encode((1, key))[1:] for key in own_keys]
+    parsed = {}
+    for index, entry in entries.items():
+        header = integer_fields(entry)
+        request = request_of(entry)
+        effect = Effect.NONE
+        if not request and not header.get(1):
+            effect = Effect.ELECTION
+        elif is_write(request):
+            is_own = any(key in request[: _KEY_OFFSET + len(key)] for key in encoded_keys)
+            effect = Effect.NONE if is_own else Effect.WRITE
+        elif isinstance(wire.decode(request).get(_LEASE_REVOKE), bytes):
+            effect = Effect.REVOKE
+        parsed[index] = LogEntry(index, header.get(2, 0), request_id(request), effect)
+    return parsed
 
 
 def request_of(entry: bytes) -> bytes:
@@ -111,12 +159,21 @@ def request_id(request: bytes) -> int:
     return value if isinstance(value, int) else 0
 
 
+# A request ID has 2 bytes of the member ID, 5 of a timestamp and 1 of a counter (pkg/idutil).
+def sender_of(request: int) -> int:
+    """Return the `short_id` of the member that sent a request."""
+    return request >> 48
+
+
+def short_id(member_id: int) -> int:
+    return member_id & 0xFFFF
+
+
 def sender_start(request: int) -> int:
     """Return when the process that sent a request had started, in Unix milliseconds modulo `TIME_RANGE`."""
-    # A request ID has 2 bytes of the member ID, 5 of a timestamp and 1 of a counter (pkg/idutil).
     return (request >> 8) % TIME_RANGE
 
 
-def started_before(start: int, unix_time: float) -> bool:
-    """Return whether a `sender_start` is before a time. This compares a node's clock with ours."""
-    return (unix_time * 1000 - start) % TIME_RANGE < TIME_RANGE // 2
+def started_before(start: int, unix_time: float, clock_offset: float) -> bool:
+    """Return whether a `sender_start` is before one of our times, given the offset of the sender's clock."""
+    return ((unix_time + clock_offset) * 1000 - start) % TIME_RANGE < TIME_RANGE // 2

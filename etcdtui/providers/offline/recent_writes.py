@@ -4,35 +4,30 @@ from __future__ import annotations
 
 import zlib
 from collections.abc import Collection, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import cache, partial
-from itertools import islice
+from itertools import count, islice, takewhile
 from typing import NamedTuple
 
 from etcdtui.errors import NodeError
-from etcdtui.etcd.storage.database import DAMAGED, File, Parts, key_value_fields, read_root
-from etcdtui.etcd.storage.wal import first_index, integer_fields, read_entries_near, read_last_entries
-from etcdtui.model import wire
+from etcdtui.etcd.storage.database import (
+    DAMAGED,
+    File,
+    Parts,
+    key_value_fields,
+    read_database,
+    read_root,
+)
+from etcdtui.etcd.storage.wal import first_index, read_entries_near, read_last_entries
 from etcdtui.providers.offline.data_dir import DATABASE, DataFiles, StoredData, inspect
-from etcdtui.providers.offline.raft_log import is_write, request_id, request_of
+from etcdtui.providers.offline.raft_log import Effect, LogEntry, parse_entries, started_before
 
 LOG_BYTES = 256 << 10
 """The length of the WAL's end that is searched."""
-MAX_STORED_WRITES = 16
+SAMPLE_SIZE = 16
 _MAX_RECORDS = 1000
-_REVISION_BYTES = 17
+REVISION_BYTES = 17
 """The length of a key in the key bucket. The key of a deletion has one more byte."""
-_KEY_OFFSET = 24
-"""A request has its first key within this many bytes."""
-
-
-class LoggedWrite(NamedTuple):
-    """A client's request in the WAL. It may be uncommitted, or a transaction that has changed nothing."""
-
-    raft_index: int
-    raft_term: int
-    request: int
-    """The ID of the request, which is unique among all clusters."""
 
 
 class StoredWrite(NamedTuple):
@@ -44,40 +39,68 @@ class StoredWrite(NamedTuple):
     """The CRC-32 of the value; None for a deletion."""
 
 
+class Sample(NamedTuple):
+    """Some of the clients' last changes in a database. It can prove a loss, but never the opposite."""
+
+    writes: tuple[StoredWrite, ...] = ()
+    """Newest first, each of another key and revision. The first is the last change."""
+    is_blank: bool = False
+    """Whether it is certain that no client has ever changed a key."""
+    compacted: int = 0
+    size: int = 0
+    """The bytes of the database's pages, without the space that is preallocated."""
+
+
 @dataclass(frozen=True, slots=True)
 class DataCopy:
-    """One copy of the data: a data directory or an archive. Its writes are sorted newest first."""
+    """One copy of the data: a data directory or an archive."""
 
     data: StoredData
-    logged: tuple[LoggedWrite, ...] = ()
-    stored: tuple[StoredWrite, ...] = ()
-    is_whole_log: bool = True
-    """Whether `logged` has all writes since the cluster was bootstrapped or restored."""
+    log: tuple[LogEntry, ...] = ()
+    """The last raft entries without a gap, newest first."""
+    sample: Sample = field(default_factory=lambda: Sample(is_blank=True))
+    clocks: Mapping[int, float] = field(default_factory=dict, compare=False)
+    """The measured clock offsets of the cluster's nodes, by the `short_id` of their members."""
+
+    @property
+    def logged(self) -> tuple[LogEntry, ...]:
+        """The clients' writes in `log`. They may be uncommitted."""
+        return tuple(entry for entry in self.log if entry.effect is Effect.WRITE)
+
+    @property
+    def is_whole_log(self) -> bool:
+        """Whether `log` has all entries since the cluster was bootstrapped or restored."""
+        return len(self.log) >= self.data.raft_index
+
+    @property
+    def is_blank(self) -> bool:
+        """Whether it is certain that no client has ever written."""
+        return self.data.empty or (self.sample.is_blank and self.is_whole_log and not self.logged)
 
     @property
     def fingerprint(self) -> str:
         """Identifies the last write. A restart, an election and etcdtui's lock do not change it."""
         if self.logged:
             return str(self.logged[0].request)
-        if self.stored:
-            return f"{self.stored[0].revision} {self.stored[0].checksum}"
+        if self.sample.writes:
+            return f"{self.sample.writes[0].revision} {self.sample.writes[0].checksum}"
         return ""
 
     @property
     def stored_revision(self) -> int:
         """The revision of the clients' last write in the database."""
-        return self.stored[0].revision if self.stored else 0
+        return self.sample.writes[0].revision if self.sample.writes else 0
 
     @property
-    def committed(self) -> tuple[LoggedWrite, ...]:
-        """The writes that the files prove to be committed."""
-        return tuple(write for write in self.logged if write.raft_index <= self.data.committed)
+    def unapplied(self) -> tuple[LogEntry, ...]:
+        """The entries of `log` that may change keys, and that the database has not applied."""
+        changes = (entry for entry in self.log[: self.data.replayed])
+        return tuple(entry for entry in changes if entry.effect in (Effect.WRITE, Effect.REVOKE))
 
-    @property
-    def unapplied(self) -> tuple[LoggedWrite, ...]:
-        """The writes that are only in the WAL."""
-        applied = self.data.raft_index - self.data.replayed
-        return tuple(write for write in self.logged if write.raft_index > applied)
+    def has_started_before(self, sender: int, start: int, unix_time: float) -> bool:
+        """Return whether a `sender_start` is known to be before one of our times."""
+        offset = self.clocks.get(sender, self.data.clock_offset)
+        return offset is not None and started_before(start, unix_time, offset)
 
 
 def read_copy(node: str, files: DataFiles, own_keys: Collection[bytes]) -> DataCopy:
@@ -92,59 +115,61 @@ def read_copy(node: str, files: DataFiles, own_keys: Collection[bytes]) -> DataC
 
     last_wal = max(name for name in files.list() if name.endswith(".wal"))
     try:
-        entries = read_last_entries(open_file(last_wal), LOG_BYTES)
-        logged = _logged_writes(entries, own_keys)
-        stored = stored_writes(open_file(DATABASE), own_keys)
+        entries = parse_entries(read_last_entries(open_file(last_wal), LOG_BYTES), own_keys)
+        sample = read_sample(open_file(DATABASE), own_keys)
     except (TypeError, *DAMAGED) as error:
         raise NodeError(f"{node}: its last writes cannot be read: {error}") from None
-    return DataCopy(data, logged, stored, is_whole_log=len(entries) >= data.raft_index)
+
+    # A snapshot from the leader leaves a gap, and may have brought any writes.
+    indexes = takewhile(entries.__contains__, count(data.raft_index, -1))
+    return DataCopy(data, tuple(entries[index] for index in indexes), sample)
 
 
-def read_requests(node: str, files: DataFiles, index: int) -> dict[int, int]:
-    """Return the request IDs around a raft index; empty if the WAL is purged there. Raises ProviderError."""
+def read_committed(node: str, files: DataFiles, index: int, committed: int) -> dict[int, LogEntry]:
+    """Return the committed entries around a raft index; none if the WAL is purged. Raises ProviderError.
+
+    Args:
+        committed: the commit index, which a member writes to its WAL only later.
+    """
     listing = files.list()
+    logs = sorted(name for name in listing if name.endswith(".wal"))
     try:
-        names = [name for name in listing if name.endswith(".wal") and first_index(name) <= index]
-        if not names:
+        earlier = [name for name in logs if first_index(name) <= index]
+        if not earlier:
             return {}
-        name = max(names)
-        entries = read_entries_near(File(partial(files.read, name), name, listing[name][0]), index, LOG_BYTES)
-        return {number: request_id(request_of(entry)) for number, entry in entries.items()}
+        name = earlier[-1]
+        file = File(partial(files.read, name), name, listing[name][0])
+        committed_at_end = committed if name == logs[-1] else 0
+        return parse_entries(read_entries_near(file, index, LOG_BYTES, committed_at_end), ())
     except (TypeError, *DAMAGED) as error:
         raise NodeError(f"{node}: its WAL cannot be read: {error}") from None
 
 
-def _logged_writes(entries: Mapping[int, bytes], own_keys: Collection[bytes]) -> tuple[LoggedWrite, ...]:
-    # Without its tag, a protobuf field is a length and the bytes.
-    encoded_keys = [wire.encode((1, key))[1:] for key in own_keys]
-    writes = []
-    for index in sorted(entries, reverse=True):
-        request = request_of(entries[index])
-        is_own = any(key in request[: _KEY_OFFSET + len(key)] for key in encoded_keys)
-        if is_write(request) and not is_own:
-            term = integer_fields(entries[index]).get(2, 0)
-            writes.append(LoggedWrite(index, term, request_id(request)))
-    return tuple(writes)
-
-
-def stored_writes(database: File, own_keys: Collection[bytes]) -> tuple[StoredWrite, ...]:
-    """Return the last changes in a database or snapshot, newest first. Raises one of `DAMAGED`."""
-    bucket = read_root(database)[0].bucket(b"key")
-    if bucket is None:
-        return ()
+def read_sample(file: File, own_keys: Collection[bytes]) -> Sample:
+    """Read the end of a database or snapshot. Raises one of `DAMAGED`."""
+    database = read_database(file)
+    bucket = read_root(file)[0].bucket(b"key")
+    records = bucket.items(backwards=True) if bucket else iter(())
 
     writes: list[StoredWrite] = []
-    for revision, record, _ in islice(bucket.items(backwards=True), _MAX_RECORDS):
+    seen_keys = set()
+    for place, record, _ in islice(records, _MAX_RECORDS):
         fields = key_value_fields(record)
         # A revision bump leaves an empty record.
-        if not fields or fields[1] in own_keys:
+        if not fields or fields[1] in own_keys or fields[1] in seen_keys:
             continue
-        is_deletion = len(revision) > _REVISION_BYTES
-        checksum = None if is_deletion else zlib.crc32(fields.get(5, b""))
-        writes.append(StoredWrite(int.from_bytes(revision[:8]), fields[1], checksum))
-        if len(writes) == MAX_STORED_WRITES:
+        seen_keys.add(fields[1])
+
+        # Neither a heartbeat nor a range deletion may fill the sample.
+        revision = int.from_bytes(place[:8])
+        if not writes or writes[-1].revision != revision:
+            checksum = None if len(place) > REVISION_BYTES else zlib.crc32(fields.get(5, b""))
+            writes.append(StoredWrite(revision, fields[1], checksum))
+        if len(writes) == SAMPLE_SIZE:
             break
-    return tuple(writes)
+
+    is_blank = not writes and not database.compacted and next(records, None) is None
+    return Sample(tuple(writes), is_blank, database.compacted, database.size)
 
 
 class _ReadOnce:
@@ -155,7 +180,12 @@ class _ReadOnce:
         self.has_only_zeros = files.has_only_zeros
         self.may_have_v2 = files.may_have_v2
         self.list = cache(files.list)
+        self._files = files
         self._read = cache(files.read)
+
+    @property
+    def clock_offset(self) -> float | None:
+        return self._files.clock_offset
 
     def read(self, name: str, parts: Parts) -> Sequence[bytes]:
         return self._read(name, tuple(parts))

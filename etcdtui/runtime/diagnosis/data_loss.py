@@ -14,6 +14,7 @@ from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError, NotPermitted
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.model.cluster import ClusterState, DataLoss, EndpointRow, Route, RunState
+from etcdtui.model.copies import Side
 from etcdtui.model.unknown import Unknown, split
 from etcdtui.providers.base import UNATTENDED, Provider
 from etcdtui.runtime.diagnosis import held_before
@@ -176,8 +177,29 @@ class DataLossWatcher:
             silent = {
                 name: why for name, why in unread.items() if not voting_rows(state)[name].reading.answered
             }
-            return self._confirm(replace(evidence, disks=disks, unread=silent), url)
+            evidence = self._confirm(replace(evidence, disks=_on_our_clock(disks), unread=silent), url)
+            return replace(evidence, compared=self._compare(evidence, depth, timeout))
         return evidence
+
+    def _compare(self, evidence: Evidence, depth: Depth, timeout: float) -> dict[str, Side]:
+        """Compare the suspects with the cluster. Pods would need another helper pod each."""
+        suspects = evidence.suspects()
+        if not suspects or self._provider.data is None or self._provider.inspector.needs_helper_pod:
+            return {}
+        from etcdtui.ops.copies.comparison import Effort
+        from etcdtui.ops.copies.reading import CopyReader
+
+        compared: dict[str, Side] = {}
+        reader = CopyReader(self._provider, evidence.state)
+
+        def compare() -> None:
+            UNATTENDED.set(depth != "planning")
+            with reader.serving() as cluster:
+                for name in suspects:
+                    compared[name] = reader.own_writes(reader.directory(name), cluster, Effort.QUICK)
+
+        run_all([compare], "data", timeout)
+        return dict(compared)
 
     def _confirm(self, evidence: Evidence, url: str) -> Evidence:
         """Read the leader again if it seems to lack something, because its status may just be older."""
@@ -245,6 +267,21 @@ class DataLossWatcher:
         if time.monotonic() >= deadline:
             self._retry_soon()
         return dict(disks)
+
+
+def _on_our_clock(disks: Mapping[str, StoredData]) -> dict[str, StoredData]:
+    """Correct the start of each raft log by the measured clock of the member that has dated it."""
+    if not disks:
+        return {}
+    from etcdtui.providers.offline.raft_log import short_id
+
+    offsets = {short_id(data.member_id): data.clock_offset for data in disks.values() if not data.empty}
+    corrected = dict(disks)
+    for name, data in disks.items():
+        if data.start.founded and (offset := offsets.get(data.start.founder)):
+            start = replace(data.start, founded=data.start.founded - round(offset * 1000))
+            corrected[name] = replace(data, start=start)
+    return corrected
 
 
 def _is_pod_worth_reading(state: ClusterState, row: EndpointRow, depth: Depth) -> bool:

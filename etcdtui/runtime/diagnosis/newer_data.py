@@ -2,17 +2,17 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Sequence
 
 from etcdtui.model.cluster import ClusterState
+from etcdtui.model.copies import Outcome
 from etcdtui.model.findings.base import not_checked
 from etcdtui.model.findings.data_loss import newer_data
 from etcdtui.model.health import Finding
 from etcdtui.model.unknown import Unknown, split
-from etcdtui.ops.copies.comparison import missing_from_cluster
+from etcdtui.ops.copies.given_up import is_given_up
 from etcdtui.ops.copies.reading import CopyReader
-from etcdtui.ops.copies.retirement import is_restored, is_superseded
-from etcdtui.providers.offline.recent_writes import DataCopy
+from etcdtui.ops.copies.retirement import has_begun_empty, is_restored
 from etcdtui.runtime.open_cluster import OpenCluster
 
 
@@ -30,29 +30,28 @@ def find_newer_data(session: OpenCluster, state: ClusterState) -> Iterator[Findi
         for row in state.rows
         if row.node and row.node.run_state.has_ended and row.member is None
     ]
-    yield from _compare(reader, reader.read(former), is_archived=False)
+    yield from _compare(reader, former)
 
     for record in state.unfinished:
         if record.replaces_data and state.cluster_id != record.founds and not is_restored(reader):
-            archives = reader.read((node.name for node in state.nodes), record.id)
-            yield from _compare(reader, archives, is_archived=True)
+            yield from _compare(reader, [node.name for node in state.nodes], record.id)
 
 
-def _compare(
-    reader: CopyReader, read: Mapping[str, DataCopy | Unknown], *, is_archived: bool
-) -> Iterator[Finding]:
-    copies, unknown = split(read)
-    writes = {}
+def _compare(reader: CopyReader, nodes: Sequence[str], archive_id: str = "") -> Iterator[Finding]:
+    copies, unknown = split(reader.read(nodes, archive_id))
+    newer = {}
     for name, copy in sorted(copies.items(), key=lambda item: item[1].data.progress, reverse=True):
-        if is_superseded(copy, reader.state):
+        if is_given_up(copy, reader.state.cluster_id):
             continue
-        count = missing_from_cluster(copy, reader)
-        if isinstance(count, Unknown):
-            unknown[name] = count
-        elif count:
-            writes[name] = count
+        comparison = reader.compare_with_cluster(reader.directory(name, archive_id))
+        if isinstance(comparison.copy, Unknown):
+            unknown[name] = comparison.copy
+        elif comparison.outcome is not Outcome.NOTHING_LOST:
+            newer[name] = comparison
 
-    if writes:
-        yield newer_data(writes, is_archived=is_archived)
+    if newer:
+        newest = copies[next(iter(newer))].data
+        is_emptied = bool(archive_id) and has_begun_empty(reader, newest)
+        yield from newer_data(newer, newest.path, is_archived=bool(archive_id), is_emptied=is_emptied)
     for name, why in unknown.items():
         yield not_checked("newer data", f"{name}: {why.reason}")

@@ -11,6 +11,7 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
 from etcdtui.model.cluster import ClusterState, DataLoss, EndpointRow, EndpointStatus
+from etcdtui.model.copies import OwnWrites, Proof, Side
 from etcdtui.model.state.quorum import quorum_of
 from etcdtui.model.unknown import Unknown
 from etcdtui.runtime.diagnosis.held_before import HeldBefore
@@ -41,6 +42,8 @@ class Evidence:
     """The IDs of the members for which `Member.never_joined` is true."""
     unread: Mapping[str, Unknown] = field(default_factory=dict)
     """The nodes whose member does not respond, and whose data could not be read."""
+    compared: Mapping[str, Side] = field(default_factory=dict)
+    """The writes of the `suspects` that the cluster lacks. They outrank their positions."""
 
     def loss(self) -> DataLoss | None:
         """Return the loss; None if there is none, or none can be proven."""
@@ -57,6 +60,17 @@ class Evidence:
         if name := max(likely, key=likely.__getitem__, default=""):
             return DataLoss(cluster, likely[name], now, since, name)
         return DataLoss(cluster, self.before.revision(self.state), now, since)
+
+    def suspects(self) -> list[str]:
+        """Return the stopped nodes whose position or raft log hints at data that the cluster has lost."""
+        if self.current is None:
+            return []
+        return [
+            name
+            for name, row in voting_rows(self.state).items()
+            if (data := self.disks.get(name)) and data.has_writes and not row.reading.answered
+            if self._seems_ahead(row, data) or self._may_be_earlier(data)
+        ]
 
     def emptied(self) -> list[str]:
         """Return the stopped nodes that have neither data nor an archive, although their member has run."""
@@ -94,7 +108,7 @@ class Evidence:
             data = self.disks.get(name)
             status = row.reading.answer
             if data is not None:
-                if data.has_writes and (self._is_ahead(row, data) or self._is_outvoted(data)):
+                if data.has_writes and self._keeps_writes(name, row, data):
                     keepers[name] = status.revision if status else data.latest_revision
             elif status and now and status.member_id != row.member_id and row.member_id in self.absent:
                 # The node runs its member of the earlier cluster; see `_is_ahead`.
@@ -105,6 +119,23 @@ class Evidence:
                 if is_ahead and not self._was_restored():
                     keepers[name] = status.revision
         return keepers
+
+    def _keeps_writes(self, name: str, row: EndpointRow, data: StoredData) -> bool:
+        writes = self.compared.get(name)
+        if isinstance(writes, Proof):
+            return False
+        return self._seems_ahead(row, data) or (isinstance(writes, OwnWrites) and self._may_be_earlier(data))
+
+    def _seems_ahead(self, row: EndpointRow, data: StoredData) -> bool:
+        return self._is_ahead(row, data) or self._is_outvoted(data)
+
+    def _may_be_earlier(self, data: StoredData) -> bool:
+        """Return whether a node may have the data that served before, under the same cluster ID."""
+        leader = self._leader_disk
+        if leader is None or leader.cluster_id != data.cluster_id:
+            return False
+        has_last_seen_data = data.latest_revision >= self.before.revision(self.state) and self._held_more()
+        return data.start.predates(leader.start) or has_last_seen_data
 
     def _is_ahead(self, row: EndpointRow, data: StoredData) -> bool:
         """Return whether a node has data that cannot have come from the current leader."""

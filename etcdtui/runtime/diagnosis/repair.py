@@ -5,10 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from etcdtui.model.cluster import ClusterState
+from etcdtui.model.copies import Outcome
 from etcdtui.model.state.repair import has_gone_on, is_whole, seems_to_have_data
 from etcdtui.model.state.unfinished import OperationRecord
-from etcdtui.model.unknown import Unknown, attempt, split
-from etcdtui.ops.copies.comparison import began_empty, missing_from_cluster
+from etcdtui.model.unknown import attempt, split
+from etcdtui.ops.copies.logs import began_empty
 from etcdtui.ops.copies.reading import CopyReader
 from etcdtui.providers.base import Provider
 from etcdtui.providers.offline.data_dir import StoredData
@@ -43,17 +44,16 @@ def _serves_with_data(reader: CopyReader, record: OperationRecord) -> bool:
         return seems_to_have_data(state, record)
 
     archives, unread = split(reader.read((node.name for node in state.nodes), record.id))
-    old = [archive for archive in archives.values() if not archive.data.empty]
+    old = {name: archive.data for name, archive in archives.items() if not archive.data.empty}
     for copy in copies.values():
-        if _is_new_restore(copy.data, (archive.data for archive in old)):
+        if _is_new_restore(copy.data, old.values()):
             return True
-        if any(began_empty(copy.data, archive.data) for archive in old):
+        if any(began_empty(copy.data, archive) for archive in old.values()):
             return False
 
-    counts = [missing_from_cluster(archive, reader) for archive in old]
-    known = [count for count in counts if not isinstance(count, Unknown)]
-    if known:
-        return not any(known)
+    outcomes = {reader.compare_with_cluster(reader.directory(name, record.id)).outcome for name in old}
+    if known := outcomes - {Outcome.UNKNOWN}:
+        return known == {Outcome.NOTHING_LOST}
     return not (old or unread) or seems_to_have_data(state, record)
 
 

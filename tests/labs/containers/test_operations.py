@@ -6,6 +6,7 @@ import sys
 
 import pytest
 
+from etcdtui.model.leftovers import NOTE_FILE
 from tests.labs.containers.layouts import BRIDGE, HOST_NETWORK, PODMAN, PUBLISHED, SINGLE, Cluster
 from tests.support.waiting import wait_until
 
@@ -118,6 +119,7 @@ def remove_archives(cluster: Cluster) -> None:
         return [cluster.lab.sh(own.host, f"find {own.data}* -name '*shelf-*'") for own in cluster.members]
 
     assert all(archives())
+    assert all(cluster.lab.sh(own.host, f"find {own.data}* -name {NOTE_FILE}") for own in cluster.members)
     cluster.act("cleanup", "--remove=archive", "--accept-data-loss")
     assert not any(archives())
     cluster.survives_down_and_up("salvaged")

@@ -141,6 +141,7 @@ def test_nodes_with_a_sudo_password(shell, hosts, prod):
     archives = hosts["n2"].run("ls", "/var/lib/etcd")
     assert "--accept-data-loss" in shell.run("etcdtui cleanup prod --remove archive --dry-run", REFUSED)
     assert hosts["n2"].run("ls", "/var/lib/etcd") == archives
+    assert "1 revision that the restore of" in shell.run("etcdtui cleanup prod")
 
 
 def test_recovery_from_a_member_that_joined_later(shell, hosts, prod):

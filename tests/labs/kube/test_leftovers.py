@@ -2,6 +2,7 @@
 
 import pytest
 
+from etcdtui.ops.cleanup.survey import survey
 from etcdtui.providers.kube.statefulset.observe.spec import HOLD
 from tests.chaos.kube import kube_staging
 from tests.chaos.operations import OPERATIONS
@@ -105,6 +106,9 @@ def test_kubectl_scales_a_self_managed_statefulset_after_a_restore(place, tmp_pa
         (snapshot,) = (tmp_path / "saved").glob("*.db")
         carried_out(console.session, console.prepare("restore", snapshot=str(snapshot)))
         assert place.get("pvc", "datadir-etcd-3")
+        found = survey(console.session.provider, console.session.fresh(5)).leftovers
+        harmless = {leftover.node for leftover in found if leftover.is_harmless}
+        assert harmless >= {"etcd-0", "etcd-1", "etcd-2"}
 
         place.run("scale", "statefulset/etcd", "--replicas=4")
         console.ready(4)
@@ -150,3 +154,17 @@ def test_resume_of_only_checks_hands_the_statefulset_back(kube, tmp_path):
     removal = next(operation for operation in OPERATIONS if operation.name == "remove a follower")
     with kube_staging(kube, tmp_path, CURRENT) as stage:
         play(stage, removal, "resume", Kill(0, "at the end of", verb="node.retire"), [])
+
+
+def test_harmless_archives_are_removed_through_helper_pods(place, tmp_path):
+    place.config_files(1)
+    place.wait_ready(1)
+    place.etcdctl("put", "color", "blue")
+    with console_on(place, tmp_path, helper_image="localhost/busybox:latest") as console:
+        console.ready(1)
+        console.do("snapshot-save", directory=str(tmp_path / "saved"))
+        (snapshot,) = (tmp_path / "saved").glob("*.db")
+        carried_out(console.session, console.prepare("restore", snapshot=str(snapshot)))
+        place.etcdctl("put", "color", "red")
+
+        assert "removed 1 leftover" in console.do("cleanup", remove="archive")

@@ -102,6 +102,6 @@ def test_old_volume_is_deleted_only_if_the_cluster_has_its_writes(place: Place, 
         console.ready(1)
         result = console.session.execute(console.prepare("scale", voters=2), override="test")
         assert (result.outcome, result.loses_data) == (Outcome.REFUSED, True)
-        assert "etcd-1 has at least 1 write that the cluster lacks" in result.message
+        assert "etcd-1 has 1 write that the cluster lacks" in result.message
     assert pvcs(place) == ["data-etcd-0", "data-etcd-1"]
     no_helper_is_left(place)

@@ -65,7 +65,7 @@ def test_archive_goes_only_if_selected_and_compared(session, tmp_path):
         session.prepare("cleanup")
     with pytest.raises(UsageError, match="no leftover matches '/etc'"):
         session.prepare("cleanup", None, {"remove": "/etc"})
-    assert_needs_consent(do(session, "cleanup", override=NAME, remove="archive"), "that the cluster lacks")
+    assert_needs_consent(do(session, "cleanup", override=NAME, remove="archive"), "that the restore of")
     assert len(listed(session, "archive")) == 2
 
     done(do(session, "cleanup", remove=archives[same].id))
@@ -77,6 +77,8 @@ def test_archive_goes_only_if_selected_and_compared(session, tmp_path):
 
 def test_archive_is_kept_while_it_may_be_the_only_copy(session, tmp_path):
     snapshot = saved(session, tmp_path / "saved")
+    done(do(session, "restore", override=NAME, snapshot=snapshot))
+    done(session.execute(prepare(session, "cleanup", options={"remove": "archive"}), accept_data_loss=True))
     older = done(do(session, "restore", override=NAME, snapshot=snapshot)).plan.id
     reviewed = prepare(session, "cleanup", options={"remove": older})
     plan = interrupt_restore(session, snapshot, "node.restore")

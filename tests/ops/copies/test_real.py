@@ -2,7 +2,6 @@
 
 import contextlib
 import shutil
-import subprocess
 import threading
 
 import psutil
@@ -10,46 +9,15 @@ import pytest
 
 from etcdtui.errors import EtcdError
 from etcdtui.model.findings.rules import ranked
-from etcdtui.model.notes import Topic
-from etcdtui.model.settings.arguments import of_argv
-from etcdtui.ops.engine.plan import Mode, Outcome
+from etcdtui.ops.engine.plan import Mode
+from tests.ops.copies.by_hand import command_of, loses, losses, put, restore_by_hand, run_by_hand
 from tests.ops.recovery.stores import NAME, saved, value
-from tests.providers.local.support import healthy, node
+from tests.providers.local.support import node
 from tests.support.consoles import cluster, console, cut_off, do, done, prepare, ready
-from tests.support.tools import CURRENT, OLD, etcd
-from tests.support.waiting import wait_until
+from tests.support.tools import CURRENT, OLD
 
 pytestmark = [pytest.mark.timeout(240), pytest.mark.slow]
 VERSIONS = [CURRENT, pytest.param(OLD, marks=pytest.mark.long, id="old")]
-
-
-def put(provider, name, prefix, count, content=b"x"):
-    with contextlib.closing(provider.dial(node(provider, name).client_urls[0])) as api:
-        for number in range(count):
-            api.put(f"{prefix}/{number}".encode(), content, 20)
-
-
-def command_of(provider, name):
-    return psutil.Process(node(provider, name).pid).cmdline()
-
-
-@contextlib.contextmanager
-def run_by_hand(provider, name, command):
-    """Run etcd with other flags than the provider would choose."""
-    provider._cluster.node(name).start(command, node(provider, name).etcd_version)
-    wait_until(lambda: healthy(node(provider, name).client_urls[0]), "it serves", 60)
-    yield
-    provider.stop_node(name, 20)
-
-
-def restore_by_hand(command, snapshot, version):
-    """Restore with the configured token, which gives the same cluster ID and member ID."""
-    settings = {setting.name: setting.value for setting in of_argv(command, "")}
-    names = ("name", "data-dir", "initial-cluster", "initial-cluster-token", "initial-advertise-peer-urls")
-    shutil.rmtree(settings["data-dir"], ignore_errors=True)
-    tool = etcd(version, "etcdctl" if version == OLD else "etcdutl")
-    flags = [f"--{name}={settings[name]}" for name in names]
-    subprocess.run([tool, "snapshot", "restore", snapshot, *flags], check=True, capture_output=True)
 
 
 def interrupt_restore(session, tmp_path, before):
@@ -57,11 +25,6 @@ def interrupt_restore(session, tmp_path, before):
     plan = prepare(session, "restore", options={"snapshot": snapshot})
     cut_off(session, plan, [step.verb for step in plan.steps].index(before), NAME)
     return snapshot
-
-
-def loses(result, text):
-    assert (result.outcome, result.loses_data) == (Outcome.REFUSED, True), result.message
-    assert text in result.message
 
 
 @pytest.mark.parametrize("version", VERSIONS)
@@ -76,8 +39,8 @@ def test_writes_after_a_manual_restore_survive_resume_and_undo(tmp_path, version
         (interrupted,) = session.interrupted()
         plan = session.resume(interrupted)
         assert plan.changed_since == ("n1 has the data of another cluster",)
-        loses(session.execute(plan, override=NAME), "n1 has at least 20 writes")
-        loses(session.execute(session.undo(interrupted), override=NAME), "n1 has at least 20 writes")
+        loses(session.execute(plan, override=NAME), "n1 has 20 writes")
+        loses(session.execute(session.undo(interrupted), override=NAME), "n1 has 20 revisions")
 
         with run_by_hand(provider, "n1", command):
             ready(session, 1)
@@ -110,7 +73,7 @@ def test_take_over_does_not_keep_a_cluster_that_started_empty(tmp_path, has_writ
                         session.undo(*session.interrupted()),
                     ):
                         loses(session.execute(plan, override=NAME), "etcd has started without data, so")
-                loses(do(colleague, "take-over", override=NAME), "at least 5 writes that the old data lacks")
+                loses(do(colleague, "take-over", override=NAME), " 5 writes that the old data lacks")
             done(
                 colleague.execute(prepare(colleague, "take-over"), override=NAME, accept_data_loss=has_writes)
             )
@@ -141,10 +104,8 @@ def test_only_a_former_member_with_newer_writes_is_protected(tmp_path, version):
         with run_by_hand(provider, "n1", [*command, "--force-new-cluster"]):
             put(provider, "n1", "other", 30)
             ready(session, 1)
-            loses(
-                do(session, "replace-member", "n3", NAME), "n3 has at least 5 writes that the cluster lacks"
-            )
-            loses(do(session, "remove-member", "n3", NAME), "n3 has at least 5 writes")
+            loses(do(session, "replace-member", "n3", NAME), "n3 has 5 writes that the cluster lacks")
+            loses(do(session, "remove-member", "n3", NAME), "n3 has 5 writes")
             assert ranked(session.diagnosis.run().findings)[0].message.startswith("newer data is on n3:")
             assert not prepare(session, "replace-member", "n2").refusals
 
@@ -153,10 +114,10 @@ def test_only_a_former_member_with_newer_writes_is_protected(tmp_path, version):
             # The leader's WAL gets so long that it has to be searched.
             put(provider, "n1", "large", 40, b"x" * 50_000)
             done(do(session, "compact", override=NAME, revision=100))
-            loses(do(session, "replace-member", "n3", NAME), "n3 has at least 5 writes")
-            assert all(
-                note.topic is not Topic.LOSS for note in prepare(session, "replace-member", "n2").notes
-            )
+            loses(do(session, "replace-member", "n3", NAME), "n3 has 5 writes")
+            assert losses(prepare(session, "replace-member", "n2")) == [
+                "none expected: n2 has no writes of its own"
+            ]
 
 
 def test_uncommitted_entries_of_a_deposed_leader_are_no_loss(tmp_path):
@@ -180,7 +141,9 @@ def test_uncommitted_entries_of_a_deposed_leader_are_no_loss(tmp_path):
         )
         session.writer(state.leader_id).member_remove(leader.member_id, 20)
         ready(session, 2)
-        assert not prepare(session, "replace-member", leader.name).refusals
+        plan = prepare(session, "replace-member", leader.name)
+        assert not plan.refusals
+        assert losses(plan) == [f"none expected: {leader.name} has no writes of its own"]
 
 
 def test_restore_under_a_busy_writer_is_resumed_without_consent(tmp_path):
@@ -225,4 +188,4 @@ def test_resumed_removal_keeps_a_node_from_which_the_cluster_was_recovered(tmp_p
             put(provider, "n3", "late", 5)
         with console(provider, tmp_path) as session:
             (refusal,) = session.resume(*session.interrupted()).refusals
-            assert refusal.loses_data and "n3 has at least 5 writes" in refusal.reason
+            assert refusal.loses_data and "n3 has 5 writes" in refusal.reason

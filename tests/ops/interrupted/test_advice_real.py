@@ -130,12 +130,6 @@ def test_majority_without_data_and_half_of_its_recovery(tmp_path):
         operator.require_no_cycle()
 
 
-ADVISE_EACH_OTHER = pytest.mark.xfail(
-    strict=True, raises=AssertionError, reason="`resume` and `undo` advise each other to keep the writes"
-)
-
-
-@ADVISE_EACH_OTHER
 @pytest.mark.slow
 def test_writes_to_a_copy_of_the_archive(single):
     provider, session, operator = single
@@ -153,7 +147,6 @@ def test_writes_to_a_copy_of_the_archive(single):
     operator.require_no_cycle()
 
 
-@ADVISE_EACH_OTHER
 @pytest.mark.long
 def test_writes_to_both_the_recovered_and_the_old_cluster(tmp_path):
     with cluster(tmp_path / "c") as provider, console(provider, tmp_path) as session:

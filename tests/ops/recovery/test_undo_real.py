@@ -43,12 +43,12 @@ def test_discarding_writes_to_a_restored_cluster_requires_acceptance(tmp_path: P
             (interrupted,) = later.changes.interrupted()
             refused = later.execute(later.changes.undo(interrupted), override=NAME)
             assert (refused.outcome, refused.loses_data) == (Outcome.REFUSED, True)
-            assert "at least 100 writes that the old data lacks, which would be lost" in refused.message
+            assert " 100 writes that the old data lacks, which would be lost" in refused.message
             for name in serving:
                 provider.stop_node(name, 20)
             wait_until(lambda: not later.fresh(3).answers, "all are down")
             refused = later.execute(later.changes.undo(interrupted), override=NAME)
-            assert "at least 100 writes that the old data lacks" in refused.message
+            assert " 100 writes that the old data lacks" in refused.message
             done(later.execute(later.changes.undo(interrupted), accept_data_loss=True))
             assert ready(later).cluster_id == old
             assert value(provider, "n1") == "red"
@@ -79,7 +79,7 @@ def test_undo_stops_externally_started_nodes_and_requires_acceptance(tmp_path: P
                 provider.stop_node(name, 20)
             wait_until(lambda: not later.fresh(3).answers, "all are down")
             refused = later.execute(later.changes.undo(interrupted), override=NAME)
-            assert "at least 100 writes that the old data lacks" in refused.message
+            assert " 100 writes that the old data lacks" in refused.message
             serve()
             back = later.changes.undo(interrupted)
             first = {step.args["node"] for step in back.steps[:2] if step.verb == "node.stop"}
@@ -112,7 +112,7 @@ def test_resume_requires_acceptance_if_the_old_cluster_accepted_writes(tmp_path:
             wait_until(lambda: not later.fresh(3).answers, "all are down")
             refused = later.execute(later.changes.resume(interrupted), override=NAME)
             assert (refused.outcome, refused.loses_data) == (Outcome.REFUSED, True)
-            assert "at least 100 writes from after the first review" in refused.message
+            assert " 100 writes from after the first review" in refused.message
 
 
 @pytest.mark.timeout(120)
@@ -150,7 +150,7 @@ def test_override_does_not_let_a_resumed_restore_discard_later_writes(tmp_path: 
         put(provider, "n1", 1)
         refused = session.execute(session.changes.resume(interrupted), override=NAME)
         assert (refused.outcome, refused.loses_data) == (Outcome.REFUSED, True)
-        assert "at least 1 write from after the first review" in refused.message
+        assert " 1 write from after the first review" in refused.message
         assert session.execute(reviewed, override=NAME).loses_data
 
 
@@ -166,4 +166,4 @@ def test_resumed_undo_protects_the_writes_to_the_restored_cluster(tmp_path: Path
         put(provider, "n1", 1)
         refused = session.execute(session.changes.resume(*session.changes.interrupted()), override=NAME)
         assert (refused.outcome, refused.loses_data) == (Outcome.REFUSED, True)
-        assert "at least 1 write that the old data lacks" in refused.message
+        assert " 1 write that the old data lacks" in refused.message

@@ -189,7 +189,7 @@ def test_repeated_recovery_does_not_settle_for_a_stale_node(tmp_path):
         provider.data.plan_unarchive("n3", plan.id).run()
         refused = do(session, "recover-quorum", override=NAME)
         assert (refused.outcome, refused.loses_data) == (Outcome.REFUSED, True)
-        assert "n1 has at least 1 write in the archive" in refused.message
+        assert "n1 has 1 write in the archive" in refused.message
 
 
 @pytest.mark.slow

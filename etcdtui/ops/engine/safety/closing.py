@@ -16,6 +16,7 @@ from etcdtui.model.state.dependents import Dependent, label_of
 from etcdtui.model.state.quorum import is_healthy_voter, quorum_of
 from etcdtui.model.state.service import QUORUM, WRITES, Condition, Subject, etcd_nodes
 from etcdtui.ops.arguments.cluster import RepeatClosingCheck, WaitForDependents
+from etcdtui.ops.arguments.maintenance import PROBE
 from etcdtui.ops.arguments.members import AddMember
 from etcdtui.ops.arguments.recovery import CopyData, UnarchiveData
 from etcdtui.ops.engine.cancelling import ALL_NODES, left_down
@@ -23,7 +24,7 @@ from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor
 from etcdtui.ops.engine.guards import removed_by
 from etcdtui.ops.engine.lock import REQUEST_TIMEOUT
 from etcdtui.ops.engine.plan import Plan, Step, all_args
-from etcdtui.ops.engine.safety.service import DIAGNOSE, PROBE, UNREAD, check_service, subject_of
+from etcdtui.ops.engine.safety.service import DIAGNOSE, UNREAD, check_service, subject_of
 
 RECOVERY_TIMEOUT = 45.0
 """Seconds for an election, and for the dependents to reconnect."""

@@ -21,6 +21,8 @@ from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import ABSENT, PRESENT, Presence, Unknown, attempt, split
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.nodes import DataIsOlder
+from etcdtui.ops.copies.comparison import Effort
+from etcdtui.ops.copies.reading import CopyReader
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Check, Plan, Step, checks
 from etcdtui.ops.engine.safety.last_seen import LastSeen, last_seen
@@ -33,7 +35,7 @@ from etcdtui.tasks import parallel
 
 REPLACE = "replace it once the others have a quorum: it then joins as a new member and copies all data"
 UNDO = "if a restore or recovery was interrupted, resume or undo it, or take it over"
-REJOIN = "replace it, which archives its data; to keep its data instead, stop the other members first"
+REJOIN = "replace it, which archives its data"
 CHECK_DISK = "check the host and its data disk, and try again"
 START_OTHERS = "start the others first; if they cannot form a quorum, recover the quorum from one of them"
 
@@ -224,7 +226,7 @@ def _check_data(provider: Provider, state: ClusterState, name: str) -> StartChec
         )
     # After a loss of data, `OnlyCopy` decides: the serving cluster is then the wrong one.
     if state.data_loss is None and (conflict := conflict_with_serving(provider, name, held, state)):
-        return StartCheck(name, held, conflict, REJOIN)
+        return StartCheck(name, held, conflict, _way_to_rejoin(provider, state, name))
     where = "" if held.members == 1 else attempt(lambda: _force_new_source(provider, name))
     warnings: tuple[Note, ...] = ()
     if isinstance(where, Unknown):
@@ -240,6 +242,16 @@ def _check_data(provider: Provider, state: ClusterState, name: str) -> StartChec
     text = f"{sanitize(name)} holds older data than before: {held.sentence()}"
     was = f"at {last.when} it was at revision {last.revision}, raft index {last.raft_index}"
     return StartCheck(name, held, f"{text}; {was}", overridable=True, warnings=warnings)
+
+
+def _way_to_rejoin(provider: Provider, state: ClusterState, name: str) -> str:
+    """Mention going back to a node's data only if that is known to lose nothing."""
+    if provider.inspector.needs_helper_pod:
+        return REJOIN
+    reader = CopyReader(provider, state)
+    if reader.compare_with_cluster(reader.directory(name), Effort.QUICK).can_go_back:
+        return f"{REJOIN}; to keep its data instead, stop the other members first"
+    return REJOIN
 
 
 def _check_out_of_reach(provider: Provider, state: ClusterState, name: str, data: Unknown) -> StartCheck:
@@ -315,7 +327,9 @@ def _is_outdated(state: ClusterState, last: LastSeen, held: StoredData) -> bool:
 
     # A restored log gets its first request only from a quorum.
     has_served = held.start.is_restored and bool(held.start.founded)
-    return has_served and bool(last.seen_at) and not started_before(held.start.founded, last.seen_at)
+    if not has_served or not last.seen_at or held.clock_offset is None:
+        return False
+    return not started_before(held.start.founded, last.seen_at, held.clock_offset)
 
 
 def _check_empty(provider: Provider, state: ClusterState, node: Node, held: StoredData) -> StartCheck:

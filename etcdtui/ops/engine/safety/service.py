@@ -17,14 +17,13 @@ from etcdtui.model.state.service import QUORUM, WRITES, Condition, Subject, etcd
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.model.verdict import judge
+from etcdtui.ops.arguments.maintenance import PROBE
 from etcdtui.ops.engine.executors import Context
 from etcdtui.ops.engine.lock import candidates
 from etcdtui.providers.base import Provider
 from etcdtui.suggestions import Command, is_plain_word
 from etcdtui.tasks import Tasks, parallel
 
-PROBE = "/etcdtui/probe"
-"""The key of test writes."""
 UNREAD = "unread dependents"
 """The name of the subject that stands for all dependents of a node whose probe has failed."""
 _NO_SUCH_REVISION = (1 << 63) - 1

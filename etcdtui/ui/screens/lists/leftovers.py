@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from etcdtui.model.leftovers import BOOKKEEPING, Leftover
+from etcdtui.model.leftovers import BOOKKEEPING, NOT_COMPARED, Leftover
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.ops.cleanup.survey import survey
 from etcdtui.runtime.session import Session
@@ -20,6 +20,16 @@ def _tone(leftover: Leftover) -> str:
 
 def _origin(leftover: Leftover) -> str:
     return leftover.kind.origin if leftover.is_ours else "unknown: only its name matches"
+
+
+def _writes(leftover: Leftover) -> str:
+    return (leftover.writes or NOT_COMPARED) if leftover.data_dir else ""
+
+
+def _own_writes(leftover: Leftover) -> str:
+    if not leftover.data_dir:
+        return ""
+    return {True: "none", False: "yes", None: "unknown"}[leftover.is_harmless]
 
 
 class LeftoversScreen(ListScreen[Leftover, None]):
@@ -48,6 +58,7 @@ class LeftoversScreen(ListScreen[Leftover, None]):
                 "size", "size", 7, lambda i: si_bytes(i.size), order=lambda i: i.size or 0, right=True
             ),
             ListColumn("status", "status", 8, lambda item: item.status),
+            ListColumn("writes", "own writes", 10, _own_writes),
             ListColumn("name", "name", 20, lambda item: item.name),
             ListColumn("origin", "origin", 40, _origin, rank=1),
         )
@@ -60,6 +71,7 @@ class LeftoversScreen(ListScreen[Leftover, None]):
         return [
             ("place", item.path),
             ("origin", item.origin if item.is_ours else _origin(item)),
+            ("data", _writes(item)),
             ("needed", item.needed or item.kind.needed),
             ("blocks", item.kind.blocks),
             ("ID", item.id),
