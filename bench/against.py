@@ -24,8 +24,8 @@ from tests.support.etcd import running
 from tests.support.tools import etcd as binary
 
 THIS = Path(__file__).parent.parent
-RESTORE_SIZE = 50_000_000
-"""Small, so that etcdtui's own share of the time is large."""
+RESTORE_SIZE = int(os.environ.get("BENCH_RESTORE", "50")) * 1_000_000
+"""Small by default, so that etcdtui's own share of the time is large."""
 
 
 class Comparison:

@@ -50,15 +50,15 @@ class Cluster:
 
     def __init__(self, root: Path, config: Path, tarball: Path, file: Path) -> None:
         self._root, self._config, self._file = root, config, file
-        self._profile, self._urls = ssh.write_profile(root, config, tarball)
-        command(*ETCDTUI, "bootstrap", *self._profile, "--yes")
+        self.profile, self._urls = ssh.write_profile(root, config, tarball)
+        command(*ETCDTUI, "bootstrap", *self.profile, "--yes")
         self._data = [root / f"data/m{n}" for n in ssh.HOSTS]
         self.peaks: list[float] = []
 
     def etcdtui(self, *argv: object) -> float:
         """Return the seconds of an action. It has no memory of the other runs, which replace the data."""
         with mock.patch.dict(os.environ, XDG_STATE_HOME=tempfile.mkdtemp(dir=self._root)):
-            argv = (*argv, *self._profile, "--yes", "--override", self._profile[0])
+            argv = (*argv, *self.profile, "--yes", "--override", self.profile[0])
             took = seconds(lambda: self.peaks.append(peak_memory(*argv)[1]))
         self._delete_old_data()
         return took
