@@ -390,11 +390,15 @@ def _can_turn_around(facts: Facts, interrupted: InterruptedPlan, copy: DataCopy 
 
 
 def _against_archive(facts: Facts, move: ArchiveData, copy: DataCopy) -> Side | None:
-    since_restore = writes_since_restore(copy)
-    is_restored_by_plan = copy.data.cluster_id == facts.plan.founds and not isinstance(since_restore, Unknown)
     if copy.is_blank:
         return Proof.NO_WRITES
-    if is_restored_by_plan or isinstance(since_restore, Proof):
+
+    # A recovery restores the survivor's database too, and may keep the cluster ID.
+    executed = facts.interrupted.forward.executed if facts.interrupted else ()
+    is_survivor = any(survivor.node == move.node for survivor in all_args(executed, CopyData))
+    is_restored_by_plan = is_survivor or copy.data.cluster_id == facts.plan.founds
+    since_restore = writes_since_restore(copy)
+    if isinstance(since_restore, Proof) or (is_restored_by_plan and isinstance(since_restore, OwnWrites)):
         return since_restore
 
     # Earlier releases named the archive only in the step that moves it back.

@@ -224,5 +224,5 @@ def test_stale_recovery_does_not_roll_back_a_serving_cluster(tmp_path: Path) -> 
         etcdctl([session.state().rows[0].endpoint], "put", "later", "x")
         refused = session.execute(session.undo(left), override="demo")
         assert (refused.outcome, refused.loses_data) == (Outcome.REFUSED, True)
-        assert " 1 write that the old data lacks" in refused.message
+        assert "n1 has 1 write that the old data lacks" in refused.message
         done(session.execute(session.resume(left), override="demo"))
