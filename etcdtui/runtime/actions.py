@@ -32,6 +32,7 @@ from etcdtui.ops.arguments.recovery import EndOperation
 from etcdtui.ops.backups import files as snapshot_copies
 from etcdtui.ops.copies.archiving import ArchiveJudge, record_consent
 from etcdtui.ops.copies.reading import CopyReader
+from etcdtui.ops.copies.successors import record_successor, was_replaced_by
 from etcdtui.ops.engine import action as engine_action
 from etcdtui.ops.engine import guards, resume, runner
 from etcdtui.ops.engine import lock as engine_lock
@@ -58,7 +59,6 @@ from etcdtui.ops.pipeline import Situation, make_safe
 from etcdtui.ops.planners.choice import planner_for
 from etcdtui.ops.preconditions import PRECONDITIONS
 from etcdtui.ops.reach import draft_plan, require_nodes, unlock_records
-from etcdtui.ops.recovery.successors import record_successor, was_replaced_by
 from etcdtui.ops.registry import actions_for
 from etcdtui.ops.statefulset.nodes import has_member_scripts
 from etcdtui.ops.summary import summarize

@@ -17,8 +17,8 @@ from etcdtui.errors import ProviderError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.ops.certs.files import Rotation
 from etcdtui.ops.certs.inventory import store_directory
+from etcdtui.ops.copies.successors import record_successor, was_replaced_by
 from etcdtui.ops.keys.deleted_keys import DeletedKeysFile, is_deleted_keys_file
-from etcdtui.ops.recovery.successors import record_successor, was_replaced_by
 from etcdtui.providers.kube.bootstrap.steps import _is_marked, _with_mark
 from etcdtui.providers.kube.connection.api import ApiRequest
 from etcdtui.providers.kube.statefulset.observe.spec import read_set

@@ -16,7 +16,7 @@ from etcdtui.ops.copies.comparison import Effort
 from etcdtui.ops.copies.mark import ClusterMark
 from etcdtui.ops.copies.reading import CopyReader
 from etcdtui.ops.copies.stores import Directory
-from etcdtui.ops.recovery.successors import was_replaced_by
+from etcdtui.ops.copies.successors import was_replaced_by
 from etcdtui.providers.offline.raft_log import sender_of, sender_start
 from etcdtui.providers.offline.recent_writes import DataCopy
 

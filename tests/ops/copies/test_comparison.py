@@ -16,7 +16,7 @@ from etcdtui.ops.copies.given_up import Recovery, is_given_up, record_accepted, 
 from etcdtui.ops.copies.mark import ClusterMark
 from etcdtui.ops.copies.notes import ArchiveNote, current_note, stored_note
 from etcdtui.ops.copies.stores import Directory
-from etcdtui.ops.recovery.successors import record_successor
+from etcdtui.ops.copies.successors import record_successor
 from etcdtui.providers.offline.data_dir import StoredData
 from etcdtui.providers.offline.raft_log import Effect, LogEntry, LogStart
 from etcdtui.providers.offline.recent_writes import DataCopy, Sample, StoredWrite

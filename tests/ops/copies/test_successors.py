@@ -1,7 +1,7 @@
 """Actions on a node that runs a member of another cluster. The cluster state is built by hand."""
 
 from etcdtui.errors import GuardRefused
-from etcdtui.ops.recovery.successors import record_successor, was_replaced_by
+from etcdtui.ops.copies.successors import record_successor, was_replaced_by
 from etcdtui.runtime.actions import _refuse_other_cluster
 from tests.ops.worlds import CLUSTER, answer, member, node, picture, url
 
