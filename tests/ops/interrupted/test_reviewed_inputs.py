@@ -41,7 +41,7 @@ def certificate(**fields):
 
 
 def supplied(fingerprint):
-    return certificate(source=("/work/new/n1/a.crt", "/work/new/n1/a.key"), fingerprint=fingerprint)
+    return certificate(source=("/srv/new/n1/a.crt", "/srv/new/n1/a.key"), fingerprint=fingerprint)
 
 
 def removal(member):
@@ -70,15 +70,15 @@ def test_every_path_option_is_made_absolute(tmp_path, monkeypatch):
 @pytest.mark.parametrize(
     ("name", "typed", "args", "path"),
     [
-        ("snapshot", "s.db", CheckSnapshot("/work/s.db", "a"), "/work/s.db"),
-        ("snapshot", "db", CheckSnapshot("/data/copy.db", "a", "/work/db"), "/work/db"),
+        ("snapshot", "s.db", CheckSnapshot("/srv/s.db", "a"), "/srv/s.db"),
+        ("snapshot", "db", CheckSnapshot("/data/copy.db", "a", "/srv/db"), "/srv/db"),
         ("snapshot", "s3://b/s.db", CheckSnapshot("/cache/s.db", "a"), "s3://b/s.db"),
-        ("release", "etcd.tgz", InstallVersion("3.6.1", "/work/etcd.tgz"), "/work/etcd.tgz"),
-        ("ca_key", "ca.key", SetUpHost("n4", "", "", "", "/work/ca.key"), "/work/ca.key"),
-        ("ca_key", "ca.key", certificate(ca_key=("", "/work/ca.key")), "/work/ca.key"),
+        ("release", "etcd.tgz", InstallVersion("3.6.1", "/srv/etcd.tgz"), "/srv/etcd.tgz"),
+        ("ca_key", "ca.key", SetUpHost("n4", "", "", "", "/srv/ca.key"), "/srv/ca.key"),
+        ("ca_key", "ca.key", certificate(ca_key=("", "/srv/ca.key")), "/srv/ca.key"),
         ("ca_key", "ca.key", certificate(ca_key=("n1", "/etc/ca.key")), "ca.key"),
-        ("from", "new", supplied("a"), "/work/new"),
-        ("directory", "out", SaveStoppedNode("n1", "/work/out/s.db", "", ""), "/work/out"),
+        ("from", "new", supplied("a"), "/srv/new"),
+        ("directory", "out", SaveStoppedNode("n1", "/srv/out/s.db", "", ""), "/srv/out"),
     ],
 )
 def test_relative_path_of_an_earlier_release_is_taken_from_its_steps(name, typed, args, path):
@@ -110,7 +110,7 @@ def test_cached_copy_takes_the_place_of_its_address_while_it_is_intact(tmp_path)
     [
         ("restore", CheckSnapshot("/s.db", "a"), CheckSnapshot("/s.db", "b"), "/s.db is not the file"),
         ("upgrade", InstallVersion("3", "/e", "a"), InstallVersion("3", "/e", "b"), "/e is not the file"),
-        ("certs-renew", supplied("a"), supplied("b"), "/work/new/n1/a.crt is not the file"),
+        ("certs-renew", supplied("a"), supplied("b"), "/srv/new/n1/a.crt is not the file"),
         ("scale", removal(2), removal(3), "it would remove n3"),
         ("scale", node("prepare", 4), node("prepare", 5), "it would add a member on n5"),
         ("cleanup", cleanup("/a", "/b"), cleanup("/a", "/c"), "it would delete /c"),
