@@ -174,8 +174,10 @@ def _of_members(facts: Facts) -> Iterator[Discarded]:
     for removal in all_args(facts.steps, RemoveMember):
         row = state.row_of_member(removal.member or 0)
         if row is not None and (copy := _with_other_log(facts, row)):
-            yield _unless_given_up(facts, copy, _against_cluster(facts, copy))
-            continue
+            discarded = _against_cluster(facts, copy)
+            yield _unless_given_up(facts, copy, discarded)
+            if not isinstance(discarded.writes, Unknown):
+                continue
 
         # A quorum may have lost its disks.
         last = last_seen(leader.cluster_id, state).get(removal.member or 0)

@@ -337,3 +337,11 @@ def test_stopped_member_is_compared_only_if_it_has_another_raft_log(founded, is_
     reader = compared_as(both, ONE_DOWN, n1=copy(99), n3=copy(20, founded=founded))
     reader.provider.data = object()
     assert bool(advice(Step.of(RemoveMember(3, node="n3"), "", ""), reader)) == is_refused
+
+
+@pytest.mark.parametrize(("index", "is_refused"), [(99, False), (5000, True)])
+def test_member_of_another_raft_log_is_judged_by_its_last_status_if_the_comparison_fails(index, is_refused):
+    reader = compared_as(Comparison(UNREAD), ONE_DOWN, n1=copy(99), n3=copy(20, founded=AFTER))
+    reader.provider.data = object()
+    last_seen.accept("n3", replace(full(3, index), revision=50))
+    assert bool(advice(Step.of(RemoveMember(3, node="n3"), "", ""), reader)) == is_refused
