@@ -67,10 +67,12 @@ def is_given_up(copy: DataCopy | Unknown, cluster_id: int | None) -> bool:
     return _is_superseded(copy, cluster_id, record.recovery) and not _has_gone_on(copy, record.recovery)
 
 
-def is_recovered_since(mark: ClusterMark) -> bool:
-    """Return whether this account has recovered a cluster under the same ID after a comparison with it."""
-    recovery = _load(mark.cluster_id).recovery
-    return recovery is not None and recovery.mark.time > mark.time
+def may_be_recovered_since(mark: ClusterMark) -> bool:
+    """Return whether this account may have recovered a cluster under the same ID since a comparison."""
+    record = _read(mark.cluster_id)
+    if isinstance(record, Unknown):
+        return True
+    return record.recovery is not None and record.recovery.mark.time > mark.time
 
 
 def _has_gone_on(copy: DataCopy, recovery: Recovery | None) -> bool:
@@ -110,15 +112,18 @@ def compare_former_member(reader: CopyReader, copy: Directory, effort: Effort = 
 
 def _load(cluster_id: int) -> _Record:
     """Without a readable record, the operator is only asked again."""
+    record = _read(cluster_id)
+    return _Record() if isinstance(record, Unknown) else record
 
+
+def _read(cluster_id: int) -> _Record | Unknown:
     def parse(data: object) -> _Record:
         try:
             return msgspec.convert(data, _Record)
         except msgspec.ValidationError as error:
             raise ValueError(error) from None
 
-    record = read_record(_file(cluster_id), parse, _Record())
-    return _Record() if isinstance(record, Unknown) else record
+    return read_record(_file(cluster_id), parse, _Record())
 
 
 def _save(cluster_id: int, record: _Record) -> None:

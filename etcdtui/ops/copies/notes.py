@@ -11,7 +11,7 @@ from msgspec import Meta, Struct
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.copies import OwnWrites, Proof
 from etcdtui.model.leftovers import Leftover
-from etcdtui.ops.copies.given_up import is_recovered_since
+from etcdtui.ops.copies.given_up import may_be_recovered_since
 from etcdtui.ops.copies.mark import ClusterMark
 from etcdtui.providers.offline.data_dir import MAX_UNIX_TIME
 
@@ -65,7 +65,7 @@ def read_note(archive: Leftover) -> ArchiveNote | None:
 def stored_note(archive: Leftover) -> ArchiveNote | None:
     """Like `read_note`. A recovery replaces the proofs only on the nodes that it can reach."""
     note = read_note(archive)
-    return None if note and note.proof and is_recovered_since(note.cluster) else note
+    return None if note and note.proof and may_be_recovered_since(note.cluster) else note
 
 
 def current_note(archive: Leftover, state: ClusterState) -> ArchiveNote | None:

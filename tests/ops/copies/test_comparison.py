@@ -6,6 +6,7 @@ from types import SimpleNamespace
 
 import pytest
 
+from etcdtui import paths
 from etcdtui.errors import NodeError, StepCancelled
 from etcdtui.model.copies import NOT_COMPARED, Comparison, Outcome, OwnWrites, Proof
 from etcdtui.model.leftovers import ARCHIVE, Leftover
@@ -263,3 +264,16 @@ def test_recovery_outdates_the_proofs_that_it_could_not_reach():
     record_recovery(Recovery("n1", "p2", ClusterMark(JANUARY_2 + 1, CLUSTER, 2, 9, 9)))
     assert not stored_note(harmless)
     assert stored_note(lost)
+
+
+def test_stored_proof_does_not_hold_if_the_record_of_recoveries_is_unreadable():
+    harmless = archive(Proof.RAFT)
+    assert stored_note(harmless)
+
+    record_recovery(Recovery("n1", "p1", MARK))
+    (file,) = (paths.state_dir() / "given-up").glob("*.json")
+    file.write_text("{")
+    assert not stored_note(harmless)
+
+    file.unlink()
+    assert stored_note(harmless)
