@@ -1,4 +1,4 @@
-"""What happens on one side. The functions return notes for the pair's description."""
+"""The activity on one side. The functions return notes for the pair's description."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""The acknowledged requests of one lineage, and what it has that another lacks. It reads no etcd file."""
+"""The acknowledged requests of one lineage, and its difference from another lineage. No etcd file is read."""
 
 from __future__ import annotations
 
@@ -71,7 +71,7 @@ class Ledger:
 
 @dataclass(frozen=True)
 class Truth:
-    """What one side has that the other side's lineage lacks."""
+    """The writes of one side that the other side's lineage lacks."""
 
     requests: tuple[Entry, ...]
     """The clients' puts, deletions and transactions, even those that have changed no key.
@@ -81,7 +81,7 @@ class Truth:
     revisions: tuple[int, ...]
     """The revisions with a change of a client key that the other side has not made at that revision."""
     lost_revisions: tuple[int, ...]
-    """Those of `revisions` that are still in the database, or that show in the current keys."""
+    """The entries of `revisions` that are still in the database, or that show in the current keys."""
 
     @property
     def own_requests(self):
