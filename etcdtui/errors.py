@@ -52,6 +52,10 @@ class MembersUnknown(UsageError):
     """The member list could not be read. An election can cause this, so a retry may succeed."""
 
 
+class CredentialsUnavailable(UsageError):
+    """A certificate or password cannot be read from its file or command. It may be provided later."""
+
+
 class AlreadyDone(UsageError):
     """The cluster is already in the requested state."""
 

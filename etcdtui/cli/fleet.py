@@ -9,7 +9,7 @@ import threading
 import time
 from collections import deque
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from contextlib import closing
+from contextlib import AbstractContextManager, closing
 from dataclasses import dataclass, field, replace
 from importlib import import_module
 from queue import Empty, SimpleQueue
@@ -24,7 +24,7 @@ from etcdtui.cli.output.table import Heading, print_table
 from etcdtui.cli.output.verdict import exit_code, problems
 from etcdtui.cli.session import GRPC_PACKAGE, running
 from etcdtui.cli.target import read_config, settings_for, target_arguments
-from etcdtui.config.profiles import Profile
+from etcdtui.config.profiles import Config, Profile
 from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.text import plural, sanitize
@@ -108,12 +108,23 @@ def run_on_each(
         stop: set on the first signal, so that unfinished work can return INTERRUPTED. A second signal exits
             immediately. Without `stop`, the first signal does.
     """
+    run = _in_session(args, work, read_only=read_only, patient=patient, judging=judging)
+    return run_on_profiles(profiles, args, run, at_once=at_once, stop=stop)
+
+
+def run_on_profiles(
+    profiles: Sequence[Profile],
+    args: argparse.Namespace,
+    work: Callable[[Profile], Reply],
+    *,
+    at_once: int,
+    stop: Stop | None,
+) -> int:
+    """Like `run_on_each`, for work that opens its cluster itself."""
     as_json = getattr(args, "output", "") in ("json", "report")
     replies = dict[str, Reply]()
     at_once = getattr(args, "parallel", None) or at_once
-    for name, reply in _replies(
-        profiles, args, work, at_once, read_only=read_only, patient=patient, judging=judging, stop=stop
-    ):
+    for name, reply in _replies(profiles, args, work, at_once, stop):
         replies[name] = reply
         if not as_json:
             _print_reply(name, reply)
@@ -141,30 +152,54 @@ def _print_reply(name: str, reply: Reply) -> None:
         lost_terminal.hang_up()
 
 
-def _replies(
-    profiles: Sequence[Profile],
+def opened_among_several(
     args: argparse.Namespace,
-    work: Work,
-    at_once: int,
+    config: Config,
+    profile: Profile,
     *,
     read_only: bool = True,
     patient: bool = False,
     judging: bool = False,
-    stop: Stop | None = None,
-) -> Iterator[tuple[str, Reply]]:
-    """Yield each cluster's name and reply as it finishes, or when a signal stops the command."""
+) -> AbstractContextManager[Session]:
+    """Like `opened`, but without any prompt."""
+    settings = settings_for(args, config, profile)
+    provider = open_provider(profile)
+    return running(provider, profile, settings, read_only=read_only, patient=patient, judging=judging)
+
+
+def _in_session(
+    args: argparse.Namespace,
+    work: Work,
+    *,
+    read_only: bool = True,
+    patient: bool = False,
+    judging: bool = False,
+) -> Callable[[Profile], Reply]:
     config = read_config(args)
 
     def run(profile: Profile) -> Reply:
-        settings = settings_for(args, config, profile)
+        with opened_among_several(
+            args, config, profile, read_only=read_only, patient=patient, judging=judging
+        ) as session:
+            return work(session)
+
+    return run
+
+
+def _replies(
+    profiles: Sequence[Profile],
+    args: argparse.Namespace,
+    work: Callable[[Profile], Reply],
+    at_once: int,
+    stop: Stop | None = None,
+) -> Iterator[tuple[str, Reply]]:
+    """Yield each cluster's name and reply as it finishes, or when a signal stops the command."""
+
+    def run(profile: Profile) -> Reply:
         target = target_arguments(args, profile.name, with_timeout=False)
         WORDING.set(lambda command, _as_step: f"`{command.line(target)}`")
         try:
-            provider = open_provider(profile)
-            with running(
-                provider, profile, settings, read_only=read_only, patient=patient, judging=judging
-            ) as session:
-                return work(session)
+            return work(profile)
         except EtcdtuiError as error:
             # The line of each cluster starts with its name already.
             return Reply(error.exit_code, str(error).removeprefix(f"{profile.name}: "))  # text of profiles
@@ -247,7 +282,9 @@ def status_of(profiles: Sequence[Profile], args: argparse.Namespace) -> int:
     """Print one line per cluster, worst first, and return the most urgent exit code."""
     summaries = list[Summary]()
     codes = list[int]()
-    for name, reply in _replies(profiles, args, _status, _STATUS_PARALLELISM, judging=True):
+    for name, reply in _replies(
+        profiles, args, _in_session(args, _status, judging=True), _STATUS_PARALLELISM
+    ):
         closed = Condition.CLOSED if reply.code == exit_codes.INVALID else Condition.UNREACHABLE
         summaries.append(reply.details.get("summary") or Summary(name, closed, finding=sanitize(reply.text)))
         codes.append(reply.code)

@@ -18,6 +18,7 @@ from etcdtui.config.profiles import (
     NAME,
     NAME_HAS,
     PLACEHOLDERS,
+    RECORD_CHECK,
     SECRET_REFERENCE,
     SSH_TRANSPORTS,
     UNBOUND,
@@ -306,7 +307,7 @@ def _apprise_urls(tree: Tree) -> tuple[str, ...]:
 def _alert_durations(tree: Tree) -> tuple[tuple[str, float], ...]:
     from etcdtui.model.findings.rules import RULES
 
-    tree.only([rule.name for rule in RULES if rule.limit], "check")
+    tree.only([*(rule.name for rule in RULES if rule.limit), RECORD_CHECK], "check")
     expected = "a time such as 0s, 90s, 10m or 1h"
 
     durations = []

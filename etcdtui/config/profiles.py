@@ -93,6 +93,10 @@ class Snapshots(NamedTuple):
     """Public key to encrypt snapshots with. Empty disables encryption."""
 
 
+RECORD_CHECK = "record"
+"""Stands for the jobs of `record` in ``on_finding.after`` and in the key of an alert."""
+
+
 class OnFinding(NamedTuple):
     """Notification targets for when a critical finding appears or is resolved."""
 

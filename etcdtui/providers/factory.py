@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, NamedTuple, cast
 
 from etcdtui import paths
 from etcdtui.config.profiles import ClientProfile, EndpointsProfile, LocalProfile, Profile, TlsPaths
-from etcdtui.errors import NotOffered, UsageError, os_errors
+from etcdtui.errors import CredentialsUnavailable, NotOffered, UsageError, os_errors
 from etcdtui.etcd.access import ClientTls, Credentials
 from etcdtui.model.text import plural, sanitize
 from etcdtui.providers.base import (
@@ -326,7 +326,7 @@ def _credentials(
 
 def _read_password(profile: str, file: Path) -> str:
     source = f"profile {profile}: password_file {file}"
-    with os_errors(UsageError, source):
+    with os_errors(CredentialsUnavailable, source):
         data = read_user_file(file)
     return _password_in(data, f"{source} is empty")
 
@@ -345,15 +345,15 @@ def _run_password_command(profile: str, command: Sequence[str], *, quiet: bool) 
             start_new_session=quiet,
         )
     except OSError as error:
-        raise UsageError(f"{source}: {error.strerror}") from None
+        raise CredentialsUnavailable(f"{source}: {error.strerror}") from None
     except subprocess.TimeoutExpired:
-        raise UsageError(f"{source} timed out after {PASSWORD_COMMAND_TIMEOUT:.0f} s") from None
+        raise CredentialsUnavailable(f"{source} timed out after {PASSWORD_COMMAND_TIMEOUT:.0f} s") from None
     if result.returncode:
-        raise UsageError(f"{source} exited with {result.returncode}")
+        raise CredentialsUnavailable(f"{source} exited with {result.returncode}")
     return _password_in(result.stdout, f"{source} printed nothing")
 
 
 def _password_in(data: bytes, empty: str) -> str:
     if not (line := first_line(data)):
-        raise UsageError(empty)
+        raise CredentialsUnavailable(empty)
     return line

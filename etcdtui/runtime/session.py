@@ -34,6 +34,7 @@ from etcdtui.runtime.diagnosis.service import DiagnosisService
 from etcdtui.runtime.polling.poller import Poller
 from etcdtui.runtime.polling.state import NEVER
 from etcdtui.runtime.polling.unfinished import OperationWatcher
+from etcdtui.runtime.worker import report_internal_error
 from etcdtui.tasks import Tasks
 
 if TYPE_CHECKING:
@@ -119,6 +120,9 @@ class Session:
         self._on_close: list[Callable[[], None]] = []
         self.history: History | None = None
         """The stored history of the cluster; None unless `keep_history` was called."""
+        self._history_error = ""
+        self.subscriber_error = ""
+        """The internal error that a subscriber has raised for the latest state, if any."""
         self._planned: PlannedWork | None = None
         self._changes: ActionService | None = None
 
@@ -324,8 +328,11 @@ class Session:
         """Notify the subscribers only at this interval while no answer changes. With 0, every poll does."""
         self._poller.configure(quiet_interval=seconds)
 
-    def keep_history(self) -> None:
-        """Store states, events and metrics on disk for a day. Errors are reported in the timeline."""
+    def keep_history(self) -> str:
+        """Store states, events and metrics on disk for a day. Errors are reported in the timeline.
+
+        Returns the reason if the file cannot be opened. The call can be repeated then.
+        """
         from etcdtui.runtime.monitoring.history import MAX_QUEUED_WRITES, History, history_file
 
         def trouble(text: str) -> None:
@@ -355,8 +362,10 @@ class Session:
         try:
             history = History(history_file(record_name(self.profile, self._latest)), trouble)
         except OSError as error:
-            trouble(str(error))
-            return
+            if str(error) != self._history_error:
+                self._history_error = str(error)
+                trouble(self._history_error)
+            return self._history_error
         self.history = history
         self._own(history.close)
 
@@ -365,6 +374,7 @@ class Session:
         # Record earlier events too, but leave room in the queue for new ones. The history skips duplicates.
         for event in self.events()[-MAX_QUEUED_WRITES // 2 :]:
             history.note(event)
+        return ""
 
     def start_background_tasks(self, on_saved: Callable[[str], None] | None = None) -> None:
         """Start the background tasks: checks of data, certificates, settings and backups, and alerts.
@@ -492,16 +502,29 @@ class Session:
         old = self._published
         self._published = state
 
-        with self._lock:
-            watchers = list(self._watchers)
-        for watcher in watchers:
-            watcher(state)
+        self._notify_watchers(state)
 
         try:
             self._add_events(old, state)
         except EtcdtuiError as error:
             # For example, a stored plan is unreadable. Report it in the timeline and keep polling.
             self.note(Severity.CRITICAL, str(error), "provider")
+
+    def _notify_watchers(self, state: ClusterState) -> None:
+        """Call every subscriber, so that a fault in the history stops no alert. Raises the first error."""
+        with self._lock:
+            watchers = list(self._watchers)
+
+        errors = []
+        for watcher in watchers:
+            try:
+                watcher(state)
+            except Exception as error:  # noqa: BLE001  # raised below
+                errors.append(error)
+
+        self.subscriber_error = report_internal_error("subscriber", errors[0]) if errors else ""
+        if errors:
+            raise errors[0]
 
     def _add_events(self, old: ClusterState, state: ClusterState) -> None:
         """Add the events since the previous state to the timeline."""

@@ -190,7 +190,11 @@ def test_record_runs_until_sigterm_and_its_history_feeds_report(demo: Cli) -> No
     assert " | critical | n2 down: " in section[2]
     assert demo.json("report", "demo", "--since", "1h", "-o", "json")["events"]
     (demo.root / "state/etcdtui/history/demo.sqlite").write_text("damaged" * 1000)
-    assert "file is not a database" in one_line(demo("record", "demo"))
+    with started(demo, "record", "demo") as process:
+        until(process, "no history is kept: ")
+        process.send_signal(signal.SIGTERM)
+        code, _, err = ended(process)
+    assert code == 2 and "file is not a database" in err
 
 
 def test_signal_is_deferred_inside_held_back() -> None:

@@ -8,106 +8,75 @@ from __future__ import annotations
 import argparse
 import contextlib
 import threading
+from collections.abc import Mapping, Sequence
+from functools import partial
 
-from etcdtui import exit_codes
 from etcdtui.cli import command_signals
-from etcdtui.cli.fleet import Reply, Stop, run_on_each
+from etcdtui.cli.fleet import Reply, Stop, opened_among_several, run_on_profiles
 from etcdtui.cli.session import opened
-from etcdtui.cli.target import choose_several, read_config
+from etcdtui.cli.target import choose, choose_several, read_config, settings_for
 from etcdtui.config.profiles import Config, Profile
-from etcdtui.config.record_names import SPLIT_EVENT
 from etcdtui.debug_log import suppress
 from etcdtui.errors import UsageError
-from etcdtui.model.state.events import Event, Severity
-from etcdtui.model.text import si_bytes
-from etcdtui.runtime.monitoring import alerts
-from etcdtui.runtime.monitoring.defrag_schedule import schedule_defrag
-from etcdtui.runtime.monitoring.history import History
-from etcdtui.runtime.session import Session
-
-METRICS_INTERVAL = 5.0
-
-
-_Sessions = dict[str, Session | None]
+from etcdtui.runtime.monitoring.recorder import Opener, Recorder
 
 
 def record(args: argparse.Namespace) -> int:
     config = read_config(args)
-    profiles = choose_several(args, config)
-    sessions: _Sessions = {profile.name: None for profile in profiles or ()}
+    several = choose_several(args, config)
+    profiles = several or (choose(args, config),)
+    recorders = {profile.name: Recorder(profile, _write, args.defrag_every) for profile in profiles}
 
     with contextlib.ExitStack() as stack:
         if args.listen:
             from etcdtui.runtime.monitoring.exporter import exporting
 
-            stack.enter_context(exporting(sessions, *args.listen))
+            stack.enter_context(exporting(recorders, *args.listen))
 
-        if profiles:
-            return _record_several(args, profiles, sessions)
-        return _record_one(args, config, sessions)
+        if several:
+            return _record_several(args, config, several, recorders)
+        return _record_one(args, config, profiles[0], recorders[profiles[0].name])
 
 
-def _record_several(args: argparse.Namespace, profiles: tuple[Profile, ...], sessions: _Sessions) -> int:
+def _record_several(
+    args: argparse.Namespace, config: Config, profiles: Sequence[Profile], recorders: Mapping[str, Recorder]
+) -> int:
     stop = Stop()
 
-    def keep(session: Session) -> Reply:
-        history = _start_recording(session, args)
-        sessions[session.profile] = session
-        while not history.trouble and not stop.wait(1):
-            pass
-        return Reply(exit_codes.INVALID, history.trouble) if history.trouble else Reply(0, _summary(history))
+    def keep(profile: Profile) -> Reply:
+        _check_defrag(args, config, profile)
+        read_only = args.defrag_every is None
+        opener: Opener = partial(
+            opened_among_several, args, config, profile, read_only=read_only, patient=True
+        )
 
-    read_only = args.defrag_every is None
-    return run_on_each(
-        profiles, args, keep, at_once=len(profiles), read_only=read_only, patient=True, stop=stop
-    )
+        recorder = recorders[profile.name]
+        recorder.run(opener, stop)
+        return Reply(0, recorder.summary())
 
-
-def _record_one(args: argparse.Namespace, config: Config, sessions: _Sessions) -> int:
-    with opened(args, config, read_only=args.defrag_every is None, patient=True) as session:
-        history = _start_recording(session, args)
-        sessions[session.profile] = session
-        try:
-            while not history.trouble:
-                # `time.sleep` fails under faketime, with which schedules are tested.
-                threading.Event().wait(1)
-        except command_signals.Stopped:
-            print(_summary(history))
-            return 0
-        raise UsageError(history.trouble)
+    return run_on_profiles(profiles, args, keep, at_once=len(profiles), stop=stop)
 
 
-def _start_recording(session: Session, args: argparse.Namespace) -> History:
-    """Start recording a cluster and print the path of the history file. Raises UsageError."""
-    if args.defrag_every is not None and session.read_only:
-        raise UsageError(f"--defrag-every: {session.profile} is read-only")
-    session.read_metrics(METRICS_INTERVAL)
-    session.keep_history()
-    if session.history is None:
-        raise UsageError(session.events()[-1].text)
-    # Print the line and its newline in one write, so that output from several clusters does not interleave.
-    line = f"recording {session.profile} in {session.history.file}; press Ctrl+C to stop\n"
-    print(line, end="", flush=True)
+def _record_one(args: argparse.Namespace, config: Config, profile: Profile, recorder: Recorder) -> int:
+    _check_defrag(args, config, profile)
+    opener: Opener = partial(opened, args, config, read_only=args.defrag_every is None, patient=True)
 
-    def log(text: str) -> None:
-        print(f"{session.profile}: {text}\n", end="", flush=True)
-
-    def log_event(event: Event) -> None:
-        # A closed stdout must not stop the thread that delivers alerts.
-        with suppress(OSError):
-            # A refused login stops the backups, so the operator has to learn about it.
-            is_refusal = event.kind == "provider" and event.severity is Severity.CRITICAL
-            if event.kind in (alerts.EVENT_KIND, SPLIT_EVENT) or is_refusal:
-                log(event.text)
-
-    session.subscribe_events(log_event)
-    for event in session.events():
-        log_event(event)
-    session.start_background_tasks(log)
-    if args.defrag_every is not None:
-        schedule_defrag(session, args.defrag_every, log)
-    return session.history
+    try:
+        recorder.run(opener, threading.Event())
+    except command_signals.Stopped:
+        if not recorder.has_result:
+            raise
+    print(recorder.summary())
+    return 0
 
 
-def _summary(history: History) -> str:
-    return f"recorded: {si_bytes(history.size())} for the last day"
+def _check_defrag(args: argparse.Namespace, config: Config, profile: Profile) -> None:
+    if args.defrag_every is not None and settings_for(args, config, profile).read_only:
+        raise UsageError(f"--defrag-every: {profile.name} is read-only")
+
+
+def _write(line: str) -> None:
+    # A closed output, or a log file on a full disk, must not stop any job.
+    with suppress(OSError):
+        # Print the line and its newline in one write, so that several clusters do not interleave.
+        print(f"{line}\n", end="", flush=True)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 import ssl
 
-from etcdtui.errors import UsageError, os_errors
+from etcdtui.errors import CredentialsUnavailable, UsageError, os_errors
 from etcdtui.etcd.access import ClientTls
 from etcdtui.user_files import decode_text, read_user_file, user_path
 
@@ -51,7 +51,7 @@ def load_tls(ca: str = "", cert: str = "", key: str = "", server_name: str = "")
         cert_file=cert,
     )
     if ca and (reason := ca_error(client_tls.ca.decode("ascii", "replace"))):
-        raise UsageError(f"{ca}: its CA certificates are damaged: {reason}")
+        raise CredentialsUnavailable(f"{ca}: its CA certificates are damaged: {reason}")
     if cert:
         _check_pair(cert, key, client_tls)
     return client_tls
@@ -79,13 +79,13 @@ def client_context(ca: str | None = None, data: str | None = None, *, verify: bo
 
 
 def _read(path: str, what: str, expected: re.Pattern[bytes]) -> bytes:
-    with os_errors(UsageError, f"{path}: cannot read {what}"):
+    with os_errors(CredentialsUnavailable, f"{path}: cannot read {what}"):
         data = clean_pem(read_user_file(user_path(path)))
     if _ENCRYPTED.search(data):
         hint = "decrypt it with `openssl pkey -in FILE -out NEWFILE` and chmod 600 the result"
-        raise UsageError(f"{path}: the private key is encrypted, which gRPC cannot use", hint)
+        raise CredentialsUnavailable(f"{path}: the private key is encrypted, which gRPC cannot use", hint)
     if not expected.search(data):
-        raise UsageError(f"{path}: expected {what} in PEM format")
+        raise CredentialsUnavailable(f"{path}: expected {what} in PEM format")
     return data
 
 
@@ -103,10 +103,12 @@ def _check_pair(cert: str, key: str, read: ClientTls) -> None:
         read.load_into(ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT))
     except ssl.SSLError as error:
         if error.reason == "KEY_VALUES_MISMATCH":  # text of OpenSSL
-            raise UsageError(f"{key}: this key does not belong to the certificate {cert}") from None
-        raise UsageError(f"{cert}, {key}: damaged certificate or key: {_reason(error)}") from None
+            raise CredentialsUnavailable(
+                f"{key}: this key does not belong to the certificate {cert}"
+            ) from None
+        raise CredentialsUnavailable(f"{cert}, {key}: damaged certificate or key: {_reason(error)}") from None
     except OSError as error:
-        raise UsageError(f"{cert}, {key}: {error.strerror}") from None
+        raise CredentialsUnavailable(f"{cert}, {key}: {error.strerror}") from None
 
 
 def _reason(error: ssl.SSLError) -> str:

@@ -51,7 +51,10 @@ class Target(NamedTuple):
     def send(self, payload: Payload) -> Answer:
         """Make one attempt."""
         with timed(logger("alerts"), self.name) as call:
-            answer = self.transport({name: _disarm_mentions(value) for name, value in payload.items()})
+            try:
+                answer = self.transport({name: _disarm_mentions(value) for name, value in payload.items()})
+            except Exception as error:  # noqa: BLE001  # a fault in a library must not end the deliveries
+                answer = Answer(False, f"internal error: {type(error).__name__}")
             call.outcome = "" if answer.is_ok else "failed"
         return answer
 

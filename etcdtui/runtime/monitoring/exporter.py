@@ -19,10 +19,12 @@ from etcdtui.model.state.availability import Service
 from etcdtui.model.state.events import Severity
 from etcdtui.model.text import sanitize
 from etcdtui.model.verdict import judge
+from etcdtui.runtime.monitoring.recorder import Recorder
 from etcdtui.runtime.session import Session
 
 METRICS = {
     "last_poll_timestamp_seconds": "Unix time of the last poll, or 0 before the first.",
+    "job_failing": "1 while a job of `record` fails, and 0 while it works.",
     "verdict": "1 for the current verdict on the cluster, and 0 for the others.",
     "planned_work": "1 while a running plan explains every member that is down.",
     "missing_voters": "The number of voters that are not seen to serve. Absent without a member list.",
@@ -33,16 +35,14 @@ METRICS = {
 }
 """The help text of each gauge, by its name without ``etcdtui_``."""
 
-Sessions = Mapping[str, Session | None]
-"""By profile. None for a cluster that is not open yet, or could not be opened."""
 _Sample = tuple[str, dict[str, str], float]
 
 
 @contextlib.contextmanager
-def exporting(sessions: Sessions, host: str, port: int) -> Iterator[None]:
+def exporting(recorders: Mapping[str, Recorder], host: str, port: int) -> Iterator[None]:
     """Answer scrapes from the latest polls, without any request to a cluster. Raises UsageError."""
     registry = CollectorRegistry()
-    registry.register(_Clusters(sessions))
+    registry.register(_Clusters(recorders))
     try:
         server, _ = start_http_server(port, host, registry)
     except (OSError, UnicodeError) as error:
@@ -58,15 +58,21 @@ def exporting(sessions: Sessions, host: str, port: int) -> Iterator[None]:
 
 
 class _Clusters(Collector):
-    def __init__(self, sessions: Sessions) -> None:
-        self._sessions = sessions
+    def __init__(self, recorders: Mapping[str, Recorder]) -> None:
+        self._recorders = recorders
 
     def collect(self) -> Iterable[GaugeMetricFamily]:
         gauges = {name: GaugeMetricFamily(f"etcdtui_{name}", text) for name, text in METRICS.items()}
-        for cluster, session in list(self._sessions.items()):
-            for name, labels, value in _samples(session):
+        for cluster, recorder in self._recorders.items():
+            for name, labels, value in (*_jobs(recorder), *_samples(recorder.session)):
                 gauges[name].add_sample(gauges[name].name, {"cluster": sanitize(cluster), **labels}, value)
         return gauges.values()
+
+
+def _jobs(recorder: Recorder) -> Iterator[_Sample]:
+    if recorder.jobs is not None:
+        for job, error in recorder.jobs.errors.items():
+            yield "job_failing", {"name": job.value}, bool(error)
 
 
 def _samples(session: Session | None) -> Iterator[_Sample]:

@@ -28,6 +28,7 @@ from etcdtui.model.location import Location
 from etcdtui.model.state.events import Event, Severity
 from etcdtui.model.text import plural
 from etcdtui.model.views.charts import CHARTS, Values
+from etcdtui.runtime.monitoring.backoff import Backoff
 from etcdtui.runtime.worker import Worker
 from etcdtui.tasks import Tasks
 
@@ -96,12 +97,19 @@ def _connect(file: Path) -> sqlite3.Connection:
     return database
 
 
+def _inode_of(file: Path) -> int | None:
+    try:
+        return file.stat().st_ino
+    except FileNotFoundError:
+        return None
+
+
 class History:
-    """The last day of one cluster's history. Thread-safe. A disk error stops only the recording.
+    """The last day of one cluster's history. Thread-safe. After a disk error, writes are retried.
 
     Args:
         file: the database file. It is created, with its directory, if needed.
-        failed: called once with the reason if recording stops.
+        failed: called with the reason whenever recording stops.
 
     Raises OSError if the file cannot be opened or was written by a newer etcdtui.
     """
@@ -111,6 +119,9 @@ class History:
         self._failed = failed
         self.trouble = ""
         """The reason why recording has stopped. Empty while recording works."""
+        self.has_recorded = False
+        self._backoff = Backoff()
+        self._wanted_file = file
         self._unreadable: set[int] = set()
         """Hashes of the records that could not be decoded."""
         self._work: queue.Queue[Callable[[], None] | None] = queue.Queue(MAX_QUEUED_WRITES)
@@ -118,25 +129,14 @@ class History:
         self._visible_state: Hashable = None
         self._pruned_at = -math.inf
         self._db = _connect(file)
+        self._inode = _inode_of(file)
         self._tasks = Tasks("history")
         # Write in a separate worker, so that a hanging disk does not block polling.
         self._writer = Worker(self._tasks, "write", self._write, self._give_up)
 
     def move_to(self, file: Path) -> None:
-        """Continue in another file, once the cluster is known to have its own. A failure stops recording."""
-
-        def reopen() -> None:
-            try:
-                database = _connect(file)
-            except OSError as error:
-                self._give_up(str(error))
-                return
-            self._db.close()
-            self._db = database
-            self.file = file
-
-        if file != self.file:
-            self._enqueue(reopen)
+        """Write to another file from now on, once the cluster is known to have its own."""
+        self._wanted_file = file
 
     def close(self) -> None:
         """Flush queued writes for up to one second, and close the file."""
@@ -156,7 +156,7 @@ class History:
 
     def _enqueue(self, work: Callable[[], None] | None) -> None:
         with suppress(queue.Full):
-            if work is None or not self.trouble:
+            if work is None or self._backoff.is_due:
                 self._work.put_nowait(work)
                 self._writer.wake(again=True)
 
@@ -166,7 +166,10 @@ class History:
             while (work := self._work.get_nowait()) is not None:
                 try:
                     with self._lock:
+                        self._follow_file()
                         work()
+                except OSError as error:
+                    self._give_up(str(error))
                 except sqlite3.Error as error:
                     # If another console holds the database lock on a slow disk, just drop this record.
                     if error.sqlite_errorcode != sqlite3.SQLITE_BUSY:
@@ -177,9 +180,32 @@ class History:
             self._tasks.close()
 
     def _give_up(self, trouble: str) -> None:
-        if not self.trouble:
-            self.trouble = trouble
+        # The next state is then written in any case, which shows whether the disk works again.
+        self._visible_state = None
+        if self._backoff.is_due:
+            self._backoff.fail()
+
+        was_working = not self.trouble
+        self.trouble = trouble
+        if was_working:
             self._failed(trouble)
+
+    def _follow_file(self) -> None:
+        """Open the file anew if it has another name now, or was deleted to free space. Raises OSError."""
+        file = self._wanted_file
+        if file == self.file:
+            if self._inode is not None and _inode_of(file) == self._inode:
+                return
+            # The old connection would share its write-ahead log with the new file.
+            self._inode = None
+            self._db.close()
+
+        database = _connect(file)
+        self._db.close()
+        self._db = database
+        self._inode = _inode_of(file)
+        self._visible_state = None
+        self.file = file
 
     def _record(self, state: ClusterState) -> None:
         at = state.wall_time
@@ -202,6 +228,10 @@ class History:
         if state.taken_at - self._pruned_at > _PRUNE_INTERVAL:
             self._pruned_at = state.taken_at
             self._prune(at)
+
+        self.has_recorded = True
+        self.trouble = ""
+        self._backoff.reset()
 
     def _note(self, event: Event) -> None:
         near = (event.text, event.wall_time - METRICS_SLOT_SECONDS, event.wall_time + METRICS_SLOT_SECONDS)

@@ -48,14 +48,14 @@ def test_quota_is_raised_under_nospace_and_a_member_that_does_not_start_is_rolle
         assert "log-outputs" not in session.provider.running_settings("n1")
         assert session.writer(member).get(b"0", 5) is not None
         rule = {"min_free_percent": 0, "min_free_bytes": 0}
-        assert "only voter" in defragment_if_needed(session, **rule)
+        assert "only voter" in defragment_if_needed(session, **rule).line
 
 
 def test_scheduled_defragmentation_follows_the_rule(tmp_path):
     with cluster(tmp_path) as provider, console(provider, tmp_path) as session:
         ready(session)
-        assert defragment_if_needed(session) == ""
-        line = defragment_if_needed(session, min_free_percent=0, min_free_bytes=0, pause=0.0)
+        assert defragment_if_needed(session).line == ""
+        line = defragment_if_needed(session, min_free_percent=0, min_free_bytes=0, pause=0.0).line
         assert line.startswith("defragment n") and "failed" not in line and "refused" not in line, line
 
 

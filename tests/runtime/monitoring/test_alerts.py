@@ -21,8 +21,9 @@ from etcdtui.model.state.events import Severity
 from etcdtui.ops.engine.records import store
 from etcdtui.runtime.diagnosis.sources import SOURCES
 from etcdtui.runtime.fleet import Fleet
-from etcdtui.runtime.monitoring import alert_targets, alerts
-from etcdtui.runtime.monitoring.alerts import Alerts, failed_deliveries, record_file
+from etcdtui.runtime.monitoring import alert_targets, outbox
+from etcdtui.runtime.monitoring.alerts import Alerts, failed_deliveries
+from etcdtui.runtime.monitoring.delivery_record import record_file
 from tests.model.build import down, snapshot, up
 from tests.runtime.monitoring.receivers import keeping, told, webhook
 from tests.support.etcd import free_ports
@@ -219,7 +220,7 @@ def address() -> Iterator[tuple[str, list[dict[str, str]]]]:
 def test_webhook_is_retried_until_it_accepts(
     address: tuple[str, list[dict[str, str]]], monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(alerts, "_RETRY_INTERVALS", (0.05, 0.05))
+    monkeypatch.setattr(outbox, "_RETRY_INTERVALS", (0.05, 0.05))
     url, posted = address
     watched = Watched()
     alert = Alerts(watched, OnFinding(url=f"{url}/hook/token"))
@@ -355,7 +356,7 @@ def test_lost_api_server_is_named_instead_of_the_members(tmp_path):
 
 
 def test_alertmanager_gets_an_open_alert_again_after_its_restart(address, tmp_path, monkeypatch):
-    monkeypatch.setattr(alerts, "_REPEAT_INTERVAL", 0.2)
+    monkeypatch.setattr(outbox, "_REPEAT_INTERVAL", 0.2)
     hook, posted = address
     (port,) = free_ports(1)
     watched = Watched()

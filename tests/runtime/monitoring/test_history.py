@@ -116,6 +116,28 @@ def test_full_disk_stops_recording_but_not_reading(tmp_path: Path) -> None:
     assert history.moment(NOW) is not None
 
 
+def test_recording_continues_once_the_disk_has_space(tmp_path: Path) -> None:
+    history = Written(tmp_path / "a.sqlite", lambda _: None)
+    history._db.execute("PRAGMA max_page_count = 8")
+    for second in range(0, 20_000, 11):
+        history.record(at(healthy(5), second))
+    assert history.trouble
+
+    history._db.execute("PRAGMA max_page_count = 10000")
+    wait_until(lambda: history.record(at(healthy(5), 30_000)) or not history.trouble, "a retry works")
+    assert history.moment(NOW + 30_000).wall_time == NOW + 30_000
+
+
+@pytest.mark.parametrize("pattern", ["prod.sqlite", "*"])
+def test_deleted_file_is_created_again(history: History, pattern: str) -> None:
+    history.record(at(healthy(), 0))
+    for file in history.file.parent.glob(pattern):
+        file.unlink()
+
+    history.record(at(healthy(), 1))
+    assert History(history.file, pytest.fail).moment(NOW + 5).wall_time == NOW + 1
+
+
 def test_blocked_database_does_not_block_the_caller(tmp_path: Path) -> None:
     history = History(tmp_path / "a.sqlite", pytest.fail)
     slow = sqlite3.connect(history.file, isolation_level=None)
