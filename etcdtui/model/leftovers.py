@@ -16,6 +16,8 @@ BACKUP_PERIOD = 86_400
 NOTE_FILE = "comparison.json"
 """The file next to an archive's ``member`` that holds `Leftover.note`."""
 MAX_NOTE_BYTES = 4096
+LATCH_NAME = ".touch"
+"""The directory in a data directory that keeps etcd from starting while a separate WAL is moved."""
 NOT_COMPARED = "not compared with this cluster yet"
 MADE_LIST = ".etcdtui-made"
 """The file that lists what etcdtui has made in its directory, with a line ``SIZE MTIME NAME`` for each."""

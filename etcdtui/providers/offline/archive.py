@@ -2,7 +2,7 @@
 
 Only ``member`` is moved. The data directory and its owner stay, because it may be a mount point or a symlink
 to another disk. Every operation can be interrupted and repeated, and none overwrites a member's data.
-The scripts run in any POSIX shell.
+A WAL in a directory of its own moves with ``member``; see `wal_dir`. The scripts run in any POSIX shell.
 """
 
 from __future__ import annotations
@@ -12,7 +12,7 @@ import shlex
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import AbstractContextManager
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from itertools import count
 from typing import Any, NamedTuple
@@ -24,8 +24,9 @@ from etcdtui.model.state.membership import initial_cluster_flag, restore_flags
 from etcdtui.model.text import sanitize
 from etcdtui.providers.offline.data_dir import restore_timeout
 from etcdtui.providers.offline.fence import UNFENCE, operator
+from etcdtui.providers.offline.wal_dir import SET_LATCH, WAL_TIMEOUT, Direction, with_wal
 from etcdtui.providers.operation import Operation
-from etcdtui.providers.preludes import EXISTS, IN_USE, LIKE
+from etcdtui.providers.preludes import EXISTS, IN_USE, LIKE, SYNCED
 from etcdtui.providers.script import Script, script, script_file
 
 SHELF, ASIDE = "shelf", "aside"
@@ -37,19 +38,13 @@ OCCUPIED, NOTHING, USED = 21, 22, 23
 COMMAND_TIMEOUT = 60.0
 _MAX_SUMMARY = 2000
 
-SYNCED = Script(
-    """
-synced() { sync "$@" 2>/dev/null || sync; }
-""",
-    needs="sync",
-)
-"""Flushes the named files, or with ``-f`` their file system. Other file systems may be busy or hang."""
 # The target of `mv` is the parent, so that it fails instead of moving the data into a `member` that has
 # appeared since the check.
 # An etcd that starts on an emptied node, as after a reboot, creates only `member/snap/db` before it exits.
 MOVE = Script(
     EXISTS,
     SYNCED,
+    SET_LATCH,
     UNFENCE,
     f"occupied={OCCUPIED}",
     script_file(__name__, "archive_move.sh"),
@@ -177,6 +172,8 @@ class NodeData(ABC):
     data_dir: str
     """The absolute path, without symlinks."""
     is_mount: bool
+    wal_dir = ""
+    """Likewise for the WAL; empty if it is in ``member/wal``."""
     note_name = "node.json"
     stamp_format = "%Y%m%dT%H%M%SZ"
     prefix = ""
@@ -257,6 +254,10 @@ class NodeData(ABC):
         """Return the directories besides `data_dir` that etcd uses now, or at its next start."""
         return []
 
+    def check_archive(self) -> None:
+        """Raise ProviderError if the data could not be archived. Only for planning."""
+        return
+
     def is_restored(self, restore: Restore) -> bool:
         """Return whether the node's data is the result of this restore."""
         return self.stored_token() == restore.token
@@ -283,15 +284,15 @@ class NodeData(ABC):
             with self.stopped("archived"):
                 note = self.make_note()
                 save = self.script(_SAVE_NOTE, archive.data, self.note_of(archive), str(len(note)))
-                if self.run(save, OCCUPIED, stdin=note).code:
+                if self.run(self.with_wal(save), OCCUPIED, stdin=note).code:
                     raise self._error(conflict)
                 self.block_bootstrap()
                 if (result := self.move_out(archive)) is None:
                     raise self._error(conflict)
             return result
 
-        summary = f"move {self.data_dir}/member to {archive.data}/, and keep the node from bootstrapping"
-        return self.operation(summary, perform, self.move_out_command(archive))
+        summary = f"move {self.contents} to {archive.data}/, and keep the node from bootstrapping"
+        return self._archiving(summary, perform, self.move_out_command(archive))
 
     def plan_archive_old_data(self, stamp: str = "") -> Operation:
         """Move the data to an archive that is named after a time stamp; by default the time of the move."""
@@ -303,10 +304,13 @@ class NodeData(ABC):
                 return self.set_aside(stamp)
 
         if not stamp:
-            return self.operation(f"move {self.data_dir}/member to an archive named after the time", perform)
+            return self._archiving(f"move {self.contents} to an archive named after the time", perform)
         archive = self.archive_of(ASIDE, stamp)
-        summary = f"move {self.data_dir}/member to {archive.data}/"
-        return self.operation(summary, perform, self.move_out_command(archive))
+        summary = f"move {self.contents} to {archive.data}/"
+        return self._archiving(summary, perform, self.move_out_command(archive))
+
+    def _archiving(self, summary: str, perform: Callable[[], StepResult], *argvs: list[str]) -> Operation:
+        return replace(self.operation(summary, perform, *argvs), check=self.check_archive)
 
     def set_aside(self, stamp: str = "") -> StepResult:
         """Archive the data of a stopped node. If that archive holds other data, the name gets a number."""
@@ -318,11 +322,11 @@ class NodeData(ABC):
         return datetime.now(UTC).strftime(self.stamp_format)
 
     def move_out_command(self, archive: Archive) -> list[str]:
-        return self.script(self.archive_script, archive.data, operator())
+        return self.with_wal(self.script(self.archive_script, archive.data, operator()), Direction.OUT)
 
     def move_out(self, archive: Archive) -> StepResult | None:
         """Move the data, if there is any. Returns None if the archive holds other data."""
-        output = self.call(self.move_out_command(archive), COMMAND_TIMEOUT)
+        output = self.call(self.move_out_command(archive), self.timeout)
         if output.code == OCCUPIED:
             return None
         if output.code == NOTHING:
@@ -334,7 +338,7 @@ class NodeData(ABC):
     def plan_unarchive(self, archive_id: str) -> Operation:
         """Move archived data back, and revert the node's start settings. Does nothing without an archive."""
         archive = self.archive_of(SHELF, archive_id)
-        move = self.script(self.unarchive_script, archive.data)
+        move = self.with_wal(self.script(self.unarchive_script, archive.data))
         delete = self.script(_DELETE_NOTE, archive.data, self.note_of(archive))
 
         def perform() -> str:
@@ -350,7 +354,7 @@ class NodeData(ABC):
                 f"{self.node}: held no data" if code else f"{self.node}: its data is back in {self.data_dir}"
             )
 
-        summary = f"move {archive.data}/member back to {self.data_dir}/, and revert the start settings"
+        summary = f"move {archive.data}/member back to {self.destination}, and revert the start settings"
         return self.operation(summary, perform, move, delete)
 
     def note_of(self, archive: Archive) -> str:
@@ -443,7 +447,7 @@ class NodeData(ABC):
         Args:
             staged: whether `plan_stage_restore` has run. If its result is gone, it is repeated.
         """
-        move = self.script(self.move_in_script, self.part, *self.move_in_arguments(restore))
+        move = self.with_wal(self.script(self.move_in_script, self.part, *self.move_in_arguments(restore)))
         staging = self._staging(restore) if self.knows_tool and not staged else None
 
         def perform() -> str:
@@ -466,7 +470,9 @@ class NodeData(ABC):
                 raise self._error("the restored data is missing, or belongs to another account")
             return f"{self.node}: restored from {restore.snapshot} with {sanitize(moved.out.strip(), 200)}"
 
-        summary = f"set the cluster token to {restore.token}, and move {self.part}/member to {self.data_dir}/"
+        summary = (
+            f"set the cluster token to {restore.token}, and move {self.part}/member to {self.destination}"
+        )
         if staging is not None:
             return self.operation(f"{staging[0]}; {summary}", perform, *staging[2], move)
         if not staged:
@@ -477,17 +483,36 @@ class NodeData(ABC):
 
     def holds_member(self) -> bool:
         """Return whether a stopped node has data. Clears away a ``member`` that a failed start left."""
-        return bool(self.run(self.script(_REQUIRE_EMPTY, self.part), OCCUPIED).code)
+        return bool(self.run(self.with_wal(self.script(_REQUIRE_EMPTY, self.part)), OCCUPIED).code)
+
+    @property
+    def contents(self) -> str:
+        """Names the data in a summary."""
+        member = f"{self.data_dir}/member"
+        return f"{member} and the WAL in {self.wal_dir}" if self.wal_dir else member
+
+    @property
+    def destination(self) -> str:
+        """Names the place to which ``member`` moves in a summary."""
+        return f"{self.data_dir}/, its WAL to {self.wal_dir}/" if self.wal_dir else f"{self.data_dir}/"
+
+    @property
+    def timeout(self) -> float:
+        return WAL_TIMEOUT if self.wal_dir else COMMAND_TIMEOUT
+
+    def with_wal(self, argv: list[str], direction: Direction = Direction.IN) -> list[str]:
+        """Return a command that moves ``member``, or requires an empty node, extended to a separate WAL."""
+        return with_wal(argv, self.data_dir, self.wal_dir, direction) if self.wal_dir else argv
 
     def script(self, text: Script, other: str, *args: str) -> list[str]:
         """Return the command for a script that starts with `DATA`. It gets `args` from ``$3``."""
         return script(text, self.data_dir, other, *args)
 
     def run(
-        self, argv: Sequence[str], *allow: int, stdin: bytes = b"", timeout: float = COMMAND_TIMEOUT
+        self, argv: Sequence[str], *allow: int, stdin: bytes = b"", timeout: float | None = None
     ) -> Output:
         """Run a command. Raises NodeError unless its exit code is 0 or in `allow`."""
-        output = self.call(argv, timeout, stdin)
+        output = self.call(argv, timeout or self.timeout, stdin)
         if output.code not in (0, *allow):
             raise self._error(_reason(output))
         return output
@@ -498,7 +523,8 @@ class NodeData(ABC):
         return Operation(sanitize(self.prefix + summary, _MAX_SUMMARY), perform, tuple(map(self.line, argvs)))
 
     def _occupied_error(self) -> NodeError:
-        return self._error(f"{self.data_dir} holds the data of a member", "move it elsewhere first")
+        place = f"{self.data_dir} or {self.wal_dir}" if self.wal_dir else self.data_dir
+        return self._error(f"{place} holds the data of a member", "move it elsewhere first")
 
     def _error(self, text: str, hint: str = "") -> NodeError:
         return NodeError(f"{self.node}: {sanitize(text, _MAX_SUMMARY)}", hint)

@@ -3,7 +3,9 @@ is_stub() {
     set -- "$1/member/snap" "$1"/member/* "$1"/member/snap/*
     [ $# = 3 ] && [ "$2" = "$1" ] && [ "$3" = "$1/db" ]
 }
+# ETCDTUI_WAL_DIR and ETCDTUI_HOLDS_WAL are set if the WAL of $data has a directory of its own.
 require_empty() {
+    [ -z "${ETCDTUI_HOLDS_WAL:-}" ] || [ "$1" != "${data:?}" ] || exit "$occupied"
     if is_stub "$1"; then
         stubs=1; while exists "$1/member.no-wal-$stubs"; do stubs=$((stubs + 1)); done
         mv -- "$1/member" "$1/member.no-wal-$stubs"
@@ -12,6 +14,7 @@ require_empty() {
 }
 move() {
     require_empty "$2"; mkdir -p -m 700 -- "$2"
+    [ -z "${ETCDTUI_WAL_DIR:-}" ] || [ "$2" != "$data" ] || set_latch "$data" "$ETCDTUI_WAL_DIR"
     unfence "$2"
     mv -- "$1/member" "$2/"; synced -- "$2" "$2/.." "$1"
 }

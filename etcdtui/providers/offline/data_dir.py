@@ -35,6 +35,7 @@ from etcdtui.etcd.storage.wal import CommitRecord, added_members, commit_record,
 from etcdtui.model.state.space import time_for
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.providers.offline.raft_log import FIRST_WAL, LogStart, count_writes, read_start
+from etcdtui.providers.offline.wal_dir import FIND_WAL
 from etcdtui.providers.preludes import LISTABLE
 from etcdtui.providers.script import Script, script
 from etcdtui.suggestions import Command
@@ -405,10 +406,11 @@ class LocalFiles:
 # Without -a, grep takes zeros for line ends, and so needs little time and memory for a preallocated file.
 _FIND_V2 = Script(
     LISTABLE,
+    FIND_WAL,
     r"""
-listable "$1/member/snap"; listable "$2"
+find_wal "$1" "$2"; listable "$1/member/snap"; listable "$wal"
 pattern=$(printf '(PUT|POST)\032..?/[12]/|^/[12]/|"Path":"/[12]/')
-for file in "$1"/member/snap/*.snap "$2"/*.wal; do
+for file in "$1"/member/snap/*.snap "$wal"/*.wal; do
     is_absent "$file" || { LC_ALL=C grep -qE "$pattern" "$file"; [ $? = 1 ] || exit 0; }
 done
 echo none
@@ -418,11 +420,11 @@ echo none
 # Prints the node's time, and then a line for each file.
 _LIST = Script(
     LISTABLE,
+    FIND_WAL,
     """
 date +%s 2>/dev/null || echo
-exists "$1/member" || exit 0
-listable "$1/member/snap"; listable "$2"
-for file in "$1/member/snap/db" "$1"/member/snap/*.snap "$2"/*.wal; do
+find_wal "$1" "$2"; listable "$1/member/snap"; listable "$wal"
+for file in "$1/member/snap/db" "$1"/member/snap/*.snap "$wal"/*.wal; do
     ! exists "$file" || stat -c "%s %Y %n" -- "$file" || exit 1
 done
 """,
@@ -491,13 +493,15 @@ class ShellFiles:
 
     Args:
         run: runs a remote command and returns its output; raises ProviderError.
-        wal_dir: the WAL directory, if it is outside the data directory.
+        wal_dir: the WAL directory, if it is not etcd's default.
     """
 
     def __init__(self, data_dir: str, run: Callable[[Sequence[str]], bytes], wal_dir: str = "") -> None:
         self.path = data_dir
         self._run = run
         self._wal = wal_dir or f"{data_dir}/member/wal"
+        self._found_wal = self._wal
+        """The directory in which `list` has found the WAL. It differs after an interrupted move."""
         self._sizes: dict[str, int] = {}
         self.clock_offset: float | None = None
 
@@ -512,7 +516,9 @@ class ShellFiles:
         listing: dict[str, tuple[int, int]] = {}
         for line in lines.splitlines():
             size, modified, path = line.split(" ", 2)
-            name = path.rpartition("/")[2]
+            directory, _, name = path.rpartition("/")
+            if name.endswith(".wal"):
+                self._found_wal = directory
             listing[f"wal/{name}" if name.endswith(".wal") else f"snap/{name}"] = int(size), int(modified)
         self._sizes = {name: size for name, (size, _) in listing.items()}
         return listing
@@ -524,7 +530,9 @@ class ShellFiles:
         return with_archive(node, data, path, ShellFiles(path, self._run)) if path else data
 
     def _path(self, name: str) -> str:
-        return f"{self._wal}/{name[4:]}" if name.startswith("wal/") else f"{self.path}/member/{name}"
+        if name.startswith("wal/"):
+            return f"{self._found_wal}/{name[4:]}"
+        return f"{self.path}/member/{name}"
 
     def has_only_zeros(self, name: str, offset: int) -> bool:
         length = self._sizes[name] - offset

@@ -13,8 +13,10 @@ explain_fence() {
     if [ -d "$2/member" ]; then
         printf '%s\n' "Its data is in $2/member. Nothing was deleted." '' \
             'To go back by hand, first make sure that no other node has the data of a newer cluster.' \
-            'Then do this on each fenced node, and start etcd:' '' \
-            "    rm $(quoted "$1/member")" "    mv $(quoted "$2/member") $(quoted "$1/")"
+            'Then do this on each fenced node, and start etcd:' ''
+        [ -z "${ETCDTUI_WAL_DIR:-}" ] || [ ! -d "$2/member/wal" ] || printf '%s\n' \
+            "    mv $(quoted "$2/member/wal/")* $(quoted "$ETCDTUI_WAL_DIR/")" "    rmdir $(quoted "$2/member/wal")"
+        printf '%s\n' "    rm $(quoted "$1/member")" "    mv $(quoted "$2/member") $(quoted "$1/")"
         # Bitnami's image has this file, which is archived next.
         [ ! -f "$1/member_id" ] || printf '%s\n' "    mv $(quoted "$2/member_id") $(quoted "$1/")"
     else

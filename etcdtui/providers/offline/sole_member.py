@@ -236,7 +236,7 @@ class RecoverableData(NodeData):
         if sole is not None and sole.tool:
             flags = (*sole.flags, *self.bump_flags(sole.tool, bump))
             parts.append(f"restore its database with {shlex.join((sole.tool, *flags))}")
-        return self.operation("; ".join((*parts, f"move the result to {self.data_dir}/")), perform)
+        return self.operation("; ".join((*parts, f"move the result to {self.destination}")), perform)
 
     def copy(self, archive: Archive, archive_id: str, *, keep: bool, bump: int) -> None:
         if self.holds_member():
@@ -252,7 +252,7 @@ class RecoverableData(NodeData):
             shlex.join(flags), str(_START_TIMEOUT + time_for(sole.size)), *commit_arguments(sole.commit),
             *sole.flags,
         )  # fmt: skip
-        if (output := self.call(script(SCRIPT, *arguments), sole.timeout)).code:
+        if (output := self.call(self.with_wal(script(SCRIPT, *arguments)), sole.timeout)).code:
             lines = output.err.splitlines()
             reason = sanitize(exit_reason(lines) or (lines[-1] if lines else "no reason given"), 240)
             raise NodeError(f"{self.node}: cannot create a new cluster from its data: {reason}")

@@ -35,7 +35,7 @@ alone() {
     # of its database. An ignored SIGINT stays ignored until etcd handles it, so that signal is repeated.
     (
         trap '' INT
-        cd -- "$work" && exec $as env -i "PATH=$PATH" ./alone "$@" --force-new-cluster
+        cd -- "$work" && exec $as env -i "PATH=$PATH" ./alone "$@" --force-new-cluster 9<&-
     ) >"$work/log" 2>&1 &
     pid=$! n=0
     until grep -qs "$ready" "$work/log"; do

@@ -285,7 +285,7 @@ def on_host(path: Path) -> NodeData:
         return CommandResult(code, out.encode(), err)
 
     files = Mock(run=send, call=send)
-    files.host.etcd = SimpleNamespace(data_dir=str(path), settings={}, container=None)
+    files.host.etcd = SimpleNamespace(data_dir=str(path), wal_dir="", settings={}, container=None)
     data = DataDir(files).locate()
     data._source = Mock(settings={}, manifest_text="")
     data.block_bootstrap = Mock()  # type: ignore[method-assign]

@@ -48,7 +48,6 @@ from etcdtui.providers.kube.statefulset.pods.scaling import Scaling, changed_fil
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.offline.archive import (
     DATA,
-    SYNCED,
     NodeData,
     Output,
     Restore,
@@ -68,6 +67,7 @@ from etcdtui.providers.offline.data_dir import (
 )
 from etcdtui.providers.offline.sole_member import COMMIT, commit_arguments
 from etcdtui.providers.operation import Operation, joined
+from etcdtui.providers.preludes import SYNCED
 from etcdtui.providers.script import Script, tools_of
 
 _STATE = "initial-cluster-state"

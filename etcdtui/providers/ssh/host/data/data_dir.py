@@ -16,7 +16,7 @@ from pathlib import Path
 from typing import Any
 
 from etcdtui.debug_log import suppress
-from etcdtui.errors import NodeError, NotOffered, ProviderError
+from etcdtui.errors import GuardRefused, NodeError, NotOffered, ProviderError
 from etcdtui.model.formats import newer
 from etcdtui.model.notes import StepResult, task
 from etcdtui.model.observed.facts import MemberSettings
@@ -48,14 +48,16 @@ from etcdtui.providers.offline.data_dir import (
 )
 from etcdtui.providers.offline.fence import FENCE, IS_FENCE, UNFENCE
 from etcdtui.providers.offline.sole_member import RecoverableData, RecoveryTools
+from etcdtui.providers.offline.wal_dir import HAS_WAL, layout_problem
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.preludes import EXISTS, LIKE
 from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.settings.node_config import settings_or_unknown
 from etcdtui.providers.ssh.connection.commands.shell import checked
+from etcdtui.providers.ssh.host.data.wal_dir import is_separate, require_archive_space
 from etcdtui.providers.ssh.host.detect.containers import Container
 from etcdtui.providers.ssh.host.detect.mounts import require_mounted
-from etcdtui.providers.ssh.host.detect.probe import ProbeResult
+from etcdtui.providers.ssh.host.detect.probe import ProbeResult, host_path
 from etcdtui.providers.ssh.host.detect.tools import FIND_TOOL, find_tools, tool_arguments
 from etcdtui.providers.ssh.host.files import Files
 from etcdtui.providers.ssh.host.host import RECORDS
@@ -74,16 +76,24 @@ _LOCATION_TTL = 3.0
 # Prints the real path, whether it is a mount point, and the archives that older versions put next to a link.
 _LOCATE = Script(EXISTS, script_file(__name__, "data_dir_locate.sh"), needs="readlink stat")
 _ROOM = Script(
-    EXISTS,
+    HAS_WAL,
     IS_FENCE,
     """
 set -e
+create() {
+    mkdir -p -m 755 -- "$(dirname "$1")"; mkdir -m 700 -- "$1"
+    [ -z "$2" ] || chown -- "$2" "$1"
+    PATH=$PATH:/usr/sbin:/sbin restorecon -- "$1" 2>/dev/null || :
+}
+if [ -n "$3" ]; then
+    if has_wal "$3"; then echo "$3 holds a member's WAL: move it elsewhere first" >&2; exit 1; fi
+    # etcd creates its WAL next to that directory, and renames it.
+    parent=$(dirname "$3")
+    case $parent/ in "$1"/*) ;; *) exists "$parent" || create "$parent" "$2";; esac
+fi
 ! is_fenced "$1" || exit 0
 if exists "$1/member"; then echo "$1 holds a member's data: move it elsewhere first" >&2; exit 1; fi
-[ ! -d "$1" ] || exit 0
-mkdir -p -m 755 -- "$(dirname "$1")"; mkdir -m 700 -- "$1"
-[ -z "$2" ] || chown -- "$2" "$1"
-PATH=$PATH:/usr/sbin:/sbin restorecon -- "$1" 2>/dev/null || :
+[ -d "$1" ] || create "$1" "$2"
 """,
     needs="chown dirname mkdir",
     optional="restorecon",
@@ -151,7 +161,14 @@ _WRITE_FILE = Script(
     """set -e; [ ! -L "$1" ] || fail "$1 is a symlink"
 stage "$1" "$2" 600; commit "$1.etcdtui-part" "$1"; flush "${1%/*}\"""",
 )
-_HOLDS_MEMBER = Script(EXISTS, IS_FENCE, '! exists "$1/member" || is_fenced "$1" || echo yes')
+_HOLDS_MEMBER = Script(
+    HAS_WAL,
+    IS_FENCE,
+    """
+! exists "$1/member" || is_fenced "$1" || echo yes
+[ -z "$2" ] || ! has_wal "$2" || echo yes
+""",
+)
 _UNFENCE = Script(UNFENCE, 'unfence "$1"')
 _HOME = Script("cd && pwd")
 
@@ -172,6 +189,8 @@ class HostData(RecoverableData):
         self.prefix = f"{self._host.connection.hop.label}: "
         self.data_dir, mount, *self._old_archives = location
         self.is_mount = bool(mount)
+        self._configured_wal = directory.wal_path()
+        self.wal_dir = directory.real_wal_path(self.data_dir)
         self._probe: ProbeResult | None = None
         self._may_run = False
 
@@ -187,7 +206,22 @@ class HostData(RecoverableData):
         self._probe = self._host.probe(full=True) if self._may_run else self._host.require_stopped(what)
         if (path := self._directory.path()) != self._configured:
             raise NodeError(f"{self.node}: its data directory has changed to {sanitize(path)}")
+        if (wal := self._directory.wal_path()) != self._configured_wal:
+            raise NodeError(f"{self.node}: its wal-dir has changed to {sanitize(wal) or 'the default'}")
+        if self.wal_dir:
+            self._require_mounted()
         yield
+
+    def _require_mounted(self) -> None:
+        """Without its disk the WAL would seem to be gone, and would later reappear beside other data."""
+        try:
+            require_mounted(self._host, self._configured, self._configured_wal)
+        except GuardRefused as error:
+            raise NodeError(error.message, error.hint) from None
+
+    def check_archive(self) -> None:
+        if self.wal_dir:
+            require_archive_space(self._files, self.data_dir, self.wal_dir)
 
     def plan_archive(self, archive_id: str) -> Operation:
         """Only a rebuild sets a fence: the host of a removed member must be free for any new one."""
@@ -211,7 +245,6 @@ class HostData(RecoverableData):
         return [path for path in (detected.wal_dir, *upcoming) if path]
 
     def find_tool(self) -> RestoreTool:
-        self._directory.path()
         tool = self.run(script(_TOOL, *tool_arguments(self._host))).out.strip()
         return RestoreTool(tool, tool)
 
@@ -292,10 +325,14 @@ class HostData(RecoverableData):
     # -- recovery ------------------------------------------------------------------------------------
 
     def files_in(self, path: str) -> ShellFiles:
-        return ShellFiles(path, lambda argv: self._files.run(argv).out)
+        return ShellFiles(path, lambda argv: self._files.run(argv).out, self._wal_of(path))
+
+    def _wal_of(self, path: str) -> str:
+        """Archives and restored data have their WAL at the default place."""
+        return self.wal_dir if path in (self.data_dir, self._configured) else ""
 
     def recovery_tools(self, path: str) -> RecoveryTools:
-        return find_tools(self._files, path)
+        return find_tools(self._files, path, self._wal_of(path))
 
     def member_settings(self) -> MemberSettings:
         return settings_or_unknown(lambda: read_config(self._host))
@@ -344,23 +381,42 @@ class DataDir:
         self.files = files
         self.staged: tuple[Mapping[str, tuple[int, int]], StoredData] | None = None
         """The files and the description of the staged data, read before the outage."""
-        self._location: tuple[str, float, list[str]] = "", 0.0, []
+        self._locations: dict[str, tuple[float, list[str]]] = {}
         self._hints: tuple[FilePart, ...] = ()
 
     def locate(self) -> HostData:
         """Return the operations on the data, with its real path. Raises ProviderError if that is unknown."""
         if not self.host.probed:
             self.host.probe()
-        path, (cached, expires, location) = self._full_path(), self._location
-        if cached != path or time.monotonic() > expires:
+        path = self.path()
+        location = self._resolve(path, "data directory")
+        container = self.host.etcd.container
+        return ContainerData(self, path, location, container) if container else HostData(self, path, location)
+
+    def real_wal_path(self, real_data_dir: str) -> str:
+        """Return `wal_path` without symlinks. Raises NodeError if the WAL cannot be moved with the data."""
+        if not (path := self.wal_path()):
+            return ""
+
+        real = self._resolve(path, "wal-dir")[0]
+        if not is_separate(real_data_dir, real):
+            return ""
+        if problem := layout_problem(real_data_dir, real):
+            hint = "stop etcd, move the WAL files to a directory of their own, and set wal-dir to it"
+            raise NodeError(f"{self.host.name}: {sanitize(problem, 400)}", hint)
+        return real
+
+    def _resolve(self, path: str, what: str) -> list[str]:
+        """Return the output of `_LOCATE`."""
+        expires, location = self._locations.get(path, (0.0, []))
+        if time.monotonic() > expires:
             location = self.files.run(script(_LOCATE, path)).text.split("\0")[:-1]
             # Work directories are named after this path, and deleted.
             if len(location) < 2 or not location[0].startswith("/") or not location[0].strip("/."):
-                raise NodeError(f"{self.host.name}: cannot resolve its data directory {sanitize(path)}")
+                raise NodeError(f"{self.host.name}: cannot resolve its {what} {sanitize(path)}")
             location[0] = posixpath.normpath(location[0])
-            self._location = path, time.monotonic() + _LOCATION_TTL, location
-        container = self.host.etcd.container
-        return ContainerData(self, path, location, container) if container else HostData(self, path, location)
+            self._locations[path] = time.monotonic() + _LOCATION_TTL, location
+        return location
 
     @cached_property
     def home(self) -> str:
@@ -399,7 +455,7 @@ class DataDir:
         lacks_root = host.etcd.container is not None and not host.shell.has_passwordless_root()
         if lacks_root and (UNATTENDED.get() or not host.shell.unlock()):
             raise NotOffered(f"{host.name}: reading the data of its container needs root")
-        path = self._full_path()
+        path = self.path()
         return ShellFiles(path, lambda argv: self.files.run(argv).out, host.etcd.wal_dir)
 
     def plan_require_data(self) -> Operation:
@@ -423,7 +479,7 @@ class DataDir:
         """Return the file systems of the data directory and of the home directory, used for the upload."""
         # The containers of a machine share its disks.
         machine = self.host.connection.hop.name if self.host.container else self.host.name
-        return measure(machine, lambda argv: self.files.run(argv).out, self._full_path(), self.home)
+        return measure(machine, lambda argv: self.files.run(argv).out, self.path(), self.home)
 
     def write_file(self, name: str, content: bytes) -> None:
         """Replace a file in the ``member`` directory."""
@@ -438,36 +494,42 @@ class DataDir:
     # -- helpers -------------------------------------------------------------------------------------
 
     def path(self) -> str:
-        """Return the absolute path of the data directory.
-
-        Raises NodeError if it is unknown or --wal-dir is set.
-        """
-        path = self._full_path()
-        if self.host.etcd.settings.get("wal-dir"):
-            raise NodeError(
-                f"{self.host.name}: its WAL is outside of its data directory (--wal-dir)",
-                "move both manually",
-            )
-        return path
-
-    def _full_path(self) -> str:
+        """Return the absolute path of the data directory. Raises NodeError if it is unknown."""
         name = self.host.name
         path = self.host.etcd.data_dir
         if not path.startswith("/"):
             raise NodeError(f"{name}: the full path of its data directory is unknown ({path or 'none'})")
         return posixpath.normpath(path)
 
-    def create(self, path: str, owner: str) -> None:
-        """Create the data directory if it does not exist. Raises NodeError if it contains member data."""
+    def wal_path(self) -> str:
+        """Return the absolute path of a separate WAL, or an empty string. Raises NodeError if unknown."""
+        name, detected = self.host.name, self.host.etcd
+        path = detected.wal_dir
+        if not is_separate(detected.data_dir, path):
+            return ""
+
+        if not path.startswith("/"):
+            raise NodeError(f"{name}: the full path of its wal-dir is unknown ({sanitize(path)})")
+        if (
+            detected.is_pod
+            and detected.mounts
+            and not host_path(detected.settings["wal-dir"], detected.mounts)
+        ):
+            raise NodeError(f"{name}: its wal-dir {sanitize(path)} is on no hostPath volume of its pod")
+        return posixpath.normpath(path)
+
+    def create(self, path: str, owner: str, wal_dir: str = "") -> None:
+        """Create the data directory, and the parent of a WAL directory. Raises NodeError if there is data."""
+        wal_dir = posixpath.normpath(wal_dir) if is_separate(path, wal_dir) else ""
         # A plan that is resumed after a reboot has not been planned again.
-        require_mounted(self.host, path)
-        self._run(_ROOM, posixpath.normpath(path), owner)
+        require_mounted(self.host, path, wal_dir)
+        self._run(_ROOM, posixpath.normpath(path), owner, wal_dir)
 
     def unfence(self, path: str) -> None:
         self._run(_UNFENCE, path)
 
     def holds_member(self) -> bool:
-        return bool(self._run(_HOLDS_MEMBER, self._full_path()))
+        return bool(self._run(_HOLDS_MEMBER, self.path(), self.wal_path()))
 
     def _run(self, text: Script, *args: str, **options: Any) -> str:
         return self.files.run(script(text, *args), **options).text.strip()

@@ -13,6 +13,7 @@ from etcdtui.model.observed.mounts import MissingMount, NodeStorage, refuse_miss
 from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.model.unknown import PRESENT
 from etcdtui.providers.offline.fence import IS_FENCE
+from etcdtui.providers.offline.wal_dir import FIND_WAL
 from etcdtui.providers.preludes import LISTABLE
 from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.ssh.connection.commands.shell import checked
@@ -23,7 +24,12 @@ FSTAB = "/etc/fstab"
 UNIT_DIRECTORIES = ("/etc/systemd/system", "/run/systemd/system", "/usr/local/lib/systemd/system")
 """Highest precedence first. The operating system's own units, such as tmp.mount, are no data disks."""
 _TABLES = Script(
-    LISTABLE, IS_FENCE, script_file(__name__, "mounts_tables.sh"), needs="cut sed", optional="systemctl"
+    LISTABLE,
+    IS_FENCE,
+    FIND_WAL,
+    script_file(__name__, "mounts_tables.sh"),
+    needs="cut sed",
+    optional="systemctl",
 )
 # `readlink -f` fails if a link's target is on the missing disk, and BusyBox has no `readlink -m`.
 _RESOLVE = Script(script_file(__name__, "mounts_resolve.sh"), needs="readlink stat")

@@ -12,6 +12,7 @@ for folder; do
 done
 [ -z "$service" ] || systemctl show -p RequiresMountsFor -- "$service" | sed 's/^[^=]*=/needs /'
 ! is_fenced "${database%/member/snap/db}" || echo 'fenced yes'
+find_wal "${database%/member/snap/db}" "$wal"
 set -- "$wal"/*.wal
 if state=$(exec 2>&1; listable "$wal"; exists "$1" && exists "$database" && echo present || echo absent)
 then printf 'data %s\n' "$state"

@@ -32,7 +32,7 @@ Its arguments come from `tool_arguments`.
 """
 
 
-_FIND_TOOLS_SCRIPT = Script(FIND_TOOL, script_file(__name__, "find_tools.sh"), needs="awk cut df du")
+_FIND_TOOLS_SCRIPT = Script(FIND_TOOL, script_file(__name__, "find_tools.sh"), needs="awk cut df du stat")
 
 
 def tool_arguments(host: Host) -> tuple[str, str]:
@@ -42,11 +42,11 @@ def tool_arguments(host: Host) -> tuple[str, str]:
     return program, pod_image(host)
 
 
-def find_tools(files: Files, path: str) -> RecoveryTools:
+def find_tools(files: Files, path: str, wal_dir: str = "") -> RecoveryTools:
     """Return the binaries that the owner of a data directory can run. Raises NodeError without etcd."""
     host = files.host
     started = str(int(manager_of(host).vouches_for_binary))
-    output = files.run(script(_FIND_TOOLS_SCRIPT, *tool_arguments(host), path, started)).text
+    output = files.run(script(_FIND_TOOLS_SCRIPT, *tool_arguments(host), path, started, wal_dir)).text
     fields = dict(line.split(" ", 1) for line in output.splitlines() if " " in line)
     tool = fields.get("tool", "")
     reason = sanitize(fields.get("why", ""), 300)

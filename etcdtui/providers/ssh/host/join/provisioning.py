@@ -5,6 +5,7 @@ from __future__ import annotations
 import contextlib
 from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Mapping
+from dataclasses import replace
 from functools import partial
 from typing import Any
 from urllib.parse import urlsplit
@@ -179,15 +180,20 @@ class Provisioning:
             is_missing = program.startswith("/") and not exists(host, program)
             data_dir = settings["data-dir"]
             wal_dir = settings.get("wal-dir", "")
-            check_host(host, sibling, "" if is_missing else program, data_dir, listening, wal_dir)
+            account = owner(host.files, pattern) if wal_dir else ""
+            check_host(host, sibling, "" if is_missing else program, data_dir, listening, wal_dir, account)
         elif host.available:
             memo = host.kept(RETIRED)
             others = self.siblings(host)
             argv = () if memo.get("manifest") else memo.get("argv")
             program = str(argv[0]) if argv else ""
-            check_host(host, others[0] if others else host, program, str(memo.get("data_dir", "")), ())
+            data_dir, wal_dir, account = (str(memo.get(key, "")) for key in ("data_dir", "wal_dir", "owner"))
+            check_host(host, others[0] if others else host, program, data_dir, (), wal_dir, account)
         else:
-            check_host(host, host, program_of(read(host)), host.data_dir.path(), ())
+            source = read(host)
+            wal_dir = host.data_dir.wal_path()
+            account = owner(host.files, source) if wal_dir else ""
+            check_host(host, host, program_of(source), host.data_dir.path(), (), wal_dir, account)
 
     def summarize(self, host: EtcdHost, node: NewNode) -> str:
         """Return the summary of `prepare`."""
@@ -221,13 +227,17 @@ class Provisioning:
         _require_program(host, program_of(pattern), _account(host, sibling, pattern))
         if manager_type(pattern.manager).keeps_command:
             command = command_like(pattern, changes, host.name)
-            host.data_dir.create(settings["data-dir"], owner(host.files, pattern))
+            host.data_dir.create(
+                settings["data-dir"], owner(host.files, pattern), settings.get("wal-dir", "")
+            )
             log = log_like(sibling.etcd.log_file, settings["data-dir"])
             host.keep_command(command, log, int(_account(host, sibling, pattern)))
             host.forget()
         else:
             texts = files_like(pattern, changes, unit, host.name, substitutions(host, sibling, name, node))
-            host.data_dir.create(settings["data-dir"], owner(host.files, pattern))
+            host.data_dir.create(
+                settings["data-dir"], owner(host.files, pattern), settings.get("wal-dir", "")
+            )
             _write(host, sibling, pattern, texts)
         host.data_dir.unfence(settings["data-dir"])
         host.probe(full=True)
@@ -301,7 +311,7 @@ def _prepare_former_member(host: EtcdHost, node: NewNode, initial_cluster: Mappi
     name = node.member or before.settings.get("name") or node.name
     changes = _join_settings(node, name, initial_cluster)
     already = all(before.settings.get(key) == value for key, value in changes.items())
-    host.data_dir.create(host.data_dir.path(), owner(host.files, before))
+    host.data_dir.create(host.data_dir.path(), owner(host.files, before), host.data_dir.wal_path())
     if not already:
         change_settings(host.files, before, changes)
     host.data_dir.unfence(host.data_dir.path())
@@ -423,9 +433,17 @@ def plan_decommission(host: EtcdHost) -> Operation:
     detected = host.etcd
     # For the undo of a setup that has not run yet, the paths are unknown.
     data = f"{detected.data_dir}/member" if detected.data_dir and not host.available else "its data"
+    if detected.wal_dir and not host.available:
+        data += f" and the WAL in {detected.wal_dir}"
     service, commands = (Manager(host) if host.available else manager_of(host)).plan_retire()
     summary = f"move {data} to a timestamped archive; {service}"
-    return host.shell.operation(summary, partial(_decommission, host), *commands)
+    operation = host.shell.operation(summary, partial(_decommission, host), *commands)
+    return replace(operation, check=partial(_check_archive, host))
+
+
+def _check_archive(host: EtcdHost) -> None:
+    if host.etcd.wal_dir and not host.available:
+        host.data_dir.locate().check_archive()
 
 
 def _decommission(host: EtcdHost) -> StepResult | str:
@@ -438,7 +456,7 @@ def _decommission(host: EtcdHost) -> StepResult | str:
     probe = host.require_stopped("decommissioned")
     before = read(host)
     ending = stamp()
-    data_dir = host.data_dir.path()  # refuses a WAL outside of the data directory
+    data_dir = host.data_dir.path()
     archive = host.data_dir.locate().set_aside(ending).archive
     manager = manager_type(before.manager)(host)
     files = manager.own_files(before, probe)
@@ -463,7 +481,7 @@ def _retirement_record(host: EtcdHost, before: Source, files: list[str], ending:
         "runs": str(before.manager), "unit": before.unit, "enabled": before.enabled,
         "manifest": before.manifest, "files": files, "ending": ending,
         "argv": list(detected.argv), "log": detected.log_file, "uid": detected.uid,
-        "data_dir": detected.data_dir,
+        "data_dir": detected.data_dir, "wal_dir": detected.wal_dir, "owner": owner(host.files, before),
         "settings": {"name": host.member_name, **({} if before.manifest else tls_settings(before.settings))},
     }  # fmt: skip
 

@@ -10,6 +10,7 @@ from etcdtui.model.releases.versions import minor_version
 from etcdtui.model.state.advertised import parse_ip
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.providers.script import Script, script
+from etcdtui.providers.ssh.host.data.wal_dir import is_separate, join_obstacles
 from etcdtui.providers.ssh.host.detect.mounts import require_mounted
 from etcdtui.providers.ssh.host.detect.tools import PROGRAM
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
@@ -32,20 +33,24 @@ _LISTENING = Script(
 
 
 def check_host(
-    host: EtcdHost, sibling: EtcdHost, program: str, data_dir: str, urls: Iterable[str], wal_dir: str = ""
-) -> None:
+    host: EtcdHost, sibling: EtcdHost, program: str, data_dir: str, urls: Iterable[str], wal_dir: str = "",
+    account: str = "",
+) -> None:  # fmt: skip
     """Check that a host can run a member configured like a sibling's.
 
     Args:
         program: the etcd binary; empty if it comes from a container image.
         data_dir: the future data directory; empty if unknown.
         urls: the URLs to listen on; empty if the previous member is still running.
+        account: the owner of the future data, as an argument of chown. Only a `wal_dir` needs it.
 
     Raises NodeError with all unmet requirements, or GuardRefused if the data disk is not mounted.
     """
     require_mounted(host, data_dir, wal_dir)
     problems = [*_program_faults(host, sibling, program)] if program else []
     problems += [*(_data_dir_faults(host, data_dir) if data_dir else ()), *port_faults(host, urls)]
+    if is_separate(data_dir, wal_dir):
+        problems += join_obstacles(host.files, wal_dir, account, sibling.etcd)
     if problems:
         hint = "correct this first; the membership has not been changed"
         raise NodeError(f"{host.name}: {'; '.join(problems)}", hint)

@@ -12,7 +12,9 @@ from etcdtui.providers.base import STOP_TIMEOUT
 from etcdtui.providers.moment import end_moment
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.ssh.connection.hop import Status
+from etcdtui.providers.ssh.host.data.wal_dir import complete_move
 from etcdtui.providers.ssh.host.detect.supervision import Action
+from etcdtui.providers.ssh.host.files import Files
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.service.manager import (
     PROBE_WAIT,
@@ -82,6 +84,7 @@ class Service:
 
     def start(self, planned: str = "") -> str:
         """Start etcd. `planned` is the summary of the operation, if there is one."""
+        complete_move(Files(self.host))
         status = self._manager.status()
         if self._manager.is_started(status):
             return f"{self.host.name}: already running ({status.detail})"
