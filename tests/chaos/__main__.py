@@ -17,6 +17,7 @@ from tests.chaos.selection import at_a_time, trials
 from tests.chaos.sequences.run import run_sequences
 from tests.chaos.stage import staged
 from tests.chaos.trial import Fault, Outcome, Point, Staging
+from tests.labs.hosts.wal_cluster import LAYOUTS
 from tests.support.tools import BOTH
 
 KEPT = "also append each outcome to this file; with --jobs, cases already in the file are skipped"
@@ -39,8 +40,11 @@ def main() -> int:
     parser.add_argument("--every-step", action="store_true", help="a sequence for each step of a repair")
     parser.add_argument("--owner", action="store_true", help="on kube: Argo CD syncs after each interruption")
     parser.add_argument("--colleague", action="store_true", help="someone also repairs without etcdtui")
+    parser.add_argument("--wal", choices=(*LAYOUTS, "any"), default="", help="on hosts: the place of wal-dir")
     parser.add_argument("--verbose", action="store_true", help="print the history of every sequence")
     args = parser.parse_args()
+    if args.wal and args.provider != "hosts":
+        parser.error("--wal needs --provider hosts")
     with staging_of(args) as staging:
         return (run_sequences if args.sequences or args.every_step else carry_out)(args, staging)
 
@@ -62,7 +66,7 @@ def staging_of(args: argparse.Namespace) -> Iterator[Staging]:
     from tests.labs.hosts.lab import ready
 
     with ready() as lab:
-        yield HostStaging(lab, Random(args.seed), ("unit",) * 3 if args.colleague else ())
+        yield HostStaging(lab, Random(args.seed), ("unit",) * 3 if args.colleague else (), args.wal)
 
 
 def carry_out(args: argparse.Namespace, staging: Staging) -> int:

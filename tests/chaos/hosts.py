@@ -20,6 +20,7 @@ from tests.cli.command import Cli
 from tests.labs.hosts.clusters import OLDER, LabCluster
 from tests.labs.hosts.lab import Lab
 from tests.labs.hosts.tls_cluster import TlsCluster
+from tests.labs.hosts.wal_cluster import LAYOUTS, WalCluster
 from tests.ops.certs.support import Authority
 from tests.support.waiting import wait_until
 
@@ -113,10 +114,11 @@ class HostStaging:
 
     Args:
         kinds: how each of the three nodes runs etcd. If empty, it is chosen randomly for each trial.
+        wal: one of `LAYOUTS` for the members' ``--wal-dir``, or ``any`` for a random one in each trial.
     """
 
-    def __init__(self, lab: Lab, random: Random, kinds: tuple[str, ...] = ()) -> None:
-        self._lab, self._random, self._kinds = lab, random, kinds
+    def __init__(self, lab: Lab, random: Random, kinds: tuple[str, ...] = (), wal: str = "") -> None:
+        self._lab, self._random, self._kinds, self._wal = lab, random, kinds, wal
 
     @contextlib.contextmanager
     def __call__(self, root: Path, size: int, version: str, options: tuple[str, ...] = ()) -> Iterator[Stage]:
@@ -131,6 +133,9 @@ class HostStaging:
         cluster = LabCluster(lab, kinds, options=options)
         if PEER_TLS in options:
             cluster = TlsCluster(lab, kinds, Authority(), clients=False)
+        elif self._wal:
+            layout = self._random.choice(LAYOUTS) if self._wal == "any" else self._wal
+            cluster = WalCluster(lab, kinds, (layout,) * 3, options)
         cluster.up(before=OLDER if version == "3.4" else "")
         if version == "3.4":
             lab.spare.run("sh", "-ec", OLDER)

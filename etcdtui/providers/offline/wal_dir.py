@@ -23,6 +23,8 @@ from etcdtui.providers.script import Script, script, script_file
 
 WAL_TIMEOUT = 3600.0
 """Seconds for a command that may copy a WAL to another disk."""
+WAL_TOOLS = ("cmp", "cp", "flock", "ln")
+"""The programs that only a node with a separate WAL needs."""
 
 FIND_WAL = Script(
     f"""
@@ -41,7 +43,8 @@ _WITH_WAL = Script(
     SYNCED,
     SET_LATCH,
     script_file(__name__, "wal_dir.sh"),
-    needs="cmp cp flock ln mv rmdir",
+    needs="mv rmdir",
+    optional=" ".join(WAL_TOOLS),
 )
 
 

@@ -56,7 +56,7 @@ gather() {
 }
 spread() {
     [ -d "$data/$latch" ] || return 0
-    rm -rf -- "$inner.etcdtui-part"
+    [ ! -d "$data/member" ] || rm -rf -- "$inner.etcdtui-part"
     if exists "$inner"; then
         if ! exists "$wal"; then
             (umask 022; mkdir -p -- "${wal%/*}/"); mkdir -m 700 -- "$wal"

@@ -2,15 +2,10 @@
 
 from __future__ import annotations
 
-import contextlib
-import os
 import shlex
-import shutil
-import subprocess
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Sequence
 from pathlib import Path
 from types import SimpleNamespace
-from typing import Any
 from unittest.mock import Mock
 
 import pytest
@@ -24,11 +19,8 @@ from etcdtui.providers.offline.data_dir import ShellFiles
 from etcdtui.providers.script import Script
 from etcdtui.providers.ssh.connection.commands.result import CommandResult
 from etcdtui.providers.ssh.host.data.data_dir import DataDir
+from tests.providers.offline.plain_node import Plain, call
 
-TOOL = """#!/bin/sh
-[ "$3" != --help ] || { echo "$USAGE"; exit 0; }
-mkdir -p "$5/member" && cat "$3" >"$5/member/db"
-"""
 RESTORE = Restore("/dev/null", {"n1": "http://n1:2380"}, "token-1", 7)
 
 
@@ -39,65 +31,6 @@ def a_member(data: Path, text: str) -> None:
 
 def held(data: Path) -> str:
     return (data / "member" / "db").read_text()
-
-
-@pytest.fixture(params=["system", "busybox"])
-def tools(request: pytest.FixtureRequest, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Put a fake etcdutl on PATH, with either this machine's commands or only those of BusyBox."""
-    folder = tmp_path / "bin"
-    folder.mkdir()
-    (folder / "etcdutl").write_text(TOOL)
-    (folder / "etcdutl").chmod(0o700)
-    path = f"{folder}:{os.environ['PATH']}"
-    if request.param == "busybox":
-        if not (busybox := shutil.which("busybox")):
-            pytest.skip("no busybox")
-        subprocess.run([busybox, "--install", "-s", folder], check=True)
-        path = str(folder)
-    monkeypatch.setenv("PATH", path)
-
-
-def call(argv: Sequence[str], stdin: bytes = b"") -> Output:
-    done = subprocess.run(argv, input=stdin, capture_output=True, check=False)
-    return Output(done.returncode, done.stdout.decode(), done.stderr.decode())
-
-
-class Plain(NodeData):
-    """A node whose only setting is its token."""
-
-    node = member_name = "n1"
-
-    def __init__(self, data: Path, *, is_mount: bool = False) -> None:
-        self.data_dir, self.is_mount, self.token = str(data), is_mount, "first"
-        self.sent: list[str] = []
-
-    def call(self, argv: Sequence[str], timeout: float, stdin: bytes = b"") -> Output:
-        self.sent.append(shlex.join(argv))
-        return call(argv, stdin)
-
-    def stopped(self, what: str) -> contextlib.nullcontext[None]:
-        return contextlib.nullcontext()
-
-    def find_tool(self) -> RestoreTool:
-        return RestoreTool("etcdutl", "etcdutl 9")
-
-    def make_note(self) -> bytes:
-        return self.token.encode()
-
-    def parse_note(self, note: str, path: str) -> Mapping[str, Any]:
-        return {"token": note}
-
-    def block_bootstrap(self) -> None:
-        self.token = "blocked"
-
-    def revert_settings(self, settings: Mapping[str, Any], *, has_data: bool) -> None:
-        self.token = settings["token"]
-
-    def configure_restored(self, initial_cluster: str, token: str) -> None:
-        self.token = token
-
-    def stored_token(self) -> str:
-        return self.token
 
 
 @pytest.mark.usefixtures("tools")

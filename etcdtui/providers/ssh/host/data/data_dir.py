@@ -54,7 +54,7 @@ from etcdtui.providers.preludes import EXISTS, LIKE
 from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.settings.node_config import settings_or_unknown
 from etcdtui.providers.ssh.connection.commands.shell import checked
-from etcdtui.providers.ssh.host.data.wal_dir import is_separate, require_archive_space
+from etcdtui.providers.ssh.host.data.wal_dir import is_separate, require_movable
 from etcdtui.providers.ssh.host.detect.containers import Container
 from etcdtui.providers.ssh.host.detect.mounts import require_mounted
 from etcdtui.providers.ssh.host.detect.probe import ProbeResult, host_path
@@ -221,7 +221,7 @@ class HostData(RecoverableData):
 
     def check_archive(self) -> None:
         if self.wal_dir:
-            require_archive_space(self._files, self.data_dir, self.wal_dir)
+            require_movable(self._files, self.data_dir, self.wal_dir)
 
     def plan_archive(self, archive_id: str) -> Operation:
         """Only a rebuild sets a fence: the host of a removed member must be free for any new one."""

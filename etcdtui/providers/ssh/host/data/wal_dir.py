@@ -9,7 +9,7 @@ from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, ProviderError
 from etcdtui.model.leftovers import LATCH_NAME
 from etcdtui.model.text import sanitize, si_bytes
-from etcdtui.providers.offline.wal_dir import WAL_TIMEOUT, Direction, with_wal
+from etcdtui.providers.offline.wal_dir import WAL_TIMEOUT, WAL_TOOLS, Direction, with_wal
 from etcdtui.providers.preludes import BECOME, EXISTS, LISTABLE
 from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.ssh.host.detect.detection import DetectedService
@@ -23,7 +23,8 @@ _OBSTACLES = Script(
 _SPACE = Script(
     EXISTS,
     """
-set -e; data=$1 wal=$2 size=0
+set -e; data=$1 wal=$2 size=0; shift 2
+for tool; do command -v "$tool" >/dev/null || { echo "moving its WAL needs $tool" >&2; exit 1; }; done
 exists "$data" && exists "$wal" || exit 0
 [ "$(stat -L -c %d -- "$data")" != "$(stat -L -c %d -- "$wal")" ] || exit 0
 for file in "$wal"/*.wal; do size=$((size + $(stat -c %s -- "$file" 2>/dev/null || echo 0))); done
@@ -51,9 +52,9 @@ def complete_move(files: Files) -> None:
         files.run(with_wal(["true"], detected.data_dir, detected.wal_dir, Direction.IN), timeout=WAL_TIMEOUT)
 
 
-def require_archive_space(files: Files, data_dir: str, wal_dir: str) -> None:
-    """Raise NodeError if the disk of the data directory cannot take the WAL."""
-    numbers = files.run(script(_SPACE, data_dir, wal_dir)).text.split()
+def require_movable(files: Files, data_dir: str, wal_dir: str) -> None:
+    """Raise NodeError if a tool is missing, or the disk of the data directory cannot take the WAL."""
+    numbers = files.run(script(_SPACE, data_dir, wal_dir, *WAL_TOOLS)).text.split()
     if len(numbers) != 2 or not all(number.isdecimal() for number in numbers):
         return
 
