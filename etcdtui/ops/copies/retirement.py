@@ -564,6 +564,7 @@ def _of_earlier_archive(
         archived = facts.copies.archive(Leftover(ARCHIVE, node, data.archived, data_dir=archive.path))
         writes = facts.copies.own_writes(archived, facts.copies.directory(source))
         way_out = f"resume or undo the plan that archived it, or move {archive.path}/member to {data.path}/"
+        way_out += " (and the files in member/wal to its wal-dir, if that is set)"
         is_ahead = archive.raft_index > kept.raft_index and archive.latest_revision > kept.latest_revision
         yield Discarded(node, writes, context, way_out if is_ahead else "", must_be_known=is_ahead)
 

@@ -87,6 +87,7 @@ def test_wal_on_a_mount_point_is_restored_but_takes_no_new_member(
             seen.done("restore", override="lab", snapshot=snapshot)
             assert_whole(seen, separate, "blue")
 
+            seen.done("stop-node", "n3")
             with pytest.raises(EtcdtuiError, match="is a mount point"):
                 seen.session.prepare("replace-member", seen.row("n3"), {})
         finally:

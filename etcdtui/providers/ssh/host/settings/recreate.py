@@ -9,6 +9,7 @@ from collections.abc import Iterator
 from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.model.settings.environment import parse_variables
 from etcdtui.model.settings.setting import Changes, variable_of
+from etcdtui.providers.ssh.host.data.wal_dir import is_separate
 from etcdtui.providers.ssh.host.detect.containers import COMPOSE, Container
 from etcdtui.providers.ssh.host.detect.detection import DetectedService
 
@@ -57,6 +58,9 @@ def recreate_steps(
         yield f"run: {tool} stop {name}"
         if data:
             yield f"run: mv -T {shlex.quote(f'{data}/member')} {shlex.quote(f'{data}/before-{archive_id}')}"
+        if data and is_separate(data, detected.wal_dir):
+            target = shlex.quote(f"{data}/before-{archive_id}/wal")
+            yield f"run: mkdir -p {target} && mv {shlex.quote(detected.wal_dir)}/*.wal {target}/"
     elif is_recreated:
         yield from _keeping_data(detected, container)
     if config_file and changes:
