@@ -10,7 +10,7 @@ from dataclasses import replace
 
 from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError
-from etcdtui.model.observed.facts import Flaw, SettingProblem
+from etcdtui.model.observed.facts import Flaw, MemberSettings, SettingProblem
 from etcdtui.model.settings.arguments import of_argv
 from etcdtui.model.settings.effective import Launch, listen_addresses, resolve
 from etcdtui.model.settings.setting import Setting
@@ -61,8 +61,7 @@ def read_config(host: Host, probe: ProbeResult | None = None) -> NodeConfig:
     argv = launch.argv
     if not launch.is_complete:
         # A script, a supervisor or a container runtime starts etcd: only the result can be observed.
-        observed = (Setting(name, value, "running process") for name, value in service.settings.items())
-        settings = resolve(observed, is_complete=False)
+        settings = _observed(service.settings, settings)
     is_contained = service.has_image
     paths = tls_paths(settings)
     items = [(FILE_KINDS[name], path) for name, path in paths.items()]
@@ -117,6 +116,16 @@ def read_config(host: Host, probe: ProbeResult | None = None) -> NodeConfig:
     )
     settings = replace(settings, problems=tuple(problems), is_verified=is_verified, writable=writable)
     return NodeConfig(settings, files, parse_pki(sections[-1][2]) if ca else None)
+
+
+def _observed(values: Mapping[str, str], declared: MemberSettings) -> MemberSettings:
+    """Return the observed values. One that a file declares names that file, where it can be corrected."""
+    settings = []
+    for name, value in values.items():
+        source = declared.values.get(name)
+        where = source.where if source is not None and source.value == value else "running process"
+        settings.append(Setting(name, value, where))
+    return resolve(settings, is_complete=False)
 
 
 def _moved(host: Host, old: str) -> tuple[str, ...]:
