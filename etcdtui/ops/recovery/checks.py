@@ -72,7 +72,10 @@ def _quorum_gone(args: QuorumLost, state: ClusterState) -> Answer:
     if state.data_loss is not None and state.data_loss.keeper:
         return Answer(False, "the recovery replaces the cluster that the other members have formed", True)
     if not state.members_known:
-        return Answer(False, "the member list is unknown, so a lost quorum cannot be confirmed", True)
+        text = "the member list is unknown, so a lost quorum cannot be confirmed"
+        if state.members_error:
+            text += f": {sanitize(state.members_error, 200)}"
+        return Answer(False, text, True)
     if status.has_quorum:
         return Answer(
             False, f"the cluster has its quorum ({status.sentence()}): replace the failed members instead"

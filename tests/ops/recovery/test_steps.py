@@ -116,6 +116,11 @@ def test_quorum_gone_guard_passes_only_for_a_permanent_loss(
     assert verdict.reason.startswith(reason), verdict.reason
 
 
+def test_quorum_gone_guard_reports_why_the_member_list_is_unknown() -> None:
+    state = replace(DOWN, members_known=False, members_error="request timed out")
+    assert evaluate(GONE, state).reason.endswith("cannot be confirmed: request timed out")
+
+
 def test_quorum_gone_guard_ignores_nodes_with_rolled_back_data() -> None:
     """Starting those nodes would elect a leader that lacks acknowledged writes."""
     one = seen(3, down=(2, 3))
