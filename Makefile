@@ -6,7 +6,7 @@ DEV := $(VENV)/.dev-installed
 DEMO := $(VENV)/.demo-installed
 INSTALL := $(BIN)/python -m pip install --quiet --disable-pip-version-check --use-pep517
 
-.PHONY: demo test test-quick test-slow test-without-go test-busy test-disturbed test-labs test-discovery test-kube test-kubeadm test-containers test-examples check lint coverage bench bench-kubeadm mutants chaos histories routine faults soak test-matrix lab-hosts lab-kube lab-kubeadm tools compiled docs site runbooks runbooks-hosts pictures pictures-hosts pictures-kube pictures-bootstrap lock wheel standalone man clean
+.PHONY: demo test test-quick test-slow test-without-go test-busy test-disturbed test-labs test-discovery test-kube test-kubeadm test-containers test-examples check lint coverage bench bench-kubeadm mutants chaos histories routine faults soak test-matrix installations lab-hosts lab-kube lab-kubeadm tools compiled docs site runbooks runbooks-hosts pictures pictures-hosts pictures-kube pictures-bootstrap lock wheel standalone man clean
 
 demo: $(DEMO)
 	$(BIN)/etcdtui demo --sample-data
@@ -97,6 +97,12 @@ test-examples: $(DEV) tools compiled lab-hosts
 # Bootstrap with every pair of size, discovery method, TLS mode, user and etcd version, in both labs. About 20 minutes.
 test-matrix: $(DEV) tools lab-hosts lab-kube
 	$(BIN)/python -m pytest --matrix -rP tests/labs/hosts/test_bootstrap_matrix.py tests/labs/kube/test_bootstrap_matrix.py
+
+# Run the main commands and five faults on thirteen clusters that were installed in different ways. Needs root, and
+# micromamba for etcd 3.3. One cluster, or selected cells: make installations CELLS="c07 and (restore or lost_data)"
+installations: $(DEV) tools compiled lab-hosts
+	$(BIN)/python -m tests.labs.hosts.installations.releases
+	unshare --net sh -c 'ip link set lo up && exec $(BIN)/python -m pytest -v -k "$(CELLS)" tests/labs/hosts/installations'
 
 check: lint test test-slow
 

@@ -82,11 +82,11 @@ def _install(world, node):
 
 STEPS = (
     (rf"set `([\w-]+)=(.*)` in {CONFIG}", lambda w, n, key, v: w.set_setting(n, key, yaml.safe_load(v))),
-    (rf"remove `([\w-]+)` from {CONFIG}", World.remove_setting),
+    (rf"remove `([\w-]+)` from {CONFIG}", lambda w, n, key: w.remove_setting(n, key)),
     (r"(?:then )?run (`etcdtui .*`)", _run_etcdtui),
     (r"then restart etcd on (.*), one at a time", _restart),
-    (r"stop etcd", World.stop),
-    (r"run `([^`]*)`", World.sh),
+    (r"stop etcd", lambda w, n: w.stop(n)),
+    (r"run `([^`]*)`", lambda w, n, command: w.sh(n, command)),
     (r"copy (\S+) from (n\d) to (\S+) on (n\d)", _copy),
     (r"allow TCP from (.*) to (\S+):(\d+)", _allow),
     (r"allow the replies from port (\d+) too", lambda w, _, port: _accept(w, f"tcp sport {port}")),
