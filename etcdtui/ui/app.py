@@ -171,7 +171,9 @@ class EtcdtuiApp(AppActions):
 
     def _footer_line(self, main: MainScreen, width: int) -> Line:
         if self.flow.preparing:
-            return (Span(" esc", "key"), Span(f" cancel  Preparing: {sanitize(self.flow.preparing)}"))
+            clock = self.flow.preparation.clock
+            label = f"Preparing for {clock}" if clock else "Preparing"
+            return (Span(" esc", "key"), Span(f" cancel  {label}: {sanitize(self.flow.preparing)}"))
 
         worst = main.worst
         actions: list[Shortcut | Action] = []
@@ -207,6 +209,7 @@ class EtcdtuiApp(AppActions):
             report_crashes(lambda text: self.session.note(Severity.CRITICAL, text, "provider")),
         ]
         self._bind_actions()
+        self.set_interval(1.0, self._show_preparing_clock)
         if self._prompter is not None:
             self._prompter.attach(self)
         run(
@@ -229,6 +232,10 @@ class EtcdtuiApp(AppActions):
             run(self, self.session.tasks, self._prepare, self._prepared, self._failed, "prepare")
         elif self._first_action:
             self.action_perform(self._first_action)
+
+    def _show_preparing_clock(self) -> None:
+        if self.flow.preparing and self.screen_stack:
+            self.main.show_keys()
 
     def _show_drill(self, drill: Drill, problem: str) -> None:
         intact = f"all members are healthy, writes work, and all {len(drill.keys)} keys are intact."
@@ -301,8 +308,11 @@ class EtcdtuiApp(AppActions):
         self._draw_findings()
         self.flow.state_arrived()
         self._check_interrupted()
-        if (update := getattr(self.screen, "update_state", None)) is not None:
-            update(message.state)
+        for screen in reversed(self.screen_stack):
+            if (update := getattr(screen, "update_state", None)) is not None:
+                update(message.state)
+            if getattr(screen, "HIDES_OTHERS", False):
+                break
 
     def _draw_charts(self) -> None:
         """Draw the selected member's metrics if the terminal is large enough."""

@@ -20,6 +20,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.model.views.column_choice import ColumnChoice
 from etcdtui.model.views.tables import status_columns
 from etcdtui.paths import replace_file, state_dir
+from etcdtui.runtime import lost_terminal
 from etcdtui.runtime.session import Session
 from etcdtui.suggestions import is_plain_word
 from etcdtui.ui.console import AboutMember, Console
@@ -94,12 +95,44 @@ class AppActions(Console):
         return key != "ctrl+q"
 
     def is_bound(self, key: str) -> bool:
-        """Return whether the user has bound this Alt+key and it applies to the current screen."""
+        """Return whether the user has bound this key and it applies to the current screen."""
         is_typing = self.focused is not None and self.focused.check_consume_key("x", "x")
         if is_typing or not isinstance(self.screen, MainScreen | AboutMember):
             return False
         user_bindings = (*self.settings.keymap.values(), *(command.key for command in self.settings.commands))
         return any(key in (bound_key.strip() for bound_key in keys.split(",")) for keys in user_bindings)
+
+    async def interrupt(self) -> Key | None:
+        """Cancel a running plan, a dialog or an input. Otherwise do what `q` does."""
+        screen = self.screen
+        if (running := self.flow.running) is screen:
+            if running.is_cancelled:
+                self.flow.leave()
+            else:
+                running.action_cancel_run()
+            return None
+
+        is_typing = self.focused is not None and self.focused.check_consume_key("x", "x")
+        if is_typing or self.flow.preparing or isinstance(screen, Panel):
+            return await super().interrupt()
+        if screen is not self.main:
+            return Key("q", "q")
+
+        await self.action_quit()
+        return None
+
+    def suspend_to_shell(self) -> None:
+        """Refuse while a plan runs. It would stop between two steps, and its lock would expire."""
+        if self.flow.running is not None or lost_terminal.has_running_plan():
+            self.say("Not suspended: a plan is running", "warning")
+        else:
+            super().suspend_to_shell()
+
+    def report_early_yes(self) -> None:
+        if self.flow.preparing:
+            self.flow.report_early_yes()
+        else:
+            super().report_early_yes()
 
     async def action_quit(self) -> None:
         """Quit. Textual's built-in Ctrl+Q binding also calls this."""

@@ -17,6 +17,7 @@ from etcdtui.ui.console import Console
 from etcdtui.ui.rendering.spans import Span
 from etcdtui.ui.threads import post, run
 from etcdtui.ui.widgets.listing import text_of
+from etcdtui.ui.widgets.waits import Wait
 
 if TYPE_CHECKING:
     from etcdtui.model.health import Remedy
@@ -44,8 +45,10 @@ class ActionFlow:
         """Whether a plan is being created, reviewed or run."""
         self.preparing = ""
         """The title of the operation being planned, and its progress; empty if there is none."""
-        self._preparation = object()
-        """A token for the latest planning run. Results of earlier runs are dropped."""
+        self.preparation = Wait()
+        """The latest planning run. Results of earlier runs are dropped."""
+        self._has_early_yes = False
+        """Whether a `y` was discarded while the next review was being prepared."""
         self.running: ProgressPanel | None = None
         """The panel of the running plan."""
         self._leaving = False
@@ -115,6 +118,7 @@ class ActionFlow:
         def show(prompts: Sequence[Prompt]) -> None:
             from etcdtui.ui.screens.action import Form
 
+            self._has_early_yes = False
             self._app.push_screen(Form(action.title, prompts, problem), answered)
 
         def answered(values: dict[str, str] | None) -> None:
@@ -146,12 +150,12 @@ class ActionFlow:
         failed: Callable[[EtcdtuiError], object],
     ) -> None:
         """Prepare a panel in the background. Only Esc works until the panel opens."""
-        token = self._preparation = object()
+        token = self.preparation = Wait()
         self.preparing = title
         self._show_preparing()
 
         def show_progress(text: str) -> None:
-            if self._preparation is token and self.preparing:
+            if self.preparation is token and self.preparing:
                 self.preparing = f"{title}, {text}"
                 self._show_preparing()
                 if self._preview is not None:
@@ -166,7 +170,7 @@ class ActionFlow:
 
         def unless_cancelled(callback: Callable[[Any], object]) -> Callable[[Any], None]:
             def call(value: Any) -> None:
-                if self._preparation is token:
+                if self.preparation is token:
                     self.preparing = ""
                     self._show_preparing()
                     callback(value)
@@ -190,8 +194,14 @@ class ActionFlow:
                 self._preview.remove()
                 self._preview = None
 
+    def report_early_yes(self) -> None:
+        self._has_early_yes = True
+        if self._preview is not None:
+            self._preview.report_early_yes()
+
     def cancel(self) -> None:
-        self._preparation = object()
+        self.preparation = Wait()
+        self._has_early_yes = False
         self.preparing = ""
         self.busy = False
         self._show_preparing()
@@ -281,6 +291,7 @@ class ActionFlow:
 
     def _refused(self, error: EtcdtuiError) -> None:
         self.busy = False
+        self._has_early_yes = False
         if error.command is not None:
             from etcdtui.model.notes import task
 
@@ -307,6 +318,9 @@ class ActionFlow:
             options=options is not None,
             target=self._session.target,
         )
+        if self._has_early_yes:
+            self._has_early_yes = False
+            self._review.report_early_yes()
         self._app.push_screen(self._review, lambda answer: self._decided(plan, answer, options))
 
     def _decided(self, plan: Plan, answer: Approval | None, options: Callable[[], None] | None) -> None:

@@ -7,7 +7,7 @@ import time
 from collections import deque
 from collections.abc import Callable, Sequence
 
-from textual.app import App, ReturnType
+from textual.app import App, ReturnType, SuspendNotSupported
 from textual.css.query import NoMatches
 from textual.driver import Driver
 from textual.errors import NoWidget
@@ -17,11 +17,14 @@ from textual.message_pump import MessagePump
 from textual.widget import Widget
 from textual.worker import WorkerFailed
 
+from etcdtui.debug_log import suppress
 from etcdtui.runtime import lost_terminal
 from etcdtui.runtime.console_signals import on_request
 from etcdtui.tasks import Tasks
 from etcdtui.ui import themes
+from etcdtui.ui.job_control import suspend
 from etcdtui.ui.screens.panel import Panel
+from etcdtui.ui.textual_patches import screens
 from etcdtui.ui.textual_patches.keyboard import ALT, Background
 from etcdtui.ui.textual_patches.terminal import Terminal, robust_driver
 from etcdtui.ui.threads import FromThread
@@ -32,6 +35,9 @@ CURSOR_QUERY_TIMEOUT = 2.0
 """Seconds to wait for the terminal to confirm that it has drawn a panel, before querying it again."""
 _MESSAGE_ROUNDS = 2
 """Passes over the widgets on a key's path. Two are needed: a message handler may post another message."""
+ESCAPE = ("escape", "\x1b")
+
+screens.install()
 
 
 class InputApp(App[ReturnType]):
@@ -126,7 +132,7 @@ class InputApp(App[ReturnType]):
                 self._drawn()
         elif isinstance(event, Key | Paste | MouseDown | MouseUp) and not event.is_forwarded:
             if isinstance(event, Key) and event.key.startswith(ALT) and not self.is_bound(event.key):
-                event = Key("escape", "\x1b")
+                event = Key(*ESCAPE)
             lost_terminal.mark_seen()
             self._inputs.append(event)
             if not self._handling:
@@ -140,10 +146,15 @@ class InputApp(App[ReturnType]):
         """Handle the next input that is not discarded; continue once all widgets have processed it."""
         self._handling = True
         while self._inputs:
-            event = self._inputs.popleft()
+            event = await self._translate(self._inputs.popleft())
+            if event is None:
+                continue
+
             discarded = self.discards(event)
             self._pressed_at = time.monotonic()
             if discarded:
+                if isinstance(event, Key) and event.key == "y":
+                    self.report_early_yes()
                 # Keep the other half of a discarded click (mouse up or down) from counting as a click.
                 self.screen.suppress_click()
                 continue
@@ -152,6 +163,38 @@ class InputApp(App[ReturnType]):
             await self._pass_on([*path * _MESSAGE_ROUNDS, self])
             return
         self._handling = False
+
+    async def _translate(self, event: Event) -> Event | None:
+        """Handle Ctrl+C and Ctrl+Z on every screen. Return the input that is left to handle."""
+        if not isinstance(event, Key) or event.key not in ("ctrl+c", "ctrl+z") or self.is_bound(event.key):
+            return event
+
+        # In the editor of values, the keys undo and copy.
+        is_editing = "ctrl+z" in self.screen.active_bindings
+        if is_editing and (event.key == "ctrl+z" or getattr(self.focused, "selected_text", "")):
+            return event
+
+        if event.key == "ctrl+z":
+            self.suspend_to_shell()
+        elif selected := self.screen.get_selected_text():
+            self.copy_to_clipboard(selected)
+            self.screen.clear_selection()
+        else:
+            return await self.interrupt()
+        return None
+
+    async def interrupt(self) -> Key | None:
+        """Handle Ctrl+C, or return the key that does."""
+        return Key(*ESCAPE)
+
+    def suspend_to_shell(self) -> None:
+        with suppress(SuspendNotSupported):
+            suspend(self)
+
+    def report_early_yes(self) -> None:
+        """Tell the operator that a `y` was discarded."""
+        if isinstance(self.screen, Panel):
+            self.screen.report_early_yes()
 
     def _target(self, event: Event) -> Widget:
         if isinstance(event, MouseEvent):
@@ -169,8 +212,7 @@ class InputApp(App[ReturnType]):
         await self._handle_next()
 
     def is_bound(self, key: str) -> bool:
-        """Return whether an Alt+key is bound here. An unbound Alt+key is treated as Esc and its key is
-        dropped.
+        """Return whether the user has bound a key here. An unbound Alt+key is treated as Esc.
 
         Esc followed quickly by a key looks the same as Alt+key (see `keyboard`). If the panel stayed open, it
         would take the next key as an answer.

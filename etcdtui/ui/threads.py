@@ -18,7 +18,9 @@ from etcdtui.debug_log import log_error, suppress
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.paths import save_crash
+from etcdtui.providers.progress import LISTENER
 from etcdtui.tasks import Tasks
+from etcdtui.ui.widgets.waits import Wait, waiting
 
 
 class StateReady(Message, bubble=False):
@@ -102,15 +104,28 @@ def load(
     done: Callable[[T], object],
     failed: Callable[[EtcdtuiError], object],
     group: str = "",
+    *,
+    subject: str = "waiting for an answer",
 ) -> None:
     """Like `run`, but the result is dropped if the screen closes, or starts another load of this group.
 
     The worker only awaits the task. Textual's thread workers would delay the exit while a read hangs.
+
+    Args:
+        subject: what the screen says if the work takes long, until the work reports its own progress.
     """
-    task = _start(tasks, "work", work, done, failed)
+    wait = Wait(subject)
+
+    def reporting_work() -> T:
+        # The task has its own context.
+        LISTENER.set(lambda text, _fraction: setattr(wait, "text", text))
+        return work()
+
+    task = _start(tasks, "work", reporting_work, done, failed)
 
     async def deliver() -> None:
-        callback = await asyncio.wrap_future(task)
+        with waiting(screen, wait):
+            callback = await asyncio.wrap_future(task)
         if screen.app.is_running:
             callback()
 

@@ -6,14 +6,17 @@ import os
 import sys
 import threading
 import time
+from collections.abc import Callable, Iterator
 from dataclasses import replace
 
 from etcdtui.config.profiles import OwnCommand, UiSettings
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.state.events import Severity
+from etcdtui.polling import wait_until
 from etcdtui.runtime.console_signals import handle_signals
 from etcdtui.ui.app import EtcdtuiApp, run_console
 from etcdtui.ui.threads import post
+from tests.support.timeouts import scaled_timeout
 from tests.ui.scripted import SCENES, ScriptedSession, interrupted
 
 
@@ -52,6 +55,33 @@ def wait_until_drawn(app: EtcdtuiApp) -> None:
     drawn.wait()
 
 
+def open_screen(app: EtcdtuiApp, action: str) -> None:
+    """Run an action, whichever screen has the keys, and wait for the screen that it opens."""
+    depth = len(app.screen_stack)
+    post(app, lambda: app.call_later(app.run_action, action))
+    wait_until(lambda: len(app.screen_stack) > depth and app.screen.is_mounted, scaled_timeout(15), 0.05)
+    wait_until_drawn(app)
+
+
+def close_screens(app: EtcdtuiApp) -> None:
+    for depth in range(len(app.screen_stack), 1, -1):
+        post(app, lambda: app.screen.dismiss(None) and None)
+        wait_until(lambda depth=depth: len(app.screen_stack) < depth, scaled_timeout(15), 0.05)
+
+
+class WideLog:
+    """A log whose lines are wider than the terminal, except for the last."""
+
+    LINES = (*(f"line {number} {'x' * 200}" for number in range(100)), "panic: the last line")
+
+    def log_tail(self, _node: str, lines: int) -> tuple[str, ...]:
+        return self.LINES[-lines:]
+
+    def log_follow(self, node: str, stop: Callable[[], bool], lines: int = 0) -> Iterator[str]:
+        yield from self.log_tail(node, lines)
+        wait_until(stop, scaled_timeout(60), 0.05)
+
+
 def hang(app: EtcdtuiApp) -> None:
     """Block the event loop forever."""
     blocked = threading.Event()
@@ -68,7 +98,7 @@ def hang(app: EtcdtuiApp) -> None:
 def main() -> int:
     commands, replies, scene = int(sys.argv[1]), int(sys.argv[2]), sys.argv[3]
     left = (interrupted("p1", "restart n2", "its console ended"),) if "left" in sys.argv else ()
-    session = ScriptedSession(SCENES[scene](), left=left)
+    session = ScriptedSession(SCENES[scene](), left=left, logs=WideLog())
     session.note(Severity.OK, "watching demo")
     app = EtcdtuiApp(session, UiSettings(commands=COMMANDS))
 
@@ -84,6 +114,12 @@ def main() -> int:
                         time.sleep(0.2)
                 elif word == "bump":
                     session.feed(bumped(session.state(), int(number)))
+                elif word == "scene":
+                    session.feed(SCENES[number]())
+                elif word == "open":
+                    open_screen(app, number)
+                elif word == "close":
+                    close_screens(app)
                 elif word == "drawn":
                     wait_until_drawn(app)
                 elif word == "lag":

@@ -133,18 +133,28 @@ def _key_hint(key_of: Callable[[str], str], remedy: str = "", row: str = "") -> 
     return (DOT, Span(key, "key", action), Span(f": {verb}", "", action)) if key else ()
 
 
-def _unknown_line(state: ClusterState, tail: Line, width: int) -> Line:
+def is_connecting(state: ClusterState) -> bool:
+    """Return whether the first answers that decide the quorum are still missing."""
+    now = quorum_status(state)
+    if state.pending and (not now.known or any(row.is_pending for row in state.voters)):
+        return True
+    has_result = state.provider_error or any(row.reading.read_at for row in state.rows)
+    return (now.voters == 0 or not now.known) and not has_result
+
+
+def _unknown_line(state: ClusterState, tail: Line, width: int, waited: str) -> Line:
     """Return a line that explains why the quorum status is unknown, or an empty line if it is known."""
     now = quorum_status(state)
     markers = _voter_markers(state)
     tone = "bad" if judge(state).service.is_critical else "warn"
     if now.confirmed:
         return ()
-    if state.pending and (not now.known or any(row.is_pending for row in state.voters)):
-        return fitted((*markers, Span(f"Connecting: waiting for {', '.join(state.pending)}", "dim")), width)
+    if is_connecting(state):
+        text = f"Connecting for {waited}" if waited else "Connecting"
+        if state.pending or waited:
+            text += f": waiting for {', '.join(state.pending) or 'the first answer'}"
+        return fitted((*markers, Span(text, "dim")), width)
     if now.voters == 0 or not now.known:
-        if not (state.provider_error or any(r.reading.read_at for r in state.rows)):
-            return (Span("Connecting", "dim"),)
         hint = next((r.reading.hint for r in state.rows if r.reading.hint), "")
         error = state.members_error if state.rows else state.provider_error
         why = f"Voters unknown: {sanitize(error) or 'no endpoint is responding'}"
@@ -240,6 +250,7 @@ def header_lines(
     past: str = "",
     tour: Line | None = None,
     interrupted: str = "",
+    waited: str = "",
 ) -> tuple[Line, Line]:
     """Return the two header lines: the cluster identity, and the quorum status with any problems.
 
@@ -249,6 +260,7 @@ def header_lines(
         past: label of the displayed point in time, or empty for the live view.
         tour: suggestions shown while the demo cluster is healthy. None for other clusters.
         interrupted: see `headline`.
+        waited: how long the console has been connecting; empty at first.
     """
     badges = [Span(past, "alert") if past else Span(f" {state.refresh:g}s ", "dim")]
     if outdated:
@@ -263,7 +275,7 @@ def header_lines(
         return first, (Span(" "), *_problem_line(state, worst, hint, width - 1))
     if state.as_planned and (state.activities or not quorum_status(state).has_quorum):
         return first, fitted((Span(" "), *_planned_line(state)), width)
-    if unknown := _unknown_line(state, _key_hint(key_of), width - 1):
+    if unknown := _unknown_line(state, _key_hint(key_of), width - 1, waited):
         return first, (Span(" "), *unknown)
     markers = _voter_markers(state)
     longest, *shorter, _ = ((Span(" "), *markers, *line) for line in _tolerance(quorum_status(state)))
@@ -297,10 +309,9 @@ def _loss(state: ClusterState, row: EndpointRow) -> Span:
     text = sanitize(row_hint(state, shown_verdict(state), row))
     if not row.is_voter or not quorum_status(state).known:
         return Span(text)
-    after = after_losing(state, [row])
-    if not after.has_quorum:
+    if not after_losing(state, [row]).has_quorum:
         return Span(text, "bad")
-    return Span(text, "ok" if after.failure_tolerance else "warn")
+    return Span(text, "ok" if is_healthy_voter(state, row) else "warn")
 
 
 def _condition(state: ClusterState, row: EndpointRow) -> Line:

@@ -27,6 +27,7 @@ from etcdtui.ui.rendering.spans import Line, Span, cut
 from etcdtui.ui.rendering.step_groups import grouped_steps
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.widgets.listing import Entry
+from etcdtui.ui.widgets.waits import TICK, Wait
 
 if TYPE_CHECKING:
     from etcdtui.ops.engine.action import Prompt
@@ -293,7 +294,7 @@ class Review(Panel[Approval]):
                 run.label = "Lose data and run"
                 question = f'Give up the only copy of this data? Then type "{answer}":'
             self.query_one("#question", Static).update(Content(question))
-            self.hint("Enter: confirm · Esc: cancel")
+            self.hint("Enter: confirm, then Enter again to run · Esc: cancel")
             if force or not before:
                 self.query_one("#override").focus()
         else:
@@ -394,6 +395,9 @@ class ProgressPanel(Panel[bool | Command]):
         self._cancel = cancel
         self._target = target
         self._at = 0
+        self._step_wait = Wait()
+        self._is_checking = False
+        """Whether the current step still waits for its guards."""
         self._note = ""
         self._fraction: float | None = None
         self.end = FIRST
@@ -403,16 +407,27 @@ class ProgressPanel(Panel[bool | Command]):
 
     def on_mount(self) -> None:
         self._draw()
+        self.set_interval(TICK, self._show_clock)
+
+    def _show_clock(self) -> None:
+        if self.result is None and self._step_wait.clock:
+            self._draw()
+
+    @property
+    def is_cancelled(self) -> bool:
+        return self._cancel.is_set()
 
     def follow(self, report: Progress) -> None:
         """Show a report of the plan, or of its automatic undo."""
         if report.plan is not None and report.plan.id != self.plan.id:
             self.plan = report.plan
+            self._step_wait = Wait()
             self.heading((Span(f"{sanitize(self.plan.title)}: running"),))
         if report.is_notice:
             self._notices.append(sanitize(report.text))
 
         is_done = report.phase == "done"
+        self._is_checking = report.phase == "guard"
         note = "" if is_done or report.is_routine or report.is_notice else report.text
         self.advance(report.step_index + is_done, note, report.end, report.fraction)
 
@@ -424,6 +439,8 @@ class ProgressPanel(Panel[bool | Command]):
             end: the point at which the plan stops if it is cancelled now.
             fraction: the completed share of the step, if it is known.
         """
+        if at != self._at:
+            self._step_wait = Wait()
         self._at, self._note, self.end, self._fraction = at, sanitize(note), end, fraction
         self._draw()
 
@@ -453,13 +470,16 @@ class ProgressPanel(Panel[bool | Command]):
             return
         lines: list[Line] = []
         done = self.result.steps_done if self.result else self._at
+        waited = self._step_wait.clock
         for n, step in enumerate(self.plan.steps):
             title = Span(sanitize(step.title))
             if n < done:
                 lines.append((Span("✔ ", "ok"), title))
             elif n == done and self.result is None:
-                note = Span(f": {self._note}", "dim") if self._note else Span("")
-                lines.append((Span("▶ ", "leader"), title, note))
+                text = self._note or ("checking the cluster first" if waited and self._is_checking else "")
+                note = Span(f": {text}" if text else "", "dim")
+                clock = Span(f" ({waited})" if waited else "", "strong")
+                lines.append((Span("▶ ", "leader"), title, clock, note))
                 if self._fraction is not None:
                     bar = ("█" * round(self._fraction * BAR_WIDTH)).ljust(BAR_WIDTH, "░")
                     lines.append((Span(f"  {bar}", "leader"),))
@@ -467,6 +487,8 @@ class ProgressPanel(Panel[bool | Command]):
                 lines.append((Span("✖ ", "bad"), title))
             else:
                 lines.append((Span("· ", "dim"), Span(title.text, "dim")))
+        if waited and self.result is None and done >= len(self.plan.steps):
+            lines.append((Span("▶ ", "leader"), Span("check the result"), Span(f" ({waited})", "strong")))
         if done > 1 and len(lines) > self.app.size.height // 2:
             # The completed steps would push the current one off the screen.
             lines[:done] = [(Span("✔ ", "ok"), Span(f"{done} of {len(self.plan.steps)} steps done"))]

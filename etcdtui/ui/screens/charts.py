@@ -8,7 +8,7 @@ from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from functools import partial
 from itertools import groupby
 from statistics import median
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple, TypeVar
 
 from textual.binding import Binding
 
@@ -24,6 +24,7 @@ from etcdtui.ui.threads import load, run
 if TYPE_CHECKING:
     from etcdtui.runtime.monitoring.history import History
 
+T = TypeVar("T")
 LIMITS = {"fsync": 0.01, "db_commit": 0.025}
 """Latency thresholds in seconds, by chart key. Above them, etcd's documentation calls a disk too slow."""
 _RESOLUTION = 5.0
@@ -459,8 +460,13 @@ class ChartsScreen(Panel[None], AboutMember):
             silent = [row.name for row in rows if _is_silent(row)]
             self.show(comparison_lines(members, width, height, covered, silent))
 
-        load(self, self._session.tasks, lambda: fit_to_data(read, seconds, count), show,
-             lambda error: self.heading((Span(str(error), "bad"),)))  # fmt: skip
+        self._load(lambda: fit_to_data(read, seconds, count), show)
+
+    def _load(self, read: Callable[[], T], show: Callable[[T], object]) -> None:
+        def failed(error: Exception) -> None:
+            self.heading((Span(str(error), "bad"),))
+
+        load(self, self._session.tasks, read, show, failed, subject="reading the metrics")
 
     def _read(self) -> None:
         self._read_at = time.monotonic()
@@ -486,5 +492,4 @@ class ChartsScreen(Panel[None], AboutMember):
 
         count = 2 * max(1, width // 2 - 1)
         read = partial(self._session.charts, row, until)
-        load(self, self._session.tasks, lambda: fit_to_data(read, seconds, count), show,
-             lambda error: self.heading((Span(str(error), "bad"),)))  # fmt: skip
+        self._load(lambda: fit_to_data(read, seconds, count), show)

@@ -30,6 +30,8 @@ from etcdtui.ui.widgets.listing import Entry
 
 WAITING = EndpointHealth("", "", None, note="waiting for its answer", is_waiting=True)
 """Placeholder result for an endpoint that has not responded yet."""
+_CHECKING = "waiting for the members and their nodes to answer the checks"
+_COMPARING = "waiting for the members to hash their data"
 
 
 def preliminary_report(state: ClusterState, *, checked: bool) -> HealthReport:
@@ -111,7 +113,7 @@ class HealthScreen(Panel[Finding]):
                 on_findings=lambda findings: post(console, lambda: self.show_early_findings(findings)),
             )
 
-        load(self, session.tasks, check, self.show_report, self.show_error)
+        load(self, session.tasks, check, self.show_report, self.show_error, subject=_CHECKING)
 
     def action_compare(self) -> None:
         self.hint("Comparing the members' data · Esc: close")
@@ -121,7 +123,8 @@ class HealthScreen(Panel[Finding]):
             return
 
         session = self._console_app.session
-        load(self, session.tasks, session.diagnosis.compare_data, self.show_finding, self.show_error)
+        compare = session.diagnosis.compare_data
+        load(self, session.tasks, compare, self.show_finding, self.show_error, subject=_COMPARING)
 
     def _start_spinner(self) -> None:
         began = time.monotonic()

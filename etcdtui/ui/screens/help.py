@@ -77,6 +77,7 @@ def help_lines(
         entry("▸", f"a plan's events in the timeline: {format_key(keys['details'])} there opens them")
     )
     lines.append((Span("  Arrow keys, page keys and the mouse also work. Esc closes any panel.", "dim"),))
+    lines.append((Span("  Ctrl+C cancels a panel or a plan, or else quits. Ctrl+Z suspends.", "dim"),))
     return lines
 
 

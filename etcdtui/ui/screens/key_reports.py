@@ -50,6 +50,8 @@ def purge_prefix(console: Console, session: Session, prefix: bytes) -> None:
 class ReportList(ListScreen[T, None]):
     """A list about a key or prefix, whose items are streamed by a `Feed`."""
 
+    IS_ENDLESS = True
+
     def __init__(self, reader: KeyReader, key: bytes) -> None:
         super().__init__(cast("Session", reader.session))
         self._reader = reader
@@ -67,7 +69,14 @@ class ReportList(ListScreen[T, None]):
         self._reader = self._reader.renew()
         self.status = status
         self.notes = ()
-        self._feed = Feed(self, read, lambda batch: show(batch[-1]), self._ended, interval=_REDRAW_INTERVAL)
+        self._feed = Feed(
+            self,
+            read,
+            lambda batch: show(batch[-1]),
+            self._ended,
+            interval=_REDRAW_INTERVAL,
+            subject="" if self.IS_ENDLESS else status,
+        )
         self.show_items(())
 
     def _ended(self, error: EtcdtuiError | None) -> None:
@@ -86,6 +95,7 @@ class SpaceScreen(ReportList[tuple[bytes, Usage]]):
     """Shows which sub-prefixes of a prefix use the most space or contain the most keys."""
 
     TITLE_TEXT = "Space used"
+    IS_ENDLESS = False
     EMPTY_TEXT = "There are no prefixes below this one"
 
     def __init__(self, reader: KeyReader, prefix: bytes) -> None:

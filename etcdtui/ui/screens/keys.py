@@ -179,7 +179,13 @@ class KeysScreen(ListSheet[None]):
             self._ended(error)
 
         self._more = self._is_complete = False
-        self._feed = Feed(self, lambda _: islice(reader.entries(prefix, start), ROWS), self._add, ended)
+        self._feed = Feed(
+            self,
+            lambda _: islice(reader.entries(prefix, start), ROWS),
+            self._add,
+            ended,
+            subject="reading keys",
+        )
         self._draw()
 
     def _add(self, entries: list[Entry]) -> None:
@@ -488,7 +494,7 @@ class KeysScreen(ListSheet[None]):
         self._entries = {}
         self._sizes = {}
         self._more = False
-        self._feed = Feed(self, read, arrived, self._ended)
+        self._feed = Feed(self, read, arrived, self._ended, subject="searching the keys")
         self._draw()
 
     # -- reports and changes ---------------------------------------------------------------

@@ -28,6 +28,7 @@ from etcdtui.ui.rendering.spans import Line, Span, prose
 from etcdtui.ui.screens.text import chopped, shifted
 from etcdtui.ui.widgets.logfeed import MAX_LOG_LINES, LogFeed, MergedFeed, NodeLine
 from etcdtui.ui.widgets.tables import strip_of
+from etcdtui.ui.widgets.waits import Wait
 
 EXAMPLES = "14:05, 2026-11-25 14:05 or -30m"
 _TYPED = re.compile(r"(?:(\d{4}-\d\d-\d\d)[ T]?)?(?:(\d\d?):(\d\d)(?::(\d\d))?)?")
@@ -352,6 +353,8 @@ class LogScreen(ModalScreen[None], AboutMember):
         """Current purpose of the input field, as a key of `_PLACEHOLDERS`."""
         self._filter = ""
         self._search = ""
+        self._wait = Wait()
+        """Began when the feed last had nothing to load."""
 
     def compose(self) -> ComposeResult:
         with Vertical(id="log-panel"):
@@ -389,7 +392,11 @@ class LogScreen(ModalScreen[None], AboutMember):
         parts += ["only important"] * view.only_important
         parts += [f"filter: {sanitize(self._filter, 30)}"] if self._filter else []
         parts += [f"from {self._feed.moment}"] if self._feed.moment else []
-        if not self._feed.error:
+        if not self._feed.is_loading:
+            self._wait = Wait()
+        if clock := self._wait.clock if self._feed.is_loading else "":
+            parts += [f"reading the log, {clock}"]
+        elif not self._feed.error:
             parts += ["following" if view.following else "not following"]
         name = f"{self._node}, previous run" if self._feed.previous else self._node
         spans = [Span(f"Log of {name}  ", "title"), Span(" · ".join(parts), "dim")]

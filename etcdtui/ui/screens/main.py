@@ -28,6 +28,7 @@ from etcdtui.ui.rendering.spans import Line, Span, folded, rule, width_of
 from etcdtui.ui.widgets.filter import FilterField
 from etcdtui.ui.widgets.tables import Grid, Lines
 from etcdtui.ui.widgets.timeline import Timeline
+from etcdtui.ui.widgets.waits import Wait
 
 PANES = ("endpoints", "members", "timeline")
 HEADER_LINES = 2
@@ -72,6 +73,7 @@ class MainScreen(Screen[None]):
         super().__init__()
         self.state = state
         self._arrived = time.monotonic()
+        self._connecting = Wait()
         self._read_only = read_only
         self._footer = footer
         self._key_of = key_of
@@ -184,6 +186,8 @@ class MainScreen(Screen[None]):
     def show(self, state: ClusterState) -> None:
         new_key = moved(self.selected, state)
         if state is not self.state:
+            if not render.is_connecting(self.state):
+                self._connecting = Wait()
             self.state = state
             self._arrived = time.monotonic()
 
@@ -226,6 +230,7 @@ class MainScreen(Screen[None]):
         for grid in (self.endpoints, self._members):
             grid.show((), Sheet())
         self.state = ClusterState(state.name)
+        self._connecting = Wait()
         self.timeline.replace(())
         self.show_charts("", [])
 
@@ -252,6 +257,7 @@ class MainScreen(Screen[None]):
             past=self._past,
             tour=self._tour(),
             interrupted=self._unfinished,
+            waited=self._connecting.clock,
         )
         self._header.show(lines)
         self.show_keys()
@@ -452,11 +458,11 @@ class MainScreen(Screen[None]):
     # -- events ----------------------------------------------------------------------------
 
     def on_mount(self) -> None:
-        """Start a timer that marks the header as stale when states stop arriving."""
-        self.set_interval(1.0, self._show_age)
+        """Start a timer for the header's clocks, which run while no state arrives."""
+        self.set_interval(1.0, self._show_clocks)
 
-    def _show_age(self) -> None:
-        if self._outdated:
+    def _show_clocks(self) -> None:
+        if self._outdated or render.is_connecting(self.state):
             self.show_header()
 
     def on_resize(self, event: Resize) -> None:

@@ -15,8 +15,10 @@ from textual.widgets import Static
 from etcdtui.ui.rendering.spans import Line, Span, prose
 from etcdtui.ui.widgets.filter import FilterField
 from etcdtui.ui.widgets.listing import Entry, Listing
+from etcdtui.ui.widgets.waits import WaitLine
 
 T = TypeVar("T")
+EARLY_YES = "Your y was ignored: it came before this question was on the screen"
 
 
 class Guarding(Protocol):
@@ -45,6 +47,7 @@ class Panel(ModalScreen[T]):
     Panel #panel-text { width: 100%; height: auto; padding: 0 1; scrollbar-size: 1 1; }
     Panel #panel-text { background: $bar; scrollbar-background: $bar; overflow-x: hidden; }
     Panel #panel-hint { height: 1; padding: 0 1; color: $tone-dim; }
+    Panel #panel-early { height: auto; padding: 0 1; color: $warning; }
     Panel.-tall #panel { height: 80%; min-height: 22; }
     Panel.-tall #panel-text { height: 1fr; }
     Panel.-zoomed #panel { height: 100%; max-height: 100%; border-top: none; }
@@ -80,12 +83,17 @@ class Panel(ModalScreen[T]):
         self._lines = lines
         self._listing = Listing("panel-text", 2 if self.GUARDED else 0)
         self._filter: FilterField | None = None
+        self._has_early_yes = False
 
     def compose(self) -> ComposeResult:
         with Vertical(id="panel"):
             yield Static(prose([(Span(self._title, "title"),)]), id="panel-title")
             yield self._listing
             yield from self.extra()
+            yield WaitLine()
+            early = Static(EARLY_YES, id="panel-early")
+            early.display = self._has_early_yes
+            yield early
             yield Static(Content(self._hint if self.ready else ""), id="panel-hint")
 
     def on_mount(self) -> None:
@@ -108,6 +116,12 @@ class Panel(ModalScreen[T]):
         """Accept keys and clicks."""
         self.ready = True
         self.hint(self._hint)
+
+    def report_early_yes(self) -> None:
+        """Say that a `y` was discarded, if it is an answer to this panel."""
+        if "y" in self._bindings.key_to_bindings:
+            self._has_early_yes = True
+            self.query("#panel-early").set(display=True)
 
     def extra(self) -> ComposeResult:
         """Yield widgets to insert above the key hints. Subclasses can override this."""

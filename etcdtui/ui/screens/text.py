@@ -24,6 +24,7 @@ from etcdtui.ui.screens.help import HelpScreen
 from etcdtui.ui.threads import load
 from etcdtui.ui.widgets.filter import FilterField
 from etcdtui.ui.widgets.tables import Grid, strip_of
+from etcdtui.ui.widgets.waits import WaitLine
 
 T = TypeVar("T")
 V = TypeVar("V")
@@ -156,6 +157,8 @@ class Sheet(ModalScreen[T]):
         Binding("slash", "filter", show=False),
         Binding("question_mark", "help", show=False),
     ]
+    HIDES_OTHERS: ClassVar[bool] = True
+    """The screens below need no updates. Only the header stays visible."""
     FILTERED = "TextView"
     """The selector of the widget that `/` filters."""
 
@@ -173,6 +176,7 @@ class Sheet(ModalScreen[T]):
             yield Static("", id="sheet-title", markup=False)
             yield Static("", id="sheet-about", markup=False)
             yield from self.content()
+            yield WaitLine()
             yield Static("", id="sheet-hint", markup=False)
 
     def content(self) -> ComposeResult:
@@ -227,10 +231,13 @@ class Sheet(ModalScreen[T]):
         done: Callable[[V], object],
         failed: Callable[[EtcdtuiError], object],
         group: str = "",
+        *,
+        subject: str = "waiting for etcd to answer",
     ) -> None:
         """Read in the background for this screen. Only the latest read of a group gets its result."""
         # Textual removes the screen's widgets before it cancels the workers.
-        load(self, self.console.session.tasks, work, self.while_open(done), self.while_open(failed), group)
+        tasks = self.console.session.tasks
+        load(self, tasks, work, self.while_open(done), self.while_open(failed), group, subject=subject)
 
     def while_open(self, callback: Callable[[V], object]) -> Callable[[V], object]:
         """Wrap a callback so that it ignores results that arrive after the screen has closed."""

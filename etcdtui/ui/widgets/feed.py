@@ -5,10 +5,12 @@ from __future__ import annotations
 import threading
 import time
 from collections.abc import Callable, Iterator
+from contextlib import ExitStack
 from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
 from etcdtui.errors import EtcdtuiError
 from etcdtui.ui.threads import post, run
+from etcdtui.ui.widgets.waits import Wait, waiting
 
 if TYPE_CHECKING:
     from etcdtui.ui.screens.text import Sheet
@@ -25,6 +27,7 @@ class Feed(Generic[T]):
         ended: called in the UI thread with the error that stopped the iterator, or None.
         interval: the minimum number of seconds between two calls of `arrived`.
         name: the name of the task.
+        subject: what the screen says if the read takes long. Empty for a read that has no end.
     """
 
     def __init__(
@@ -36,6 +39,7 @@ class Feed(Generic[T]):
         *,
         interval: float = 0.1,
         name: str = "feed",
+        subject: str = "",
     ) -> None:
         self._app = screen.app
         self._interval = interval
@@ -48,6 +52,9 @@ class Feed(Generic[T]):
         self._items: list[T] = []
         self._delivered = 0.0
         self.running = True
+        self._waiting = ExitStack()
+        if subject:
+            self._waiting.enter_context(waiting(screen, Wait(subject)))
         run(self._app, screen.console.session.tasks, self._work, lambda _: self._end(None), self._end, name)
 
     def stop(self) -> None:
@@ -57,6 +64,7 @@ class Feed(Generic[T]):
             self.running = False
             closers = self._closers
             self._closers = []
+        self._waiting.close()
         for close in closers:
             close()
 
@@ -95,6 +103,7 @@ class Feed(Generic[T]):
             self._arrived(items)
 
     def _end(self, error: EtcdtuiError | None) -> None:
+        self._waiting.close()
         self._deliver()
         if not self._stopped:
             self.running = False

@@ -59,6 +59,8 @@ class LogFeed:
         self._closed = False
         self.error = ""
         """The reason why the feed stopped; empty while it is running."""
+        self.is_loading = True
+        """Whether the existing lines have not arrived yet."""
         tasks.spawn("log", self._read)
 
     def restart(self, moment: str) -> LogFeed:
@@ -93,10 +95,13 @@ class LogFeed:
             before = self._existing_lines()
             with self._lock:
                 self._lines.extend(before)
+            self.is_loading = False
             self._follow(before)
             self.error = "end of log"
         except EtcdtuiError as error:
             self.error = error.message
+        finally:
+            self.is_loading = False
 
     def _read_previous(self, source: HasPrevious) -> None:
         lines = source.log_previous(self._node, MAX_HISTORY_LINES)
@@ -158,6 +163,10 @@ class MergedFeed:
     @property
     def error(self) -> str:
         return "; ".join(f"{node}: {feed.error}" for node, feed in self._feeds.items() if feed.error)
+
+    @property
+    def is_loading(self) -> bool:
+        return any(feed.is_loading for feed in self._feeds.values())
 
     def restart(self, moment: str) -> MergedFeed:
         return MergedFeed(

@@ -9,6 +9,7 @@ from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.engine.impact import LABELS
 from etcdtui.ops.engine.plan import Plan
 from etcdtui.ui.rendering.spans import Line, Span, prose
+from etcdtui.ui.widgets.waits import TICK, Wait
 
 MAX_NOTES = 4
 
@@ -23,9 +24,13 @@ class Preview(Static):
 
     def __init__(self, title: str) -> None:
         self._title = title
+        self._hint = Span("Esc: cancel · You can approve it when all checks are in", "dim")
         self._draft: list[Line] = []
-        self._progress = "checking"
+        self._wait = Wait("checking the members and their nodes")
         super().__init__(prose(self._lines()))
+
+    def on_mount(self) -> None:
+        self.set_interval(TICK, self._draw)
 
     def show_draft(self, plan: Plan) -> None:
         self._title = plan.title
@@ -33,15 +38,22 @@ class Preview(Static):
         self.update(prose(self._lines()))
 
     def show_progress(self, text: str) -> None:
-        self._progress = text
+        self._wait.text = text
+        self._draw()
+
+    def report_early_yes(self) -> None:
+        self._hint = Span("Your y was ignored: not all checks are in yet · Esc: cancel", "warn")
+        self._draw()
+
+    def _draw(self) -> None:
         self.update(prose(self._lines()), layout=False)
 
     def _lines(self) -> list[Line]:
         return [
             (Span(f"Preparing: {sanitize(self._title)}", "title"),),
             *self._draft,
-            (Span("▶ ", "leader"), Span(sanitize(self._progress))),
-            (Span("Esc: cancel · You can approve it when all checks are in", "dim"),),
+            self._wait.line(),
+            (self._hint,),
         ]
 
 

@@ -9,6 +9,7 @@ from textual.app import ComposeResult
 from textual.binding import Binding, BindingType
 from textual.containers import VerticalScroll
 from textual.content import Content
+from textual.events import Key
 from textual.timer import Timer
 from textual.widgets import Input, Static
 
@@ -23,6 +24,7 @@ from etcdtui.ui.prompter import ConsolePrompter
 from etcdtui.ui.rendering.spans import Line, Span, prose
 from etcdtui.ui.screens.action import Choice
 from etcdtui.ui.threads import run
+from etcdtui.ui.widgets.waits import TICK, Wait
 from etcdtui.ui.wizard import pages
 from etcdtui.ui.wizard.pages import MAX_MEMBER_ROWS, Cell, FieldPage, MemberTable, place_of
 
@@ -116,6 +118,7 @@ class WizardApp(InputApp[Draft]):
         self.results: Mapping[str, PreflightResult] = {}
         self._checked_draft: dict[str, Any] = {}
         self._checking = False
+        self._check_wait = Wait()
         self._preflight_error = ""
         self._previewed = False
         self._timer: Timer | None = None
@@ -144,6 +147,11 @@ class WizardApp(InputApp[Draft]):
         self.query_one(MemberTable).fill()
         self._check()
         self._show_page(0)
+        self.set_interval(TICK, self._show_clock)
+
+    def _show_clock(self) -> None:
+        if self._checking and self._check_wait.clock and self.screen_stack:
+            self._draw()
 
     def on_unmount(self) -> None:
         self._forget_signals()
@@ -246,6 +254,13 @@ class WizardApp(InputApp[Draft]):
         else:
             self.exit(None)
 
+    async def interrupt(self) -> Key | None:
+        """Cancel a prompt, or else the wizard."""
+        if len(self.screen_stack) > 1:
+            return await super().interrupt()
+        self.exit(None)
+        return None
+
     # -- input -----------------------------------------------------------------------------
 
     def on_input_changed(self, event: Input.Changed) -> None:
@@ -313,6 +328,7 @@ class WizardApp(InputApp[Draft]):
         if self._checking or wrong or not complete or mapping == self._checked_draft:
             return
         self._checking = True
+        self._check_wait = Wait()
         self._checked_draft = mapping
         draft = Draft(dict(self.draft.values), [dict(row) for row in self.draft.rows])
         run(
@@ -391,9 +407,8 @@ class WizardApp(InputApp[Draft]):
     def _state(self) -> str:
         if not self._checking:
             return ""
-        if self.draft.kind == KUBE:
-            return "… checking Kubernetes"
-        return f"… checking {plural(len(self.draft.rows), 'host')}"
+        place = "Kubernetes" if self.draft.kind == KUBE else plural(len(self.draft.rows), "host")
+        return f"… checking {place} {self._check_wait.clock}".rstrip()
 
     def _keys(self) -> str:
         if self.at == REVIEW_PAGE:

@@ -173,7 +173,7 @@ class ListScreen(ListSheet[R], Generic[T, R]):
 
         self.status = "reading"
         self.redraw()
-        self.load(self.read, done, self.show_error, "read")
+        self.load(self.read, done, self.show_error, "read", subject=f"reading the list: {self.list_title()}")
 
     def show_error(self, error: EtcdtuiError) -> None:
         """Show why the items could not be read. Those of an earlier read stay."""
@@ -224,7 +224,7 @@ class ListScreen(ListSheet[R], Generic[T, R]):
         if len(items) <= MAX_ROWS_IN_UI_THREAD:
             done(arranged())
         else:
-            self.load(arranged, done, self.show_error, "arrange")
+            self.load(arranged, done, self.show_error, "arrange", subject="sorting and filtering")
 
     # -- drawing ---------------------------------------------------------------------------
 

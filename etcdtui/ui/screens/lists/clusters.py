@@ -15,6 +15,7 @@ from etcdtui.runtime.session import Session
 from etcdtui.ui.rendering.spans import Line, Span, cut, joined
 from etcdtui.ui.screens.lists.base import ListAction, ListColumn, ListScreen
 from etcdtui.ui.widgets.filter import FilterField
+from etcdtui.ui.widgets.waits import Wait, WaitLine
 
 if TYPE_CHECKING:
     from etcdtui.runtime.fleet import Fleet
@@ -60,6 +61,7 @@ class ClustersScreen(ListScreen[Summary, None]):
         self._last = last
         self._opened = opened
         self.opening = ""
+        self._wait = Wait()
         """Name of the cluster that is being opened, or empty."""
         self._drawn: object = None
         self._numbers: dict[str, int] = {}
@@ -139,6 +141,11 @@ class ClustersScreen(ListScreen[Summary, None]):
 
     def _set_opening(self, name: str) -> None:
         self.opening = name
+        for line in self.query(WaitLine):
+            line.end(self._wait)
+            if name:
+                self._wait = Wait(f"connecting to {name}")
+                line.begin(self._wait)
         self.status = f"opening {name}" if name else ""
         self.redraw()
 

@@ -98,7 +98,7 @@ class SnapshotsScreen(ListScreen[Backup, None]):
         self.on_unmount()
         self.status = "reading"
         self.notes = []
-        self._feed = Feed(self, read, arrived, ended)
+        self._feed = Feed(self, read, arrived, ended, subject="listing the snapshots")
         self.redraw()
 
     def on_unmount(self) -> None:
@@ -235,7 +235,8 @@ class SnapshotsScreen(ListScreen[Backup, None]):
         if self._verified.get(backup.location, False) is not None:
             self._verified[backup.location] = None
             self.redraw()
-            self.load(partial(backup.verify, self._identity_file()), ended, ended)
+            verify = partial(backup.verify, self._identity_file())
+            self.load(verify, ended, ended, subject="verifying the snapshot")
 
     def _failed(self, error: EtcdtuiError) -> None:
         self._identity = ""

@@ -161,7 +161,8 @@ class UndeleteScreen(ListScreen[_Row, bool]):
         self._rows, self._marked, self._left_out, self._opened = [], set(), Counter(), None
         moment = self._moment
         self.status = "reading"
-        self._feed = Feed(self, lambda _feed: self._read(moment), self._arrived, self._ended)
+        subject = "searching for deleted keys"
+        self._feed = Feed(self, lambda _feed: self._read(moment), self._arrived, self._ended, subject=subject)
         self._show()
 
     def plan_ended(self) -> None:

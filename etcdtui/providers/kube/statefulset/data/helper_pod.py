@@ -47,6 +47,7 @@ from etcdtui.providers.kube.statefulset.settings.node_config import read_config
 from etcdtui.providers.offline.archive import RestoreTool
 from etcdtui.providers.offline.fence import FENCE, IS_FENCE, operator
 from etcdtui.providers.offline.sole_member import READY, SHUTTING_DOWN
+from etcdtui.providers.progress import report_progress
 from etcdtui.providers.script import Script, script
 from etcdtui.providers.settings.node_config import settings_or_unknown
 
@@ -432,7 +433,9 @@ class HelperPods:
         while True:
             pod = self._client.helpers().get(name)
             if pod is not None and is_running(pod):
+                report_progress(f"working on the volume of {node} in the helper pod {name}")
                 return
+            report_progress(f"starting the helper pod {name} for the volume of {node}")
             why = failure_reason(pod) if pod is not None else ""
             if "executable file not found" in why or "no such file or directory" in why:  # text of runc
                 self._client.delete_helpers(name)
