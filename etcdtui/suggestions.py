@@ -1,4 +1,4 @@
-"""The commands that messages suggest."""
+"""The commands and options that messages suggest."""
 
 from __future__ import annotations
 
@@ -76,6 +76,37 @@ class Command:
         return self.shown()
 
 
+@dataclass(frozen=True, slots=True)
+class Option:
+    """An option that a message names. It is a flag in the shell, and a field or a command in the console.
+
+    Format it when the message is made. A constant would keep the wording of the code that imported it.
+    """
+
+    name: str
+    """As in `Field.name`, or the name of a flag of `command`."""
+    value: str | int = ""
+    placeholder: str = ""
+    """Stands for a value that the operator chooses, such as ``FILE``."""
+    command: str = ""
+    """The command that has the option, if that is not the action which makes the message."""
+
+    @property
+    def flag(self) -> str:
+        return f"--{self.name.replace('_', '-')}"
+
+    @property
+    def words(self) -> tuple[str, ...]:
+        value = str(self.value) or self.placeholder
+        return (self.flag, value) if value else (self.flag,)
+
+    def __str__(self) -> str:
+        wording = OPTION_WORDING.get()
+        return wording(self) if wording else " ".join(self.words)
+
+
+OPTION_WORDING: ContextVar[Callable[[Option], str] | None] = ContextVar("option_wording", default=None)
+"""Set for the console, and for the work that it starts."""
 WORDING: ContextVar[Callable[[Command, bool], str] | None] = ContextVar("wording", default=None)
 """Set for the console, for each of several clusters, and for the work that they start.
 

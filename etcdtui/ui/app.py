@@ -20,7 +20,7 @@ from etcdtui.model.state.events import Event, Severity
 from etcdtui.model.text import plural, sanitize
 from etcdtui.runtime import lost_terminal
 from etcdtui.runtime.session import Session
-from etcdtui.suggestions import WORDING
+from etcdtui.suggestions import OPTION_WORDING, WORDING
 from etcdtui.ui import themes
 from etcdtui.ui.app_actions import AppActions
 from etcdtui.ui.flow import ActionFlow
@@ -195,8 +195,9 @@ class EtcdtuiApp(AppActions):
         return *back, *footer_line(self.keys, actions, self.bound, [*labels, *useful], room, worst, labels)
 
     def on_load(self) -> None:
-        """Word suggested commands as keys. The screens, which start later, inherit this context."""
+        """Word commands as keys, and options as fields. The screens start later, and inherit this."""
         WORDING.set(self.wording)
+        OPTION_WORDING.set(self.option_wording)
 
     def on_mount(self) -> None:
         """Defer the rest of the startup until after the first frame."""

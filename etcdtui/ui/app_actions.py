@@ -22,7 +22,7 @@ from etcdtui.model.views.tables import status_columns
 from etcdtui.paths import replace_file, state_dir
 from etcdtui.runtime import lost_terminal
 from etcdtui.runtime.session import Session
-from etcdtui.suggestions import is_plain_word
+from etcdtui.suggestions import Option, is_plain_word
 from etcdtui.ui.console import AboutMember, Console
 from etcdtui.ui.flow import ActionFlow
 from etcdtui.ui.history import Past
@@ -177,6 +177,16 @@ class AppActions(Console):
         if here := self._offers.wording(command, as_step and has_keys):
             return here
         return f"`{command.line(shlex.split(self.session.target))}`"
+
+    def option_wording(self, option: Option) -> str:
+        """Return how to set an option here. Any thread may call it."""
+        attempt = self.flow.attempt if self.flow.busy else None
+        if attempt is None:
+            return self._offers.option_wording(option, None, "")
+
+        if any(field.name == option.name and field.in_form for field in attempt.action.fields):
+            attempt.names_field = True
+        return self._offers.option_wording(option, attempt.action, attempt.member)
 
     def startable(self, commands: Sequence[Suggestion]) -> list[Suggestion]:
         return list(self._offers.startable(commands, self.main.state))

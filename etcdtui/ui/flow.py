@@ -5,6 +5,7 @@ from __future__ import annotations
 import sys
 import threading
 from collections.abc import Callable, Mapping, Sequence
+from dataclasses import dataclass
 from functools import partial
 from typing import TYPE_CHECKING, Any, TypeVar
 
@@ -33,6 +34,17 @@ if TYPE_CHECKING:
 T = TypeVar("T")
 
 
+@dataclass
+class Attempt:
+    """One run of an action's planner, and of its plan."""
+
+    action: Action
+    member: str
+    """The name of the target; empty for the cluster."""
+    names_field: bool = False
+    """Whether a message has named a field of the action's form."""
+
+
 class ActionFlow:
     """Runs one action at a time: form, plan, review, progress."""
 
@@ -43,6 +55,8 @@ class ActionFlow:
         self._preview: Preview | None = None
         self.busy = False
         """Whether a plan is being created, reviewed or run."""
+        self.attempt: Attempt | None = None
+        """Only valid while `busy`. None for a plan that belongs to no action."""
         self.preparing = ""
         """The title of the operation being planned, and its progress; empty if there is none."""
         self.preparation = Wait()
@@ -103,6 +117,7 @@ class ActionFlow:
             self._app.say("Another operation is in progress", "warning")
             return
         self.busy = True
+        self.attempt = None
         self._on_result = ended
         self._review_plan(title, make, self._refused)
 
@@ -125,16 +140,19 @@ class ActionFlow:
             if values is None:
                 self.busy = False
             else:
-                self._plan(action, row, values)
+                # Keep the options that the palette or a remedy has set, and that have no field.
+                self._plan(action, row, {**(typed or {}), **values})
 
         self._prepare(action.title, lambda: self._session.prompts(action.id, row, typed), show, self._refused)
 
     def _plan(self, action: Action, row: EndpointRow | None, typed: Mapping[str, str]) -> None:
         has_form = any(field.in_form for field in action.fields)
+        self.attempt = attempt = Attempt(action, row.name if row else "")
 
         def failed(error: EtcdtuiError) -> None:
-            # Reopen the form for invalid or missing values. Other errors cannot be corrected there.
-            if has_form and isinstance(error, UsageError | OptionNeeded):
+            # Reopen the form only if the error can be corrected there.
+            is_about_field = attempt.names_field and not error.steps
+            if has_form and (is_about_field or isinstance(error, UsageError | OptionNeeded)):
                 self._ask(action, row, typed, str(error))
             else:
                 self._refused(error)
@@ -237,6 +255,7 @@ class ActionFlow:
             self._app.say("Another operation is in progress", "warning")
             return
         self.busy = True
+        self.attempt = None
         self._on_result = None
         # The notification about interrupted operations would cover the panel.
         self._app.clear_notifications()
@@ -333,6 +352,10 @@ class ActionFlow:
             return
         from etcdtui.ops.engine.plan import Outcome, Result
         from etcdtui.ui.screens.action import ProgressPanel
+
+        if self.attempt is None:
+            action = next((action for action in self._session.actions() if action.id == plan.action), None)
+            self.attempt = action and Attempt(action, "")
 
         cancel = threading.Event()
         self.running = panel = ProgressPanel(plan, cancel, self._session.target)

@@ -1,4 +1,4 @@
-"""Translates the commands that messages suggest into the console's keys, palette names and actions."""
+"""Translates the commands and options that messages suggest into the console's keys, fields and actions."""
 
 from __future__ import annotations
 
@@ -10,8 +10,8 @@ from typing import NamedTuple
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.health import Remedy
 from etcdtui.model.text import sanitize
-from etcdtui.ops.engine.action import Action, Kind, Scope
-from etcdtui.suggestions import Command
+from etcdtui.ops.engine.action import Action, Field, Kind, Scope
+from etcdtui.suggestions import Command, Option
 from etcdtui.ui.keymap import format_key
 
 VIEWS: Mapping[str, str] = {
@@ -125,6 +125,41 @@ class Offers(NamedTuple):
         if as_step and offer.key:
             return sanitize(f"press {offer.key}" + (f" on {offer.member}" if offer.member else ""))
         return f"`{typed}`" if (typed := self.in_palette(offer.words)) else ""
+
+    def owner_of(self, option: Option, current: Action | None) -> tuple[Action, Field] | None:
+        """Return the action and the field that define an option. The current action goes first."""
+        actions = (*([current] if current else ()), *self.actions)
+        for action in (action for action in actions if option.command in ("", action.id)):
+            for field in action.fields:
+                if field.name == option.name:
+                    return action, field
+        return None
+
+    def option_wording(self, option: Option, current: Action | None, member: str) -> str:
+        """Return the control that sets an option: a field of a form, or else words for the palette.
+
+        Args:
+            current: the action that is being planned or run.
+            member: the name of its target, if it has one.
+        """
+        if option.flag.removeprefix("--") in _ASKED_IN_REVIEW:
+            return "the review's override"
+
+        words = option.words
+        if (owner := self.owner_of(option, current)) is None:
+            # A number is a valid value for each option of the list.
+            sample = [option.flag] if option.name in ("leased", "short_lived") else [option.flag, "1"]
+            if option.command == "undelete" and undelete_options(sample) is not None:
+                return f"`{self.in_palette(['undelete', *words])}`"
+            return f"`{Command(option.command, flags=words).line()}` in a shell"
+
+        action, field = owner
+        if not field.in_form:
+            target = [member or "NODE"] if action.scope is Scope.NODE else []
+            return f"`{self.in_palette([name_of(action), *target, *words])}`"
+
+        text = f'the option "{field.label}"' + (f" ({option.value})" if option.value != "" else "")
+        return text if action is current else f"{text} of `{self.in_palette([name_of(action)])}`"
 
     def startable(self, commands: Sequence[Command], state: ClusterState) -> Iterator[Command]:
         """Yield the commands that can be started as they are, each once."""

@@ -11,6 +11,7 @@ from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
 
+from etcdtui.config.profiles import Snapshots
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.cluster import (
     Alarm,
@@ -242,6 +243,7 @@ class ScriptedSession(Session):
     history: History | None = None
     prometheus: str = ""
     waited: bool = False
+    snapshots: Snapshots = field(default_factory=Snapshots)
     provider: Any = field(default_factory=NoCluster)
 
     def __post_init__(self) -> None:

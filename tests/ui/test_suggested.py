@@ -11,7 +11,7 @@ from etcdtui.model.health import Remedy
 from etcdtui.model.notes import Note, task
 from etcdtui.ops.engine.plan import Outcome, Summary
 from etcdtui.ops.registry import ACTIONS
-from etcdtui.suggestions import Command
+from etcdtui.suggestions import Command, Option
 from etcdtui.ui.keymap import effective_keys
 from etcdtui.ui.screens.commands import commands, search, split_target
 from etcdtui.ui.screens.main import MainScreen
@@ -150,3 +150,24 @@ async def test_palette_opens_from_a_list_and_explains_unknown_names() -> None:
         await shows(app, pilot, "Not available for this cluster")
         await pilot.press("ctrl+u", *"pause", "enter")
         await until(pilot, lambda: isinstance(app.screen, MainScreen) and app.session.paused)
+
+
+async def test_refusal_that_names_a_field_opens_the_form(monkeypatch: pytest.MonkeyPatch) -> None:
+    def refuse(*_: object) -> None:
+        raise GuardRefused("too fast", f"raise {Option('pause')}")
+
+    monkeypatch.setattr(ScriptedSession, "prepare", refuse)
+    async with console(ScriptedSession(healthy())) as (app, pilot):
+        await pilot.press("O")
+        await shows(app, pilot, 'too fast (raise the option "Pause")', "Enter: review")
+
+
+async def test_form_keeps_an_option_that_has_no_field() -> None:
+    session = ScriptedSession(healthy())
+    async with console(session) as (app, pilot):
+        scale = next(action for action in app.actions if action.id == "scale")
+        app.begin(scale, {"ca_key": "/ca.key"})
+        await shows(app, pilot, "Enter: review")
+        await pilot.press("enter")
+        await shows(app, pilot, "y: run")
+    assert session.options[-1]["ca_key"] == "/ca.key"

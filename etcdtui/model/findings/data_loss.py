@@ -121,7 +121,7 @@ def newer_data(
     place = f"{'in the archives of' if is_archived else 'on'} {name_list(copies)}"
     losses = describe_writes([newest], comparison.copy, "that the cluster lacks")
     text = f"newer data is {place}: {losses}{describe_going_back(comparison.kept, newest)}"
-    give_up = "add --accept-data-loss to the action that is refused"
+    give_up = "accept the data loss in the refused action's review (in a shell: --accept-data-loss)"
 
     manual: Manual
     if is_emptied or (comparison.can_go_back and not is_archived):

@@ -13,6 +13,7 @@ from etcdtui.ops.backups.snapshots import SnapshotError
 from etcdtui.ops.backups.storage import Write
 from etcdtui.paths import install_command
 from etcdtui.providers.certs.client import clean_pem
+from etcdtui.suggestions import Option
 from etcdtui.user_files import decode_text, read_user_file, user_path
 
 SUFFIX = ".age"
@@ -46,7 +47,10 @@ def identities(file: Path | None, encrypted: str) -> list[object]:
         encrypted: the name of the snapshot, for the error if no file is given.
     """
     if file is None:
-        raise UsageError(f"{encrypted}: encrypted", "specify the file with its secret key: --identity FILE")
+        raise UsageError(
+            f"{encrypted}: encrypted",
+            f"specify the file with its secret key: {Option('identity', placeholder='FILE')}",
+        )
     pyrage = _pyrage()
     try:
         data = read_user_file(user_path(file))
@@ -84,7 +88,9 @@ def _run_pyrage(function: str, name: str, blocks: Iterable[bytes], write: Write,
             raise adapter.error from None
         if "No matching keys" in str(error):  # text of pyrage
             text = f"{name}: encrypted for another key"
-            raise SnapshotError(text, "specify the matching key: --identity FILE") from None
+            raise SnapshotError(
+                text, f"specify the matching key: {Option('identity', placeholder='FILE')}"
+            ) from None
         raise SnapshotError(f"{name}: damaged or incomplete: {sanitize(str(error), 100)}") from None
 
 

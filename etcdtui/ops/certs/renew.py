@@ -28,9 +28,11 @@ from etcdtui.providers.certs.issue import general_names, renewed_until, utc_now
 from etcdtui.providers.certs.parse import describe, is_named, load, pem, trust_anchor, trust_path
 from etcdtui.providers.certs.rules import permits
 from etcdtui.providers.settings.facts import tls_urls
-from etcdtui.suggestions import Command
+from etcdtui.suggestions import Command, Option
 from etcdtui.tasks import parallel
 
+_CA_KEY_FILE = Option("ca_key", placeholder="FILE")
+_FROM_DIR = Option("from", placeholder="DIR")
 KUBESPRAY_CLIENTS = task(
     "if hosts without a member have ca.pem and node-*.pem, update them with kubespray's cluster.yml"
 )
@@ -54,7 +56,10 @@ def plan_renewal(request: Request) -> Plan:
     options = RenewOptions.of(request)
     guards = tuple[Check, ...]()
     if options.from_ and (options.ca_key or options.days is not None):
-        raise UsageError("--from installs finished certificates", "omit --ca-key and --days")
+        raise UsageError(
+            f"{Option('from')} installs finished certificates",
+            f"omit {Option('ca_key')} and {Option('days')}",
+        )
     inventory = read_inventory(request)
     leaves = _selected(inventory, options.only)
     if options.from_:
@@ -136,7 +141,7 @@ def _control_plane_notes(inventory: Inventory) -> Iterator[Note]:
 def read_inventory(request: Request) -> Inventory:
     """Return the inventory. Raises UsageError if the members have no certificate files."""
     if (days := DaysOption.of(request).days) is not None and not 1 <= days <= MAX_DAYS:
-        raise UsageError(f"--days {days}: expected 1 to {MAX_DAYS}")
+        raise UsageError(f"{Option('days', days)}: expected 1 to {MAX_DAYS}")
     inventory = Inventory(request)
     if all(leaf.is_client for leaf in inventory.leaves.values()):
         hint = "for --auto-tls, delete fixtures/ in the data directory and restart the member"
@@ -171,7 +176,10 @@ def _issuers(inventory: Inventory, leaves: Iterable[Leaf]) -> dict[File, NewLeaf
     trusted = inventory.certificates(*inventory.member_cas, *inventory.client_cas)
     for leaf in leaves:
         if not leaf.chain:
-            raise InputRefused(f"{leaf.file} is damaged, so its names are unknown", "use --from DIR")
+            raise InputRefused(
+                f"{leaf.file} is damaged, so its names are unknown",
+                f"use {_FROM_DIR}",
+            )
         ca = inventory.issuer_of(leaf)
         for link in (ca, trust_anchor(leaf.chain, trusted)):
             if link is not None and link.not_valid_after_utc <= utc_now():
@@ -183,12 +191,14 @@ def _issuers(inventory: Inventory, leaves: Iterable[Leaf]) -> dict[File, NewLeaf
         elif not leaf.is_client:
             issuer = f"{sanitize(describe(leaf.chain[0]).issuer, 120)}, which issued {leaf.file}"
             if ca is None:
-                raise InputRefused(f"no file has the certificate of {issuer}", "use --from DIR")
+                raise InputRefused(f"no file has the certificate of {issuer}", f"use {_FROM_DIR}")
             problem = f"{given} is not the key of {issuer}" if given else f"found no key of {issuer}"
-            hint = "give that key with --ca-key FILE, or new certificates with --from DIR"
+            hint = f"give that key with {_CA_KEY_FILE}, or new certificates with {_FROM_DIR}"
             raise InputRefused(problem, f"{hint}; if the key is lost, replace the CA", command=ROTATE_CA)
     if given and all(File(*source.ca_key) != given for source in sources.values()):
-        raise InputRefused(f"{given} is not the key of a CA that issued these certificates", "omit --ca-key")
+        raise InputRefused(
+            f"{given} is not the key of a CA that issued these certificates", f"omit {Option('ca_key')}"
+        )
     return sources
 
 

@@ -43,7 +43,7 @@ from etcdtui.ops.settings.reconfigure import change_steps
 from etcdtui.providers.certs.issue import CA_LIFETIME, utc_now
 from etcdtui.providers.certs.kubeadm import ETCD_CA
 from etcdtui.providers.certs.parse import describe, load, pem, public_pem, trust_anchor
-from etcdtui.suggestions import Command
+from etcdtui.suggestions import Command, Option
 
 
 def plan_rotation(request: Request) -> Plan:
@@ -204,7 +204,7 @@ class _Planner:
             raise InputRefused(
                 "round 2 of 3 gives the members certificates of the new CA, which clients must trust first",
                 f"give them {bundle_file(request.provider)}, restart clients that read it only at "
-                "startup (such as kube-apiserver), then add --clients-have-bundle",
+                f"startup (such as kube-apiserver), then add {Option('clients_have_bundle')}",
             )
         clients = () if self.is_offline else api_clients(request.provider, request.state)
         for client in clients:
@@ -260,7 +260,7 @@ class _Planner:
         if not RotateOptions.of(self.request).clients_have_certs:
             raise InputRefused(
                 "round 3 of 3 locks out every client that still has a certificate of the old CA",
-                "give them certificates of the new CA, then add --clients-have-certs",
+                f"give them certificates of the new CA, then add {Option('clients_have_certs')}",
             )
         clients = api_clients(self.request.provider, self.request.state)
         for client in clients:

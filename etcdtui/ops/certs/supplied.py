@@ -20,6 +20,7 @@ from etcdtui.ops.certs.options import RenewOptions
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.plan import Check
 from etcdtui.providers.certs.parse import Chain, alternative_names, describe, is_named, load, public_pem
+from etcdtui.suggestions import Option
 
 MAX_FILES = 2000
 MAX_FILE_BYTES = 1 << 20
@@ -55,7 +56,8 @@ def supplied_files(
         if path is None and leaf.is_client:
             continue
         if path is None:
-            hint = f"put it there as {leaf.uses[0][0]}/{PurePath(leaf.file.path).name}, or use --only NODE"
+            place = f"{leaf.uses[0][0]}/{PurePath(leaf.file.path).name}"
+            hint = f"put it there as {place}, or use {Option('only', placeholder='NODE')}"
             raise InputRefused(
                 f"{sanitize(str(directory), 300)} has no new certificate for {leaf.file}", hint
             )

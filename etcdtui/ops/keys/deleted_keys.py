@@ -25,6 +25,7 @@ from etcdtui.etcd.values import KeyValue
 from etcdtui.model.kubernetes.keys import group_of
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.records.audit import sync_directory
+from etcdtui.ops.undelete import flags as undelete_flags
 
 FORMAT = 1
 SUFFIX = ".keys"
@@ -224,5 +225,5 @@ class DeletedKeysFile:
         except (sqlite3.Error, TypeError, ValueError) as error:
             raise UsageError(
                 f"{self.path}: cannot read the deleted keys: {sanitize(str(error))}",
-                "use a snapshot, or leave out --from to use the cluster's history",
+                f"use a snapshot, or leave out {undelete_flags.FROM} to use the cluster's history",
             ) from None

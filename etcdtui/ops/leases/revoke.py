@@ -38,6 +38,7 @@ from etcdtui.ops.keys import deleted_keys
 from etcdtui.ops.leases.attached import current_revision, later_writes, read_lease, read_values
 from etcdtui.ops.maintenance.executors import voter
 from etcdtui.ops.purge.executors import count_keys
+from etcdtui.ops.undelete import flags as undelete_flags
 from etcdtui.ops.undelete.review import join_names
 from etcdtui.suggestions import Command
 
@@ -253,7 +254,9 @@ def _result(args: RevokeLease, notes: list[Note], *, was_revoked: bool) -> StepR
     if changed:
         notes.append(warning(f"{count_keys(changed)} changed after the review; the new values are saved"))
     if args.purposes:
-        notes.append(warning("a restored lock or leader key never expires: leave it out with --except"))
+        notes.append(
+            warning(f"a restored lock or leader key never expires: leave it out with {undelete_flags.EXCEPT}")
+        )
     notes.append(task("restore the keys, without a lease", restore))
     text = f"{count_keys(count)} saved to {path}"
     return StepResult(text, tuple(notes), closing=f"{closing_text}; {count_keys(count)} deleted")

@@ -39,7 +39,7 @@ from etcdtui.ops.maintenance.compare import compare_step
 from etcdtui.ops.maintenance.history import DiscardedHistory, measure
 from etcdtui.ops.rolling.options import pause_option
 from etcdtui.ops.shortcuts import shortcut
-from etcdtui.suggestions import Command
+from etcdtui.suggestions import Command, Option
 
 KEEP = 1000
 """Number of revisions that a compaction keeps by default."""
@@ -123,8 +123,7 @@ def _effect_on_undelete(request: Request, history: DiscardedHistory) -> tuple[No
         undelete = Command("undelete", ("PREFIX",), ("--from", "FILE", "--at", "last"))
         advice = f"a snapshot is saved first; restore from it with {undelete}"
     elif history.may_lose_keys:
-        label = SnapshotOption.declared["snapshot"].label
-        advice = f'to keep them restorable, add --snapshot (in the console: "{label}")'
+        advice = f"to keep them restorable, add {Option('snapshot')}"
     else:
         return (history.describe_loss(),)
     return history.describe_loss(), advice
@@ -150,7 +149,7 @@ def _target(request: Request, now: int) -> tuple[int, str]:
         return _revision_before(request.state, span), kept
     keep = options.keep
     if keep < 0:
-        raise UsageError(f"--keep {keep}: expected 0 or more")
+        raise UsageError(f"{Option('keep', keep)}: expected 0 or more")
     return now - keep, f"the last {keep} revisions are kept"
 
 
@@ -217,7 +216,7 @@ def plan_defrag(request: Request) -> Plan:
         raise AlreadyDone(
             f"{sanitize(state.name)}: no member needs defragmenting "
             f"({rule.sentence()}): {sanitize(summary(state))}",
-            "lower --min-free-percent and --min-free-bytes",
+            f"lower {Option('min_free_percent')} and {Option('min_free_bytes')}",
         )
     consequences = (*maintenance_steps.defrag_consequences(state, rows), f"condition: {rule.sentence()}")
     return _defrag_plan(request, DEFRAG.id, rows, consequences)
@@ -239,10 +238,10 @@ def _defrag_plan(
 def _defrag_rule(request: Request) -> DefragRule:
     share = DefragOptions.of(request).min_free_percent
     if not 0 <= share <= 100:
-        raise UsageError(f"--min-free-percent {share}: expected 0 to 100")
+        raise UsageError(f"{Option('min_free_percent', share)}: expected 0 to 100")
     free = DefragOptions.of(request).min_free_bytes
     if free < 0:
-        raise UsageError(f"--min-free-bytes {free}: expected 0 or more")
+        raise UsageError(f"{Option('min_free_bytes', free)}: expected 0 or more")
     return DefragRule(share, free)
 
 
@@ -379,7 +378,7 @@ def plan_free_space(request: Request) -> Plan:
     name = sanitize(state.name)
     has_alarm = any(alarm.kind == "NOSPACE" for alarm in state.alarms or ())
     if not has_alarm and not options.before_alarm:
-        hint = "use --before-alarm to compact and defragment anyway"
+        hint = f"use {Option('before_alarm')} to compact and defragment anyway"
         if state.alarms is None:
             raise UsageError(f"{name}: the alarms are not known", hint)
         raise AlreadyDone(f"{name}: no NOSPACE alarm is raised", hint)

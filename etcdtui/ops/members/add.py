@@ -20,6 +20,7 @@ from etcdtui.ops.planners.choice import planner_for
 from etcdtui.ops.shortcuts import shortcut
 from etcdtui.ops.statefulset.members import DisruptionBudget
 from etcdtui.providers.capabilities import NewNode, has_hosts, is_managed, provisioning_of
+from etcdtui.suggestions import Option
 
 
 def plan_add_member(request: Request) -> Plan:
@@ -28,16 +29,20 @@ def plan_add_member(request: Request) -> Plan:
     members_steps.require_known_members(state)
     learner = not AddOptions.of(request).voter
     if learner and (reason := members_steps.why_learners_unsupported(state)):
-        raise UsageError(reason, "add a voter: --voter")
+        raise UsageError(reason, f"add a voter: {Option('voter')}")
     peer_urls = AddOptions.of(request).peer_urls
     if peer_urls and AddOptions.of(request).node:
-        raise UsageError("--node cannot be used with --peer-urls", "leave one of them out")
+        raise UsageError(
+            f"{Option('node')} cannot be used with {Option('peer_urls')}", "leave one of them out"
+        )
     if peer_urls:
-        return _add_without_node(request, members_steps.split_urls(peer_urls, "--peer-urls"), learner)
+        return _add_without_node(
+            request, members_steps.split_urls(peer_urls, str(Option("peer_urls"))), learner
+        )
     if not is_managed(request.provider):
         raise UsageError(
             f"{sanitize(request.provider.name)}: {request.provider.kind} providers cannot prepare nodes",
-            "start etcd manually and pass its peer URL with --peer-urls",
+            f"start etcd manually and pass its peer URL with {Option('peer_urls')}",
         )
     planner_for(request.provider).require_joinable(state)
     new_node = _new_node(request)
@@ -75,7 +80,8 @@ def _new_node(request: Request) -> NewNode:
     if provider.host_access is None:
         raise UsageError(
             f"{sanitize(provider.name)}: nodes and members are named automatically",
-            "leave out --node and --name, or start etcd manually and pass its --peer-urls",
+            f"leave out {Option('node')} and {Option('name')}, "
+            f"or start etcd manually and pass its {Option('peer_urls')}",
         )
     if name:
         _check_name(request.state, name)
@@ -87,16 +93,19 @@ def _new_node(request: Request) -> NewNode:
     hint = (
         f"available: {names}" if names else "add a host without a member to the profile's hosts, or to --ssh"
     )
-    raise UsageError(f"--node: {sanitize(node, 60)!r} is not an available host", hint)
+    raise UsageError(f"{Option('node')}: {sanitize(node, 60)!r} is not an available host", hint)
 
 
 def _check_name(state: ClusterState, name: str) -> None:
     if not name.isprintable() or set(name) & set("=, /\"'"):
         raise UsageError(
-            f"--name: {sanitize(name, 40)!r} is not allowed in --initial-cluster", "use letters and digits"
+            f"{Option('name')}: {sanitize(name, 40)!r} is not allowed in --initial-cluster",
+            "use letters and digits",
         )
     if name in {member.name for member in state.members}:
-        raise UsageError(f"--name: a member {sanitize(name, 40)} already exists", "choose another name")
+        raise UsageError(
+            f"{Option('name')}: a member {sanitize(name, 40)} already exists", "choose another name"
+        )
 
 
 def _available_names(request: Request) -> tuple[str, ...]:

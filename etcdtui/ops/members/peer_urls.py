@@ -12,13 +12,14 @@ from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, mak
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.members import steps as members_steps
 from etcdtui.ops.shortcuts import shortcut
+from etcdtui.suggestions import Option
 
 
 def plan_update_peer_urls(request: Request) -> Plan:
     """Plan changing the peer URLs and checking that the member stays healthy. Undo restores the old URLs."""
     members_steps.require_known_members(request.state)
     row, member = members_steps.member_row(request.row, "changing peer URLs")
-    urls = members_steps.split_urls(PeerUrlOptions.of(request).peer_urls, "--peer-urls")
+    urls = members_steps.split_urls(PeerUrlOptions.of(request).peer_urls, str(Option("peer_urls")))
     name = sanitize(row.name)
     if sorted(urls) == sorted(member.peer_urls):
         raise AlreadyDone(f"{name} already has {', '.join(urls)}")

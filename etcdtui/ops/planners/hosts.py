@@ -17,6 +17,7 @@ from etcdtui.ops.nodes.steps import Pair, bare_stop, start_again, start_step, st
 from etcdtui.providers.base import STOP_TIMEOUT, Provider
 from etcdtui.providers.capabilities import has_hosts, is_managed, lifecycle_of, provisioning_of
 from etcdtui.providers.operation import Operation, joined
+from etcdtui.suggestions import Option
 
 
 @dataclass(frozen=True)
@@ -88,7 +89,7 @@ class HostPlanner:
     def ways_to_install(self) -> tuple[str, ...]:
         """Return the hints for a version that is not available."""
         if has_hosts(self.provider):
-            return ("or give its tarball as --release, which is copied to the hosts",)
+            return (f"or give its tarball as {Option('release')}, which is copied to the hosts",)
         return (f"unpack a release of etcd into a directory in {paths.cache_dir() / 'etcd'}",)
 
     # -- removed members -------------------------------------------------------------------

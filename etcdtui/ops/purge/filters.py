@@ -15,6 +15,7 @@ from etcdtui.ops.engine.action import Kind, Options, option
 from etcdtui.ops.engine.plan import Args
 from etcdtui.ops.keys.changes import to_bytes, to_text
 from etcdtui.ops.undelete.scope import OWN_PREFIX, matches
+from etcdtui.suggestions import Option
 
 _LABEL = re.compile(r"(!?)([\w./-]+)|([\w./-]+)\s*(==?|!=)\s*([\w.-]*)", re.ASCII)
 _MAX_LABEL_NAMES = 1000
@@ -85,11 +86,13 @@ class Filters:
         self.prefix = to_bytes(options.prefix)
         if not self.prefix:
             raise UsageError("Prefix required")
-        self._only = _split(options.only, "--only")
-        self._except = _split(options.except_, "--except")
-        self._namespaces = _split(options.in_namespace, "--in-namespace")
-        self._writers = _split(options.writer, "--writer")
-        self._labels = {f"--label {text}": _parse_label(text) for text in _split(options.label, "--label")}
+        self._only = _split(options.only, Option("only"))
+        self._except = _split(options.except_, Option("except"))
+        self._namespaces = _split(options.in_namespace, Option("in_namespace"))
+        self._writers = _split(options.writer, Option("writer"))
+        self._labels = {
+            str(Option("label", text)): _parse_label(text) for text in _split(options.label, Option("label"))
+        }
         self._created_before: float | None = stored.get("created_before")
         self._label_names = set[str]()
         self.has_excluded: dict[str, bool] = {}
@@ -128,35 +131,35 @@ class Filters:
     def _check_name(self, kv: KeyValue) -> Iterator[tuple[str, bool]]:
         if self._only:
             is_named = any(matches(to_text(kv.key), pattern) for pattern in self._only)
-            yield f"--only {','.join(self._only)}", is_named
+            yield str(Option("only", ",".join(self._only))), is_named
         for pattern in self._except:
-            yield f"--except {pattern}", not matches(to_text(kv.key), pattern)
+            yield str(Option("except", pattern)), not matches(to_text(kv.key), pattern)
 
     def _check_namespace(self, kv: KeyValue, parts: KubernetesKey | None) -> Iterator[tuple[str, bool]]:
         if self._namespaces:
             if parts is None:
-                raise _cannot_evaluate("--in-namespace", kv)
-            yield f"--in-namespace {','.join(self._namespaces)}", parts.namespace in self._namespaces
+                raise _cannot_evaluate(Option("in_namespace"), kv)
+            yield str(Option("in_namespace", ",".join(self._namespaces))), parts.namespace in self._namespaces
 
     def _check_metadata(self, kv: KeyValue, metadata: Metadata | None) -> Iterator[tuple[str, bool]]:
         if not (self._labels or self._writers or self._created_before is not None):
             return
         if metadata is None:
-            flag = "--label" if self._labels else "--writer" if self._writers else "--older-than"
-            raise _cannot_evaluate(flag, kv)
+            name = "label" if self._labels else "writer" if self._writers else "older_than"
+            raise _cannot_evaluate(Option(name), kv)
         labels = metadata.labels
         for flag, (name, value, wanted) in self._labels.items():
             yield flag, (name in labels if value is None else labels.get(name) == value) == wanted
         if self._writers:
             has_writer = any(manager in self._writers for manager in metadata.managers)
-            yield f"--writer {','.join(self._writers)}", has_writer
+            yield str(Option("writer", ",".join(self._writers))), has_writer
         if self._created_before is not None:
             if not metadata.created:
-                raise _cannot_evaluate("--older-than", kv)
-            yield "--older-than", metadata.created < self._created_before
+                raise _cannot_evaluate(Option("older_than"), kv)
+            yield str(Option("older_than")), metadata.created < self._created_before
 
 
-def _split(text: str, flag: str) -> tuple[str, ...]:
+def _split(text: str, flag: Option) -> tuple[str, ...]:
     words = tuple(word.strip() for word in text.split(",")) if text else ()
     if not all(words):
         raise UsageError(f"{flag}: empty item in {sanitize(text, 80)!r}")
@@ -167,15 +170,15 @@ def _parse_label(text: str) -> tuple[str, str | None, bool]:
     """Return the name, the value (None for any) and whether an object must have that label."""
     if (match := _LABEL.fullmatch(text)) is None:
         hint = "use NAME=VALUE, NAME!=VALUE, NAME or !NAME"
-        raise UsageError(f"--label: cannot parse {sanitize(text, 80)!r}", hint)
+        raise UsageError(f"{Option('label')}: cannot parse {sanitize(text, 80)!r}", hint)
     return (match[2], None, not match[1]) if match[2] else (match[3], match[5], match[4] != "!=")
 
 
-def _cannot_evaluate(flag: str, kv: KeyValue) -> GuardRefused:
+def _cannot_evaluate(flag: Option, kv: KeyValue) -> GuardRefused:
     if encryption(kv.value):
         reason = "its value is encrypted"
-        hint = "select by prefix, --in-namespace, --only or --except"
+        hint = f"select by prefix, {Option('in_namespace')}, {Option('only')} or {Option('except')}"
     else:
         reason = "it has no such Kubernetes metadata"
-        hint = "use a longer prefix, --only or --except"
+        hint = f"use a longer prefix, {Option('only')} or {Option('except')}"
     return GuardRefused(f"{flag} cannot be evaluated for {sanitize(to_text(kv.key), 200)}: {reason}", hint)

@@ -11,6 +11,7 @@ from etcdtui.ops.arguments.keys import PurgeIsSafe
 from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.purge.executors import count_keys
 from etcdtui.ops.purge.selection import Selection
+from etcdtui.ops.undelete import flags as undelete_flags
 from etcdtui.ops.undelete.review import join_names
 
 _SHOWN_GROUPS = 8
@@ -56,7 +57,8 @@ def _effects(selection: Selection) -> Iterator[Note | str]:
     if selection.has_objects:
         yield warning("this bypasses the API server: no admission webhook runs, and it logs no audit event")
     if selection.leased:
-        yield f"{count_keys(selection.leased)} with a lease: after it expires, undelete needs --leased"
+        leased = count_keys(selection.leased)
+        yield f"{leased} with a lease: after it expires, undelete needs {undelete_flags.LEASED}"
     yield "keys that are written after this review are kept"
     yield effect("the keys are saved first, and undelete restores them", topic=Topic.UNDO)
 

@@ -25,6 +25,7 @@ from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import data_of, lifecycle_of, offline_tools
 from etcdtui.providers.offline.data_dir import StoredData, stored_cluster_id
 from etcdtui.providers.operation import Operation, together
+from etcdtui.suggestions import Option
 from etcdtui.tasks import parallel
 
 UPDATE_TIMEOUT = 10.0
@@ -52,7 +53,9 @@ def _require_no_old_quorum(args: ArchiveData, provider: Provider, error: NodeErr
     keeping = maybe_intact(provider, (*args.earlier, args.node))
     if len(keeping) > args.tolerated:
         text = f"{error.message}; the old cluster could start again with the data of {name_list(keeping)}"
-        raise NodeError(text, "repair that, or disable etcd there and run the action again with --fenced")
+        raise NodeError(
+            text, f"repair that, or disable etcd there and run the action again with {Option('fenced')}"
+        )
 
 
 def _has_old_data(args: ArchiveData, provider: Provider) -> bool:

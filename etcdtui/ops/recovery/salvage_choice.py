@@ -21,6 +21,7 @@ from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import data_of
 from etcdtui.providers.offline.data_dir import DATABASE, DataFiles
 from etcdtui.providers.settings.node_config import settings_or_unknown
+from etcdtui.suggestions import Option
 
 _COPIES = 5
 """The disk space that a salvage can need on this machine, as a multiple of the data."""
@@ -65,7 +66,7 @@ class NodeCopies:
         except NodeError as error:
             needed = _COPIES * sum(size for size, _ in stored.list().values())
             if shutil.disk_usage(self._work).free < needed:
-                hint = f"use --directory on a disk with {si_bytes(needed)} of free space"
+                hint = f"use {Option('directory')} on a disk with {si_bytes(needed)} of free space"
                 raise GuardRefused(f"{sanitize(node)}: {error.message}", hint) from None
             raise
         if database_of:
@@ -123,7 +124,9 @@ class NodeCopies:
                 term = f" in raft term {other.position.term}" * bool(other.position.term)
                 holes = ", with earlier writes missing" * bool(other.holes)
                 figures = f"{plural(other.keys, 'key')} at revision {other.revision}{term}{holes}"
-                text = f"not used: {sanitize(node)} has {figures}; to use it, salvage it with --only"
+                text = (
+                    f"not used: {sanitize(node)} has {figures}; to use it, salvage it with {Option('only')}"
+                )
                 yield warning(text) if may_have_more else effect(text)
         yield from (warning(f"not readable: {error}") for error in self._errors)
 
@@ -137,7 +140,7 @@ def _copy(
     except NodeError:
         raise
     except EtcdtuiError as error:
-        hint = "run salvage again, or salvage another node with --only"
+        hint = f"run salvage again, or salvage another node with {Option('only')}"
         raise GuardRefused(f"{sanitize(node)}: its data could not be copied: {error.message}", hint) from None
 
 

@@ -55,6 +55,7 @@ from etcdtui.providers.capabilities import (
     offline_tools,
     on_hosts,
 )
+from etcdtui.suggestions import Option
 from etcdtui.user_files import user_path
 
 _NEWEST_MINOR = (3, 7)
@@ -359,7 +360,11 @@ def plan_downgrade(request: Request) -> Plan:
     if not choices and not VersionOptions.of(request).version:
         _require_switchable(request, "")
         installs = request.provider.host_access is not None
-        how = "name the version, and give its tarball as --release" if installs else "put one on PATH"
+        how = (
+            f"name the version, and give its tarball as {Option('release')}"
+            if installs
+            else "put one on PATH"
+        )
         raise UsageError("no older etcd is available", how)
     text, target = _target_version(request, choices)
     _require_gates(downgrade_gates(request.state, target))

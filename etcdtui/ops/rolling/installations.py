@@ -20,6 +20,7 @@ from etcdtui.ops.rolling.options import VersionOptions
 from etcdtui.ops.rolling.preconditions import target_version
 from etcdtui.providers.capabilities import on_hosts
 from etcdtui.providers.parts.hosts import Installation
+from etcdtui.suggestions import Option
 from etcdtui.tasks import parallel
 
 MAX_COMMAND_LENGTH = 700
@@ -41,9 +42,11 @@ def given_commands(request: Request) -> Commands:
         return commands
     on_hosts(request.provider)
     if not commands.install:
-        raise UsageError("--undo-command needs --install-command")
+        raise UsageError(f"{Option('undo_command')} needs {Option('install_command')}")
     if options.release or options.sha256:
-        raise UsageError("--install-command cannot be combined with --release or --sha256")
+        raise UsageError(
+            f"{Option('install_command')} cannot be combined with {Option('release')} or {Option('sha256')}"
+        )
     fields = (VersionOptions.declared[name] for name in ("install_command", "undo_command"))
     for field, command in zip(fields, commands, strict=True):
         hint = "put it into a script on the hosts, and give the script's path"
@@ -77,8 +80,8 @@ def failure_notes(commands: Commands) -> Iterator[Note]:
         yield effect(f"undoing the plan runs `{commands.undo}`")
     else:
         yield warning(
-            "without --undo-command this plan cannot be undone; to go back, make a new plan with a "
-            "command for the previous version"
+            f"without {Option('undo_command')} this plan cannot be undone; to go back, make a new plan "
+            "with a command for the previous version"
         )
 
 

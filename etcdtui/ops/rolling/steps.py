@@ -41,6 +41,7 @@ from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import lifecycle_of, on_hosts
 from etcdtui.providers.operation import joined
 from etcdtui.providers.parts.nodes import Lifecycle
+from etcdtui.suggestions import Option
 
 SETTLE_TIMEOUT = 120.0
 """Timeout in seconds for a started member and the whole cluster to become healthy."""
@@ -77,7 +78,8 @@ def plan_order(state: ClusterState, stable_for: float = MIN_HEALTHY_PERIOD) -> R
     require_member_list(state)
     if stable_for < MIN_HEALTHY_PERIOD:
         raise UsageError(
-            f"--pause {stable_for:g}: etcd only treats a member as connected after {MIN_HEALTHY_PERIOD:g} s",
+            f"{Option('pause', f'{stable_for:g}')}: "
+            f"etcd only treats a member as connected after {MIN_HEALTHY_PERIOD:g} s",
             f"use at least {MIN_HEALTHY_PERIOD:g}",
         )
     if not quorum_status(state).has_quorum:

@@ -31,6 +31,7 @@ from etcdtui.ops.settings.reconfigure import NodeChange, change_steps
 from etcdtui.ops.settings.set_unset import diff_notes
 from etcdtui.providers.capabilities import has_hosts, settings_of
 from etcdtui.providers.settings.node_files import FileEdit
+from etcdtui.suggestions import Option
 from etcdtui.tasks import Tasks
 
 _EFFECTS = {
@@ -58,7 +59,9 @@ def _preview(request: Request, node: Node) -> tuple[Changes, tuple[FileEdit, ...
     if not has_run and (isinstance(data := stored_data(provider, node.name), Unknown) or data.empty):
         raise GuardRefused(f"{node.name} may still need its initial-cluster to join", "start it first")
     if _needs_stop(edits) and not node.run_state.has_ended and not HardenOptions.of(request).restart:
-        raise GuardRefused(f"{node.name}: a change of {edits[0].path} requires a restart", "use --restart")
+        raise GuardRefused(
+            f"{node.name}: a change of {edits[0].path} requires a restart", f"use {Option('restart')}"
+        )
     return changes, edits
 
 

@@ -38,7 +38,7 @@ from etcdtui.providers.capabilities import has_pods
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.orchestrated import orchestrated
 from etcdtui.providers.parts.orchestration import Obstacle, Stuck
-from etcdtui.suggestions import Command
+from etcdtui.suggestions import Command, Option
 from etcdtui.tasks import parallel
 
 _NO_KUBELET = (Stuck.LOST, Stuck.SILENT)
@@ -77,7 +77,7 @@ def with_lost_pods(
     given = sorted({name.strip() for name in (lost or "").split(",")} - {""})
     if provider.orchestration is None:
         if given:
-            raise UsageError("--lost: this cluster does not run in a StatefulSet", "omit the flag")
+            raise UsageError(f"{Option('lost')}: this cluster does not run in a StatefulSet", "omit it")
         return plan
     names = list(dict.fromkeys(name for step in plan.steps for name, _ in _pods_of(step, state)))
     obstacles = _find_obstacles(provider, state, names, may_probe=may_probe)
@@ -148,7 +148,7 @@ def _refusal(
     if any(_responds(state, name) for name in blocked):
         text += ", so the pod would not start again"
     elif has_option:
-        flag = f"--lost={sanitize(','.join(blocked))}"
+        flag = str(Option("lost", sanitize(",".join(blocked))))
         return GuardRefused(
             text, f"{hint}; or make sure that the machine is off, and give up its data with {flag}"
         )
@@ -162,7 +162,7 @@ def _without_machines(
     parts = orchestrated(provider)
     for name in lost:
         node = state.node(name)
-        what = f"--lost {sanitize(name)}"
+        what = str(Option("lost", sanitize(name)))
         if node is None or not any(step.is_a(ArchiveData) and step.node == name for step in plan.steps):
             raise UsageError(f"{what}: not a pod of this cluster", "name pods, not Kubernetes nodes")
         if _responds(state, name) or (name not in obstacles and node.run):
@@ -205,7 +205,7 @@ def _without_reading(step: Step, lost: list[str]) -> Step:
         return step
     if not (nodes := tuple(name for name in save.nodes if name not in lost)):
         raise UsageError(
-            "--lost: no pod is left from which the v2 keys can be read", "bring one of them back"
+            f"{Option('lost')}: no pod is left from which the v2 keys can be read", "bring one of them back"
         )
     return step.with_args(structs.replace(save, nodes=nodes))
 

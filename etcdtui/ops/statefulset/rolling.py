@@ -15,6 +15,7 @@ from etcdtui.ops.rolling.options import VersionOptions
 from etcdtui.providers.base import Provider
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.orchestrated import orchestrated
+from etcdtui.suggestions import Option
 
 PULL_TIMEOUT = 300.0
 """Timeout in seconds for a pod with a new image to become healthy. The image may have to be pulled first."""
@@ -33,10 +34,10 @@ def given_image(request: Request, version: str) -> str:
     """Return the validated option ``--image``, or an empty string. Raises UsageError."""
     given = VersionOptions.of(request).image
     if given and request.provider.orchestration is None:
-        raise UsageError("--image: this cluster does not run in a StatefulSet", "omit the flag")
+        raise UsageError(f"{Option('image')}: this cluster does not run in a StatefulSet", "omit it")
     if given and not re.fullmatch(rf"[\w./:-]+:v?{re.escape(version)}(?!\d)[\w.-]*", given, re.ASCII):
         hint = f"expected REPOSITORY:TAG, with a tag that starts with {version}"
-        raise UsageError(f"--image {sanitize(given, 200)}: not an image of etcd {version}", hint)
+        raise UsageError(f"{Option('image', sanitize(given, 200))}: not an image of etcd {version}", hint)
     return given
 
 

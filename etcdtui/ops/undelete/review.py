@@ -10,7 +10,7 @@ from typing import Any
 from etcdtui.model.notes import Note, effect
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.keys.changes import to_text
-from etcdtui.ops.undelete import risks
+from etcdtui.ops.undelete import flags, risks
 from etcdtui.ops.undelete.catalog import Catalog
 from etcdtui.ops.undelete.deletions import Group, deletion_json, format_time, group_deletions
 from etcdtui.ops.undelete.key_map import KeyMap
@@ -75,7 +75,7 @@ class Review:
                 continue
             label = f": {reason}"
             if label not in counts and len(counts) >= _MAX_REASONS:
-                label = " for other reasons (-o json)"
+                label = " for other reasons (in a shell, -o json lists them)"
             counts[label] += 1
             if counts[label] <= MAX_NAMES:
                 when = f" (revision {deletion.revision})" if deletion.revision else ""
@@ -84,16 +84,21 @@ class Review:
             yield f"left out: {plural(total, 'key')}{label}: {join_names(names[label], total=total)}"
         if selection.short_lived:
             count = plural(selection.short_lived, "short-lived object")
-            yield f"left out: {count}, such as events and pods with an owner (--short-lived includes them)"
+            examples = "such as events and pods with an owner"
+            yield f"left out: {count}, {examples} ({flags.SHORT_LIVED} includes them)"
         if selection.status_alone:
             yield f"left out: {plural(selection.status_alone, 'object')} that changed only in their status"
         if selection.changed:
-            yield f"{plural(selection.changed, 'key')} changed since and not reset (--changed includes them)"
+            count = plural(selection.changed, "key")
+            yield f"{count} changed since and not reset ({flags.CHANGED} includes them)"
 
     def deletions(self, *, with_keys: bool) -> Iterator[Note]:
         """Yield a note for each deletion, the newest first; optionally with its keys."""
         if (count := sum(bool(group.first) for group in self._groups)) > 1:
-            yield effect(f"{count} separate deletions are restored; choose with --since and --until REVISION")
+            yield effect(
+                f"{count} separate deletions are restored; "
+                f"choose with {flags.SINCE} and {flags.UNTIL_REVISION}"
+            )
         runs = self._runs()
         all_keys = self._keys_by_group()
         limit = max(_MIN_NAMES_PER_GROUP, MAX_NAMES // max(1, len(runs)))

@@ -9,6 +9,7 @@ from typing import Any
 from etcdtui.etcd.values import KeyValue
 from etcdtui.model.kubernetes.keys import NAMESPACES, KubernetesKey, parse_key
 from etcdtui.model.text import sanitize
+from etcdtui.ops.undelete import flags
 from etcdtui.ops.undelete.compare import LiveCluster
 from etcdtui.ops.undelete.objects import body_of, describe, field, items, read_volume, true_conditions
 
@@ -19,13 +20,13 @@ BINDINGS = "RBAC bindings that grant their permissions again"
 WEBHOOKS = "admission webhooks that will intercept requests again"
 NO_VOLUME = "claims whose volume is gone, so their data does not come back"
 ADDRESS_TAKEN = "Services left out because another Service has their address"
-RECREATED = "recreated since and left as they are (--changed replaces them)"
+RECREATED = "recreated since and left as they are (`undelete --changed` replaces them)"
 REPLACED = "recreated since and replaced by the old version (Kubernetes deletes their new dependents)"
 NO_OWNER = "objects whose owner was not found, so Kubernetes may delete them again"
 NO_LEASE = "keys restored without their expired lease, so they never expire"
 UNDECODED = (
     "not checked for owners, a pending deletion or other risks, because they cannot be decoded (encrypted?);"
-    " if one comes back terminating, use --at with an earlier revision"
+    " if one comes back terminating, use `undelete --at` with an earlier revision"
 )
 UNKNOWN_LAYOUT = (
     "not checked at all: they look like Kubernetes objects, but the --etcd-prefix was not detected"
@@ -59,7 +60,10 @@ def side_effects(kv: KeyValue, parts: KubernetesKey) -> Iterator[tuple[str, str]
         if not has_finished and not field(body, "metadata", "ownerReferences"):
             # The kubelet does not find the old containers, and restarts them only if the policy allows it.
             will_fail = field(body, "spec", "restartPolicy") == "Never" and field(body, "spec", "nodeName")
-            yield PODS, "fails instead, because of restartPolicy Never: use --to-files" if will_fail else ""
+            yield (
+                PODS,
+                f"fails instead, because of restartPolicy Never: use {flags.TO_FILES}" if will_fail else "",
+            )
 
 
 def _grant(binding: Any) -> str:

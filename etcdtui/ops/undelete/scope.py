@@ -11,6 +11,7 @@ from etcdtui.etcd.values import KeyValue
 from etcdtui.model.kubernetes.keys import ENDPOINTS, NAMESPACES, SERVICES, VOLUMES, KubernetesKey
 from etcdtui.model.kubernetes.objects import identity
 from etcdtui.ops.keys.changes import to_text
+from etcdtui.ops.undelete import flags
 from etcdtui.ops.undelete.catalog import Catalog
 from etcdtui.ops.undelete.compare import Moment, Source
 from etcdtui.ops.undelete.deletions import Deletions
@@ -88,7 +89,7 @@ class Scope:
             return ""
         return (
             f"etcd compacted its history while it was read, so keys deleted up to revision {log.first} "
-            "may be missing (use --from)"
+            f"may be missing (use {flags.FROM})"
         )
 
     def includes(self, kv: KeyValue) -> bool:
@@ -149,10 +150,10 @@ class Scope:
         # The log knows no deletion that is older than its first revision.
         latest_possible = log.first if log else 0
         if options.until and deletion.group > options.until:
-            return f"deleted after revision {options.until} (--until)"
+            return f"deleted after revision {options.until} ({flags.UNTIL})"
         if options.since:
             is_earlier = 0 < (deletion.revision or latest_possible) < options.since
-            return f"deleted before revision {options.since} (--since)" if is_earlier else ""
+            return f"deleted before revision {options.since} ({flags.SINCE})" if is_earlier else ""
         namespace = self.namespace_of(kv)
         parts = self.catalog.parse(kv)
         if parts is None or namespace not in options.namespaces:
@@ -166,7 +167,7 @@ class Scope:
         if 0 < (deletion.began or latest_possible) < began:
             return (
                 f"deleted before the deletion of namespace {namespace} began at revision {began}"
-                " (an earlier --since includes them)"
+                f" (an earlier {flags.SINCE} includes them)"
             )
         return ""
 

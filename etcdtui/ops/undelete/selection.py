@@ -17,7 +17,7 @@ from etcdtui.model.distributions import BOOTSTRAP_PREFIX
 from etcdtui.model.kubernetes.keys import CLAIMS, NAMESPACES, SERVICES, VOLUMES, KubernetesKey
 from etcdtui.model.kubernetes.objects import Owner, identity, is_binary_object
 from etcdtui.model.text import sanitize
-from etcdtui.ops.undelete import objects, risks
+from etcdtui.ops.undelete import flags, objects, risks
 from etcdtui.ops.undelete.chosen import LAST_RANK, ChosenKey, ChosenKeys, Position, Requirement
 from etcdtui.ops.undelete.compare import Difference, LiveCluster, differences
 from etcdtui.ops.undelete.deletions import Deletion, before_terminating
@@ -140,7 +140,11 @@ class Selector:
         elif now is not None and not self._options.changed:
             result.changed += not was_deleted
             if was_deleted:
-                self._leave_out(kv.key, "recreated since (--changed replaces them)", is_blocked=False)
+                self._leave_out(
+                    kv.key,
+                    f"recreated since ({flags.CHANGED} replaces them)",
+                    is_blocked=False,
+                )
                 self._add_risk(risks.RECREATED, kv.key)
         elif not was_deleted and self._options.marked is None and difference.is_status_alone:
             result.status_alone += 1
@@ -242,7 +246,9 @@ class Selector:
         candidate = _Candidate(kv if parts is None else self._before_deletion(kv), now, parts)
         if candidate.kv.lease and not self._now.is_lease_alive(candidate.kv.lease):
             if not self._options.leased:
-                raise _LeaseExpiredError("their lease has expired (--leased restores them without a lease)")
+                raise _LeaseExpiredError(
+                    f"their lease has expired ({flags.LEASED} restores them without a lease)"
+                )
             candidate.kv = candidate.kv._replace(lease=0)
             candidate.risks.append((risks.NO_LEASE, ""))
         if now is not None and Difference(kv.key, kv, now).is_recreated:
@@ -267,7 +273,7 @@ class Selector:
                     break
         if version is None:
             raise _BlockedError(
-                "their deletion had already begun, and no earlier version is kept (use --from)"
+                f"their deletion had already begun, and no earlier version is kept (use {flags.FROM})"
             )
         return version
 
@@ -421,7 +427,7 @@ class Selector:
             if holders.get(address, kv.key) != kv.key:
                 detail = f"{sanitize(address)} belongs to {self._catalog.describe(holders[address])}"
                 self._add_risk(risks.ADDRESS_TAKEN, kv.key, detail)
-                raise _BlockedError("another Service has their address (use --to-files and remove it)")
+                raise _BlockedError(f"another Service has their address (use {flags.TO_FILES} and remove it)")
         holders.update(dict.fromkeys(addresses, kv.key))
 
     def _read_addresses(self, prefix: bytes) -> dict[str, bytes]:

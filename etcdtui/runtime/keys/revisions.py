@@ -23,6 +23,7 @@ from etcdtui.model.cluster import ClusterState, State
 from etcdtui.model.durations import parse_duration
 from etcdtui.model.text import sanitize
 from etcdtui.ops.keys.deleted_keys import DeletedKeysFile
+from etcdtui.ops.undelete import flags as undelete_flags
 from etcdtui.ops.undelete.compare import Moment, Source
 from etcdtui.ops.undelete.deletions import format_time
 from etcdtui.runtime.keys.browser import KeyReader, was_compacted
@@ -251,7 +252,8 @@ class ClusterHistory:
             # An idle watch proves nothing. A watch of all keys always ends with the current revision.
             if not prefix or not self._replay(b"", _HISTORY_TIMEOUT, fragment=True):
                 raise DeadlineExceeded(
-                    f"etcd sent no history for {_HISTORY_TIMEOUT:g} s", "use --from SNAPSHOT"
+                    f"etcd sent no history for {_HISTORY_TIMEOUT:g} s",
+                    f"use {undelete_flags.FROM_SNAPSHOT}",
                 )
             prefix = b""
         self._loaded += (prefix,)
@@ -411,7 +413,8 @@ def open_source(session: Session, word: str, prefix: bytes) -> Source:
     if word not in ("", LAST):
         return dated_by_cluster(Source(*open_revision(session, word)), session, prefix)
     history = ClusterHistory(session, prefix)
-    hint = f"history begins at revision {history.first}; use --from SNAPSHOT for earlier deletions"
+    earlier = f"use {undelete_flags.FROM_SNAPSHOT} for earlier deletions"
+    hint = f"history begins at revision {history.first}; {earlier}"
     return Source(history, BEFORE, history, RevisionClock(history_name(session)), hint)
 
 
@@ -438,12 +441,17 @@ def open_revision(session: Session, word: str) -> tuple[ClusterMoment, str]:
 def revision_at(
     profile: str,
     at: float,
-    hint: str = "name a revision, or a snapshot with --from; `etcdtui record` keeps the history",
+    hint: str = "",
 ) -> tuple[int, float]:
     """Return the revision that a cluster had at a time, and the time of that record.
 
     Raises UsageError with the hint if nothing was recorded then.
     """
+    if not hint:
+        hint = (
+            f"name a revision, or a snapshot with {undelete_flags.FROM}; `etcdtui record` keeps the history"
+        )
+
     file = history_file(profile)
     state = None
     if at > time.time():

@@ -73,7 +73,7 @@ def test_member_of_a_dead_node_is_replaced_with_a_namespaced_role(etcd, workers)
     with workers.powered_off("n2"), etcd.client.writing():
         assert "Kubernetes node n2" in etcd.refused("restore", snapshot)
         etcd.wait_until_lost("etcd-1")
-        assert "--lost=etcd-1" in etcd.refused("restore", snapshot)
+        assert "--lost etcd-1" in etcd.refused("restore", snapshot)
         etcd.do("replace-member", "etcd-1")
     assert etcd.machines()["etcd-1"] != "n2"
     etcd.assert_intact()
@@ -117,7 +117,7 @@ def test_quorum_is_recovered_without_two_dead_nodes(etcd, workers):
     etcd.install(OURS)
     with workers.powered_off("n2", "n3"):
         etcd.wait_until_lost("etcd-1", "etcd-2")
-        assert "--lost=etcd-1,etcd-2" in etcd.refused("recover-quorum")
+        assert "--lost etcd-1,etcd-2" in etcd.refused("recover-quorum")
         etcd.do("recover-quorum", "--lost=etcd-1,etcd-2", "--override=prod")
     etcd.assert_intact()
 
@@ -149,7 +149,7 @@ def test_member_of_a_drained_node_moves_only_if_another_node_can_run_it(etcd, wo
         for words in (("restart", "etcd-1"), ("rolling-restart",), ("restore", snapshot)):
             assert "n2 (cordoned)" in etcd.refused(*words)
         workers.kube.run("drain", "n2", "--force")
-        assert "--lost=etcd-1" in etcd.refused("restore", snapshot)
+        assert "--lost etcd-1" in etcd.refused("restore", snapshot)
         assert re.search("no other Kubernetes node.*anti-affinity", etcd.refused("replace-member", "etcd-1"))
     etcd.assert_intact()
 

@@ -10,6 +10,7 @@ from etcdtui.providers.kube.statefulset.observe.resources import Json
 from etcdtui.providers.kube.statefulset.ownership.owners import Owner
 from etcdtui.providers.kube.statefulset.ownership.policy import Field, Policy, replicas_of, value_at
 from etcdtui.providers.parts.orchestration import Manager
+from etcdtui.suggestions import Option
 
 _API_VERSION = re.compile(r"[a-z0-9][a-z0-9.-]*/[a-z0-9]+")
 _ETCD_OPERATOR = "operator.etcd.io"
@@ -26,7 +27,7 @@ def describe(owner: Owner) -> Manager:
         owner.name,
         policy="an operator controls the StatefulSet",
         source=f"its spec (`{kubectl} edit {resource}`)",
-        pause=("stop its operator", "use --waive owner-paused"),
+        pause=("stop its operator", f"use {Option('waive', 'owner-paused')}"),
         resume=("start its operator",),
     )
     if owner.group == _DRUID:

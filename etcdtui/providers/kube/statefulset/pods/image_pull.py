@@ -16,9 +16,14 @@ from etcdtui.providers.kube.statefulset.observe.volumes import DataPlace
 from etcdtui.providers.kube.statefulset.provider_base import OBJECT_POLL_INTERVAL, KubeProviderBase
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.progress import report_progress
+from etcdtui.suggestions import Option
 
 PULL_TIMEOUT = 300.0
-_HINT = "no member was stopped; name an image that exists with --image, or check the imagePullSecrets"
+
+
+def _hint() -> str:
+    other_image = f"name an image that exists with {Option('image')}"
+    return f"no member was stopped; {other_image}, or check the imagePullSecrets"
 
 
 class _NotChecked(ProviderError):
@@ -79,7 +84,7 @@ def _create(client: KubeProviderBase, pod: Json, image: str) -> Json:
     try:
         return api.post(path, pod)
     except ApiError as error:
-        raise ProviderError(f"Kubernetes rejects {sanitize(image, 200)}: {error.message}", _HINT) from None
+        raise ProviderError(f"Kubernetes rejects {sanitize(image, 200)}: {error.message}", _hint()) from None
 
 
 def _wait_for_output(client: KubeProviderBase, name: str, image: str) -> str:
@@ -94,7 +99,7 @@ def _wait_for_output(client: KubeProviderBase, name: str, image: str) -> str:
         waiting = state.get("waiting") or {}
         if "Image" in waiting.get("reason", ""):
             reason = sanitize(waiting.get("message") or waiting["reason"], 400)
-            raise ProviderError(f"cannot pull {what}: {reason}", _HINT)
+            raise ProviderError(f"cannot pull {what}: {reason}", _hint())
         if "terminated" in state:
             with suppress(ApiError):
                 lines = api.lines(f"{path}/log", {"container": ETCD, "limitBytes": "4096"}, TIMEOUT)
@@ -103,14 +108,14 @@ def _wait_for_output(client: KubeProviderBase, name: str, image: str) -> str:
         if status.get("phase") == "Failed":
             raise _NotChecked(sanitize(status.get("message", "the kubelet rejected the pod"), 200))
         if waiting.get("reason") == "CreateContainerConfigError":
-            raise ProviderError(f"cannot run {what}: {sanitize(waiting.get('message', ''), 400)}", _HINT)
+            raise ProviderError(f"cannot run {what}: {sanitize(waiting.get('message', ''), 400)}", _hint())
         report_progress(f"pulling {what}")
     raise ProviderError(f"{what} was not pulled within {PULL_TIMEOUT:g} s", "no member was stopped; retry")
 
 
 def _check_output(output: str, image: str, version: str) -> None:
     """Raise ProviderError if the image has another etcd. An image without etcd on its PATH passes."""
-    hint = "no member was stopped; name another image with --image"
+    hint = f"no member was stopped; name another image with {Option('image')}"
     if "exec format error" in output:
         raise ProviderError(f"{sanitize(image, 200)} is built for another CPU architecture", hint)
     if (found := re.search(r"etcd Version: (\S+)", output)) and found[1] != version:

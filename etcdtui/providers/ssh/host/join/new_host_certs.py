@@ -41,6 +41,7 @@ from etcdtui.providers.settings.node_config import TlsFile
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.join.new_host_files import adapt_name
 from etcdtui.providers.ssh.host.tls.files import sign, survey
+from etcdtui.suggestions import Option
 from etcdtui.user_files import read_user_file
 
 _LEAVES = {**LEAF_SETTINGS, Role.CLIENT: "etcdctl-cert"}
@@ -194,7 +195,8 @@ class NewHostCerts:
         listed = sanitize(", ".join(self.missing), 1000)
         raise OptionNeeded(
             f"{self.host.name} lacks {listed}, and the CA key was not found{tried}",
-            f"put the files there, valid for {sanitize(names)}, or give the CA key with --ca-key FILE",
+            f"put the files there, valid for {sanitize(names)}, "
+            f"or give the CA key with {Option('ca_key', placeholder='FILE')}",
         )
 
     def _keys(self) -> Iterator[tuple[bytes, str, Signer]]:

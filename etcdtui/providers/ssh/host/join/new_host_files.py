@@ -23,6 +23,7 @@ from etcdtui.providers.ssh.host.service.managers import manager_type
 from etcdtui.providers.ssh.host.settings.addresses import adapt_to_host
 from etcdtui.providers.ssh.host.settings.file_edits import ADVERTISED, assignment, exec_start
 from etcdtui.providers.ssh.host.settings.source import ADMIN_UNIT_DIR, Source
+from etcdtui.suggestions import Option
 
 _FILE = re.compile(r"/etc/(default|sysconfig|conf\.d|etcd[\w.-]*)(/[\w-][\w.-]*)*")
 _SYSTEM_DIR = re.compile(
@@ -167,7 +168,7 @@ def image_of(pattern: Source, name: str) -> str:
         return str(etcd_container(load(pattern.manifest_text))["image"])
     except (ValueError, KeyError):
         raise NodeError(
-            f"{name}: {pattern.manifest} of its sibling is not a pod", _MANUAL_SETUP_HINT
+            f"{name}: {pattern.manifest} of its sibling is not a pod", _manual_setup_hint()
         ) from None
 
 
@@ -188,7 +189,7 @@ def _flags_like(pattern: Source, changes: Changes, name: str) -> dict[str, str]:
             or _INSIDE_SYSTEM_DIR.match(place)
         ):
             where = place or "an unknown directory"
-            raise NodeError(f"{name}: {where} is not a safe location for etcd's data", _MANUAL_SETUP_HINT)
+            raise NodeError(f"{name}: {where} is not a safe location for etcd's data", _manual_setup_hint())
     return {
         key: value
         for key, value in settings.items()
@@ -196,12 +197,13 @@ def _flags_like(pattern: Source, changes: Changes, name: str) -> dict[str, str]:
     }
 
 
-_MANUAL_SETUP_HINT = "set up etcd there yourself, and add the member with --peer-urls"
+def _manual_setup_hint() -> str:
+    return f"set up etcd there yourself, and add the member with {Option('peer_urls')}"
 
 
 def _require(true: object, host: str, why: str) -> None:
     if not true:
-        raise NodeError(f"{host}: cannot be set up like the other members: {why}", _MANUAL_SETUP_HINT)
+        raise NodeError(f"{host}: cannot be set up like the other members: {why}", _manual_setup_hint())
 
 
 def _is_etcd(program: str) -> bool:

@@ -34,6 +34,7 @@ from etcdtui.providers.ssh.host.releases import unpacking
 from etcdtui.providers.ssh.host.releases.packages import PACKAGE_OF, example_command
 from etcdtui.providers.ssh.host.releases.plain_binary import REPLACE, VERSIONS_DIR
 from etcdtui.providers.ssh.host.service.managers import manager_of
+from etcdtui.suggestions import Option
 from etcdtui.tasks import parallel
 
 FETCH_TIMEOUT = 30.0
@@ -247,14 +248,14 @@ class Releases:
         if folder.link or (version and folder.current == version):
             return
         subject = f"{self.host.name}: its etcd {sanitize(folder.program)}"
-        other_way = "or give a command that installs the version as --install-command"
+        other_way = f"or give a command that installs the version as {Option('install_command')}"
         if folder.package:
             tool, _, package = sanitize(folder.package, 100).partition(" ")
             is_older = version_key(version) < version_key(folder.current)
             example = shlex.quote(example_command(tool, package, sanitize(version), is_older=is_older))
             raise OptionNeeded(
                 f"{subject} belongs to the package {package}",
-                f"give the command to run on each host, for example --install-command {example}",
+                f"give the command to run on each host, for example {Option('install_command', example)}",
             )
         if folder.is_exposed:
             raise NodeError(
@@ -400,7 +401,9 @@ def _install_everywhere(hosts: Sequence[Releases], release: ReleasePlan, cache: 
     if not lacking:
         return f"etcd {version} is installed on {names}"
     if not release.where:
-        raise NodeError(f"{names}: etcd {version} is not installed", "give its tarball or URL as --release")
+        raise NodeError(
+            f"{names}: etcd {version} is not installed", f"give its tarball or URL as {Option('release')}"
+        )
     tarball = local_tarball(release, cache)
 
     def install(releases: Releases) -> str:

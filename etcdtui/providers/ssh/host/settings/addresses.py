@@ -10,6 +10,7 @@ from etcdtui.errors import NodeError
 from etcdtui.model.state.advertised import parse_ip
 from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.host.host import Host
+from etcdtui.suggestions import Option
 
 _HOSTNAME = Script("hostname 2>/dev/null || uname -n", needs="uname", optional="hostname")
 _ADDRESSES = Script(
@@ -51,7 +52,7 @@ def matching_address(host: Host, sibling: Host, url: str) -> str:
     if not address:
         raise NodeError(
             f"{host.name}: its peer address is unknown ({sibling.name} has {url})",
-            "use --peer-urls and start etcd there yourself",
+            f"use {Option('peer_urls')} and start etcd there yourself",
         )
     return address
 
