@@ -171,7 +171,8 @@ class InputApp(App[ReturnType]):
 
         # In the editor of values, the keys undo and copy.
         is_editing = "ctrl+z" in self.screen.active_bindings
-        if is_editing and (event.key == "ctrl+z" or getattr(self.focused, "selected_text", "")):
+        has_selection = bool(getattr(self.focused, "selected_text", None))
+        if is_editing and (event.key == "ctrl+z" or has_selection):
             return event
 
         if event.key == "ctrl+z":
