@@ -169,9 +169,13 @@ def _unclaimed(
     for url, reading in readings.items():
         if url in used_endpoints:
             continue
-        node = next((n for n in nodes if n.name not in used_nodes and _shares(n.client_urls, [url])), None)
+        owners = [n for n in nodes if _shares(n.client_urls, [url])]
+        node = next((n for n in owners if n.name not in used_nodes), None)
         if node is not None:
             used_nodes.add(node.name)
+        elif owners and not reading.answered:
+            # It is a further URL of a node that has its row.
+            continue
         rows.append(EndpointRow(url, reading, None, node))
     for node in nodes:
         if node.name not in used_nodes:

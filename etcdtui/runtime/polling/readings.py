@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Container, Iterable, Mapping
 from dataclasses import replace
 
 from etcdtui.errors import (
@@ -81,12 +81,18 @@ def lost(previous: Reading, error: EtcdtuiError, ended: float) -> Reading:
 
 
 def wanted_urls(
-    seeds: Iterable[str], members: Iterable[Member], readings: Mapping[str, Reading]
+    seeds: Iterable[str],
+    members: Iterable[Member],
+    readings: Mapping[str, Reading],
+    aliases: Container[frozenset[str]] = (),
 ) -> tuple[str, ...]:
     """Return the endpoints to poll, one per member where possible.
 
     A member that responds at one URL is polled only there. Other members are tried at every client URL they
     advertise. Seeds are always kept, unless they lead to a member that is already polled.
+
+    Args:
+        aliases: the pairs of URLs that lead to one process. A dropped seed has no reading that shows this.
     """
     seeds = tuple(seeds)
     wanted: dict[str, None] = {}
@@ -101,6 +107,8 @@ def wanted_urls(
         wanted.update(dict.fromkeys(urls))
     chosen = set(wanted)
     for url in seeds:
+        if url not in readings and any(frozenset((url, other)) in aliases for other in covered.values()):
+            continue
         status = readings[url].status if url in readings else None
         if status is None or covered.get(status.member_id, url) == url:
             chosen.add(url)

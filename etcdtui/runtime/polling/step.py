@@ -355,7 +355,7 @@ def _match_endpoints(state: PollerState, now: float) -> PollerState:
     # An endpoint is dropped as a duplicate only once it is known to be the same process.
     keep = {*known.proxies, *known.cross.clones, *(url for _, url in cross_checks.unresolved_twins(known))}
     direct = {url: reading for url, reading in known.readings.items() if url not in keep}
-    wanted = wanted_urls(known.seeds, known.members, direct)
+    wanted = wanted_urls(known.seeds, known.members, direct, known.cross.aliases)
 
     readings = dict(known.readings)
     reads = dict(state.reads)

@@ -1,5 +1,7 @@
 """Tests joining members, nodes and endpoint statuses into rows."""
 
+from dataclasses import replace
+
 from etcdtui.model.cluster import Member, RunState, State
 from etcdtui.model.state.topology import join_rows
 from etcdtui.runtime.polling.readings import unsettled, wanted_urls
@@ -86,3 +88,20 @@ def test_node_of_another_cluster_is_not_matched_by_name() -> None:
 def test_members_are_in_natural_order_with_unstarted_ones_last():
     members = [Member(1, "n10"), Member(2), Member(3, "n2"), Member(4, "n1")]
     assert [row.member_id for row in join_rows(members, (), {})] == [4, 3, 1, 2]
+
+
+def test_second_seed_of_a_member_is_polled_again_only_if_the_first_fails() -> None:
+    seeds = [url(1), "http://n1:4001"]
+    aliases = {frozenset(seeds)}
+
+    assert wanted_urls(seeds, [member(1)], {url(1): up(1)}, aliases) == (url(1),)
+    assert wanted_urls(seeds, [member(1)], {url(1): down()}, aliases) == tuple(seeds)
+
+
+def test_stopped_node_with_two_client_urls_has_one_row() -> None:
+    urls = (url(1), "http://n1:4001")
+    stopped = replace(node(1, RunState.STOPPED), client_urls=urls)
+
+    rows = join_rows([], [stopped], dict.fromkeys(urls, down()))
+
+    assert [(row.name, row.endpoint) for row in rows] == [("n1", url(1))]
