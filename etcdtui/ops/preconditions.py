@@ -37,6 +37,7 @@ from etcdtui.ops.cleanup.preconditions import check_archives, check_not_needed, 
 from etcdtui.ops.copies.retirement import check_writes_kept
 from etcdtui.ops.engine.preconditions import Precondition, Repeat
 from etcdtui.ops.engine.safety.disk_space import check_database_space
+from etcdtui.ops.engine.safety.permissions import NEED_ROOT_ROLE, check_root_role
 from etcdtui.ops.engine.safety.tools import check_tools
 from etcdtui.ops.interrupted.reviewed_inputs import check_snapshot_unchanged
 from etcdtui.ops.nodes.preconditions import (
@@ -90,6 +91,7 @@ PRECONDITIONS = (
     Precondition(
         "restarts", (StopNode, RestartNode, RestartWithVersion, Reconfigure), check_restarts, is_slow=_always
     ),
+    Precondition("root-role", NEED_ROOT_ROLE, check_root_role, Repeat.NEVER, is_slow=_always),
     Precondition("same-snapshot", (StageRestore, RestoreNode), check_snapshot_unchanged, Repeat.NEVER),
     Precondition(
         "rebuilt-nodes", (ArchiveData, RestoreNode), check_rebuilt_nodes, Repeat.NEVER, is_slow=_always
