@@ -3,11 +3,15 @@
 from __future__ import annotations
 
 import argparse
+import contextlib
 import dataclasses
+import fcntl
 import getpass
 import os
 import re
+import select
 import sys
+import termios
 import threading
 from collections.abc import Callable, Iterator, Mapping
 from fnmatch import fnmatchcase
@@ -474,6 +478,17 @@ def settings_for(args: argparse.Namespace, config: Config, profile: Profile) -> 
     )
 
 
+def _input_has_ended() -> bool:
+    """Return whether the terminal holds only an end of input, as under ``script`` without a stdin.
+
+    getpass discards that with the text that was typed ahead, and would then wait for ever.
+    """
+    with contextlib.suppress(OSError, ValueError):
+        if sys.stdin.isatty() and select.select([sys.stdin], [], [], 0)[0]:
+            return not any(fcntl.ioctl(sys.stdin, termios.FIONREAD, bytes(4)))
+    return False
+
+
 class TerminalPrompter:
     """A `Prompter` for the terminal that shows one prompt at a time."""
 
@@ -482,8 +497,12 @@ class TerminalPrompter:
 
     def ask_secret(self, prompt: str) -> str | None:
         with self._lock, Prompts.guard():
+            text = "\n".join(map(sanitize, prompt.split("\n")))
+            if _input_has_ended():
+                print(f"{text}(no input)", file=sys.stderr)
+                return None
             try:
-                return getpass.getpass("\n".join(map(sanitize, prompt.split("\n"))))
+                return getpass.getpass(text)
             except (EOFError, OSError):
                 return None
 

@@ -267,10 +267,14 @@ class TunneledEndpoint:
         if isinstance(error, CertificateRefused):
             return error
         tunnel_error = self._tunnel.error if self._tunnel is not None else None
-        is_hidden = host.etcd.hides_address and host.latest.pid and not isinstance(tunnel_error, Forbidden)
-        if reading and is_hidden and isinstance(error, Unreachable):
-            problem = f"{host.name}: etcd runs in a container whose address only its engine knows"
-            return ProviderError(problem, "log in with an account that has sudo or may use the engine")
+        runs_unreached = reading and host.latest.pid and isinstance(error, Unreachable)
+        if runs_unreached and not isinstance(tunnel_error, Forbidden):
+            if host.etcd.hides_address:
+                problem = f"{host.name}: etcd runs in a container whose address only its engine knows"
+                return ProviderError(problem, "log in with an account that has sudo or may use the engine")
+            if hidden := host.detection.hidden_settings:
+                hint = "enter the sudo password in a terminal, or log in with an account that has sudo"
+                return ProviderError(f"{hidden.reason}, so etcd's URLs are unknown without sudo", hint)
         if isinstance(error, Unreachable) and tunnel_error is not None:
             # The tunnel never connected, so nothing was sent.
             return tunnel_error
@@ -284,7 +288,10 @@ class TunneledEndpoint:
     def _ready(self, host: EtcdHost) -> EtcdWriter:
         self._host = host
         host.connection.wait(CONNECT_WAIT)
-        if (self._dialed_before_probe and host.probed) or self._dialed_container != _container_run(host):
+        # The first probe of a slow or rebooted host ends after `connect`.
+        has_unlocked = host.detection.hidden_settings is not None and host.reveal_address()
+        is_probed_now = has_unlocked or (self._dialed_before_probe and host.probed)
+        if is_probed_now or self._dialed_container != _container_run(host):
             self._reconnect()
         self._skip_back_off(host)
         if not self._closed and (inner := self._inner or self._dial(host)):

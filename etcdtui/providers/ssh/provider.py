@@ -22,7 +22,7 @@ from etcdtui.etcd.access import ClientTls, Credentials, Login
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.cluster import DEFAULT_TIMEOUT, ClusterState, Member, Node, RunState
 from etcdtui.model.location import Location
-from etcdtui.model.state.advertised import CLIENT_PORT
+from etcdtui.model.state.advertised import CLIENT_PORT, is_loopback
 from etcdtui.model.state.events import Event, Severity
 from etcdtui.model.text import plural, sanitize
 from etcdtui.providers.base import LoggedIn, NoPrompter, Prompter, Provider
@@ -199,15 +199,16 @@ class SshProvider(Provider, LoggedIn):
             error = ProviderError if any(hop.status is Status.REFUSED for hop in hops) else NoHostAnswers
             raise error(f"{self.name}: no host can be reached: {first.connection.why()}")
         self._probe(began := time.monotonic())
+        has_unlocked = False
         for host in self._inventory.by_id.values():
             # The probe of an only host may find several clusters to choose from.
             if host.connection.is_local or len(hosts) == 1:
                 host.wait(timeout, began)
-            if host.etcd.hides_address and not host.shell.has_passwordless_root() and host.shell.unlock():
-                host.refresh()
+            has_unlocked |= host.reveal_address()
         if self._inventory.local is not None:
             self._connect_locally(self._inventory.local)
-        if any(host.connection.is_local or host.etcd.hides_address or host.etcd.container for host in up):
+        is_indirect = any(h.connection.is_local or h.etcd.hides_address or h.etcd.container for h in up)
+        if has_unlocked or is_indirect:
             # The first poll shares these probes, and a sudo password may have revealed more since.
             self._probe(time.monotonic())
         self._inventory.require_cluster(timeout, began)
@@ -427,9 +428,10 @@ class SshProvider(Provider, LoggedIn):
 
     def _urls(self, host: EtcdHost) -> tuple[str, ...]:
         """Return the client URLs of a host's etcd; see `EtcdHost.own_urls`."""
-        return (
-            tuple(host.own_urls()) or self._inventory.member_urls.get(host.id) or (self._default_url(host),)
-        )
+        own = tuple(host.own_urls())
+        # A loopback URL beside another one is the same on every host, so it names none of them.
+        distinct = tuple(url for url in own if not is_loopback(url))
+        return distinct or own or self._inventory.member_urls.get(host.id) or (self._default_url(host),)
 
     def host_for(self, url: str) -> EtcdHost:
         """Return the host for a URL: the host named in it, else a host that advertises it, else any host."""

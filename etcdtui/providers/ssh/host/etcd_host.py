@@ -157,6 +157,14 @@ class EtcdHost(Host):
             return ProviderError(report.node.detail)
         return NotYet(f"detecting how etcd is run on {self.name}")
 
+    def reveal_address(self) -> bool:
+        """Ask for the sudo password if only root can find out where etcd listens. True if it was entered."""
+        is_hidden = self.etcd.hides_address or self.detection.hidden_settings is not None
+        if not is_hidden or self.shell.has_passwordless_root() or not self.shell.unlock():
+            return False
+        self.refresh()
+        return True
+
     def set_trouble(self, trouble: str = "") -> None:
         """Record why etcd did not respond on a reachable host. An empty string clears the error."""
         before, since = self._trouble

@@ -150,6 +150,8 @@ class Detection:
     """Units of other clusters' members, recorded when the host was decommissioned. None until loaded."""
     read_errors: Mapping[str, str] = field(default_factory=dict)
     """By path, the errors of the files that could not be read, or were not found."""
+    hidden_settings: Unknown | None = None
+    """The reason why etcd's settings, and with them its URLs, cannot be read without root."""
     files: Mapping[str, str] = field(default_factory=dict, repr=False)
     """By path, the texts that the last full probe has read. The next one reads them again in its command."""
 
@@ -507,7 +509,8 @@ class _Detector:
         now = time.monotonic()
         before = self._last_probe
         new = replace(self._known, started_at=now)
-        if full or before is None or new.needs_full_probe(now):
+        can_read_more = new.hidden_settings is not None and self.shell.has_passwordless_root()
+        if full or before is None or can_read_more or new.needs_full_probe(now):
             new = replace(new, full_probe_at=now)
         else:
             probe = self._run_probe(self.etcd, timeout, full=False)
@@ -527,7 +530,20 @@ class _Detector:
             other_units=self._beside, read_errors=self._read_errors, files=self._files,
             machine=probe.host and machine_label(probe.host, probe.machine_id),
         )  # fmt: skip
-        return replace(new, available=self._is_available(probe) and self._host.unread_settings(new) is None)
+        is_available = self._is_available(probe) and self._host.unread_settings(new) is None
+        return replace(new, available=is_available, hidden_settings=self._hidden_settings(new, probe))
+
+    def _hidden_settings(self, new: Detection, probe: ProbeResult) -> Unknown | None:
+        if self.shell.has_passwordless_root() or self.etcd.contained:
+            return None
+
+        process = self._member_process(probe)
+        flags = parse_flags(self.etcd.argv)
+        uses_variables = not (self.etcd.unit or "config-file" in flags or "advertise-client-urls" in flags)
+        # The same permission protects the link to a process's binary and its variables.
+        if uses_variables and process is not None and not process.exe:
+            return Unknown(f"{self._host.name}: the variables of its etcd process cannot be read")
+        return self._host.unread_settings(new) if new.read_errors else None
 
     def _has_new_process(self, before: ProbeResult, probe: ProbeResult) -> bool:
         """Return whether etcd has started or changed its command line since its settings were read."""

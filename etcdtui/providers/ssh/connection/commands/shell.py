@@ -400,7 +400,8 @@ class Shell:
         """Read a file on the host, as root if that is possible without a prompt. Raises NodeError."""
         result = self.run_privileged(["cat", "--", path])
         if result.code:
-            raise NodeError(f"{self.name}: {sanitize(path)}: {sanitize(result.last_error, 120)}")
+            reason = result.last_error.removeprefix(f"cat: {path}: ")  # text of cat
+            raise NodeError(f"{self.name}: {sanitize(path)}: {sanitize(reason, 120)}")
         return result.out
 
 
