@@ -31,8 +31,9 @@ _ROUTINE = re.compile(
     r"|transport is closing|client disconnected|code = Canceled desc = context canceled|; CANCEL"
     r"|(?:lease_revoke|revoke).*lease not found|compaction:.*has been compacted"
     r"|schema version: missing|found invalid file.*(?:lost\+found|tmp)"
+    r"|^Failed to start \S|\.service:? (?:Failed with result|failed\.)|entered failed state"
 )
-"""The warnings of every start, of a client that leaves, and of requests that a start replays."""
+"""The warnings of every start, of a client that leaves, of replayed requests, and systemd's repetitions."""
 _TOPICS = {
     LogTopic.PORT_CHECK: re.compile(
         r"(?:rejected connection|TLS handshake error).*(?:EOF|reset by peer|broken pipe)"

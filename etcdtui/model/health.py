@@ -128,6 +128,8 @@ class Finding:
     """The fact that confirms the cause, if the message is not that fact itself."""
     verify: Step = ""
     """A read-only command that settles whether the cause is right. Only a likely cause has one."""
+    shown_details: int = 0
+    """The number of `details` that a diagnosis shows without ``--verbose``."""
     is_observed: bool = field(default=False, compare=False)
     """Whether the message itself is a fact that was read, so that it needs no `proof`."""
     identity: object = field(default_factory=object, compare=False, repr=False)

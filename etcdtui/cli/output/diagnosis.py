@@ -169,6 +169,7 @@ def _lines(finding: Finding, state: ClusterState, target: list[str]) -> list[str
     if certainty := certainty_of(finding, target):
         lines.append(f"  {finding.certainty}: {'to check, ' * bool(finding.verify)}{certainty}")
     lines += [f"  changed: {sanitize(line)}" for line in finding.changes]
+    lines += [f"  {sanitize(line)}" for line in finding.details[: finding.shown_details]]
     if fix := remedy_line(finding, state, target):
         lines.append(f"  fix: {fix}")
     elif manual := manual_of(finding, target):

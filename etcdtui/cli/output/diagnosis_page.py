@@ -183,7 +183,10 @@ class _Writer:
             for detail in (*finding.details, *finding.refusals):
                 self._write_fact("-", detail)
         else:
-            self._omitted["detail"] += len(finding.details)
+            shown = () if self._length is Length.SHORTEST else finding.details[: finding.shown_details]
+            for detail in shown:
+                self._page.paragraph(detail, label="-", indent=2, max_lines=2)
+            self._omitted["detail"] += len(finding.details) - len(shown)
 
     def _write_fact(self, label: str, text: str) -> None:
         self._page.paragraph(text, label=label, indent=2)

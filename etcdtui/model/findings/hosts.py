@@ -95,7 +95,7 @@ def _without_etcd(hosts: Sequence[HostFacts], state: ClusterState) -> Iterator[F
             yield warning(
                 Code.MEMBER_WITHOUT_NODE,
                 f"{label} is down, and nothing on {host.name} is set up to run it: no unit, static pod or "
-                "process. Remove the member to free the host",
+                "process. If it was started by hand, start it that way again; else remove the member",
                 Remedy("remove-member", row.key),
                 row=row,
             )

@@ -29,6 +29,10 @@ _EVENT = re.compile(
     r"|leadership transfer (start|finish)|updated (the )?cluster version|^-- .* --$"
 )
 """Elections, membership changes, starts, stops, and the markers of missing lines."""
+_SYSTEMD = re.compile(
+    r"\S+\.(service|mount):? |(Start|Stopp|Mount)(ing|ed) |Failed to (start|mount) |Dependency failed for "
+    r"|Unit \S+ entered failed state|start request repeated too quickly"
+)
 
 
 class LogLine(NamedTuple):
@@ -84,12 +88,17 @@ def read_line(raw: str) -> LogLine:
 def is_warning(line: LogLine) -> bool:
     """Return whether a line is a warning or worse.
 
-    The words decide for a line without a level, as from a script or from etcd 3.4 in the journal. etcd 3.4
-    also logs refused connections as information. Indented lines are stack traces or usage text.
+    The words decide for a line without a level, as from a script. etcd 3.4 also logs refused connections as
+    information. Indented lines are stack traces or usage text.
     """
     if line.level and not (line.level == "info" and line.text.startswith(("embed: ", "http: "))):
         return line.level not in ("info", "debug")
     return not line.text[:1].isspace() and _TROUBLE.search(line.text) is not None
+
+
+def is_from_systemd(raw: str) -> bool:
+    """Return whether a line of a unit's journal is systemd's own report about the unit."""
+    return _SYSTEMD.match(raw) is not None
 
 
 def is_event(line: LogLine) -> bool:

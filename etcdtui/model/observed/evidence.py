@@ -12,7 +12,7 @@ from etcdtui.model.cluster import Member
 from etcdtui.model.kubernetes.pods import Pod
 from etcdtui.model.observed.facts import MemberSettings
 from etcdtui.model.observed.network import Layer
-from etcdtui.model.observed.surroundings import Surroundings, UnitFailure
+from etcdtui.model.observed.surroundings import FailedDependency, Surroundings, UnitFailure
 from etcdtui.model.unknown import Unknown
 
 _URL = re.compile(r"(https?)://(?:(\w[\w.-]*)|\[([\da-fA-F:.]+)\]):(\d{1,5})/?", re.ASCII)
@@ -157,6 +157,11 @@ class NodeEvidence:
     """By path. None if the file is known not to exist."""
     surroundings: Surroundings = field(default_factory=Surroundings)
     unit_failure: UnitFailure | None = None
+    failed_dependencies: tuple[FailedDependency, ...] = ()
+    error_paths: dict[str, FileStatus | None] = field(default_factory=dict)
+    """Like `files`, for each part of the paths in `exit_error`."""
+    data_beside: dict[str, FileStatus] = field(default_factory=dict)
+    """The unused directories with a WAL, next to a data directory without one. Read if a start has failed."""
     started: float = 0.0
     """The time at which the running process was started."""
     booted: float = 0.0

@@ -79,6 +79,16 @@ class UnitFailure(NamedTuple):
     """Whether systemd has run the start command."""
 
 
+class FailedDependency(NamedTuple):
+    """A unit or mount without which systemd does not start etcd's unit."""
+
+    unit: str
+    state: str
+    """``failed``, or a load state such as ``not-found``."""
+    last_line: str = ""
+    """The last line that it has logged. Untrusted text."""
+
+
 @dataclass(slots=True)
 class Surroundings:
     """A process that has exited has only the variables and limits that its next start declares."""

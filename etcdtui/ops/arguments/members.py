@@ -114,6 +114,14 @@ class ArchiveOldData(StepArgs, frozen=True):
     """The time of planning, which names the archive."""
 
 
+class StartDependencies(StepArgs, frozen=True):
+    """Start the failed units that a node's etcd requires."""
+
+    verb = "node.start-dependencies"
+    traits = Trait.ON_OWN_NODE | Trait.NOTHING_TO_UNDO | Trait.AUXILIARY
+    node: str
+
+
 class HaltNode(StepArgs, frozen=True):
     """Keep a pod's scripts from changing the member list."""
 

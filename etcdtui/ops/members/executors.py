@@ -33,6 +33,7 @@ from etcdtui.ops.arguments.members import (
     QuorumAfterChange,
     RemoveMember,
     RequireData,
+    StartDependencies,
     UpdatePeerUrls,
 )
 from etcdtui.ops.engine.executors import (
@@ -49,7 +50,7 @@ from etcdtui.ops.planners.choice import planner_for
 from etcdtui.ops.statefulset.members import halt
 from etcdtui.ops.statefulset.nodes import require_staying
 from etcdtui.polling import wait_until
-from etcdtui.providers.capabilities import NewNode, provisioning_of
+from etcdtui.providers.capabilities import NewNode, on_hosts, provisioning_of
 from etcdtui.providers.operation import Operation
 
 PERSIST_ATTEMPTS = 3
@@ -393,6 +394,11 @@ def _prepare(args: PrepareNode, context: Context) -> Operation:
 @executor(RequireData)
 def _require_data(args: RequireData, context: Context) -> Done:
     return provisioning_of(context.provider).plan_require_data(args.node) or "its settings need no change"
+
+
+@executor(StartDependencies)
+def _start_dependencies(args: StartDependencies, context: Context) -> Done:
+    return on_hosts(context.provider).plan_start_dependencies(args.node) or "none of them has failed"
 
 
 @executor(DecommissionNode)

@@ -12,7 +12,7 @@ from etcdtui.model.notes import Note, task, warning
 from etcdtui.model.state.quorum import transferee
 from etcdtui.model.text import plural, sanitize
 from etcdtui.model.unknown import Unknown, attempt
-from etcdtui.ops.arguments.members import ArchiveOldData, HoldsNoVote, OfMember
+from etcdtui.ops.arguments.members import ArchiveOldData, HoldsNoVote, OfMember, StartDependencies
 from etcdtui.ops.arguments.nodes import NodeRunState
 from etcdtui.ops.certs.options import ca_key_option
 from etcdtui.ops.containers import leave_replacement
@@ -204,8 +204,10 @@ def _plan_replacement(request: Request) -> Plan:
     if planner_for(provider).has_volumes:
         url = (*member.peer_urls, new_node.peer_url)[0]
         return _replace_with_volume(request, row, replace(new_node, peer_url=url))
+    removal = members_steps.remove_steps(state, row, member)
     steps = (
-        *members_steps.remove_steps(state, row, member),
+        *_dependency_steps(provider, node, removal[0]),
+        *removal,
         *planner_for(provider).stop_removed(row),
         _archive_step(provider, node, members_steps.member_ref(row, member)),
         *members_steps.join_steps(provider, new_node, learner=members_steps.learners(state)),
@@ -269,6 +271,16 @@ def _require_readable_disk(provider: Provider, node: Node) -> None:
     ):
         hint = "repair or mount its disk first; if the disk is lost for good, use remove-member"
         raise GuardRefused(f"the data of {sanitize(node.name)} may be intact: {archive.reason}", hint)
+
+
+def _dependency_steps(provider: Provider, node: Node, removal: Step) -> list[Step]:
+    """Start the failed units that etcd requires, so that the plan fails before it removes the member."""
+    if provider.host_access is None or not node.run_state.has_ended:
+        return []
+    if (start := provider.host_access.plan_start_dependencies(node.name)) is None:
+        return []
+    title = f"start the failed units that etcd requires on {sanitize(node.name)}"
+    return [replace(Step.of(StartDependencies(node.name), title, start), guards=removal.guards)]
 
 
 def _archive_step(provider: Provider, node: Node, who: OfMember) -> Step:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 
-from etcdtui.model.observed.surroundings import UnitFailure
+from etcdtui.model.observed.surroundings import FailedDependency, UnitFailure
 
 TIMEOUT = 12.0
 """Seconds for one command, including all probes that it runs in parallel."""
@@ -39,3 +39,4 @@ class NodeAccess:
     log_command: str = ""
     read_whole_log: Callable[[int], Sequence[str]] | None = None
     """Returns all of these lines, if `read_log` filters them."""
+    failed_dependencies: tuple[FailedDependency, ...] = ()

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import ipaddress
+import posixpath
 import re
 import stat
 import struct
@@ -18,8 +19,35 @@ from etcdtui.providers.inspection import TIMEOUT, NodeAccess
 from etcdtui.providers.inspection.surroundings import SURROUNDINGS, parse_surroundings
 from etcdtui.providers.script import Script, script, script_file
 
+_OF_FILE = Script(
+    r"""
+of_file() { # NAME PATH...: NAME is printed if a path is missing
+    name=$1; shift
+    LC_ALL=C stat -L -c 'file %f %s %U %u %G %g %z %n' -- "$@" 2>&1 | while IFS= read -r line; do
+        case $line in 'file '*) ;; stat:*': No such file'*) line="missing $name";; esac
+        printf '%s\n' "$line"
+    done
+}
+""",
+    needs="stat",
+)
+_FILES = Script(_OF_FILE, 'for file; do of_file "$file" "$file"; done')
+_DATA_BESIDE = Script(
+    _OF_FILE,
+    r"""
+for wal in "${1%/}"/*/member/wal; do
+    set -- "$wal"/*.wal
+    [ -f "$1" ] || continue
+    case $(ls -l /proc/[0-9]*/fd 2>/dev/null | grep -cF -- " $wal/") in
+    0) of_file "$wal" "${wal%/member/wal}";;
+    esac
+done
+""",
+    needs="grep ls",
+)
 _SCRIPT = Script(
     SURROUNDINGS,
+    _OF_FILE,
     script_file(__name__, "node.sh"),
     needs="awk cat date grep ls sed stat wc",
     optional="hostname ip",
@@ -60,6 +88,7 @@ def read_node(
         directories: the paths whose file systems are read.
     """
     evidence.unit_failure = access.unit_failure
+    evidence.failed_dependencies = access.failed_dependencies
     if access.unit_failure is not None:
         paths = (*paths, *access.unit_failure.paths)
 
@@ -98,6 +127,12 @@ def parse_node(output: str, evidence: NodeEvidence, before: float, after: float)
         evidence.sockets = tuple(Address("", _socket_host(host), int(port, 16)) for host, port in sockets)
     if account := re.search(r"^account (\S+) (\d+)", output, flags):
         evidence.account = _name(*account.groups())
+    evidence.files = _parse_files(output, zone)
+    return zone
+
+
+def _parse_files(output: str, zone: str) -> dict[str, FileStatus | None]:
+    flags = re.MULTILINE | re.ASCII
     files: dict[str, FileStatus | None] = dict.fromkeys(re.findall(r"^missing (.+)", output, flags))
     for mode, size, owner, uid, group, gid, changed, path in re.findall(_FILE, output, flags):
         bits = int(mode, 16)
@@ -105,8 +140,18 @@ def parse_node(output: str, evidence: NodeEvidence, before: float, after: float)
         files[path] = FileStatus(
             stat.S_ISDIR(bits), int(size), stat.S_IMODE(bits), *accounts, parse_time(changed, zone)
         )
-    evidence.files = files
-    return zone
+    return files
+
+
+def read_files(access: NodeAccess, paths: Iterable[str]) -> dict[str, FileStatus | None]:
+    """Return the status of absolute paths; None for a missing one. An unreadable path is left out."""
+    return _parse_files(access.run(script(_FILES, *paths), TIMEOUT), "Z")
+
+
+def read_data_beside(access: NodeAccess, data_dir: str) -> dict[str, FileStatus]:
+    """Return the directories next to a data directory that have a WAL, which no process has open."""
+    files = _parse_files(access.run(script(_DATA_BESIDE, posixpath.dirname(data_dir)), TIMEOUT), "Z")
+    return {path: file for path, file in files.items() if file and path != data_dir}
 
 
 def read_firewall(access: NodeAccess) -> list[str]:

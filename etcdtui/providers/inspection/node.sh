@@ -27,9 +27,6 @@ done
 for file; do
     case $file in /*) ;; *) [ -n "$cwd" ] || continue;; esac
     case $file in */\*) set -- "${file%/*}"/*.wal;; *) set -- "$file";; esac
-    LC_ALL=C stat -L -c 'file %f %s %U %u %G %g %z %n' -- "$@" 2>&1 | while IFS= read -r line; do
-        case $line in 'file '*) ;; stat:*': No such file'*) line="missing $file";; esac
-        printf '%s\n' "$line"
-    done
+    of_file "$file" "$@"
 done
 stat -c finished /

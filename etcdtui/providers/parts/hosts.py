@@ -91,6 +91,9 @@ class HostAccess(Protocol):
     def missing_tools(self, node: str, work: Collection[Work]) -> tuple[str, ...]:
         """Return the programs that a node lacks for this work. May block and raise ProviderError."""
 
+    def plan_start_dependencies(self, node: str) -> Operation | None:
+        """Start the failed units that a stopped etcd's unit requires; None if there are none. May block."""
+
     def plan_setup(self, node: NewNode, ca_key: str, taken: Collection[str]) -> HostSetup:
         """Check a host and its certificates, and change nothing.
 

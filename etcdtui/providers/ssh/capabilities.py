@@ -382,6 +382,9 @@ class SshHostAccess(_Part):
 
         return missing_tools(self._host(node).files, work)
 
+    def plan_start_dependencies(self, node: str) -> Operation | None:
+        return self._host(node).service.plan_start_dependencies()
+
     def tarball_checksum(self, path: str) -> str:
         from etcdtui.providers.ssh.host.releases.versions import checked_tarball
 

@@ -25,8 +25,10 @@ from etcdtui.model.findings.causes.incident import (
     peer_urls,
     without_row,
 )
+from etcdtui.model.findings.causes.paths import parts_of, paths_in
 from etcdtui.model.findings.logs import LINES
 from etcdtui.model.findings.rules import rule_for
+from etcdtui.model.leftovers import Area, kind_of_name
 from etcdtui.model.observed.evidence import DataSummary, Evidence, NodeEvidence, Start, parse_address
 from etcdtui.model.observed.facts import DAY, ClusterFacts, MemberSettings
 from etcdtui.model.observed.network import Layer
@@ -35,7 +37,7 @@ from etcdtui.model.releases.versions import minor_version
 from etcdtui.model.state.advertised import is_loopback
 from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.providers.inspection import TIMEOUT, NodeAccess
-from etcdtui.providers.inspection.node import read_firewall, read_node
+from etcdtui.providers.inspection.node import read_data_beside, read_files, read_firewall, read_node
 from etcdtui.providers.inspection.peers import PROBE_TIMEOUT, probe_urls
 from etcdtui.providers.offline.data_dir import DataDamaged
 from etcdtui.providers.settings.node_config import tls_paths
@@ -84,6 +86,7 @@ def collect(session: OpenCluster, state: ClusterState, facts: ClusterFacts) -> E
         run(partial(node.probe, more) for node in nodes)
     if any(probe.failed is Layer.TCP for node in nodes for probe in node.evidence.probes.values()):
         run(node.read_firewall for node in nodes)
+    run(node.read_error_paths for node in nodes if node.evidence.exit_error)
     # Threads that are overdue must not change the results any more.
     return {node.row.name: node.result() for node in nodes}
 
@@ -268,6 +271,25 @@ class _Node:
         is_needed = settings.is_verified and not settings.problems and not self.evidence.has_crashed
         if is_needed and not self._session.changes_forbidden and provider.inspector.try_settings is not None:
             self.evidence.trial = without_secrets(provider.inspector.try_settings(node.name, {}))
+
+    def read_error_paths(self) -> None:
+        """Read the paths that a failed start names, and search for data next to an empty data directory."""
+        access = self._access
+        evidence = self.evidence
+        if access is None or access.is_pod or access.is_contained or is_running(self.row):
+            return
+
+        if parts := [part for path in paths_in(evidence.exit_error) for part in parts_of(path)]:
+            evidence.error_paths = read_files(access, dict.fromkeys(parts))
+
+        data_dir = self._settings.get("data-dir").rstrip("/")
+        is_empty = evidence.files.get(f"{data_dir}/member", Unknown("not read")) is None
+        if is_empty and data_dir.startswith("/"):
+            evidence.data_beside = {
+                path: file
+                for path, file in read_data_beside(access, data_dir).items()
+                if kind_of_name(Area.DATA, path.removeprefix(f"{data_dir}.")) is None
+            }
 
     def read_firewall(self) -> None:
         if self._access is not None and not self._access.is_pod:

@@ -3,7 +3,7 @@ expected:
   first: critical start-failed likely
   members:
   - n3
-  manual: on n3, correct the cause of this error; then run `etcdtui start n3`
+  manual: on n3, read the log up to this error, and compare with n1; then run `etcdtui start n3`
 
 incident: !incident.Incident
   state: !cluster.ClusterState
@@ -136,7 +136,10 @@ incident: !incident.Incident
           received: 53348.0
           sent: 125239.0
           cpu: 0.59
-    facts: !facts.ClusterFacts {settings: {n1: !facts.MemberSettings {values: {}, is_verified: true}, n2: !facts.MemberSettings {values: {}, is_verified: true}, n3: !facts.MemberSettings {values: {}, is_verified: true}}, valid_since: 1798729468.9388, storage: &id011 {n1: &id009 !mounts.NodeStorage {has_data: true}, n2: *id009, n3: *id009}}
+    facts: !facts.ClusterFacts
+      settings: {n1: !facts.MemberSettings {values: {}, is_verified: true}, n2: !facts.MemberSettings {values: {}, is_verified: true}, n3: !facts.MemberSettings {values: {}, is_verified: true}}
+      valid_since: 1798729468.9388
+      storage: &id011 {n1: &id009 !mounts.NodeStorage {has_data: true}, n2: *id009, n3: *id009}
     location: !location.Location {sites: [['http://etcd-a.example.test:2380', n1#44de84091ded /var/lib/etcd/data], ['http://etcd-a.example.test:2380', 'n1#44de84091ded http://192.0.2.11:2379'], ['http://etcd-b.example.test:2380', n2#4515aaa82804 /var/lib/etcd/data], ['http://etcd-b.example.test:2380', 'n2#4515aaa82804 http://192.0.2.12:2379'], ['http://etcd-c.example.test:2380', n3#0702d0c147d1 /var/lib/etcd/data], ['http://etcd-c.example.test:2380', 'n3#0702d0c147d1 http://192.0.2.13:2379']], addresses: [[host, '192.0.2.11:22 /run/etcd/etcd.pid'], [host, '192.0.2.12:22 /run/etcd/etcd.pid'], [host, '192.0.2.13:22 /run/etcd/etcd.pid']]}
     emptied_nodes: !set []
   facts: !facts.ClusterFacts

@@ -28,7 +28,7 @@ from etcdtui.providers.parts.hosts import HostAccess
 from tests.ops.members.planning import BY_ID, JOIN, make, said, verbs, world
 from tests.ops.nodes.planning import Bare
 from tests.ops.random_worlds import GrowingProvider, Seat, World, client, peer
-from tests.ops.worlds import simple, stubs
+from tests.ops.worlds import shown, simple, stubs
 
 KEYS = {
     "add-member": "a", "promote": "P", "remove-member": "D", "replace-member": "R",
@@ -436,3 +436,17 @@ def test_replacing_the_only_member_names_salvage_and_restore() -> None:
     for state in (world(1), world(1, 1, leader=0)):
         with pytest.raises(GuardRefused, match=r"n1 is the only .*etcdtui salvage.*etcdtui restore"):
             make("replace-member", state, "n1")
+
+
+@pytest.mark.parametrize("has_failed", [True, False])
+def test_failed_dependency_is_started_before_the_member_is_removed(has_failed: bool) -> None:
+    class WithDependency(Hosts):
+        def plan_start_dependencies(self, node):
+            return shown("systemctl start prepare.service") if has_failed else None
+
+    state = world(3, 3)
+    plan = BY_ID["replace-member"].plan(Request(state, WithDependency(), state.row_of_node("n3")))
+
+    expected = ["node.start-dependencies", "member.remove"] if has_failed else ["member.remove"]
+    assert [step.verb for step in plan.steps[: len(expected)]] == expected
+    assert plan.steps[0].guards

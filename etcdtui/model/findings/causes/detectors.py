@@ -14,6 +14,7 @@ from etcdtui.model.findings.causes import (
     limits,
     network,
     odd_one,
+    paths,
     reported,
     settings,
     starts,
@@ -53,6 +54,7 @@ class Priority(IntEnum):
 BY_PRIORITY: dict[Priority, tuple[CauseDetector, ...]] = {
     Priority.PLATFORM: (
         OfMember(reported.missing_mount),
+        OfMember(units.failed_dependency, When.STOPPED),
         OfMember(addresses.old_member_list),
         OfMember(reported.changed_address),
         OfMember(pod_starting.not_created),
@@ -84,7 +86,9 @@ BY_PRIORITY: dict[Priority, tuple[CauseDetector, ...]] = {
         OfMember(settings.forced_new_cluster),
         OfMember(settings.rejected_setting),
         OfMember(addresses.foreign_listen_address, When.STOPPED),
+        OfMember(paths.data_beside, When.STOPPED),
         OfMember(files.denied_file),
+        OfMember(paths.closed_directory, When.STOPPED),
         OfMember(disks.denied_by_policy),
     ),
     Priority.DIFFERENCES: (

@@ -10,9 +10,11 @@ from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.findings import startup
 from etcdtui.model.findings.base import on_node
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running, peer_urls
+from etcdtui.model.findings.causes.last_run import last_lines, undo_change
+from etcdtui.model.findings.causes.paths import describe_paths, paths_in
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.mounts import storage_of
-from etcdtui.model.health import Remedy
+from etcdtui.model.health import Remedy, Step
 from etcdtui.model.settings.effective import split_urls
 from etcdtui.model.unknown import PRESENT
 
@@ -220,16 +222,30 @@ def _exited(incident: Incident, row: EndpointRow, error: str, *, may_start: bool
     failure = startup.recognize(error)
     has_crashed = incident.node(row).has_crashed
     keeps_failing = not may_start or (row.node is not None and row.node.is_restarting and not has_crashed)
-    repair = failure.repair if failure and not may_start else ""
+    step: Step | None = None
+    if not may_start:
+        step = on_node(row.name, failure.repair) if failure and failure.repair else undo_change(incident, row)
+    # A known error needs no context.
+    lines = () if failure else last_lines(incident.node(row))
     return Cause(
         Code.CRASHED if has_crashed else Code.START_FAILED,
         f"exit {may_start}",
         (row,),
         f"{row.name} {'crashed' if has_crashed else 'failed to start'}: {error[:300]}",
         "etcdtui sees no repair since this error, so another start would probably fail too.",
-        (on_node(row.name, repair or "correct the cause of this error"),),
+        (step or _investigate(incident, row),),
         needs_restart=True,
         remedies=start_remedies(incident, row) if may_start else (),
         is_warning=not keeps_failing,
         verify=incident.read_log(row),
+        facts=(*lines, *describe_paths(incident, row)),
     )
+
+
+def _investigate(incident: Incident, row: EndpointRow) -> Step:
+    """Return the step for an error that has no known repair, and that no visible change has caused."""
+    if paths := paths_in(incident.exit_error(row)):
+        return on_node(row.name, f"check that {paths[0]} is complete, and that etcd's account can use it")
+    if others := incident.references(row):
+        return on_node(row.name, f"read the log up to this error, and compare with {others[0].name}")
+    return on_node(row.name, "read the log up to this error, and keep the data directory as it is")

@@ -67,7 +67,7 @@ def denied_file(incident: Incident, row: EndpointRow) -> Cause | None:
     """Report the file whose owner and mode keep etcd out. ACLs are not read, so an error must confirm it."""
     node = incident.node(row)
     settings = incident.settings(row)
-    account = _account(incident, row)
+    account = account_of(incident, row)
     denials = incident.with_code(Code.CERTIFICATE_UNREADABLE)
     errors = [file for own in denials if row.name in own.members for file in own.terms]
     errors += (line for line in (node.exit_error, *node.log[-20:]) if "permission denied" in line.lower())
@@ -77,7 +77,7 @@ def denied_file(incident: Incident, row: EndpointRow) -> Cause | None:
         if file is None or not (is_data or any(path in error for error in errors)):
             continue
         needed = 0o6 | file.is_directory if is_data else 1 if file.is_directory or path == node.binary else 4
-        if _allowed(file, account) & needed == needed or (is_data and not _has_data(incident, row)):
+        if allowed_bits(file, account) & needed == needed or (is_data and not _has_data(incident, row)):
             continue
         text = f"etcd's account {account} cannot access {path} (owner {file.owner}, mode {file.mode:04o})"
         return Cause(
@@ -100,14 +100,15 @@ def _has_data(incident: Incident, row: EndpointRow) -> bool:
     )
 
 
-def _account(incident: Incident, row: EndpointRow) -> str:
+def account_of(incident: Incident, row: EndpointRow) -> str:
     """Return etcd's account. A stopped process had the account of its peers, or of its data."""
     accounts = [incident.node(own).account for own in (row, *incident.references(row))]
     owners = (file.owner for path, file in incident.node(row).files.items() if file and "/member" in path)
     return next(filter(None, (*accounts, *(owner for owner in owners if owner != "root"))), "")
 
 
-def _allowed(file: FileStatus, account: str) -> int:
+def allowed_bits(file: FileStatus, account: str) -> int:
+    """Return an account's part of a mode. Its further groups and ACLs are not known."""
     if account == "root":
         return 0o6 | bool(file.is_directory or file.mode & 0o111)
     return file.mode >> (6 if file.owner == account else 3 if file.group == account else 0) & 0o7
@@ -124,7 +125,7 @@ def _grant(incident: Incident, row: EndpointRow, path: str, account: str, needed
         )
         return f"chown -R {owner} {data} && chmod -R u+rwX {data}"
     for other in incident.references(row):
-        if (model := incident.node(other).files.get(path)) and _allowed(model, account) & needed:
+        if (model := incident.node(other).files.get(path)) and allowed_bits(model, account) & needed:
             accounts = shlex.quote(f"{model.owner}:{model.group}")
             return f"chown {accounts} {quoted} && chmod {model.mode:o} {quoted}"
     binary = incident.node(row).binary

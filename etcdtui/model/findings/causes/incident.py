@@ -53,6 +53,8 @@ class Cause:
     """See `Finding` for both."""
     held_back: tuple[EndpointRow, ...] = ()
     """The members that are down only because they wait for `rows`."""
+    facts: tuple[str, ...] = ()
+    """Details that are shown at once, because the message alone does not lead to a repair."""
 
 
 def distinct_rows(state: ClusterState) -> tuple[EndpointRow, ...]:
@@ -161,6 +163,8 @@ class Incident:
     def read_log(self, row: EndpointRow) -> Step:
         """Return the step that shows the end of a member's log."""
         node = self.node(row)
+        if not node.log_command and not node.unchecked and not node.is_pod:
+            return on_node(row.name, "read the end of etcd's output")
         step = f"run `{node.log_command or 'journalctl -n 100 -u etcd'}`"
         return step if node.is_pod else on_node(row.name, step)
 

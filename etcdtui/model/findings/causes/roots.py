@@ -172,6 +172,7 @@ def _finding(incident: Incident, group: Sequence[Cause]) -> Finding:
     steps += _restart(incident, [row for cause in group if cause.needs_restart for row in cause.rows])
     others = names(row for cause in group if cause.message != first.message for row in cause.rows)
     severity = Severity.WARNING if all(cause.is_warning for cause in group) else Severity.CRITICAL
+    details = (*first.facts, *first.details, *(own.message for own in group[1:]))
     finding = problem(
         Severity.ADVICE if first.is_advice else severity,
         first.code,
@@ -181,11 +182,13 @@ def _finding(incident: Incident, group: Sequence[Cause]) -> Finding:
         about=rows,
         cause=sanitize(first.reason),
         manual=_merged(steps),
-        details=(sanitize(line, 700) for line in (*first.details, *(own.message for own in group[1:]))),
+        details=(sanitize(line, 700) for line in details),
     )
     verify = next((cause.verify for cause in group if cause.verify), "")
     proof = "" if verify else sanitize(first.proof, 400)
-    return replace(finding, changes=_changes(incident, rows), proof=proof, verify=verify)
+    return replace(
+        finding, changes=_changes(incident, rows), proof=proof, verify=verify, shown_details=len(first.facts)
+    )
 
 
 def _merged(steps: Iterable[Step]) -> Iterator[Step]:
@@ -224,6 +227,8 @@ def _restart(incident: Incident, rows: Sequence[EndpointRow]) -> list[Step]:
         is_replaced = is_new_cluster and len(rows) == len(incident.rows)
         commands.append(Command("start-all", (WAIVE_OLDER_DATA,) if is_replaced else (), options=()))
         manually = "then stop etcd on all members, and start them together"
+    elif len(incident.members) == 1:
+        commands = [replace(command, flags=(WAIVE_OUTAGE,)) for command in commands]
     return [run("then run", *commands, otherwise=manually)]
 
 

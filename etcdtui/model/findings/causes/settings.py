@@ -51,14 +51,20 @@ def moved_data(incident: Incident, row: EndpointRow) -> Cause | None:
         return None
     old = [good.settings.get(name, "") for name in DATA_SETTINGS]
     moved = [own for own in since_good_start(incident, row) if own.name in DATA_SETTINGS]
-    was_copied = incident.has_wal(row, *map(incident.settings(row).get, DATA_SETTINGS)) and not is_empty
+    new = [incident.settings(row).get(name) for name in DATA_SETTINGS]
+    # A WAL directory that has stayed says nothing about the database.
+    has_database = incident.node(row).files.get(f"{new[0].rstrip('/')}/member/snap/db", True) is not None
+    was_copied = incident.has_wal(row, *new) and not is_empty and has_database
     if not moved or was_copied or not incident.has_wal(row, *old):
         return None
     cause = _cause(incident, row, moved, "does not use its data")
+    left_behind = f"WAL is still in {old[1] or old[0]}"
+    if old[1] and old[1] == new[1]:
+        left_behind = f"database is still in {old[0]}"
     return replace(
         cause,
         code=Code.DATA_DIR_CHANGED,
-        reason=f"Its WAL is still in {old[1] or old[0]}. Do not replace the member or restore a snapshot.",
+        reason=f"Its {left_behind}. Do not replace the member or restore a snapshot.",
         explains=(*cause.explains, *incident.problems("data loss", "restored data", "cluster ID", "data")),
     )
 
@@ -195,7 +201,8 @@ def wrong_initial_cluster(incident: Incident, row: EndpointRow) -> Cause | None:
         name = free
     names[row.member] = name
     entries = sorted(f"{label}={url}" for member, label in names.items() for url in member.peer_urls)
-    if entries != sorted(split_urls(value := settings.get("initial-cluster"))):
+    # etcd takes a blank after a comma for a part of the name.
+    if entries != sorted((value := settings.get("initial-cluster")).split(",")):
         suspects.append(
             Difference("initial-cluster", value or None, ",".join(entries), "that is not the member list")
         )
@@ -242,12 +249,12 @@ def low_limit(incident: Incident, row: EndpointRow) -> Cause | None:
         is_low = 0 < int(value) < int(parse_value(name, lowest))
         status = row.reading.answer
         if is_low or (name == QUOTA and own and status and 0 < int(value) < status.db_size * 1.1):
-            own = own or Difference(name, value, None, if_lower)
+            own = own or Difference(name, value, None, f"it needs at least {lowest}" if alarms else if_lower)
             cause = _cause(incident, row, [own], "has a limit that is too low")
             return replace(
                 cause,
                 code=Code.LIMIT_TOO_LOW,
-                remedies=(_remedy(own),),
+                remedies=(_remedy(own, override=len(incident.members) == 1),),
                 explains=(*cause.explains, *alarms, *incident.problems("database size") * bool(alarms)),
                 is_warning=incident.serves(row) and not alarms,
             )
@@ -373,10 +380,11 @@ def _failure(row: EndpointRow) -> str:
     return "does not serve" if is_running(row) else "does not start"
 
 
-def _remedy(own: Difference) -> Remedy:
+def _remedy(own: Difference, *, override: bool) -> Remedy:
+    """Return the change of a setting. The only member can restart only with an override."""
     if own.expected is None or own.name not in TYPES:
-        return Remedy("settings-unset", options=(("names", own.name),))
-    return Remedy("settings-set", options=(("settings", f"{own.name}={own.expected}"),))
+        return Remedy("settings-unset", options=(("names", own.name),), override=override)
+    return Remedy("settings-set", options=(("settings", f"{own.name}={own.expected}"),), override=override)
 
 
 def _cause(

@@ -2,14 +2,46 @@
 
 from __future__ import annotations
 
+import shlex
 from dataclasses import replace
 
 from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.findings.base import on_node
 from etcdtui.model.findings.causes.exits import start_remedies
 from etcdtui.model.findings.causes.incident import Cause, Incident
+from etcdtui.model.findings.causes.last_run import last_lines
 from etcdtui.model.findings.codes import Code
+from etcdtui.model.findings.mounts import storage_of
 from etcdtui.model.observed.surroundings import UnitFailure
+from etcdtui.model.unknown import PRESENT
+
+
+def failed_dependency(incident: Incident, row: EndpointRow) -> Cause | None:
+    """Report a required unit that has failed. systemd then does not run etcd, and logs nothing about it."""
+    dependencies = incident.node(row).failed_dependencies
+    if not dependencies or not incident.is_member(row):
+        return None
+
+    unit, state, last_line = dependencies[0]
+    message = f"{row.name} does not start: its unit requires {unit}, which "
+    message += "has failed" if state == "failed" else f"is {state}"
+    if last_line:
+        message += f": {last_line[:240]}"
+
+    quoted = shlex.quote(unit)
+    step = f"repair {unit} (see `systemctl status {quoted}`), and run `systemctl start {quoted}`"
+    # A member that has lost its data must not be started.
+    has_data = storage_of(incident.state, row).data is PRESENT
+    return Cause(
+        Code.UNIT_FAILS,
+        unit,
+        (row,),
+        message,
+        "systemd does not run etcd without it, so replacing the member does not help.",
+        (on_node(row.name, step),) if has_data else (on_node(row.name, step), "then diagnose again"),
+        needs_restart=has_data,
+        proof=f"systemd shows {unit} as {state}",
+    )
 
 
 def failed_unit(incident: Incident, row: EndpointRow) -> Cause | None:
@@ -77,8 +109,9 @@ def _failed_command(incident: Incident, row: EndpointRow, failure: UnitFailure) 
         failure.meaning,
         (row,),
         f"{row.name} does not start: {failure.meaning}",
-        "etcd has logged no error of its own.",
+        "etcdtui has found no error of etcd in its log.",
         (on_node(row.name, f"read the log, and check ExecStart in `systemctl cat {failure.unit}`"),),
         needs_restart=True,
         verify=incident.read_log(row),
+        facts=last_lines(node),
     )

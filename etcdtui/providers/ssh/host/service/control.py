@@ -69,6 +69,9 @@ class Service:
             problem = f"{self.host.name} would not start again: {sanitize(obstacle, 300)}"
             raise GuardRefused(problem, "fix that first; nothing was stopped")
 
+    def plan_start_dependencies(self) -> Operation | None:
+        return self._detected().plan_start_dependencies() if self._latest_pid() is None else None
+
     def plan_stop(self, timeout: float = STOP_TIMEOUT) -> Operation:
         return self._detected().plan_stop(partial(self.stop, timeout), self._latest_pid())
 

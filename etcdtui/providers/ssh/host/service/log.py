@@ -10,7 +10,7 @@ from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, ProviderError
 from etcdtui.etcd.errors import EXIT_LOG_LINES, exit_reason, last_run
 from etcdtui.etcd.log_formats import in_wrapped_lines
-from etcdtui.model.monitoring.log_line import stamp_of
+from etcdtui.model.monitoring.log_line import is_from_systemd, stamp_of
 from etcdtui.model.text import sanitize
 from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.ssh.connection.commands.result import CommandResult
@@ -21,8 +21,6 @@ from etcdtui.providers.ssh.host.host import Host
 if TYPE_CHECKING:
     from etcdtui.providers.ssh.host.service.manager import Manager
 
-# Matches the messages that systemd itself writes to a unit's journal.
-_MANAGER = re.compile(r"^(\S+\.service: |(Start|Stopp)(ing|ed) |Failed to start )")
 _MAX_MATCHES = 20_000
 _SHARED_LOG_LINES = 20_000
 """The lines of other components that may follow etcd's last line, in the log of k3s or k0s."""
@@ -66,21 +64,25 @@ class Log:
 
     def matching(self, pattern: str, lines: int) -> list[str]:
         """Search the last lines with ``grep -E``."""
-        argv = self._manager.log_history(lines + _SHARED_LOG_LINES * bool(self._noise))
+        others = _SHARED_LOG_LINES if self._noise else 0
+        return self._search(pattern, self._manager.log_search(lines + others))
+
+    def _search(self, pattern: str, argv: list[str]) -> list[str]:
         search = script(_MATCHING, in_wrapped_lines(pattern), str(_MAX_MATCHES), *argv)
         found = self._run(search).text.splitlines()
         return list(self._manager.dated_lines(found))
 
     def history(self, lines: int) -> list[str]:
         """Like `tail`, but with a pod's earlier containers, and the times of the journal or the runtime."""
-        return list(self.tail(lines)) if self._noise else self.matching(".", lines)
+        return list(self.tail(lines)) if self._noise else self._search(".", self._manager.log_history(lines))
 
     def since(self, moment: str, lines: int) -> tuple[str, ...]:
         """Return the first lines at or after a time on the host's clock. The text is untrusted."""
         host = self.host
         if not host.probed:
             host.probe()
-        count = str(lines + _SHARED_LOG_LINES * bool(self._noise))
+        # The journal's output may begin with a header.
+        count = str(lines + (_SHARED_LOG_LINES if self._noise else 1))
         if since := self._manager.log_since(moment):
             argv = script(_FIRST, count, *since)
         else:
@@ -106,7 +108,7 @@ class Log:
     def last_error(self) -> str:
         """Return the log line that best explains why etcd exited, or an empty string."""
         try:
-            lines = [line for line in self.tail(EXIT_LOG_LINES) if line.strip() and not _MANAGER.match(line)]
+            lines = [line for line in self.tail(EXIT_LOG_LINES) if line.strip() and not is_from_systemd(line)]
         except ProviderError:
             return ""
         return sanitize(exit_reason(lines) or (lines[-1] if lines else ""), 300)
@@ -128,7 +130,7 @@ class Log:
     def service_error(self) -> str:
         """Return the last line that the unit itself has logged. RKE2's is not etcd's log."""
         text = self.host.shell.run_privileged([*journal(self.host.etcd.unit), "-n", "50"]).text
-        lines = [line for line in text.splitlines() if not _MANAGER.match(line)]
+        lines = [line for line in text.splitlines() if not is_from_systemd(line)]
         return sanitize(exit_reason(lines, fatal_only=True) or "".join(lines[-1:]), 300)
 
     @property

@@ -176,6 +176,10 @@ class Manager:
         """Return an obstacle to starting a running etcd again, apart from its settings and data, or ""."""
         return ""
 
+    def plan_start_dependencies(self) -> Operation | None:
+        """Start the failed services that etcd needs; None if there are none."""
+        return None
+
     def _first_missing(self, paths: Iterable[str]) -> str:
         """Return an absolute path that is known not to exist, or an empty string."""
         absolute = [path for path in paths if path.startswith("/")]
@@ -339,6 +343,10 @@ class Manager:
     def log_history(self, lines: int) -> list[str]:
         """Like `log_tail`, with timestamps and earlier runs. `dated_lines` parses the output."""
         return self.log_tail(lines)
+
+    def log_search(self, lines: int) -> list[str]:
+        """Like `log_history`, in a format that grep can search for etcd's messages."""
+        return self.log_history(lines)
 
     def log_since(self, moment: str) -> list[str] | None:
         """Return the command that prints the log from a time on; None if `log_file` must be searched."""

@@ -4,21 +4,24 @@ from __future__ import annotations
 
 import re
 import shlex
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from functools import partial
 
 from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError
 from etcdtui.model.cluster import RunState
+from etcdtui.model.observed.surroundings import FailedDependency
 from etcdtui.model.settings.arguments import changed_flags, parse_flags
 from etcdtui.model.settings.effective import ReadFile
 from etcdtui.model.settings.environment import of_environment, parse_environment_file, parse_variables
 from etcdtui.model.settings.setting import Changes, variable_of
 from etcdtui.model.text import sanitize
+from etcdtui.providers.operation import Operation
 from etcdtui.providers.script import Script, script
 from etcdtui.providers.settings.node_files import FileEdit
 from etcdtui.providers.ssh.connection.commands.shell import HostCommand
+from etcdtui.providers.ssh.host.detect.dependencies import read_failed_dependencies
 from etcdtui.providers.ssh.host.detect.detection import ServiceManager
 from etcdtui.providers.ssh.host.detect.probe import ProbeResult, Process
 from etcdtui.providers.ssh.host.detect.shell_command import is_server
@@ -32,6 +35,7 @@ from etcdtui.providers.ssh.host.detect.unit import (
     working_directory,
 )
 from etcdtui.providers.ssh.host.files import Files
+from etcdtui.providers.ssh.host.service.journal import journal_command, journal_lines
 from etcdtui.providers.ssh.host.service.manager import (
     PROBE_WAIT,
     SUPERVISOR_TIMEOUT,
@@ -51,6 +55,8 @@ from etcdtui.providers.ssh.host.settings.source import ADMIN_UNIT_DIR, Source
 
 RESTART_WAIT = 60.0
 """Maximum seconds to wait for systemd to restart a unit after its ``RestartSec``."""
+DEPENDENCY_TIMEOUT = 120.0
+"""Seconds for starting the units that etcd requires. systemd gives each 90 seconds by default."""
 UNIT_START_TIMEOUT = 3600
 """Seconds that systemd waits for an etcd that etcdtui has started to become ready."""
 _STOP_UNIT_AND = Script('unit=$1; shift; systemctl stop --no-block "$unit" && "$@"', optional="systemctl")
@@ -130,6 +136,32 @@ class Systemd(Manager):
                 return f"systemd shows {host.etcd.unit} as {state}"
         return ""
 
+    def _failed_dependencies(self) -> tuple[FailedDependency, ...]:
+        shell = self.host.shell
+        return read_failed_dependencies(
+            self.host.etcd.unit, lambda argv, timeout: shell.run_privileged(argv, timeout=timeout).text
+        )
+
+    def plan_start_dependencies(self) -> Operation | None:
+        """A unit stays failed after its repair, so only a start shows whether it works."""
+        host = self.host
+        units = [dependency.unit for dependency in self._failed_dependencies()]
+        if not units:
+            return None
+        command = HostCommand(host.shell, ["systemctl", "start", "--", *units], timeout=DEPENDENCY_TIMEOUT)
+        names = sanitize(", ".join(units), 300)
+
+        def start() -> str:
+            result = command.call()
+            if result.code:
+                lines = [own.last_line for own in self._failed_dependencies() if own.last_line]
+                reason = sanitize("; ".join(lines) or result.last_error, 300)
+                problem = f"{host.name}: {host.etcd.unit} requires {names}, which does not start: {reason}"
+                raise NodeError(problem, "repair that first")
+            return f"{host.name}: started {names}"
+
+        return host.shell.operation(shlex.join(command.argv), start, command)
+
     def start(self, log: ExitLog, planned: str) -> str:
         wait = self._await_start
         if self._may_respawn():
@@ -174,14 +206,24 @@ class Systemd(Manager):
         return "; it is starting again" if is_back else ""
 
     def log_tail(self, lines: int, *, follow: bool = False) -> list[str]:
-        return [*journal(self.host.etcd.unit), "-n", str(lines), *(["-f"] if follow else [])]
+        return journal_command(self.host.etcd.unit, "-n", str(lines), *(["-f"] if follow else []))
 
     def log_history(self, lines: int) -> list[str]:
+        return journal_command(self.host.etcd.unit, "-n", str(lines), is_dated=True)
+
+    def log_search(self, lines: int) -> list[str]:
         """The journal's timestamps stay: etcd 3.4 logs none there."""
-        return self.log_tail(lines) + ([] if self.log_noise() else ["-o", "short-iso"])
+        dated = [] if self.log_noise() else ["-o", "short-iso"]
+        return [*journal(self.host.etcd.unit), "-n", str(lines), *dated]
 
     def log_since(self, moment: str) -> list[str]:
-        return [*journal(self.host.etcd.unit), "--since", moment]
+        return journal_command(self.host.etcd.unit, "--since", moment)
+
+    def plain_lines(self, lines: Iterable[str]) -> Iterable[str]:
+        return journal_lines(lines)
+
+    def dated_lines(self, lines: Iterable[str]) -> Iterable[str]:
+        return self.plain_lines(lines) if self.log_noise() else journal_lines(lines, is_dated=True)
 
     def require_log_access(self) -> None:
         host = self.host

@@ -1,0 +1,62 @@
+"""Finds the failed units and mounts without which systemd does not start etcd's unit."""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterable, Iterator, Sequence
+
+from etcdtui.model.monitoring.log_line import is_from_systemd
+from etcdtui.model.observed.surroundings import FailedDependency
+from etcdtui.model.redaction import without_secrets
+from etcdtui.providers.inspection import TIMEOUT
+from etcdtui.providers.ssh.host.detect.unit import bus_words, journal
+
+Run = Callable[[Sequence[str], float], str]
+_REQUIREMENTS = ("Requires", "Requisite", "BindsTo")
+"""systemd adds the mounts of ``RequiresMountsFor`` to ``Requires``."""
+_PROPERTIES = ("Id", "LoadState", "ActiveState", *_REQUIREMENTS)
+_UNUSABLE = ("not-found", "masked", "bad-setting", "error")
+_MAX_DEPTH = 4
+
+
+def read_failed_dependencies(unit: str, run: Run) -> tuple[FailedDependency, ...]:
+    """Follow the requirements of a unit that is down. An active unit ends the search."""
+    failed = []
+    seen = {unit}
+    inactive = list(_show([unit], run))
+    for _ in range(_MAX_DEPTH):
+        required = sorted({name for properties in inactive for name in _required(properties)} - seen)
+        if not required:
+            break
+        seen.update(required)
+
+        inactive = []
+        for properties in _show(required, run):
+            name = properties["Id"]
+            if properties.get("ActiveState") == "active":
+                continue
+            if properties.get("LoadState") in _UNUSABLE:
+                failed.append(FailedDependency(name, properties["LoadState"]))
+            elif properties.get("ActiveState") == "failed":
+                failed.append(FailedDependency(name, "failed", _last_line(name, run)))
+            else:
+                inactive.append(properties)
+    return tuple(failed)
+
+
+def _show(units: Iterable[str], run: Run) -> Iterator[dict[str, str]]:
+    output = run(["systemctl", "show", *(f"-p{name}" for name in _PROPERTIES), "--", *units], TIMEOUT)
+    for block in output.split("\n\n"):
+        properties = {name: value for name, _, value in (line.partition("=") for line in block.split("\n"))}
+        if properties.get("Id"):
+            yield properties
+
+
+def _required(properties: dict[str, str]) -> list[str]:
+    """Newer versions of systemd quote a name that has a backslash."""
+    return [name for key in _REQUIREMENTS for name in bus_words(properties.get(key, ""))]
+
+
+def _last_line(unit: str, run: Run) -> str:
+    lines = run([*journal(unit), "-n", "20"], TIMEOUT).splitlines()
+    own = [line for line in lines if line.strip() and not is_from_systemd(line)]
+    return without_secrets(own[-1]) if own else ""

@@ -1,0 +1,59 @@
+"""Reads a unit's journal.
+
+etcd up to 3.4 sends only the text of a message to the journal, and its level and package as fields. Such a
+journal is read as JSON, and each entry becomes the line that etcd would have written to a file.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator
+from datetime import datetime, tzinfo
+from typing import Any
+
+from etcdtui.debug_log import suppress
+from etcdtui.model.untrusted import read_json
+from etcdtui.providers.script import Script, script, script_file
+
+_READ = Script(script_file(__name__, "journal.sh"), needs="date grep", optional="journalctl")
+_JSON_HEADER = re.compile(r"journal as JSON, zone ([+-](?:0\d|1[0-4])[0-5]\d)")
+_LEVELS = {"0": "C", "1": "C", "2": "C", "3": "E", "4": "W", "5": "N", "6": "I", "7": "D"}
+
+
+def journal_command(unit: str, *options: str, is_dated: bool = False) -> list[str]:
+    """Return the command whose output `journal_lines` parses."""
+    return script(_READ, unit, "short-iso" if is_dated else "cat", *options)
+
+
+def journal_lines(lines: Iterable[str], *, is_dated: bool = False) -> Iterator[str]:
+    """Yield the lines of the log. If `is_dated`, those without a time of their own get the journal's."""
+    zone = None
+    for number, line in enumerate(lines):
+        if number == 0 and (header := _JSON_HEADER.fullmatch(line)):
+            zone = datetime.strptime(header[1], "%z").tzinfo
+        elif zone is None:
+            yield line
+        else:
+            yield from _entry_lines(line, zone, is_dated=is_dated)
+
+
+def _entry_lines(line: str, zone: tzinfo, *, is_dated: bool) -> list[str]:
+    with suppress(ValueError, KeyError, TypeError, OverflowError, OSError):
+        entry = read_json(line)
+        time = datetime.fromtimestamp(int(entry["__REALTIME_TIMESTAMP"]) / 1e6, zone)
+        first, *rest = _message(entry).rstrip("\n").split("\n")
+
+        # The JSON lines of zap have their own level and time.
+        if "PACKAGE" in entry and not first.startswith("{"):
+            level = _LEVELS[entry["PRIORITY"]]
+            first = f"{time:%Y-%m-%d %H:%M:%S.%f} {level} | {entry['PACKAGE']}: {first}"
+        elif is_dated:
+            first = f"{time:%Y-%m-%dT%H:%M:%S.%f%z}: {first}"
+        return [first, *rest]
+    return [line]
+
+
+def _message(entry: dict[str, Any]) -> str:
+    """journalctl prints a text with control characters as a list of bytes."""
+    message = entry["MESSAGE"]
+    return bytes(message).decode("utf-8", "replace") if isinstance(message, list) else str(message or "")
