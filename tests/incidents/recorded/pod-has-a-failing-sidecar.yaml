@@ -3,7 +3,7 @@ expected:
   first: warning pod-container-fails confirmed
   members:
   - etcd-0
-  manual: read `kubectl -n etcdtui-7e825a logs etcd-0 -c backup`; in StatefulSet etcd (`kubectl -n etcdtui-7e825a edit sts etcd`), correct `backup` in `containers`, unless its log shows another cause; then run `etcdtui restart etcd-0`
+  manual: read `kubectl -n etcdtui-7e825a logs etcd-0 -c backup`; in StatefulSet etcd (`kubectl -n etcdtui-7e825a edit sts etcd`), correct `backup` in `containers`, unless its log shows another cause; then run `etcdtui restart etcd-0 --waive=quorum-after-loss`
 
 incident: !incident.Incident
   state: !cluster.ClusterState
@@ -65,7 +65,7 @@ incident: !incident.Incident
         - !traffic.Traffic {seconds: 20.0985, methods: {MemberList: !traffic.Calls {codes: {OK: 3}, ours: {OK: 4}}, Status: !traffic.Calls {codes: {OK: 6}, ours: {OK: 7}}}, held: {!traffic.Held WATCHERS: 0, !traffic.Held STREAMS: 0, !traffic.Held LEASES: 0, !traffic.Held CONNECTIONS: 18}, sent: 930.0, cpu: 0.25}
     facts: !facts.ClusterFacts {settings: {etcd-0: !facts.MemberSettings {values: {}}}, valid_since: 1798743127.8369}
     timeout: 3.0
-    location: !location.Location {sites: [[StatefulSet, etcdtui-7e825a/etcd 3b9a1687-a178-4fed-95ce-2b9e7acb9a7f]], addresses: [[kube, '127.0.0.1:16443 etcdtui-7e825a/etcd on machine#01a41dba316e']]}
+    location: !location.Location {sites: [[StatefulSet, etcdtui-7e825a/etcd 3b9a1687-a178-4fed-95ce-2b9e7acb9a7f]], addresses: [[kube, '127.0.0.1:16443 etcdtui-7e825a/etcd on machine#01a41dba316e']], uid: 'kube:3b9a1687-a178-4fed-95ce-2b9e7acb9a7f'}
     emptied_nodes: !set []
   facts: !facts.ClusterFacts
     settings:
@@ -159,7 +159,6 @@ incident: !incident.Incident
         logs_flags: true
         revision: 1
         highest_revision: 1
-      log: []
       log_command: kubectl logs --tail=100 -n etcdtui-7e825a etcd-0 -c etcd
       is_pod: true
       pod: !pods.Pod

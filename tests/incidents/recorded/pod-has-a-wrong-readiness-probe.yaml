@@ -3,7 +3,7 @@ expected:
   first: critical probe-fails confirmed
   members:
   - etcd-0
-  manual: 'in StatefulSet etcd (`kubectl -n etcdtui-bfe6bb edit sts etcd`), make `readinessProbe` an `httpGet: {path: "/health", port: 2379, scheme: HTTP}`; then run `etcdtui restart etcd-0`'
+  manual: 'in StatefulSet etcd (`kubectl -n etcdtui-bfe6bb edit sts etcd`), make `readinessProbe` an `httpGet: {path: "/health", port: 2379, scheme: HTTP}`; then run `etcdtui restart etcd-0 --waive=quorum-after-loss`'
 
 incident: !incident.Incident
   state: !cluster.ClusterState
@@ -65,7 +65,7 @@ incident: !incident.Incident
         - !traffic.Traffic {seconds: 13.8507, methods: {MemberList: !traffic.Calls {codes: {OK: 2}, ours: {OK: 2}}, Status: !traffic.Calls {codes: {OK: 6}, ours: {OK: 6}}}, held: {!traffic.Held WATCHERS: 0, !traffic.Held STREAMS: 0, !traffic.Held LEASES: 0, !traffic.Held CONNECTIONS: 18}, sent: 784.0, cpu: 0.19}
     facts: !facts.ClusterFacts {settings: {etcd-0: !facts.MemberSettings {values: {}}}, valid_since: 1798743082.9824}
     timeout: 3.0
-    location: !location.Location {sites: [[StatefulSet, etcdtui-bfe6bb/etcd bf92024f-9218-4c7e-87b1-6b85441c5faa]], addresses: [[kube, '127.0.0.1:16443 etcdtui-bfe6bb/etcd on machine#01a41dba316e']]}
+    location: !location.Location {sites: [[StatefulSet, etcdtui-bfe6bb/etcd bf92024f-9218-4c7e-87b1-6b85441c5faa]], addresses: [[kube, '127.0.0.1:16443 etcdtui-bfe6bb/etcd on machine#01a41dba316e']], uid: 'kube:bf92024f-9218-4c7e-87b1-6b85441c5faa'}
     emptied_nodes: !set []
   facts: !facts.ClusterFacts
     settings:
@@ -159,7 +159,6 @@ incident: !incident.Incident
         logs_flags: true
         revision: 1
         highest_revision: 1
-      log: []
       log_command: kubectl logs --tail=100 -n etcdtui-bfe6bb etcd-0 -c etcd
       is_pod: true
       pod: !pods.Pod

@@ -3,7 +3,7 @@ expected:
   first: critical probe-kills confirmed
   members:
   - etcd-0
-  manual: 'in StatefulSet etcd (`kubectl -n etcdtui-06ddd2 edit sts etcd`), make `livenessProbe` an `httpGet: {path: "/health?serializable=true&exclude=NOSPACE", port: 2379, scheme: HTTP}`; then run `etcdtui restart etcd-0`'
+  manual: 'in StatefulSet etcd (`kubectl -n etcdtui-06ddd2 edit sts etcd`), make `livenessProbe` an `httpGet: {path: "/health?serializable=true&exclude=NOSPACE", port: 2379, scheme: HTTP}`; then run `etcdtui restart etcd-0 --waive=quorum-after-loss`'
 
 incident: !incident.Incident
   state: !cluster.ClusterState
@@ -66,7 +66,7 @@ incident: !incident.Incident
         - !traffic.Traffic {seconds: 20.2989, methods: {MemberList: !traffic.Calls {codes: {OK: 2}, ours: {OK: 2}}, Status: !traffic.Calls {codes: {OK: 5}, ours: {OK: 5}}}, held: {!traffic.Held WATCHERS: 0, !traffic.Held STREAMS: 0, !traffic.Held LEASES: 0, !traffic.Held CONNECTIONS: 18}, sent: 708.0, cpu: 0.23}
     facts: !facts.ClusterFacts {settings: {etcd-0: !facts.MemberSettings {values: {}}}, valid_since: 1798743061.5553}
     timeout: 3.0
-    location: !location.Location {sites: [[StatefulSet, etcdtui-06ddd2/etcd f7557bf9-5e65-4186-b2f4-9f4f56e75b1d]], addresses: [[kube, '127.0.0.1:16443 etcdtui-06ddd2/etcd on machine#01a41dba316e']]}
+    location: !location.Location {sites: [[StatefulSet, etcdtui-06ddd2/etcd f7557bf9-5e65-4186-b2f4-9f4f56e75b1d]], addresses: [[kube, '127.0.0.1:16443 etcdtui-06ddd2/etcd on machine#01a41dba316e']], uid: 'kube:f7557bf9-5e65-4186-b2f4-9f4f56e75b1d'}
     emptied_nodes: !set []
   facts: !facts.ClusterFacts
     settings:
@@ -224,7 +224,6 @@ incident: !incident.Incident
         revision: 1
         highest_revision: 1
         earlier_revision: 1
-      log: []
       log_command: kubectl logs --tail=100 -n etcdtui-06ddd2 etcd-0 -c etcd
       is_pod: true
       pod: !pods.Pod
