@@ -235,11 +235,17 @@ $(BIN)/python:
 
 # PyPI's etcd is old, so download a current version from GitHub while pip runs. From a mirror: make demo ETCD_RELEASES=URL
 ETCD_RELEASES ?= https://github.com/etcd-io/etcd/releases/download
+# Reports that pip is still at work. It ends with its shell, also after Ctrl+C.
+CLOCK = (seconds=0; while sleep 1 && kill -0 $$$$ 2>/dev/null; do seconds=$$((seconds + 1)); \
+	[ $$((seconds % 5)) != 0 ] || echo "waiting for pip: $${seconds}s"; done)
 # The demo needs only some of the locked packages. pip accepts no hashes in such an installation, so it gets the versions alone.
 $(DEMO): pyproject.toml requirements/dev.txt | $(BIN)/python
 	@sed -n '/==/s/ \\$$//p' requirements/dev.txt >$(VENV)/versions.txt
-	@$(BIN)/python -m etcdtui.providers.local.download $(ETCD_RELEASES) & \
-	$(INSTALL) -c $(VENV)/versions.txt -e '.[demo]' || { kill $$!; exit 1; }; wait
+	@echo "Installing the Python packages into $(VENV). This is needed once, and takes one to five minutes."
+	@$(BIN)/python -m etcdtui.providers.local.download $(ETCD_RELEASES) & download=$$!; \
+	$(CLOCK) & clock=$$!; \
+	$(INSTALL) -c $(VENV)/versions.txt -e '.[demo]'; code=$$?; kill $$clock; \
+	[ $$code = 0 ] || { kill $$download 2>/dev/null; exit 1; }; wait $$download
 	@touch $@
 
 $(DEV): pyproject.toml requirements/build.txt requirements/dev.txt | $(BIN)/python
