@@ -30,7 +30,7 @@ class Kept(StrEnum):
     DOUBT = "the newest whose owner is in doubt"
     MARKS_LOSS = "the first after a data loss"
     HIGHEST = "the highest revision"
-    YOUNG = "younger than --days"
+    YOUNG = "younger than the minimum age"
     NAMED = "its name does not end in .db"
 
 

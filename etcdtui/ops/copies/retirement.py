@@ -54,7 +54,7 @@ from etcdtui.ops.engine.safety.data_checks import stored_data
 from etcdtui.ops.engine.safety.last_seen import last_seen
 from etcdtui.providers.offline.data_dir import StoredData
 from etcdtui.providers.offline.recent_writes import DataCopy
-from etcdtui.suggestions import Command
+from etcdtui.suggestions import Command, Option
 
 
 class Discarded(NamedTuple):
@@ -316,7 +316,9 @@ def _of_operation(facts: Facts, record: OperationRecord) -> Iterator[Discarded]:
 
         way_out = _fetch_from(archive)
         if isinstance(archive.copy, DataCopy) and has_begun_empty(reader, archive.copy.data):
-            way_out = f"to keep them, run {Command('take-over')} without --dismiss"
+            way_out = (
+                f"to keep them, run {Command('take-over')} without {Option('dismiss', command='take-over')}"
+            )
         yield discarded._replace(way_out=way_out, must_be_known=must_be_known)
 
 

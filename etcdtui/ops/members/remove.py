@@ -36,7 +36,7 @@ from etcdtui.providers.capabilities import (
     is_managed,
     provisioning_of,
 )
-from etcdtui.suggestions import Command
+from etcdtui.suggestions import Command, Option
 
 
 def plan_remove_member(request: Request) -> Plan:
@@ -182,7 +182,7 @@ def _plan_replacement(request: Request) -> Plan:
     if is_healthy(state, row) and not needed:
         raise GuardRefused(
             f"{name} is healthy and does not need to be replaced",
-            "if its data has diverged, use --diverged; otherwise stop it first",
+            f"if its data has diverged, use {Option('diverged')}; otherwise stop it first",
         )
     if (
         node is None

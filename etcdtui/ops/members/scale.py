@@ -29,7 +29,7 @@ from etcdtui.ops.rolling.checks import is_healthy
 from etcdtui.ops.shortcuts import shortcut
 from etcdtui.ops.statefulset import membership_plans
 from etcdtui.providers.capabilities import provisioning_of
-from etcdtui.suggestions import Command
+from etcdtui.suggestions import Command, Option
 
 
 def _with_voter_count_guards(state: ClusterState, steps: Iterable[Step]) -> tuple[Step, ...]:
@@ -62,7 +62,9 @@ def plan_scale(request: Request) -> Plan:
     members_steps.require_known_members(state)
     planner = planner_for(request.provider)
     if ScaleOptions.of(request).delete_data and not planner.has_volumes:
-        raise UsageError("--delete-data: this provider archives the data of removed nodes", "omit the flag")
+        raise UsageError(
+            f"{Option('delete_data')}: this provider archives the data of removed nodes", "omit it"
+        )
     wanted = _requested_voters(request)
     now = len(state.voters)
     if planner.has_ordinals:
@@ -101,7 +103,7 @@ def _plan(request: Request, wanted: int, scaling: Scaling) -> Plan:
 def _requested_voters(request: Request) -> int:
     wanted = ScaleOptions.of(request).voters or 0
     if wanted not in range(1, MAX_VOTERS + 1):
-        raise UsageError(f"--voters: expected a number from 1 to {MAX_VOTERS}", "1, 3, 5 or 7")
+        raise UsageError(f"{Option('voters')}: expected a number from 1 to {MAX_VOTERS}", "1, 3, 5 or 7")
     return wanted
 
 

@@ -50,6 +50,7 @@ from etcdtui.providers.ssh.host.settings.addresses import (
 from etcdtui.providers.ssh.host.settings.changes import change_settings
 from etcdtui.providers.ssh.host.settings.source import ADMIN_UNIT_DIR, Source
 from etcdtui.providers.ssh.host.settings.sources import owner, read
+from etcdtui.suggestions import Option
 
 
 class Provisioning:
@@ -108,7 +109,8 @@ class Provisioning:
             unseen += (f"; {h.name}: {PACKAGE_HINT}" for h in self._hosts().values() if _is_unconfigured(h))
             raise ProviderError(
                 f"{self._name}: {summary}, {count} needed{''.join(unseen)}",
-                "add hosts to `hosts` or --ssh, or use --peer-urls for an etcd that you start manually",
+                f"add hosts to `hosts` or --ssh, "
+                f"or use {Option('peer_urls')} for an etcd that you start manually",
             )
         return free[:count]
 
