@@ -15,7 +15,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from etcdtui.cli.etcdctl.cluster import select
-from etcdtui.cli.output.printing import can_redraw, confirm
+from etcdtui.cli.output.printing import can_redraw, confirm, print_error
 from etcdtui.cli.output.results import Output, print_json, print_outcome
 from etcdtui.cli.output.table import Heading, print_table
 from etcdtui.cli.session import opened
@@ -76,6 +76,9 @@ def save(args: argparse.Namespace) -> int:
     with opened(args, config) as session:
         saved = _save(args, config, session, has_bar=can_redraw(sys.stderr))
     if as_etcdctl:
+        if saved.deleted:
+            # Scripts expect only the lines of etcdctl on stdout.
+            print_error(saved.deleted)
         print(f"Snapshot saved at {args.file}")
         if (version := minor_version(saved.version)) >= (3, 6):
             # Older servers do not report their version to etcdctl.
@@ -123,6 +126,11 @@ def _save(args: argparse.Namespace, config: Config, session: Session, *, has_bar
     file = user_path(args.file).absolute() if args.file else None
     location = file.parent if file else args.to or args.directory or default_location(settings, profile)
     keep = settings.keep if args.keep is None else args.keep
+    is_from_profile = args.keep is None and not args.days and keep > 0
+    spares_named = is_from_profile and not save_snapshot.is_own_location(location, settings, profile)
+    if file and spares_named:
+        keep = 0
+
     api = session.reader(row.endpoint)
     with _progress(save_snapshot.status_of(row).db_size, is_shown=has_bar) as progress:
         saved = save_snapshot.save(
@@ -136,18 +144,20 @@ def _save(args: argparse.Namespace, config: Config, session: Session, *, has_bar
             recipient=recipient,
             keep=keep,
             days=args.days,
+            spares_named=spares_named,
         )
     for warning in filter(None, (save_snapshot.v2_warning(api, row), *held_before.unreadable(state))):
         print(f"{sanitize(profile)}: warning: {warning}", file=sys.stderr)
     behind = save_snapshot.revisions_behind(state, row, saved.status.revision)
-    deleted, doubt = save_snapshot.apply_retention(api, saved, keep, args.days)
-    if doubt:
+    pruned = save_snapshot.apply_retention(api, saved, keep, args.days)
+    if doubt := pruned.doubt():
         print(f"{sanitize(profile)}: warning: {doubt}", file=sys.stderr)
     text = f"{saved.sentence()}, {save_snapshot.describe_lag(behind)}"
     figures = saved.to_json(behind)
+    figures["deleted"] = [f"{saved.store.storage}{name}" for name in pruned.deleted]
     if needs := save_snapshot.restore_needs(api, state):
         text, figures["restore_needs"] = f"{text}; {needs}", needs
-    return _Saved(state, saved.origin.version, text, deleted, figures)
+    return _Saved(state, saved.origin.version, text, pruned.deletions(keep, args.days), figures)
 
 
 def _reply(args: argparse.Namespace, config: Config, session: Session) -> Reply:

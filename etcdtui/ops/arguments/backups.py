@@ -20,6 +20,8 @@ class SaveSnapshot(_Save, frozen=True):
     verb = "snapshot.save"
     traits = Trait.SAVES_SNAPSHOT | Trait.REPORTED
     path: str
+    spares_named: bool = False
+    """Whether retention leaves the files alone that an operator has named."""
 
 
 class SaveToStore(_Save, frozen=True):
@@ -30,6 +32,7 @@ class SaveToStore(_Save, frozen=True):
     place: str
     """An address or a directory."""
     recipient: str = ""
+    spares_named: bool = False
 
 
 class SaveStoppedNode(StepArgs, frozen=True):

@@ -25,9 +25,12 @@ def plan_save(request: Request) -> Plan:
     keep = options.keep or 0
     days = options.days or 0
     member = row.member_id or 0
+    is_from_profile = keep > 0 and keep == request.kept.keep and not days
+    spares_named = is_from_profile and not save_snapshot.is_own_location(location, request.kept, state.name)
+
     args: SaveSnapshot | SaveToStore
     if recipient or is_address(location):
-        args = SaveToStore(member, state.name, keep, days, location, recipient)
+        args = SaveToStore(member, state.name, keep, days, location, recipient, spares_named=spares_named)
         target = location
         access = (
             "encrypted: reading it requires the secret key"
@@ -38,7 +41,7 @@ def plan_save(request: Request) -> Plan:
         path = save_snapshot.path_for(state, row, location)
         target = str(path)
         location = str(path.parent)
-        args = SaveSnapshot(member, state.name, keep, days, target)
+        args = SaveSnapshot(member, state.name, keep, days, target, spares_named=spares_named)
         access = "the file contains all keys and values; only its owner can read it"
     call = f"Maintenance.Snapshot of {sanitize(row.endpoint)} > {target}"
     step = Step.of(args, f"save a snapshot of {sanitize(row.name)}", call)
@@ -50,7 +53,7 @@ def plan_save(request: Request) -> Plan:
         f"reads about {si_bytes(status_of(row).db_size)} from {sanitize(row.name)}, "
         f"{describe_lag(revisions_behind(state, row))}; nothing in the cluster changes",
         access,
-        _describe_retention(location, keep, days),
+        _describe_retention(location, keep, days, spares_named=spares_named),
     )
     change = f"a snapshot of {sanitize(state.name)}"
     return make_plan(
@@ -58,11 +61,12 @@ def plan_save(request: Request) -> Plan:
     )
 
 
-def _describe_retention(location: str, keep: int, days: int) -> str:
+def _describe_retention(location: str, keep: int, days: int, *, spares_named: bool) -> str:
     if not keep and not days:
         return "older snapshots are kept"
     age = f" if older than {days} days" if days else ""
-    return f"deletes this cluster's snapshots in {location} beyond the last {max(keep, 1)}{age}"
+    exception = ", except those that were given a name" if spares_named else ""
+    return f"deletes this cluster's snapshots in {location} beyond the last {max(keep, 1)}{age}{exception}"
 
 
 class SaveOptions(Options):

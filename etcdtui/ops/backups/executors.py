@@ -52,7 +52,7 @@ def _save(
         name = path.name if path else ""
         saved = save_snapshot.save(
             api, state, row, store, progress, cluster=args.cluster, name=name, recipient=recipient,
-            keep=args.keep, days=args.days,
+            keep=args.keep, days=args.days, spares_named=args.spares_named,
         )  # fmt: skip
-    retention = save_snapshot.apply_retention(api, saved, args.keep, args.days)
-    return "; ".join(filter(None, (saved.sentence(), *retention)))
+    pruned = save_snapshot.apply_retention(api, saved, args.keep, args.days)
+    return "; ".join(filter(None, (saved.sentence(), pruned.deletions(args.keep, args.days), pruned.doubt())))

@@ -28,9 +28,27 @@ _READ_TIMEOUT = 60.0
 _CHEAP_HASH_BYTES = 128 << 20
 """HashKV reads the whole database. A larger one is hashed only if its route may be a port-forward."""
 _FIRST_KEYS = 16
+_EMPTY_REVISION = 1
 
 HashAt = Callable[[int | None], HashKv | None]
 """`hash_at` for the cluster of the later snapshot."""
+
+
+def read_store_revision(api: EtcdReader, polled: int, newest_key: int | None) -> int | None:
+    """Return `Witness.revision`.
+
+    Args:
+        polled: the member's revision before the snapshot was sent.
+        newest_key: the highest revision in the snapshot.
+    """
+    if newest_key is None or polled <= max(newest_key, _EMPTY_REVISION):
+        return None
+
+    # The member may have lost its data since the poll.
+    with suppress(EtcdtuiError):
+        if api.status(_METRICS_TIMEOUT).revision >= polled:
+            return polled
+    return None
 
 
 def read_witness(api: EtcdReader, state: ClusterState, row: EndpointRow, revision: int | None) -> Witness:
@@ -103,10 +121,10 @@ def has_same_history(earlier: Origin, later: Origin, read_hash: HashAt) -> bool 
     if before.history is None:
         return None
 
-    if earlier.revision == later.revision and later.witness.history is not None:
+    if earlier.store_revision == later.store_revision and later.witness.history is not None:
         history = later.witness.history
         compacted = later.witness.compacted
-    elif answer := read_hash(earlier.revision):
+    elif answer := read_hash(earlier.store_revision):
         history = answer.hash
         compacted = max(0, answer.compact_revision)
     else:
@@ -134,12 +152,15 @@ def is_same_installation(earlier: Origin, later: Origin) -> bool:
 
 def _revision_went_back(earlier: Origin, later: Origin) -> bool:
     """Return whether the revision went back by more than the lag of a member explains."""
-    if earlier.revision is None or later.revision is None:
+    if earlier.store_revision is None or later.store_revision is None:
         return False
     # Keys are only counted with a quorum, and not in a store that was never written to.
     if later.keys is None:
-        return 2 * later.revision < earlier.revision
-    return later.revision < earlier.revision
+        # Earlier versions counted none at a compacted revision either. One process never goes back.
+        if later.identity.shares_process(earlier.identity):
+            return False
+        return 2 * later.store_revision < earlier.store_revision
+    return later.store_revision < earlier.store_revision
 
 
 def _raft_went_back(earlier: Origin, later: Origin) -> bool:
@@ -157,10 +178,14 @@ def _raft_went_back(earlier: Origin, later: Origin) -> bool:
 
 def _keys_differ(earlier: Origin, later: Origin) -> bool:
     """Return whether a key is older than the earlier snapshot, but not in it. This survives compactions."""
-    if not earlier.revision or not later.revision or later.revision < earlier.revision:
+    if (
+        not earlier.store_revision
+        or not later.store_revision
+        or later.store_revision < earlier.store_revision
+    ):
         return False
     if (
-        earlier.revision == later.revision
+        earlier.store_revision == later.store_revision
         and None not in (earlier.keys, later.keys)
         and earlier.keys != later.keys
     ):
@@ -170,7 +195,7 @@ def _keys_differ(earlier: Origin, later: Origin) -> bool:
     now = later.witness.first_keys
     if before is None or now is None:
         return False
-    if earlier.revision == later.revision:
+    if earlier.store_revision == later.store_revision:
         return before != now
 
     creations = {(name, created) for name, created, _ in before}
@@ -179,8 +204,8 @@ def _keys_differ(earlier: Origin, later: Origin) -> bool:
     for name, created, modified in reversed(now):
         if (name, created) in creations:
             is_covered = True
-            if modified <= earlier.revision and (name, created, modified) not in before:
+            if modified <= earlier.store_revision and (name, created, modified) not in before:
                 return True
-        elif is_covered and 0 < created <= earlier.revision:
+        elif is_covered and 0 < created <= earlier.store_revision:
             return True
     return False

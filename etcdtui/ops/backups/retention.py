@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Sequence
 from dataclasses import replace
 from enum import StrEnum
@@ -9,13 +10,17 @@ from itertools import accumulate
 from pathlib import Path
 from typing import NamedTuple
 
+from etcdtui.model.identity import share_address
 from etcdtui.ops.backups import encryption
 from etcdtui.ops.backups.ownership import find_break
-from etcdtui.ops.backups.series import Series, group, were_saved_at_once
-from etcdtui.ops.backups.snapshots import Break, Saved
+from etcdtui.ops.backups.series import Series, find_endings, group, were_saved_at_once
+from etcdtui.ops.backups.snapshots import Break, Origin, Saved
 
 SUFFIXES = (".db", f".db{encryption.SUFFIX}")
 """The suffixes of generated names. Retention ignores a file that the operator gave another suffix."""
+_GENERATED = re.compile(r"(?:[0-9a-f]+|unknown)-\d{8}T\d{6}Z-")
+"""The start of the names of `save_snapshot.file_for`."""
+_MAX_DOUBTFUL = 10
 _DAY = 86400.0
 
 
@@ -32,6 +37,7 @@ class Kept(StrEnum):
     HIGHEST = "the highest revision"
     YOUNG = "younger than the minimum age"
     NAMED = "its name does not end in .db"
+    GIVEN_NAME = "it was given a name"
 
 
 _KEPT_FOR = {
@@ -65,19 +71,21 @@ def decide(saved: Sequence[Saved], written: Path, keep: int, days: float, now: f
         return Decision()
 
     everything = group([item for item in saved if item.origin.cluster_id == new.origin.cluster_id])
-    ours = next(series for series in everything if new in series.saved)
+    ours = next(series for series in everything if written.name in series.links)
+    spares_named = ours.links[written.name].spares_named
 
     expired = []
     doubtful = []
-    for item, reason in _beyond_keep(ours, keep, days, now):
+    for item, reason in _beyond_keep(ours, keep, days, now, spares_named=spares_named):
         # Another job may have saved a snapshot after this one. That job prunes for itself.
         if reason is None and item.origin.number < new.origin.number:
             expired.append(item.path)
         elif reason in (Kept.DOUBT, Kept.TWIN, Kept.OTHER_DATA):
             doubtful.append(item.path)
 
+    endings = find_endings(everything)
     for series in everything:
-        if series is ours or series.ending(everything) in (Break.LOSS, Break.RESTORE):
+        if series is ours or endings.get(series) in (Break.LOSS, Break.RESTORE):
             continue
         if were_saved_at_once(series.last, new.origin):
             continue
@@ -102,27 +110,47 @@ def reasons(saved: Sequence[Saved]) -> dict[Path, Kept]:
     """Return the snapshots that stay beyond the retention of the last saves."""
     kept = {}
     newest = {item.origin.cluster: item.origin for item in sorted(saved, key=lambda item: item.origin.time)}
-    for cluster_id in {item.origin.cluster_id for item in saved}:
-        everything = group([item for item in saved if item.origin.cluster_id == cluster_id])
+    by_id: dict[str, list[Saved]] = {}
+    for item in saved:
+        by_id.setdefault(item.origin.cluster_id, []).append(item)
+
+    for cluster_id, of_cluster in by_id.items():
+        everything = group(of_cluster)
+        endings = find_endings(everything)
         for series in everything:
             paths = [item.path for item in series.saved]
-            if ending := series.ending(everything):
+            if ending := endings.get(series):
                 kept.update(dict.fromkeys(paths, _KEPT_FOR[ending]))
             elif newest[series.last.cluster].cluster_id != cluster_id:
                 kept.update(dict.fromkeys(paths, Kept.OTHER_ID))
             elif series is not everything[-1]:
                 kept.update(dict.fromkeys(paths, Kept.TWIN))
             elif links := [link for link in series.links.values() if link.keep or link.days]:
-                beyond = _beyond_keep(series, links[-1].keep, links[-1].days, series.last.time)
+                last = links[-1]
+                beyond = _beyond_keep(
+                    series, last.keep, last.days, series.last.time, spares_named=last.spares_named
+                )
                 kept.update({item.path: reason for item, reason in beyond if reason})
     return kept
 
 
-def _beyond_keep(series: Series, keep: int, days: float, now: float) -> list[tuple[Saved, Kept | None]]:
+def _beyond_keep(
+    series: Series, keep: int, days: float, now: float, *, spares_named: bool
+) -> list[tuple[Saved, Kept | None]]:
     """Return the snapshots of a series beyond the last `keep`, each with its reason to stay, if any."""
-    counted = [item for item in series.saved if item.path.name.endswith(SUFFIXES) or item is series.saved[-1]]
+    counted = []
+    named: list[tuple[Saved, Kept | None]] = []
+    for item in series.saved[:-1]:
+        if not item.path.name.endswith(SUFFIXES):
+            named.append((item, Kept.NAMED))
+        elif spares_named and not _GENERATED.match(item.path.name):
+            named.append((item, Kept.GIVEN_NAME))
+        else:
+            counted.append(item)
+    counted.append(series.saved[-1])
+
     # A later snapshot can contain less data if it was saved without quorum.
-    highest = max(reversed(counted), key=lambda item: item.origin.revision or 0)
+    highest = max(reversed(counted), key=lambda item: item.origin.store_revision or 0)
     # A clock may have been behind, so a snapshot never counts as older than its predecessor.
     times = accumulate((item.origin.time for item in counted), max)
 
@@ -135,13 +163,31 @@ def _beyond_keep(series: Series, keep: int, days: float, now: float) -> list[tup
             reason = Kept.YOUNG
         beyond.append((item, reason))
 
-    for at, (item, reason) in reversed(list(enumerate(beyond))):
-        if item.origin.number < series.link.proven_from:
-            beyond[at] = (item, reason or Kept.DOUBT)
-            break
+    doubtful = _newest_of_each_address(
+        [item for item, _ in beyond if item.origin.number < series.link.proven_from]
+    )
+    for at, (item, reason) in enumerate(beyond):
+        if reason is None and item.path in doubtful:
+            beyond[at] = (item, Kept.DOUBT)
+    return beyond + named
 
-    named = [item for item in series.saved[:-1] if not item.path.name.endswith(SUFFIXES)]
-    return beyond + [(item, Kept.NAMED) for item in named]
+
+def _newest_of_each_address(doubtful: list[Saved]) -> set[Path]:
+    """Each address may have led to another cluster, whose last backup this is."""
+    newest: list[Saved] = []
+    for item in reversed(doubtful):
+        if not any(_have_one_address(item.origin, other.origin) for other in newest):
+            newest.append(item)
+        if len(newest) == _MAX_DOUBTFUL:
+            break
+    return {item.path for item in newest}
+
+
+def _have_one_address(one: Origin, other: Origin) -> bool:
+    if one.location.addresses or other.location.addresses:
+        return share_address(one.location, other.location)
+    # The first releases recorded only the name, which is the address for ``--endpoints``.
+    return one.cluster == other.cluster
 
 
 def _protection(item: Saved, series: Series) -> Kept | None:

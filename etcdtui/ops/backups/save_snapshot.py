@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import os
 import re
 import secrets
 import time
@@ -12,6 +13,7 @@ from functools import cache, partial
 from pathlib import Path
 from typing import Any, NamedTuple
 
+from etcdtui.config.profiles import Snapshots
 from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdError, EtcdtuiError, NotPermitted, ProviderError, UsageError
 from etcdtui.etcd.api import EtcdReader
@@ -24,6 +26,7 @@ from etcdtui.model.state.quorum import is_healthy_voter, quorum_status
 from etcdtui.model.state.space import time_for
 from etcdtui.model.text import describe_v2_keys, name_list, plural, sanitize
 from etcdtui.ops.backups import encryption, ownership, series, snapshots
+from etcdtui.ops.backups.address import is_address, parse
 from etcdtui.ops.backups.snapshots import Link, Origin, Saved, SnapshotError, SnapshotStatus
 from etcdtui.ops.backups.store import Pruned, SnapshotStore
 from etcdtui.user_files import user_path
@@ -108,6 +111,15 @@ def file_for(state: ClusterState, cluster_id: int | None, label: str, directory:
     return folder / f"{cluster}-{stamp}-{label}-{secrets.token_hex(3)}.db"
 
 
+def is_own_location(location: str | Path, settings: Snapshots, cluster: str) -> bool:
+    """Return whether a directory or address is the one for which the profile's ``keep`` is meant."""
+
+    def spelled_out(place: str) -> str:
+        return str(parse(place)) if is_address(place) else os.path.realpath(user_path(place))
+
+    return spelled_out(str(location)) == spelled_out(snapshots.default_location(settings, cluster))
+
+
 class SaveResult(NamedTuple):
     store: SnapshotStore
     name: str
@@ -149,6 +161,7 @@ def save(
     recipient: str = "",
     keep: int = 0,
     days: float = 0,
+    spares_named: bool = False,
 ) -> SaveResult:
     """Save a member's database to a store.
 
@@ -158,6 +171,7 @@ def save(
         name: of the file; empty to generate one.
         recipient: the public key to encrypt for; empty for no encryption.
         keep: with `days`, the retention that the caller applies afterwards, for the record.
+        spares_named: see `Link.spares_named`.
 
     Raises:
         SnapshotError: the snapshot cannot be written, or is damaged.
@@ -167,15 +181,18 @@ def save(
     name = name or path_for(state, row, None).name + (encryption.SUFFIX if recipient else "")
 
     def describe(status: SnapshotStatus) -> Origin:
-        keys = _count_keys(api, status.revision) if quorum_status(state).has_quorum else None
+        higher = ownership.read_store_revision(api, member.revision, status.revision)
+        revision = higher or status.revision
+        keys = _count_keys(api, revision) if quorum_status(state).has_quorum else None
         origin = status.origin(
             cluster, f"{member.cluster_id:x}", row.name, member.version, keys, Identity.of(state).location
         )
-        return replace(origin, witness=ownership.read_witness(api, state, row, status.revision))
+        witness = ownership.read_witness(api, state, row, revision)
+        return replace(origin, witness=replace(witness, revision=higher))
 
     def link(origin: Origin, earlier: list[Saved]) -> Link:
         found = series.link_to(earlier, origin, cache(partial(ownership.hash_at, api)))
-        return replace(found, keep=keep, days=days)
+        return replace(found, keep=keep, days=days, spares_named=spares_named)
 
     chunks = api.snapshot(_TRANSFER_TIMEOUT + time_for(member.db_size))
     status, origin = store.save(name, chunks, member.db_size, describe, progress, recipient, link)
@@ -229,21 +246,14 @@ def _count_keys(api: EtcdReader, revision: int | None) -> int | None:
     return None
 
 
-def apply_retention(api: EtcdReader, saved: SaveResult, keep: int, days: float) -> tuple[str, str]:
-    """Delete older snapshots of the same cluster. Return messages on deleted and on doubtful ones.
-
-    Raises SnapshotError.
-    """
+def apply_retention(api: EtcdReader, saved: SaveResult, keep: int, days: float) -> Pruned:
+    """Delete older snapshots of the same cluster. Raises SnapshotError."""
     now = _earliest_clock(api) if days else 0.0
     try:
-        pruned = saved.prune(keep, days, now)
+        return saved.prune(keep, days, now)
     except SnapshotError as error:
         text = f"{saved.store.location(saved.name)} was saved, but retention failed: {error.message}"
         raise SnapshotError(text, error.hint) from None
-    return (
-        f"deleted, beyond the last {keep}: {', '.join(pruned.deleted)}" if pruned.deleted else "",
-        pruned.doubt(),
-    )
 
 
 def _earliest_clock(api: EtcdReader) -> float:

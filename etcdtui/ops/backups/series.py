@@ -11,8 +11,9 @@ from __future__ import annotations
 
 import hashlib
 import re
-from collections.abc import Sequence
-from dataclasses import dataclass, field
+from collections.abc import Container, Iterator, Sequence
+from dataclasses import dataclass, field, replace
+from itertools import islice
 
 from etcdtui.model.identity import Identity, Relation, share_address, share_site
 from etcdtui.ops.backups.ownership import HashAt, find_break, has_same_history, is_same_installation, no_hash
@@ -23,6 +24,8 @@ _LOCAL_PORTS = re.compile(f"{_LOCAL_PORT}(,{_LOCAL_PORT})*")
 """The name of a cluster that was given as ``--endpoints 127.0.0.1:31001``."""
 _RECENT = 20
 """The names and routes of this many snapshots identify a series."""
+_MAX_DERIVED_CANDIDATES = 20
+"""A record without a link is compared with this many series, which keeps the time linear."""
 _MAX_HASHES = 20
 _MAX_ENDINGS = 100
 """Limits the size of a record. Older endings are still in the records of the ended series."""
@@ -36,6 +39,8 @@ class Series:
     """By file name. A record without a link gets the one that follows from the earlier records."""
     ids: set[str] = field(default_factory=set)
     """Every ID by which a link or an ending may refer to it."""
+    ids_in_use: set[str] = field(default_factory=set)
+    """The part of `ids` that belongs to a snapshot that still exists."""
 
     @property
     def id(self) -> str:
@@ -50,28 +55,20 @@ class Series:
         """The link of the last snapshot."""
         return self.links[self.saved[-1].path.name]
 
-    def ending(self, everything: Sequence[Series]) -> Break | None:
-        """Return why a later snapshot has not continued this series; None if it is still open."""
-        for other in everything:
-            for ending in other.link.endings:
-                if ending.series in self.ids and ending.number >= self.last.number:
-                    return ending.kind
-        return None
-
-    def is_named_by(self, link: Link) -> bool:
-        return not self.ids.isdisjoint(link.series)
-
     def append(self, item: Saved, link: Link) -> None:
         self.saved.append(item)
         self.links[item.path.name] = link
         self.ids.update(link.series)
         # The series is still found under the ID of any snapshot, if the others have been deleted.
-        self.ids.add(_id_of(item.origin))
+        own_id = _id_of(item.origin)
+        self.ids.add(own_id)
+        self.ids_in_use.update((link.series[0], own_id))
 
     def absorb(self, other: Series) -> None:
         self.saved = list(oldest_first(self.saved + other.saved))
         self.links.update(other.links)
         self.ids.update(other.ids)
+        self.ids_in_use.update(other.ids_in_use)
 
 
 # -- reading the links ---------------------------------------------------------------------
@@ -79,48 +76,98 @@ class Series:
 
 def group(saved: Sequence[Saved]) -> list[Series]:
     """Return the series of some snapshots with one cluster ID. The one that was continued last comes last."""
-    everything: list[Series] = []
+    grouping = _Grouping(saved)
     for item in oldest_first(saved):
-        link = item.origin.link or _derive_link(item, everything, saved)
+        grouping.add(item)
+    return list(grouping.everything)
 
-        named = [series for series in everything if series.is_named_by(link)]
-        continued = _merge(named)
+
+def find_endings(everything: Sequence[Series]) -> dict[Series, Break]:
+    """Return why a later snapshot has not continued a series. The series that are still open are missing."""
+    by_id: dict[str, list[Ending]] = {}
+    for series in everything:
+        for ending in series.link.endings:
+            by_id.setdefault(ending.series, []).append(ending)
+
+    reasons: dict[Series, Break] = {}
+    for series in everything:
+        # The intersection iterates over the smaller side.
+        for series_id in sorted(by_id.keys() & series.ids):
+            for ending in by_id[series_id]:
+                if ending.number >= series.last.number:
+                    reasons.setdefault(series, ending.kind)
+    return reasons
+
+
+class _Grouping:
+    """Takes snapshots oldest first. The work for each one does not grow with their number."""
+
+    def __init__(self, saved: Sequence[Saved]) -> None:
+        self.everything: dict[Series, int] = {}
+        """Each series with the position of its last snapshot, in that order."""
+        self._by_id: dict[str, set[Series]] = {}
+        self._count = 0
+
+        self._last_linked: dict[str, int] = {}
+        """For each ID, the highest number of a record whose stored link names it."""
+        for item in sorted(saved, key=lambda item: item.origin.number):
+            if link := item.origin.link:
+                self._last_linked.update(dict.fromkeys(link.series, item.origin.number))
+
+    def add(self, item: Saved) -> None:
+        link = item.origin.link or self._repeat_link(item) or self._derive_link(item)
+
+        named = {series for series_id in link.series for series in self._by_id.get(series_id, ())}
+        continued = self._merge(sorted(named, key=self.everything.__getitem__))
         continued.append(item, link)
 
-        everything = [series for series in everything if series not in named]
-        everything.append(continued)
-    return everything
+        self._count += 1
+        self.everything[continued] = self._count
+        for series_id in (*link.series, _id_of(item.origin)):
+            self._by_id.setdefault(series_id, set()).add(continued)
 
+    def _merge(self, parts: list[Series]) -> Series:
+        if not parts:
+            return Series()
+        for part in parts:
+            del self.everything[part]
 
-def _merge(parts: list[Series]) -> Series:
-    if not parts:
-        return Series()
+        merged = parts[0]
+        for part in parts[1:]:
+            merged.absorb(part)
+            for series_id in part.ids:
+                self._by_id[series_id].discard(part)
+                self._by_id[series_id].add(merged)
+        return merged
 
-    merged = parts[0]
-    for part in parts[1:]:
-        merged.absorb(part)
-    return merged
+    def _repeat_link(self, item: Saved) -> Link | None:
+        """Return the link of the previous record if nothing has changed since, as in most folders."""
+        series = next(reversed(self.everything), None)
+        if series is None or series.last.link is not None:
+            return None
 
+        last = series.last
+        new = item.origin
+        has_same_route = (last.cluster, last.location) == (new.cluster, new.location)
+        if not has_same_route or not new.identity.shares_process(last.identity) or find_break(last, new):
+            return None
+        return replace(series.link, marks_loss=False) if series.link.marks_loss else series.link
 
-def _derive_link(item: Saved, everything: list[Series], saved: Sequence[Saved]) -> Link:
-    """Return a link for the record of an earlier version, from the records alone."""
-    possible = [series for series in everything if not _was_left_out(item, series, saved)]
-    return _Linker(item.origin, everything, read_hash=None).choose(possible)
+    def _derive_link(self, item: Saved) -> Link:
+        """Return a link for the record of an earlier version, from the records alone."""
+        recent = list(islice(reversed(self.everything), _MAX_DERIVED_CANDIDATES))[::-1]
+        possible = [series for series in recent if not self._was_left_out(item, series)]
+        return _Linker(item.origin, recent, self._by_id, read_hash=None).choose(possible)
 
+    def _was_left_out(self, item: Saved, series: Series) -> bool:
+        """Return whether retention has already decided that a record without a link is not of a series.
 
-def _was_left_out(item: Saved, series: Series, saved: Sequence[Saved]) -> bool:
-    """Return whether retention has already decided that a record without a link is not of a series.
-
-    Retention adds links to all old records of a series. If it did so after this save, it skipped this record.
-    """
-    if not series.link.is_added:
-        return False
-
-    for other in saved:
-        link = other.origin.link
-        if link and other.origin.number > item.origin.number and series.is_named_by(link):
-            return True
-    return False
+        Retention adds links to all old records of a series. If that was after this save, it skipped this one.
+        """
+        if not series.link.is_added:
+            return False
+        ids = self._last_linked.keys() & series.ids
+        return any(self._last_linked[series_id] > item.origin.number for series_id in ids)
 
 
 # -- choosing a link -----------------------------------------------------------------------
@@ -129,20 +176,25 @@ def _was_left_out(item: Saved, series: Series, saved: Sequence[Saved]) -> bool:
 def link_to(earlier: Sequence[Saved], new: Origin, read_hash: HashAt) -> Link:
     """Return the link of a new snapshot to the earlier ones with its cluster ID."""
     everything = group(earlier)
-    return _Linker(new, everything, read_hash).choose(everything)
+    known_ids = {series_id for series in everything for series_id in series.ids}
+    return _Linker(new, everything, known_ids, read_hash).choose(everything)
 
 
 class _Linker:
     """Chooses the series of one snapshot. Only the snapshots of that series can expire through it.
 
     Args:
-        everything: the series of all earlier snapshots.
+        everything: the series of the earlier snapshots.
+        known_ids: the IDs of all series that still have snapshots.
         read_hash: None if the snapshot's cluster cannot be asked.
     """
 
-    def __init__(self, new: Origin, everything: list[Series], read_hash: HashAt | None) -> None:
+    def __init__(
+        self, new: Origin, everything: list[Series], known_ids: Container[str], read_hash: HashAt | None
+    ) -> None:
         self._new = new
-        self._everything = everything
+        self._endings = find_endings(everything)
+        self._known_ids = known_ids
         self._can_ask_cluster = read_hash is not None
         self._read_hash = read_hash or no_hash
 
@@ -183,7 +235,7 @@ class _Linker:
             return True
 
         # A restored cluster has the history of its snapshot.
-        if series.ending(self._everything) is Break.RESTORE:
+        if self._endings.get(series) is Break.RESTORE:
             return False
         # A clone has the history of its original.
         if last.witness.saver != self._new.witness.saver or not self._shares_name_or_installation(series):
@@ -191,12 +243,12 @@ class _Linker:
         return has_same_history(last, self._new, self._read_hash) is True
 
     def _shares_name_or_installation(self, series: Series) -> bool:
-        names = {identity.name for identity in _recent_identities(series)}
+        names = (identity.name for identity in _recent_identities(series))
         return _identity(self._new).name in names or is_same_installation(series.last, self._new)
 
     def _candidates(self, related: list[Series]) -> list[Series]:
         """Return the series that may be continued without proof."""
-        still_open = [series for series in related if not series.ending(self._everything)]
+        still_open = [series for series in related if series not in self._endings]
         candidates = [series for series in still_open if self._shares_name_or_installation(series)]
 
         # Between known twins, the site is the best guess, and then the address.
@@ -250,13 +302,9 @@ class _Linker:
 
     def _with_inherited(self, endings: list[Ending], predecessors: list[Series]) -> tuple[Ending, ...]:
         """Add the earlier endings that still protect a snapshot, because their records will be deleted."""
-        inherited = []
-        for predecessor in predecessors:
-            for ending in predecessor.link.endings:
-                is_needed = any(ending.series in series.ids for series in self._everything)
-                if is_needed and ending not in inherited:
-                    inherited.append(ending)
-        return tuple(endings + inherited)[:_MAX_ENDINGS]
+        earlier = (ending for predecessor in predecessors for ending in predecessor.link.endings)
+        inherited = dict.fromkeys(ending for ending in earlier if ending.series in self._known_ids)
+        return (*endings, *inherited)[:_MAX_ENDINGS]
 
     def _find_other_data(self, series: Series) -> Ending | None:
         """Return an ending at the newest snapshot whose history the cluster does not have.
@@ -281,17 +329,12 @@ def were_saved_at_once(one: Origin, other: Origin) -> bool:
 
 def _merged_ids_in_use(series: Series) -> list[str]:
     """Return the IDs of the merged series that still have snapshots, so that these stay connected."""
-    in_use = set()
-    for item in series.saved:
-        in_use.add(series.links[item.path.name].series[0])
-        in_use.add(_id_of(item.origin))
-
     merged_ids = series.link.series[1:]
-    return [series_id for series_id in merged_ids if series_id in in_use]
+    return [series_id for series_id in merged_ids if series_id in series.ids_in_use]
 
 
-def _recent_identities(series: Series) -> list[Identity]:
-    return [_identity(item.origin) for item in series.saved[-_RECENT:]]
+def _recent_identities(series: Series) -> Iterator[Identity]:
+    return (_identity(item.origin) for item in reversed(series.saved[-_RECENT:]))
 
 
 def _identity(origin: Origin) -> Identity:

@@ -140,6 +140,8 @@ class Witness:
     """The member's raft term and index, if it was a healthy voter of a quorum."""
     first_keys: tuple[tuple[int, int, int], ...] | None = None
     """For each of the first keys, a short checksum of its name, its create and its mod revision."""
+    revision: int | None = None
+    """The member's revision, if it was above `Origin.revision`; see `Origin.store_revision`."""
 
     def __post_init__(self) -> None:
         if not all(abs(moment or 0) < _MAX_TIME for moment in (self.started, self.seen)):
@@ -180,6 +182,8 @@ class Link:
     days: float = 0
     is_added: bool = False
     """Whether retention has added the link to the record of an earlier version."""
+    spares_named: bool = False
+    """Whether the retention of the save leaves the files alone that an operator has named."""
 
     def __post_init__(self) -> None:
         if not self.series:
@@ -216,6 +220,14 @@ class Origin:
     witness: Witness = field(default_factory=Witness)
     link: Link | None = None
     """None in records of earlier versions, and for the data of a stopped member."""
+
+    @property
+    def store_revision(self) -> int | None:
+        """The revision that the snapshot's data has reached.
+
+        `revision` is that of the newest key in the file. It goes back if a compaction removes deleted keys.
+        """
+        return self.witness.revision or self.revision
 
     @property
     def identity(self) -> Identity:
@@ -290,17 +302,19 @@ class Checksum:
 
 
 @contextlib.contextmanager
-def atomic_writer(path: Path, expected: int) -> Iterator[Callable[[bytes], None]]:
+def atomic_writer(path: Path, expected: int, *, cleans_up: bool = True) -> Iterator[Callable[[bytes], None]]:
     """Yield a function that writes to a file. The file appears only if the context exits without an error.
 
     Args:
         expected: the approximate size in bytes.
+        cleans_up: whether to search the whole directory for the partial files of killed processes.
 
     Raises SnapshotError if the file cannot be written.
     """
     try:
         path.parent.mkdir(parents=True, exist_ok=True, mode=0o700)
-        _delete_abandoned(path.parent)
+        if cleans_up:
+            _delete_abandoned(path.parent)
         free = shutil.disk_usage(path.parent).free
         if free < expected + _MIN_FREE_BYTES:
             reason = f"the snapshot needs {si_bytes(expected)}, and {si_bytes(free)} are free"

@@ -125,7 +125,7 @@ class Directory:
                 stream.write(data)
 
     def replace(self, name: str, data: bytes) -> None:
-        with self.upload(name, len(data)) as write:
+        with snapshots.atomic_writer(self.path / name, len(data), cleans_up=False) as write:
             write(data)
 
     def upload(self, name: str, expected: int) -> contextlib.AbstractContextManager[Write]:

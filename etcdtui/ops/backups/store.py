@@ -88,6 +88,13 @@ class Pruned(NamedTuple):
     doubtful: tuple[str, ...] = ()
     """The snapshots that stay because they may belong to another cluster with the same ID."""
 
+    def deletions(self, keep: int, days: float = 0) -> str:
+        """Describe `deleted`, which this retention has caused. Empty if there are none."""
+        if not self.deleted:
+            return ""
+        rule = f"beyond the last {keep}" if keep else f"older than {plural(int(days), 'day')}"
+        return f"deleted, {rule}: {', '.join(self.deleted)}"
+
     def doubt(self) -> str:
         """Describe `doubtful`. Empty if there are none."""
         if not self.doubtful:
@@ -141,7 +148,10 @@ class SnapshotStore:
                     raise
                 return None
 
-        origins = parallel("record", read, names, _PARALLEL_READS)
+        # Starting a thread takes longer than reading a local file.
+        origins = (
+            list(map(read, names)) if self.is_local else parallel("record", read, names, _PARALLEL_READS)
+        )
         records = {
             name: origin for name, origin in zip(names, origins, strict=True) if isinstance(origin, Origin)
         }
@@ -169,7 +179,10 @@ class SnapshotStore:
         """Return whether another tool has replaced a local file with a snapshot of the same size."""
         if not isinstance(self.storage, Directory) or origin.stored:
             return False
-        return snapshots.origin_of(self.storage.path / name) is None
+        try:
+            return snapshots.stated_checksum(self.storage.path / name) != (origin.size, origin.sha256)
+        except OSError:
+            return True
 
     def record(self, name: str) -> Origin | None:
         """Return the record of a snapshot; None if it has none, or has a `record_problem`."""
@@ -327,6 +340,12 @@ class SnapshotStore:
 
         for saved in decision.linked:
             self._write_record(saved.path.name, saved.origin)
-        for name in names:
-            self.delete(name)
+        for count, name in enumerate(names):
+            try:
+                self.delete(name)
+            except SnapshotError as error:
+                if not count:
+                    raise
+                done = Pruned(tuple(map(sanitize, names[:count]))).deletions(keep, days)
+                raise SnapshotError(f"{error.message}; already {done}", error.hint) from None
         return Pruned(tuple(map(sanitize, names)), tuple(map(sanitize, doubtful)))

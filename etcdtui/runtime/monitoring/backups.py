@@ -155,14 +155,16 @@ class Backups:
         if self._store is None:
             self._store = SnapshotStore.at(self._settings.to or directory_for(self._session.profile))
         latest = -math.inf
+        listed = {}
         # A recorder must keep saving in a directory that also has snapshots of other users.
         for saved in self._store.listing(skip_denied=self._log is not None and self._store.is_local).saved:
             if saved.origin.is_of(cluster):
                 now = time.monotonic()
                 age = time.time() - saved.origin.time
-                first_seen = self._first_seen.setdefault(saved.path.name, now)
+                first_seen = listed[saved.path.name] = self._first_seen.get(saved.path.name, now)
                 # A time in the future comes from a different clock, so use the time when it was first listed.
                 latest = max(latest, now - age if age >= 0 else first_seen)
+        self._first_seen = listed
         self._saved_at = latest
         return self._store
 
@@ -210,12 +212,16 @@ class Backups:
         for warning in filter(None, (v2_warning, *held_before.unreadable(state))):
             self._report(Severity.WARNING, warning)
         try:
-            doubt = saved.prune(self._settings.keep).doubt()
-            if doubt and not self._has_reported_doubt:
-                self._has_reported_doubt = True
-                self._report(Severity.WARNING, doubt)
+            pruned = saved.prune(self._settings.keep)
         except EtcdtuiError as error:
             self._report(Severity.WARNING, f"older snapshots were not deleted: {error}")
+            return
+
+        if pruned.deleted:
+            self._report(Severity.OK, pruned.deletions(self._settings.keep))
+        if pruned.doubtful and not self._has_reported_doubt:
+            self._has_reported_doubt = True
+            self._report(Severity.WARNING, pruned.doubt())
 
     def _raise_if_stopped(self, _size: int) -> None:
         if self._stop.is_set():

@@ -5,11 +5,15 @@ from __future__ import annotations
 import json
 import os
 import signal
+import subprocess
+from collections.abc import Callable
 from pathlib import Path
 
 from etcdtui.providers.local.demo import attach_demo
 from tests.cli.command import Cli, one_line
 from tests.providers.local.support import etcdctl
+from tests.support import etcd as tests_etcd
+from tests.support.etcd import running
 
 
 def test_save_verify_and_retention(demo: Cli, tmp_path: Path) -> None:
@@ -51,6 +55,66 @@ def test_keep_0_overrides_the_profile(demo: Cli, tmp_path: Path) -> None:
     assert count_after_save() == 1
     assert count_after_save("--keep", "0") == 2
     assert count_after_save() == 1
+
+
+def rotating(demo: Cli, tmp_path: Path) -> Callable[..., subprocess.CompletedProcess[str]]:
+    """Return a function that saves a snapshot of a profile that keeps one in the folder `nightly`."""
+    snapshots = {"to": str(tmp_path / "nightly"), "keep": 1}
+    config = tmp_path / "config.yaml"
+    profile = {"kind": "local", "directory": str(demo.demo), "snapshots": snapshots}
+    config.write_text(json.dumps({"profiles": {"prod": profile}}))
+
+    def save(*flags: str) -> subprocess.CompletedProcess[str]:
+        done = demo.here("snapshot", "save", "prod", "--config", str(config), *flags)
+        assert done.returncode == 0, done.stderr
+        return done
+
+    return save
+
+
+def test_named_files_elsewhere_rotate_only_by_a_flag(demo: Cli, tmp_path: Path) -> None:
+    save = rotating(demo, tmp_path)
+    archive = tmp_path / "archive"
+    save("--file", str(archive / "before.db"))
+    save("--file", str(archive / "after.db"))
+    save("--to", str(archive))
+    save("--to", str(archive))
+    listed = demo.json("snapshot", "list", str(archive), "-o", "json")
+    assert [row["kept"] for row in listed] == ["it was given a name", "it was given a name", ""]
+
+    done = save("--file", str(archive / "last.db"), "--keep", "1", "-o", "json")
+    assert json.loads(done.stdout)["deleted"] == [row["file"] for row in listed]
+    assert [file.name for file in archive.glob("*.db")] == ["last.db"]
+
+
+def test_named_files_rotate_in_the_folder_of_the_profile_with_a_message(demo: Cli, tmp_path: Path) -> None:
+    save = rotating(demo, tmp_path)
+    save("--file", str(tmp_path / "nightly/monday.db"))
+    (tmp_path / "link").symlink_to("nightly")
+
+    file = str(tmp_path / "link/tuesday.db")
+    config = str(tmp_path / "config.yaml")
+    done = demo("ctl", "--config", config, "--profile", "prod", "snapshot", "save", file)
+    assert done.stdout.startswith(f"Snapshot saved at {file}\n") and "monday" not in done.stdout
+    assert "deleted, beyond the last 1: monday.db" in done.stderr
+    assert not (tmp_path / "nightly/monday.db").exists()
+
+
+def test_compaction_on_etcd_3_4_is_no_data_loss(cli: Cli, tmp_path: Path) -> None:
+    folder = str(tmp_path / "backups")
+    with running(tmp_path / "cluster", 1, version="3.4") as cluster:
+
+        def save_after(*commands: str) -> None:
+            for command in commands:
+                tests_etcd.etcdctl(cluster.urls, *command.split())
+            done = cli("snapshot", "save", "--endpoints", cluster.urls[0], "--to", folder, "--keep", "1")
+            assert done.returncode == 0, done.stderr
+
+        save_after("put setting 1", "put /lock/a held", "put /lock/b held", "put /lock/c held")
+        save_after("del /lock/ --prefix", "compact --physical 6")
+
+    (row,) = cli.json("snapshot", "list", folder, "-o", "json")
+    assert (row["revision"], row["keys"]) == (2, 1)
 
 
 def test_verify_prints_the_json_fields_of_save(demo: Cli, tmp_path: Path) -> None:

@@ -49,6 +49,19 @@ def test_plan_without_a_form_uses_the_settings_of_the_profile(options, keep) -> 
     assert (step.args["place"], step.args["keep"]) == ("s3://bucket/prod/", keep)
 
 
+@pytest.mark.parametrize(
+    ("options", "is_spared"),
+    [
+        ({"directory": "s3://bucket/prod"}, False),
+        ({"directory": "/archive"}, True),
+        ({"directory": "/archive", "keep": 3}, False),
+    ],
+)
+def test_keep_of_the_profile_spares_named_files_elsewhere(options, is_spared) -> None:
+    (step,) = SNAPSHOT_SAVE.plan(request(Snapshots("s3://bucket/prod/", keep=14), **options)).steps
+    assert step.args.get("spares_named", False) is is_spared
+
+
 def test_action_saves_to_an_address_and_prunes(any_s3: None, saved: Path) -> None:
     where = f"s3://{BUCKET}/console"
     (step,) = SNAPSHOT_SAVE.plan(request(Snapshots(), directory=where, keep=1)).steps

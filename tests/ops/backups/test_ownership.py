@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import cProfile
 import json
+import pstats
 import random
 from dataclasses import asdict, replace
 from pathlib import Path
@@ -13,6 +15,7 @@ from etcdtui.etcd.values import HashKv
 from etcdtui.model.identity import STATEFULSET
 from etcdtui.model.location import Location
 from etcdtui.model.unknown import Unknown
+from etcdtui.ops.backups import series
 from etcdtui.ops.backups.retention import Kept, decide, reasons
 from etcdtui.ops.backups.series import link_to
 from etcdtui.ops.backups.snapshots import Origin, Saved, Witness, parse_origin
@@ -135,12 +138,68 @@ def test_uid_of_a_statefulset_is_enough():
     assert list(Folder(record(100.5, 400, PODS, saver="colleague")).save(record(500.25, 900, PODS))) == [1]
 
 
-@pytest.mark.parametrize("name", ["prod", "127.0.0.1:310{}"])
-def test_lasting_doubt_costs_one_snapshot(name):
-    folder = Folder(*(night(n, name=name.format(n)) for n in range(5)))
+def at_port(port: int, origin: Origin) -> Origin:
+    return replace(origin, location=night(port).location)
+
+
+def test_lasting_doubt_at_one_address_costs_one_snapshot():
+    folder = Folder(*(at_port(1, night(n)) for n in range(5)))
     for n in range(5, 15):
-        kept = folder.save(night(n, name=name.format(n), saver=f"job-{n}"), keep=2)
+        kept = folder.save(at_port(1, night(n, saver=f"job-{n}")), keep=2)
         assert kept == {n - 2: Kept.DOUBT, n - 1: None, n: None}
+
+
+@pytest.mark.parametrize("name", ["prod", "127.0.0.1:310{}"])
+def test_doubt_at_changing_addresses_costs_at_most_ten_snapshots(name):
+    folder = Folder(*(night(n, name=name.format(n)) for n in range(15)))
+    for n in range(15, 25):
+        kept = folder.save(night(n, name=name.format(n), saver=f"job-{n}"), keep=2)
+        assert kept == {**dict.fromkeys(range(n - 11, n - 1), Kept.DOUBT), n - 1: None, n: None}
+
+
+@pytest.mark.parametrize("has_location", [True, False])
+def test_last_snapshot_from_another_address_stays(has_location):
+    production = night(0, name="127.0.0.1:31000")
+    folder = Folder(production if has_location else replace(production, location=Location()))
+    for n in range(1, 15):
+        kept = folder.save(at_port(32000, night(n, name="127.0.0.1:32000")))
+    assert kept == {0: Kept.DOUBT, 13: Kept.DOUBT, 14: None}
+
+
+@pytest.mark.parametrize(("revision", "kept"), [(110, {1: None}), (50, {0: Kept.LOSS, 1: None})])
+def test_member_revision_tells_a_compaction_from_a_loss(revision, kept):
+    """etcd 3.4 compacts the last deletions away, so the newest key of a snapshot can be old."""
+    folder = Folder()
+    folder.save(replace(record(100.5, 400), revision=100, keys=1))
+    assert folder.save(replace(record(500.25, 900, revision=revision), revision=2, keys=1)) == kept
+
+
+def test_compaction_in_the_records_of_an_earlier_version_is_no_loss():
+    folder = Folder(*(replace(record(500.25, 600 + n), revision=rev) for n, rev in enumerate((5, 2, 8, 2))))
+    assert folder.save(NEW) == {4: None}
+
+
+@pytest.mark.parametrize(
+    "make",
+    [
+        pytest.param(lambda n: replace(record(0.25, n + 1), revision=n + 1), id="one process"),
+        pytest.param(night, id="restarts"),
+        pytest.param(lambda n: night(n, name=f"cluster-{n}"), id="many clusters"),
+        pytest.param(lambda n: night(n, revision=1 + n % 3), id="many losses"),
+    ],
+)
+def test_work_grows_linearly_with_the_records_of_an_earlier_version(make, monkeypatch):
+    # The work for a record grows until these limits are reached.
+    for limit in ("_MAX_DERIVED_CANDIDATES", "_MAX_ENDINGS", "_RECENT"):
+        monkeypatch.setattr(series, limit, 3)
+
+    def count_calls(count):
+        folder = Folder(*map(make, range(count)))
+        with cProfile.Profile() as profile:
+            folder.save(make(count), keep=count - 1)
+        return pstats.Stats(profile).total_calls
+
+    assert count_calls(160) < 2.2 * count_calls(80)
 
 
 def test_hosts_replaced_in_turn_keep_one_series():
@@ -176,7 +235,7 @@ def test_protection_outlasts_its_evidence(after, reason):
     folder.saved = [item for item in folder.saved if item.path.stem not in ("2", "3")]
     for n in range(5, 9):
         kept = folder.save(night(n))
-    assert kept == {0: reason, 1: reason, 7: Kept.DOUBT, 8: None}
+    assert kept == {0: reason, 1: reason, **dict.fromkeys((4, 5, 6, 7), Kept.DOUBT), 8: None}
 
 
 def test_twin_among_the_records_of_an_earlier_version_is_found_by_its_hash():
@@ -212,8 +271,11 @@ def test_random_months_lose_no_data_and_stay_bounded(twins):
             saves.setdefault(cluster["data"], []).append(n)
             assert all(set(numbers[-2:]) <= kept.keys() for numbers in saves.values()), seed
             assert list(kept.values()).count(None) <= 2, seed
-            if twins == 1 or has_own_address:
+            if has_own_address:
                 assert len(kept) <= 4 * len(saves), seed
+            elif twins == 1:
+                assert list(kept.values()).count(Kept.DOUBT) <= 10, seed
+                assert len(kept) <= 13 * len(saves), seed
 
 
 @pytest.mark.parametrize("witness", [None, [], {"started": "x"}, {"started": 1e308}, {"member": []}])
