@@ -8,6 +8,7 @@ import pstats
 import random
 from dataclasses import asdict, replace
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 
@@ -16,6 +17,7 @@ from etcdtui.model.identity import STATEFULSET
 from etcdtui.model.location import Location
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.backups import series
+from etcdtui.ops.backups.ownership import read_store_revision
 from etcdtui.ops.backups.retention import Kept, decide, reasons
 from etcdtui.ops.backups.series import link_to
 from etcdtui.ops.backups.snapshots import Origin, Saved, Witness, parse_origin
@@ -294,3 +296,19 @@ def test_clone_differs_by_its_first_network_card(tmp_path, monkeypatch):
         return machine.this_hardware()
 
     assert with_card("ens3", 2, "52:01") == with_card("enp9", 10, "52:00") != with_card("ens3", 2, "52:02")
+
+
+@pytest.mark.parametrize(
+    ("polled", "newest_key", "afterwards", "recorded"),
+    [
+        pytest.param(6, 2, 7, 6, id="compacted"),
+        pytest.param(6, 2, 2, None, id="wiped since the poll"),
+        pytest.param(6, 7, 7, None, id="written since the poll"),
+        pytest.param(1, 0, 1, None, id="never written"),
+    ],
+)
+def test_member_revision_is_recorded_only_if_the_member_still_has_it(
+    polled, newest_key, afterwards, recorded
+):
+    api = SimpleNamespace(status=lambda _timeout: SimpleNamespace(revision=afterwards))
+    assert read_store_revision(api, polled, newest_key) == recorded

@@ -67,6 +67,24 @@ def test_prune_deletes_only_the_oldest_snapshots_of_the_cluster(
     )
 
 
+def test_failed_retention_names_what_it_has_deleted(
+    store: SnapshotStore, member: SavedMember, monkeypatch
+) -> None:
+    first, second, third = (save(store, member)[0] for _ in range(3))
+    delete = SnapshotStore.delete
+
+    def refuse_second(self: SnapshotStore, name: str) -> None:
+        if name == second:
+            raise SnapshotError("permission denied")
+        delete(self, name)
+
+    monkeypatch.setattr(SnapshotStore, "delete", refuse_second)
+    with pytest.raises(
+        SnapshotError, match=f"permission denied; already deleted, beyond the last 1: {first}$"
+    ):
+        store.prune(third, 1, 0, 0)
+
+
 @pytest.mark.parametrize("recipient", [False, True])
 def test_interrupted_save_leaves_no_object(
     store: SnapshotStore, member: SavedMember, *, recipient: bool

@@ -126,6 +126,14 @@ def test_overdue_snapshot_is_saved_at_startup(start: Any, saved: Path, tmp_path:
     assert saved_after(3 * HOUR, -9 * HOUR) == 2
 
 
+def test_every_deletion_is_logged(start: Any, saved: Path, tmp_path: Path) -> None:
+    lines = start(FakeSession(saved.read_bytes()), tmp_path, every=0.01)
+    deletion = wait_until(lambda: next((line for line in lines if "deleted" in line), ""), "a deletion", 30)
+
+    name = deletion.removeprefix("deleted, beyond the last 2: ")
+    assert name in lines[0] and not (tmp_path / name).exists()
+
+
 def test_failed_save_is_logged_and_becomes_a_finding(start: Any, saved: Path, tmp_path: Path) -> None:
     (tmp_path / "file").write_text("in the way")
     session = FakeSession(saved.read_bytes())
