@@ -420,7 +420,7 @@ class Classes(dict):
 
 def documents():
     """Yield the place and the values of each JSON document that is printed, stored or sent as an alert."""
-    for scope in functions(rf"(?:{'|'.join(WRITERS)}|def to_json)\("):
+    for scope in functions(rf"(?:{'|'.join(WRITERS)}|def to_json|def payload_of)\("):
         if FOREIGN.search(scope.module):
             continue
         place = f"{scope.module.removeprefix('etcdtui.')}.{getattr(scope.function, 'name', '')}"
@@ -431,7 +431,7 @@ def documents():
                 yield place, scope.each(*node.args[WRITERS[called(node)] :][:1])
             elif (
                 isinstance(node, ast.Dict)
-                and scope.module.endswith((".alerts", ".alert_targets"))
+                and scope.module.endswith((".alerts", ".alert_targets", ".payload"))
                 and len(node.keys) > 4
             ):
                 yield place, scope.infer(node)

@@ -11,7 +11,8 @@ from etcdtui import exit_codes
 from etcdtui.cli.output.results import print_json
 from etcdtui.cli.target import choose, read_config
 from etcdtui.errors import UsageError
-from etcdtui.runtime.monitoring.alert_targets import Answer, Target, payload_of, targets_of
+from etcdtui.runtime.monitoring.alert_targets import Target, targets_of
+from etcdtui.runtime.monitoring.payload import Answer, payload_of
 from etcdtui.tasks import parallel
 
 _TEST_MESSAGE = "this is a test of the alerts; no action is needed"
@@ -29,12 +30,23 @@ def send_test(args: argparse.Namespace) -> int:
 
     if args.output == "json":
         print_json(
-            [{"target": name, "delivered": answer.is_ok, "answer": answer.text} for name, answer in results]
+            [
+                {"target": name, "delivered": answer.is_ok, "answer": answer.text, "note": _note(answer)}
+                for name, answer in results
+            ]
         )
     else:
         for name, answer in results:
             print(f"{name}: {'delivered' if answer.is_ok else 'failed'}: {answer.text}")
+            if note := _note(answer):
+                print(f"{name}: note: {note}")
     return exit_codes.DONE if all(answer.is_ok for answer in answers) else exit_codes.FAILED
+
+
+def _note(answer: Answer) -> str:
+    if answer.is_ok and answer.is_second_message:
+        return "Apprise cannot resolve an alert in this service, so the resolution is a second message"
+    return answer.unresolved
 
 
 def _test(profile: str, target: Target) -> Answer:

@@ -3,16 +3,13 @@
 from __future__ import annotations
 
 import json
-import logging
 import os
-import re
 import signal
 import subprocess
 import time
 from collections.abc import Callable, Sequence
 from functools import partial
 from http.client import HTTPException
-from importlib import import_module
 from typing import Any, NamedTuple
 from urllib.parse import urlsplit
 from urllib.request import HTTPRedirectHandler, build_opener
@@ -20,11 +17,10 @@ from urllib.request import HTTPRedirectHandler, build_opener
 from etcdtui.config.profiles import OnFinding
 from etcdtui.debug_log import logger, suppress, timed
 from etcdtui.model.findings.resolution import Sighting
-from etcdtui.model.redaction import without_parts_of, without_secrets
-from etcdtui.model.state.events import Severity
 from etcdtui.model.text import sanitize
-from etcdtui.paths import install_command
+from etcdtui.runtime.monitoring.apprise_target import AppriseTarget
 from etcdtui.runtime.monitoring.http_login import request_for
+from etcdtui.runtime.monitoring.payload import Answer, Payload, disarmed, timestamp
 
 _COMMAND_TIMEOUT = 60.0
 _WEBHOOK_TIMEOUT = 10.0
@@ -32,14 +28,6 @@ _EXIT_POLL_INTERVAL = 0.5
 _ALERTMANAGER_PATH = "/api/v2/alerts"
 _LIFETIME = 3600.0
 """Seconds until Alertmanager resolves an alert that is not repeated. It outlasts a reboot of this machine."""
-
-Payload = dict[str, str]
-
-
-class Answer(NamedTuple):
-    is_ok: bool
-    text: str
-    """It names only the host or the service of a URL, because the rest may be a token."""
 
 
 class Target(NamedTuple):
@@ -52,7 +40,7 @@ class Target(NamedTuple):
         """Make one attempt."""
         with timed(logger("alerts"), self.name) as call:
             try:
-                answer = self.transport({name: _disarm_mentions(value) for name, value in payload.items()})
+                answer = self.transport({name: disarmed(value) for name, value in payload.items()})
             except Exception as error:  # noqa: BLE001  # a fault in a library must not end the deliveries
                 answer = Answer(False, f"internal error: {type(error).__name__}")
             call.outcome = "" if answer.is_ok else "failed"
@@ -70,32 +58,8 @@ def targets_of(settings: OnFinding, lifetime: float = _LIFETIME) -> list[Target]
         transport = partial(_post_to_alertmanager, url, lifetime)
         targets.append(Target(f"alertmanager[{index}]", transport, needs_repeats=True))
     for index, url in enumerate(settings.apprise):
-        targets.append(Target(f"apprise[{index}]", partial(_notify_with_apprise, url)))
+        targets.append(Target(f"apprise[{index}]", AppriseTarget(url).send))
     return targets
-
-
-def payload_of(profile: str, key: str, message: str, is_active: bool, wall_time: float) -> Payload:
-    cluster = sanitize(profile, 100)
-    message = without_secrets(message)
-    return {
-        "text": f"{cluster}: {message}" if is_active else f"{cluster}: resolved: {message}",
-        "cluster": cluster,
-        "finding": key,
-        "state": "appeared" if is_active else "ended",
-        "severity": Severity.CRITICAL.value,
-        "message": message,
-        "time": _timestamp(wall_time),
-    }
-
-
-def _timestamp(wall_time: float) -> str:
-    return time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(wall_time))
-
-
-def _disarm_mentions(text: str) -> str:
-    """Keep a member's name from notifying a chat room or hiding a link, as in ``<!channel>`` or ``@all``."""
-    text = re.sub(r"<(?=[!@#]|\w+:)", "&lt;", text)
-    return re.sub(r"@(?=(?:all|channel|everyone|here)\b)", "@\N{ZERO WIDTH SPACE}", text, flags=re.IGNORECASE)
 
 
 def _run_command(command: Sequence[str], payload: Payload) -> Answer:
@@ -158,7 +122,7 @@ def _post_to_alertmanager(url: str, lifetime: float, payload: Payload) -> Answer
     """The labels identify an alert, so they must be the same when it is repeated or resolved."""
     ends_at = payload["time"]
     if payload["state"] == "appeared":
-        ends_at = _timestamp(time.time() + lifetime)
+        ends_at = timestamp(time.time() + lifetime)
 
     alert = {
         "labels": {
@@ -176,33 +140,3 @@ def _post_to_alertmanager(url: str, lifetime: float, payload: Payload) -> Answer
     base, mark, query = url.partition("?")
     base = base.rstrip("/").removesuffix(_ALERTMANAGER_PATH)
     return _post(f"{base}{_ALERTMANAGER_PATH}{mark}{query}", [alert])
-
-
-def _notify_with_apprise(url: str, payload: Payload) -> Answer:
-    try:
-        apprise = import_module("apprise")
-    except ImportError:
-        return Answer(False, f"the package apprise is missing: run {install_command('apprise')}")
-
-    service, _, address = url.partition("://")
-    try:
-        notifier = apprise.Apprise()
-        if not notifier.add(url):
-            return Answer(False, f"{service}: Apprise does not accept the URL; check its format")
-
-        with notifier.notify(
-            title=f"etcd cluster {payload['cluster']}",
-            body=payload["text"],
-            body_format="text",
-            notify_type="failure" if payload["state"] == "appeared" else "success",
-            timeout=_COMMAND_TIMEOUT,
-            log_level=logging.WARNING,
-        ) as result:
-            if result:
-                return Answer(True, f"{service}: accepted")
-            reason = " ".join(entry.message for entry in result.logs())
-    except Exception as error:  # noqa: BLE001  # a fault in one of its plugins must not end the deliveries
-        return Answer(False, f"{service}: Apprise failed with {type(error).__name__}")
-
-    reason = without_parts_of(address, reason)
-    return Answer(False, f"{service}: {sanitize(reason, 200) or 'not accepted'}")

@@ -24,6 +24,7 @@ from etcdtui.runtime.session import Session
 
 METRICS = {
     "last_poll_timestamp_seconds": "Unix time of the last poll, or 0 before the first.",
+    "opened_timestamp_seconds": "Unix time at which this process has opened the cluster.",
     "job_failing": "1 while a job of `record` fails, and 0 while it works.",
     "verdict": "1 for the current verdict on the cluster, and 0 for the others.",
     "planned_work": "1 while a running plan explains every member that is down.",
@@ -64,12 +65,14 @@ class _Clusters(Collector):
     def collect(self) -> Iterable[GaugeMetricFamily]:
         gauges = {name: GaugeMetricFamily(f"etcdtui_{name}", text) for name, text in METRICS.items()}
         for cluster, recorder in self._recorders.items():
-            for name, labels, value in (*_jobs(recorder), *_samples(recorder.session)):
+            for name, labels, value in (*_own_state(recorder), *_samples(recorder.session)):
                 gauges[name].add_sample(gauges[name].name, {"cluster": sanitize(cluster), **labels}, value)
         return gauges.values()
 
 
-def _jobs(recorder: Recorder) -> Iterator[_Sample]:
+def _own_state(recorder: Recorder) -> Iterator[_Sample]:
+    if recorder.session is not None:
+        yield "opened_timestamp_seconds", {}, recorder.opened_at
     if recorder.jobs is not None:
         for job, error in recorder.jobs.errors.items():
             yield "job_failing", {"name": job.value}, bool(error)

@@ -18,8 +18,9 @@ from etcdtui.config.profiles import OnFinding
 from etcdtui.model.findings.resolution import Sighting
 from etcdtui.model.state.events import Severity
 from etcdtui.ops.engine.records import store
-from etcdtui.runtime.monitoring.alert_targets import Target, payload_of, targets_of
+from etcdtui.runtime.monitoring.alert_targets import Target, targets_of
 from etcdtui.runtime.monitoring.delivery_record import DeliveryRecord, locked
+from etcdtui.runtime.monitoring.payload import payload_of
 from etcdtui.tasks import Tasks
 
 _CLOSE_TIMEOUT = 5.0
@@ -229,6 +230,11 @@ class Outbox:
             else:
                 self._failure = (time.time(), answer.text)
             self._store()
+
+        if answer.unresolved:
+            self._report(
+                Severity.WARNING, f"on_finding.{self._target.name}: {alert.key}: {answer.unresolved}"
+            )
         return "" if answer.is_ok else answer.text
 
     def _note_delivery(self, alert: _Alert, message: str) -> None:

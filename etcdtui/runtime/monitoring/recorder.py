@@ -38,6 +38,8 @@ class Recorder:
     def __init__(self, profile: Profile, write: Callable[[str], None], defrag_every: float | None) -> None:
         self.session: Session | None = None
         """None until the cluster is open."""
+        self.opened_at = 0.0
+        """The Unix time at which `session` was opened."""
         self.jobs: Jobs | None = None
         self._profile = profile
         self._write = write
@@ -92,6 +94,7 @@ class Recorder:
             self._open_error = EtcdtuiError(report_internal_error("record", error))
 
     def _start(self, session: Session) -> None:
+        self.opened_at = time.time()
         self.session = session
         session.read_metrics(METRICS_INTERVAL)
         self._open_history(session)

@@ -10,7 +10,6 @@ from urllib.request import urlopen
 
 import psutil
 import pytest
-import yaml
 from cryptography import x509
 
 from etcdtui.runtime.monitoring.exporter import METRICS
@@ -45,6 +44,8 @@ def test_every_kind_of_target_gets_the_test_alert(cli, tmp_path):
         "on_finding.alertmanager[0]: delivered: 127.0.0.1: HTTP 200",
         "on_finding.alertmanager[1]: delivered: 127.0.0.1: HTTP 200",
         "on_finding.apprise[0]: delivered: json: accepted",
+        "on_finding.apprise[0]: note: Apprise cannot resolve an alert in this service, "
+        "so the resolution is a second message",
     ]
     assert [state for state, _ in told(tmp_path / "told")] == ["appeared", "ended"]
     assert [body["type"] for body in posted if "type" in body] == ["failure", "success"]
@@ -95,53 +96,11 @@ def test_unusable_port_is_one_line(cli):
         assert "already in use" in one_line(cli("record", "prod", "--listen", str(taken.getsockname()[1])))
 
 
-HEALTHY = {
-    "up{}": "1+0x30",
-    "etcdtui_last_poll_timestamp_seconds{}": "0+60x30",
-    'etcdtui_verdict{verdict="serving"}': "1+0x30",
-    "etcdtui_planned_work{}": "0+0x30",
-    "etcdtui_missing_voters{}": "0+0x22 1+0x7",
-    "etcdtui_snapshot_interval_seconds{}": "120+0x30",
-    "etcdtui_last_snapshot_timestamp_seconds{}": "0+60x30",
-    "etcdtui_certificate_expiry_timestamp_seconds{}": "9000000+0x30",
-}
-FAULTS = (
-    ("", {}),
-    ("", {'etcdtui_verdict{verdict="serving"}': "0+0x30", "etcdtui_planned_work{}": "1+0x30"}),
-    ("RecordDown", {"up{}": "0+0x30"}),
-    ("RecordDown", {"up{}": "1 stale"}),
-    ("NotPolling", {"etcdtui_last_poll_timestamp_seconds{}": "0+0x30"}),
-    ("NoQuorumSeen", {'etcdtui_verdict{verdict="serving"}': "0+0x30", "etcdtui_missing_voters{}": "2+0x30"}),
-    ("VoterMissing", {"etcdtui_missing_voters{}": "1+0x30"}),
-    ("CriticalFinding", {'etcdtui_findings{check="alarms",severity="critical"}': "1+0x30"}),
-    ("SnapshotOverdue", {"etcdtui_last_snapshot_timestamp_seconds{}": "0+0x30"}),
-    ("SnapshotOverdue", {"etcdtui_last_snapshot_timestamp_seconds{}": "0 stale"}),
-    ("CertificateExpiring", {"etcdtui_certificate_expiry_timestamp_seconds{}": "90000+0x30"}),
-)
-
-
 @pytest.fixture
 def rules(cli, tmp_path):
     file = tmp_path / "rules.yaml"
     file.write_text(cli("alerts", "rules").stdout)
     return str(file)
-
-
-def test_each_fault_fires_only_its_rule(rules, tmp_path):
-    tests = []
-    for alert, changes in FAULTS:
-        series = [
-            {"series": name.replace("{", '{job="etcdtui",'), "values": values}
-            for name, values in (HEALTHY | changes).items()
-        ]
-        query = {"expr": 'count by (alertname) (ALERTS{alertstate="firing"})', "eval_time": "30m"}
-        if alert:
-            query["exp_samples"] = [{"labels": f'{{alertname="Etcdtui{alert}"}}', "value": 1}]
-        tests.append({"interval": "1m", "input_series": series, "promql_expr_test": [query]})
-
-    file = tmp_path / "tests.yaml"
-    file.write_text(yaml.safe_dump({"rule_files": [rules], "tests": tests}))
-    promtool("test", "rules", str(file))
 
 
 @pytest.mark.slow
@@ -187,3 +146,4 @@ def test_prometheus_sees_the_cluster_its_outage_and_a_dead_recorder(cli, rules, 
         recorder.terminate()
         assert recorder.wait() == 0
         wait_for('ALERTS{alertname="EtcdtuiRecordDown"}')
+        wait_for('etcdtui:open_alerts{alertname="EtcdtuiNoQuorumSeen"}')

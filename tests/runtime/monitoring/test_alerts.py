@@ -24,6 +24,7 @@ from etcdtui.runtime.fleet import Fleet
 from etcdtui.runtime.monitoring import alert_targets, outbox
 from etcdtui.runtime.monitoring.alerts import Alerts, failed_deliveries
 from etcdtui.runtime.monitoring.delivery_record import record_file
+from etcdtui.runtime.monitoring.payload import Answer
 from tests.model.build import down, snapshot, up
 from tests.runtime.monitoring.receivers import keeping, told, webhook
 from tests.support.etcd import free_ports
@@ -313,7 +314,9 @@ def test_command_that_leaves_a_child_behind_has_succeeded(tmp_path):
 
 def test_command_is_killed_after_its_timeout(monkeypatch):
     monkeypatch.setattr(alert_targets, "_COMMAND_TIMEOUT", 0)
-    assert alert_targets._run_command(("sleep", "600"), {}) == (False, "sleep did not finish within 0 s")
+    assert alert_targets._run_command(("sleep", "600"), {}) == Answer(
+        False, "sleep did not finish within 0 s"
+    )
 
 
 def test_text_names_the_members_and_has_no_chat_mentions(address):
@@ -375,3 +378,77 @@ def test_alertmanager_gets_an_open_alert_again_after_its_restart(address, tmp_pa
             assert get_json(f"{url}/api/v2/alerts") == []
 
     assert [state for state, _ in told(tmp_path / "told")] == ["appeared", "ended"]
+
+
+def test_repeat_has_the_current_text_and_the_same_identity(address, monkeypatch):
+    monkeypatch.setattr(outbox, "_REPEAT_INTERVAL", 0.05)
+    url, posted = address
+    watched = Watched()
+
+    with closing(Alerts(watched, OnFinding(alertmanager=(url,)))):
+        watched.read(snapshot([up(1), down(2), down(3)]), 3)
+        wait_until(lambda: posted, "the alert fires")
+        watched.read(snapshot([down(1), up(2), down(3)]), 3)
+        wait_until(lambda: "n1, n3" in posted[-1][0]["annotations"]["summary"], "a repeat names n1")
+
+    assert "n2, n3" in posted[0][0]["annotations"]["summary"]
+    assert posted[0][0]["labels"] == posted[-1][0]["labels"]
+
+
+def test_resolution_is_repeated_across_a_restart_until_the_problem_returns(address, tmp_path, monkeypatch):
+    monkeypatch.setattr(outbox, "_REPEAT_INTERVAL", 0.05)
+    url, posted = address
+    watched = Watched()
+    settings = keeping(tmp_path / "told")._replace(alertmanager=(url,))
+
+    def states():
+        return ["resolved" if alert["endsAt"] == alert["startsAt"] else "firing" for (alert,) in posted]
+
+    with closing(Alerts(watched, settings)):
+        watched.read(FULL, 3)
+        watched.read(HEALTHY, 3)
+    posted.clear()
+
+    with closing(Alerts(watched, settings)):
+        watched.read(HEALTHY, 3)
+        wait_until(lambda: states()[:2] == ["resolved"] * 2, "the resolution is repeated")
+        watched.read(FULL, 3)
+        wait_until(lambda: states().count("firing") > 2, "the new alert is repeated")
+
+    assert "resolved" not in states()[states().index("firing") :]
+    assert [state for state, _ in told(tmp_path / "told")] == ["appeared", "ended", "appeared"]
+
+
+def test_old_resolution_is_no_longer_repeated(address, monkeypatch):
+    monkeypatch.setattr(outbox, "_REPEAT_INTERVAL", 0.05)
+    monkeypatch.setattr(outbox, "_RESOLUTION_PERIOD", 0)
+    url, posted = address
+    watched = Watched()
+
+    with closing(Alerts(watched, OnFinding(alertmanager=(url,)))):
+        watched.read(FULL, 3)
+        watched.read(HEALTHY, 3)
+        watched.read(snapshot([up(1), down(2), down(3)]), 3)
+        wait_until(lambda: sum(alert["labels"]["check"] == "quorum" for (alert,) in posted) > 2, "repeats")
+
+    assert sum(alert["endsAt"] == alert["startsAt"] for (alert,) in posted) == 1
+
+
+def test_deleted_record_loses_no_resolution(tmp_path):
+    watched, file = Watched(), tmp_path / "told"
+    with closing(Alerts(watched, keeping(file))):
+        watched.read(FULL, 3)
+        wait_until(record_file("prod").exists, "the delivery is recorded")
+        record_file("prod").unlink()
+        watched.read(HEALTHY, 3)
+    assert [state for state, _ in told(file)] == ["appeared", "ended"]
+
+
+def test_open_alert_is_recorded_once_the_disk_works_again(tmp_path):
+    watched, file = Watched(), tmp_path / "told"
+    record_file("prod").mkdir(parents=True)
+    with closing(Alerts(watched, keeping(file))):
+        watched.read(FULL, 3)
+        wait_until(lambda: told(file), "the alert is sent")
+        record_file("prod").rmdir()
+    assert sent_for(file, (HEALTHY, 3)) == ["appeared", "ended"]
