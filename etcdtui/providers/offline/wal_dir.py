@@ -43,7 +43,7 @@ _WITH_WAL = Script(
     SYNCED,
     SET_LATCH,
     script_file(__name__, "wal_dir.sh"),
-    needs="mv rmdir",
+    needs="id mv rmdir",
     optional=" ".join(WAL_TOOLS),
 )
 
@@ -61,6 +61,11 @@ def with_wal(argv: Sequence[str], data_dir: str, wal_dir: str, direction: Direct
     It also completes a move that was interrupted.
     """
     return script(_WITH_WAL, data_dir, wal_dir, direction.value, *argv)
+
+
+def is_separate(data_dir: str, wal_dir: str) -> bool:
+    """Return whether a ``--wal-dir`` is set, and differs from etcd's default."""
+    return bool(wal_dir) and posixpath.normpath(wal_dir) != posixpath.normpath(f"{data_dir}/member/wal")
 
 
 def layout_problem(data_dir: str, wal_dir: str) -> str:

@@ -11,6 +11,8 @@ lock() {
     [ -z "$is_locked" ] && [ -d "$data" ] || return 0
     exec 9<"$data"; flock 9; is_locked=1
 }
+# Only root must succeed: another account creates files as the owner already, or shares them through a group.
+own() { own_like "$@" 2>/dev/null || [ "$(id -u)" != 0 ] || fail "cannot change the owner of $2"; }
 copy() { ln -- "$1" "$2" 2>/dev/null || cp -a -- "$1" "$2"; }
 delete_copies() {
     listable "$wal"
@@ -28,7 +30,7 @@ delete_copies() {
 gather() {
     if [ ! -d "$data" ]; then
         has_wal "$wal" || return 0
-        mkdir -p -m 700 -- "$data"; own_like "$wal" "$data"; label_like "$wal" "$data"
+        mkdir -p -m 700 -- "$data"; own "$wal" "$data"; label_like "$wal" "$data"
     fi
     # A WAL from before wal-dir was set must not pass for the current one.
     if [ ! -d "$data/$latch" ] && is_there "$inner"; then
@@ -43,9 +45,9 @@ gather() {
     if ! exists "$inner"; then
         has_wal "$wal" || return 0
         [ ! -f "$data/member" ] || fail "$data is fenced, but $wal has a WAL: move its files elsewhere"
-        if [ ! -d "$data/member" ]; then mkdir -m 700 -- "$data/member"; own_like "$wal" "$data/member"; fi
+        if [ ! -d "$data/member" ]; then mkdir -m 700 -- "$data/member"; own "$wal" "$data/member"; fi
         rm -rf -- "$inner.etcdtui-part"; mkdir -m 700 -- "$inner.etcdtui-part"
-        own_like "$data/member" "$inner.etcdtui-part"
+        own "$data/member" "$inner.etcdtui-part"
         for file in "$wal"/*.wal "$wal"/*.wal.broken; do
             ! is_there "$file" || copy "$file" "$inner.etcdtui-part/${file##*/}"
         done
@@ -60,7 +62,7 @@ spread() {
     if exists "$inner"; then
         if ! exists "$wal"; then
             (umask 022; mkdir -p -- "${wal%/*}/"); mkdir -m 700 -- "$wal"
-            own_like "$data/member" "$wal"; label_like "$data/member" "$wal"
+            own "$data/member" "$wal"; label_like "$data/member" "$wal"
         fi
         delete_copies
         listable "$inner"

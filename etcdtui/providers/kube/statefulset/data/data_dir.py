@@ -66,6 +66,7 @@ from etcdtui.providers.offline.data_dir import (
     measure,
 )
 from etcdtui.providers.offline.sole_member import COMMIT, commit_arguments
+from etcdtui.providers.offline.wal_dir import FIND_WAL, WAL_TOOLS
 from etcdtui.providers.operation import Operation, joined
 from etcdtui.providers.preludes import SYNCED
 from etcdtui.providers.script import Script, tools_of
@@ -84,7 +85,14 @@ APPLIED = f"{SCRATCH}/applied"
 """Scratch copy of a member's data directory, in which the WAL is replayed."""
 _REPLAY_ATTEMPTS = 3
 _COPY = Script(
-    'set -e; rm -rf -- "$2"; mkdir -m 700 -- "$2"; cp -a -- "$1/member" "$2/member"', needs="cp mkdir rm"
+    FIND_WAL,
+    """\
+set -e; rm -rf -- "$2"; mkdir -m 700 -- "$2"; cp -a -- "$1/member" "$2/member"
+[ -n "$3" ] || exit 0
+find_wal "$1" "$3"
+rm -rf -- "${2:?}/member/wal"; mkdir -- "$2/member/wal"; cp -a -- "$wal"/*.wal "$2/member/wal/"
+""",
+    needs="cp mkdir rm",
 )
 TOKEN = "etcdtui-token"  # noqa: S105  # a file name, not a secret
 """Marker file that holds the cluster token and proves that the restore of a data directory finished."""
@@ -142,6 +150,7 @@ class PodData(NodeData):
         self.node = self.member_name = node
         place = pods.place(node)
         self.data_dir = place.data_dir
+        self.wal_dir = place.wal_dir
         self.is_mount = place.data_dir == place.mount
         self.prefix = f"in {pods.describe(node)}: "
         etcd = client.state().etcd
@@ -354,8 +363,11 @@ class DataDir:
 
         def perform() -> str:
             helper = self._pods.create_trial()
+            tools = tools_of(__name__, HelperPods.__module__)
+            if helper.place.wal_dir:
+                tools.update(WAL_TOOLS)
             try:
-                self._pods.script(helper, _CHECK_COMMANDS, *sorted(tools_of(__name__, HelperPods.__module__)))
+                self._pods.script(helper, _CHECK_COMMANDS, *sorted(tools))
                 tool = self._pods.find_tool(helper)
             finally:
                 self._client.delete_helpers(helper.pod, wait=False)
@@ -530,8 +542,10 @@ class DataDir:
         return result.err
 
     def _files(self, helper: Helper, data_dir: str = "") -> ShellFiles:
+        """Return the files of the pod's data, or of a directory with etcd's default layout."""
+        wal_dir = "" if data_dir else helper.place.wal_dir
         return ShellFiles(
-            data_dir or helper.place.data_dir, lambda argv: b"".join(self._pods.stream(helper, argv))
+            data_dir or helper.place.data_dir, lambda argv: b"".join(self._pods.stream(helper, argv)), wal_dir
         )
 
     def plan_read_database(
@@ -559,7 +573,7 @@ class DataDir:
     def _replay(self, helper: Helper, data: StoredData) -> None:
         """Apply the WAL in a copy of the data. Without a shell, etcd cannot ignore an early signal."""
         for _ in range(_REPLAY_ATTEMPTS):
-            self._pods.script(helper, _COPY, helper.place.data_dir, APPLIED)
+            self._pods.script(helper, _COPY, helper.place.data_dir, APPLIED, helper.place.wal_dir)
             self._pods.script(helper, COMMIT, APPLIED, *commit_arguments(data.commit))
             if self._pods.apply_log(helper, APPLIED):
                 return

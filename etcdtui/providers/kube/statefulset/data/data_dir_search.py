@@ -22,7 +22,7 @@ from etcdtui.providers.kube.statefulset.observe.resources import (
     resolve_container,
 )
 from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState
-from etcdtui.providers.kube.statefulset.observe.volumes import data_dir_of
+from etcdtui.providers.kube.statefulset.observe.volumes import data_dir_of, wal_dir_of
 from etcdtui.providers.kube.statefulset.pods.joining import config_maps_of
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.settings.node_config import config_map_data
@@ -48,7 +48,7 @@ def with_data_dir(client: KubeProviderBase) -> StatefulSetState:
     """Return the state with the data directory filled in from the template, a pod or a ConfigMap.
 
     Raises:
-        NotOffered: if the WAL is in a separate directory, or the pods use different data directories.
+        NotOffered: if only a script names a WAL directory, or the pods use different data directories.
         ProviderError: if no source names it, and one of them cannot be read.
     """
     state = client.state()
@@ -59,9 +59,12 @@ def with_data_dir(client: KubeProviderBase) -> StatefulSetState:
     candidates = {dirs for dirs in by_pod.values() if dirs is not None}
     if not candidates:
         candidates = set(_dirs_from_config_maps(client, reader.api.get(reader.set_path)))
-    if any(dirs.own_wal for dirs in candidates):
-        text = f"{state.etcd.name}: its write-ahead log is in another directory (wal-dir)"
-        raise NotOffered(text, "move both manually")
+    is_declared = bool(wal_dir_of(state.etcd, state.config, state.etcd.pod(state.etcd.start)))
+    if not is_declared and any(dirs.own_wal for dirs in candidates):
+        text = (
+            f"{state.etcd.name}: a script sets its wal-dir, so the path is unknown while the pods are stopped"
+        )
+        raise NotOffered(text, "move that setting to the pod template")
     if len(candidates) > 1:
         several = ", ".join(sorted(sanitize(dirs.data, 80) for dirs in candidates))
         raise NotOffered(f"{state.etcd.name}: its pods have different data directories: {several}")

@@ -106,7 +106,9 @@ def _try_fence(client: KubeProviderBase, node: str) -> str | Unknown:
 
 def _fence_if_blank(pods: HelperPods, helper: Helper) -> str:
     data_dir = helper.place.data_dir
-    if not is_blank(ShellFiles(data_dir, lambda argv: b"".join(pods.stream(helper, argv)))):
+    if not is_blank(
+        ShellFiles(data_dir, lambda argv: b"".join(pods.stream(helper, argv)), helper.place.wal_dir)
+    ):
         return ""
     pods.script(helper, _FENCE_BLANK, data_dir, data_dir, operator())
     return f"{helper.node} has no data, and its volume is blocked"

@@ -111,6 +111,8 @@ class EtcdSet:
     """Whether all pods are pinned to one Kubernetes node."""
     data_dir: str
     """The data directory from etcd's command line, with ``{pod}`` for the pod name; empty if not set."""
+    wal_dir: str
+    """Likewise for the WAL."""
     known_data_dir: str
     """The data directory reported by the pods, in the format of `data_dir`; empty if not queried yet."""
     grace: int
@@ -301,6 +303,7 @@ def read_set(data: Json, files: Files | None = None, kubectl: Kubectl = CURRENT_
         mounts=mounts_of(data, container),
         pinned="kubernetes.io/hostname" in (pod.get("nodeSelector") or {}) or bool(pod.get("nodeName")),
         data_dir=next(iter(options(container, "data-dir")), ""),
+        wal_dir=next(iter(options(container, "wal-dir")), ""),
         operations=parse_records(str(annotations.get(OPERATIONS, ""))),
         known_data_dir=str(annotations.get(DATA_DIR, "")),
         grace=pod.get("terminationGracePeriodSeconds", 30),

@@ -17,10 +17,10 @@ from etcdtui.providers.kube.statefulset.observe.resources import (
     Json,
     Mount,
     expand_variables,
-    options,
     resolve_container,
 )
 from etcdtui.providers.kube.statefulset.observe.spec import EtcdSet
+from etcdtui.providers.offline.wal_dir import is_separate, layout_problem
 
 HOST_PATH = "hostPath"
 _POD_LIFETIME_VOLUMES = frozenset(
@@ -51,12 +51,31 @@ def data_dir_of(etcd: EtcdSet, config: Mapping[str, str], pod: str) -> str:
         else ""
     )
     configured = text if etcd.config_file else etcd.data_dir.replace(POD, pod)
-    path = (
-        configured
-        if configured.startswith("/") and "$" not in configured
-        else etcd.known_data_dir.replace(POD, pod)
-    )
+    path = configured if _is_resolved(configured) else etcd.known_data_dir.replace(POD, pod)
     return path if path.startswith("/") else ""
+
+
+def wal_dir_of(etcd: EtcdSet, config: Mapping[str, str], pod: str) -> str:
+    """Return a pod's ``wal-dir`` as it is written; empty if it is not set, or is etcd's default."""
+    first = etcd.pod(etcd.start)
+    if etcd.own_file and pod != first and etcd.config_file.format(pod=pod) not in config:
+        return wal_dir_of(etcd, config, first).replace(first, pod)
+
+    if etcd.config_file:
+        path = settings_of(config.get(etcd.config_file.format(pod=pod), "")).get("wal-dir", "")
+    else:
+        path = etcd.wal_dir.replace(POD, pod)
+    return path if is_separate(data_dir_of(etcd, config, pod), path) else ""
+
+
+def _is_resolved(path: str) -> bool:
+    return path.startswith("/") and "$" not in path
+
+
+def _directories(etcd: EtcdSet, config: Mapping[str, str], pod: str) -> list[str]:
+    """Return `data_dir_of`, and a separate WAL directory if its path is known."""
+    wal_dir = wal_dir_of(etcd, config, pod)
+    return [data_dir_of(etcd, config, pod), *([wal_dir] if _is_resolved(wal_dir) else [])]
 
 
 def data_mount(etcd: EtcdSet, path: str) -> Mount | None:
@@ -73,7 +92,11 @@ def data_mount(etcd: EtcdSet, path: str) -> Mount | None:
 
 def loss_with_pod(etcd: EtcdSet, config: Mapping[str, str], pod: str) -> str:
     """Return the reason why deleting the pod may lose its data, or an empty string if the data persists."""
-    path = data_dir_of(etcd, config, pod)
+    reasons = (_loss_of(etcd, path) for path in _directories(etcd, config, pod))
+    return next(filter(None, reasons), "")
+
+
+def _loss_of(etcd: EtcdSet, path: str) -> str:
     mount = data_mount(etcd, path)
     where = f"{path or 'the data directory'} is"
     if mount is None:
@@ -90,12 +113,12 @@ def stays_with_volume(etcd: EtcdSet, config: Mapping[str, str], pod: str) -> str
 
     Returns an empty string if the data is deleted with the pod or is on the pod's own PVC.
     """
-    path = data_dir_of(etcd, config, pod)
-    mount = data_mount(etcd, path)
-    if mount is None or mount.kind in _POD_LIFETIME_VOLUMES or mount.volume in etcd.pvcs:
-        return ""
-    where = f"{mount.kind} volume {sanitize(mount.volume)}"
-    return f"{path or 'its data'} is on {where}, and a new pod may get the old data again"
+    for path in _directories(etcd, config, pod):
+        mount = data_mount(etcd, path)
+        if mount is not None and mount.kind not in _POD_LIFETIME_VOLUMES and mount.volume not in etcd.pvcs:
+            where = f"{mount.kind} volume {sanitize(mount.volume)}"
+            return f"{path or 'its data'} is on {where}, and a new pod may get the old data again"
+    return ""
 
 
 @dataclass(frozen=True, slots=True)
@@ -107,6 +130,8 @@ class DataPlace:
     """Mount path of the PVC, which is the data directory or one of its parents."""
     mounts: tuple[Json, ...]
     """The volume mounts of all PVCs of the pod."""
+    wal_dir: str = ""
+    """A WAL directory on one of these PVCs; empty for etcd's default."""
 
 
 def place_of(data: Json, etcd: EtcdSet, config: Mapping[str, str], pod: str) -> DataPlace:
@@ -119,22 +144,28 @@ def place_of(data: Json, etcd: EtcdSet, config: Mapping[str, str], pod: str) -> 
     if not data_dir:
         text = f"{pod}: found no absolute data-dir in its settings or in a running pod"
         raise NotOffered(text, "start the pods, or set data-dir")
-    if _has_wal_dir(container, etcd, config, pod):
-        raise NotOffered(
-            f"{pod}: its write-ahead log is in another directory (wal-dir)", "move both manually"
-        )
-    mount = mount_above(etcd.mounts, data_dir)
-    if mount is None or mount.volume not in etcd.pvcs:
-        lost = loss_with_pod(etcd, config, pod)
-        raise NotOffered(f"{pod}: {lost or f'{data_dir} is not on a PVC of its own'}")
+    data_dir = str(PurePosixPath(data_dir))
+    mount = _own_mount(etcd, data_dir, pod)
+
+    if wal_dir := wal_dir_of(etcd, config, pod):
+        if not _is_resolved(wal_dir):
+            text = f"{pod}: the full path of its wal-dir is unknown ({sanitize(wal_dir, 80)})"
+            raise NotOffered(text, "write it as an absolute path")
+        wal_dir = str(PurePosixPath(wal_dir))
+        _own_mount(etcd, wal_dir, pod)
+        if problem := layout_problem(data_dir, wal_dir):
+            raise NotOffered(f"{pod}: {sanitize(problem, 400)}")
+
     mounts = [_mount_of(m, container, pod) for m in container["volumeMounts"] if m["name"] in etcd.pvcs]
-    return DataPlace(str(PurePosixPath(data_dir)), str(PurePosixPath(mount.path)), tuple(mounts))
+    return DataPlace(data_dir, str(PurePosixPath(mount.path)), tuple(mounts), wal_dir)
 
 
-def _has_wal_dir(container: Json, etcd: EtcdSet, config: Mapping[str, str], pod: str) -> bool:
-    if etcd.config_file:
-        return bool(settings_of(config.get(etcd.config_file.format(pod=pod), "")).get("wal-dir", ""))
-    return any(options(container, "wal-dir"))
+def _own_mount(etcd: EtcdSet, path: str, pod: str) -> Mount:
+    """Return the mount of a directory. Raises NotOffered unless it is a PVC of the pod."""
+    mount = mount_above(etcd.mounts, path)
+    if mount is None or mount.volume not in etcd.pvcs:
+        raise NotOffered(f"{pod}: {_loss_of(etcd, path) or f'{path} is not on a PVC of its own'}")
+    return mount
 
 
 def _mount_of(mount: Json, container: Json, pod: str) -> Json:

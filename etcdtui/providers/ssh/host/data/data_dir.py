@@ -48,13 +48,13 @@ from etcdtui.providers.offline.data_dir import (
 )
 from etcdtui.providers.offline.fence import FENCE, IS_FENCE, UNFENCE
 from etcdtui.providers.offline.sole_member import RecoverableData, RecoveryTools
-from etcdtui.providers.offline.wal_dir import HAS_WAL, layout_problem
+from etcdtui.providers.offline.wal_dir import HAS_WAL, is_separate, layout_problem
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.preludes import EXISTS, LIKE
 from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.settings.node_config import settings_or_unknown
 from etcdtui.providers.ssh.connection.commands.shell import checked
-from etcdtui.providers.ssh.host.data.wal_dir import is_separate, require_movable
+from etcdtui.providers.ssh.host.data.wal_dir import require_movable
 from etcdtui.providers.ssh.host.detect.containers import Container
 from etcdtui.providers.ssh.host.detect.mounts import require_mounted
 from etcdtui.providers.ssh.host.detect.probe import ProbeResult, host_path

@@ -9,7 +9,7 @@ from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, ProviderError
 from etcdtui.model.leftovers import LATCH_NAME
 from etcdtui.model.text import sanitize, si_bytes
-from etcdtui.providers.offline.wal_dir import WAL_TIMEOUT, WAL_TOOLS, Direction, with_wal
+from etcdtui.providers.offline.wal_dir import WAL_TIMEOUT, WAL_TOOLS, Direction, is_separate, with_wal
 from etcdtui.providers.preludes import BECOME, EXISTS, LISTABLE
 from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.ssh.host.detect.detection import DetectedService
@@ -31,11 +31,6 @@ for file in "$wal"/*.wal; do size=$((size + $(stat -c %s -- "$file" 2>/dev/null 
 echo "$size" $(($(stat -f -c '%a * %S' -- "$data")))
 """,
 )
-
-
-def is_separate(data_dir: str, wal_dir: str) -> bool:
-    """Return whether a ``--wal-dir`` is set, and differs from etcd's default."""
-    return bool(wal_dir) and posixpath.normpath(wal_dir) != posixpath.normpath(f"{data_dir}/member/wal")
 
 
 def complete_move(files: Files) -> None:

@@ -9,8 +9,9 @@ from etcdtui.errors import NodeError
 from etcdtui.model.releases.versions import minor_version
 from etcdtui.model.state.advertised import parse_ip
 from etcdtui.model.text import sanitize, si_bytes
+from etcdtui.providers.offline.wal_dir import is_separate
 from etcdtui.providers.script import Script, script
-from etcdtui.providers.ssh.host.data.wal_dir import is_separate, join_obstacles
+from etcdtui.providers.ssh.host.data.wal_dir import join_obstacles
 from etcdtui.providers.ssh.host.detect.mounts import require_mounted
 from etcdtui.providers.ssh.host.detect.tools import PROGRAM
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost

@@ -9,7 +9,7 @@ from collections.abc import Iterator
 from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.model.settings.environment import parse_variables
 from etcdtui.model.settings.setting import Changes, variable_of
-from etcdtui.providers.ssh.host.data.wal_dir import is_separate
+from etcdtui.providers.offline.wal_dir import is_separate
 from etcdtui.providers.ssh.host.detect.containers import COMPOSE, Container
 from etcdtui.providers.ssh.host.detect.detection import DetectedService
 

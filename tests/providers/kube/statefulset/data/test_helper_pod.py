@@ -44,11 +44,21 @@ def test_data_directory_is_found_in_scripts_and_files() -> None:
     assert place(data).mounts == ({"name": "data", "mountPath": "/var/lib/etcd", "subPath": "etcd-1/x"},)
 
 
+@pytest.mark.parametrize(
+    ("wal_dir", "expected"),
+    [("/var/lib/etcd/wal/", "/var/lib/etcd/wal"), ("/var/lib/etcd/data/member/wal", "")],
+)
+def test_wal_directory_on_a_pvc_is_found(wal_dir: str, expected: str) -> None:
+    assert place(the_set("config-files"), f"{FILE}wal-dir: {wal_dir}\n").wal_dir == expected
+
+
 def test_unrestorable_data_location_is_reported() -> None:
     data = the_set("config-files")
     for text, why in (
         ("name: etcd-1\n", "found no absolute data-dir in its settings or in a running pod"),
-        (FILE + "wal-dir: /wal\n", "its write-ahead log is in another directory"),
+        (FILE + "wal-dir: /wal\n", "/wal is in its container and not on a volume"),
+        (FILE + "wal-dir: wal\n", "the full path of its wal-dir is unknown"),
+        (FILE + "wal-dir: /var/lib/etcd\n", "contains its data"),
         (
             FILE.replace("/var/lib/etcd/data", "/etc/etcd/data"),
             "on configMap volume config: ",
