@@ -28,7 +28,7 @@ from etcdtui.model.findings.causes.incident import (
 from etcdtui.model.findings.causes.paths import parts_of, paths_in
 from etcdtui.model.findings.logs import LINES
 from etcdtui.model.findings.rules import rule_for
-from etcdtui.model.leftovers import Area, kind_of_name
+from etcdtui.model.leftovers import LATCH_NAME, Area, kind_of_name
 from etcdtui.model.observed.evidence import DataSummary, Evidence, NodeEvidence, Start, parse_address
 from etcdtui.model.observed.facts import DAY, ClusterFacts, MemberSettings
 from etcdtui.model.observed.network import Layer
@@ -223,6 +223,8 @@ class _Node:
                 wal = settings.get("wal-dir") or f"{data}/member/wal"
                 yield from (data + part for part in ("", "/member", "/member/snap", "/member/snap/db"))
                 yield from (wal, f"{wal}/*")
+                if settings.get("wal-dir"):
+                    yield f"{data}/{LATCH_NAME}"
 
     def read_log(self) -> None:
         node = self.row.node

@@ -11,6 +11,7 @@ from etcdtui.model.findings.causes import (
     exits,
     files,
     gateway,
+    latch,
     limits,
     network,
     odd_one,
@@ -70,6 +71,7 @@ BY_PRIORITY: dict[Priority, tuple[CauseDetector, ...]] = {
         OfMember(disks.failed_file_system),
         OfMember(disks.unusable_disk),
         OfMember(limits.reached_limit),
+        OfMember(latch.interrupted_move, When.STOPPED | When.DESPITE_DATA_LOSS),
         OfMember(pod_advice.known_error),
     ),
     Priority.OWN_FILES: (
