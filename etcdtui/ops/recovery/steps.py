@@ -190,10 +190,12 @@ def peer_urls(provider: Provider, row: EndpointRow | None, node: Node) -> tuple[
 
 def archive_step(provider: Provider, node: Node, archive_id: str, *, optional: bool = False) -> Step:
     """Return the step that archives the data of a node. Its undo moves the data back."""
+    archive = data_of(provider).plan_archive(node.name, archive_id)
     return Step.of(
         ArchiveData(node.name, archive_id, optional),
         f"archive the data of {sanitize(node.name)}",
-        data_of(provider).plan_archive(node.name, archive_id),
+        # The full or broken disk of a lost member must not prevent a recovery.
+        archive.unchecked() if optional else archive,
         guards=(NodeStopped(node.name),),
         undo=unarchive_step(provider, node, archive_id, optional=optional),
     )

@@ -21,7 +21,7 @@ from etcdtui.model.formats import require_known_format
 from etcdtui.model.notes import StepResult
 from etcdtui.model.observed.facts import MemberSettings
 from etcdtui.model.releases.versions import minor_version
-from etcdtui.model.settings.arguments import of_argv
+from etcdtui.model.settings.arguments import of_argv, parse_flags
 from etcdtui.model.settings.effective import resolve
 from etcdtui.model.state.unfinished import (
     MAX_RECORD_BYTES,
@@ -132,6 +132,11 @@ class LocalData(RecoverableData):
         return RestoreTool(str(tool), f"{tool.name} {binary.version}")
 
     # -- archives ------------------------------------------------------------------------------------
+
+    def check_archive(self) -> None:
+        if "wal-dir" in parse_flags(["etcd", *self._cluster.spec.options]):
+            problem = f"{self.node}: the nodes of a local cluster share their flags, and so their wal-dir"
+            raise NodeError(problem, "move the WAL to member/wal, and remove that flag from cluster.json")
 
     def archive_of(self, kind: str, archive_id: str) -> Archive:
         """Data on another disk stays there, and the archive gets a symlink to it."""

@@ -15,6 +15,8 @@ lock() {
 own() { own_like "$@" 2>/dev/null || [ "$(id -u)" != 0 ] || fail "cannot change the owner of $2"; }
 copy() { ln -- "$1" "$2" 2>/dev/null || cp -a -- "$1" "$2"; }
 delete_copies() {
+    # shellcheck disable=SC3013
+    [ ! "$wal" -ef "$inner" ] || fail "$wal and $inner are the same directory"
     listable "$wal"
     for file in "$wal"/*.wal; do
         ! is_there "$file" || cmp -s -- "$file" "$inner/${file##*/}" ||

@@ -1,4 +1,7 @@
-"""The data operations on real pods whose WAL is on a second PVC."""
+"""The data operations on real pods whose WAL is on a second PVC.
+
+The lab's BusyBox has no flock, so this proves nothing about the locks.
+"""
 
 from __future__ import annotations
 
@@ -7,6 +10,9 @@ from pathlib import Path
 import pytest
 
 from etcdtui.model.cluster import RunState
+from etcdtui.providers.kube.statefulset.data import data_dir
+from etcdtui.providers.offline import wal_dir
+from etcdtui.providers.script import Script
 from tests.labs.kube.scenes import carried_out, no_helper_is_left, saved
 from tests.labs.kube.support import console_on
 from tests.support.kube import Place, image
@@ -19,6 +25,12 @@ pytestmark = [
     pytest.mark.usefixtures("in_the_lab"),
 ]
 NAMES = ["etcd-0", "etcd-1", "etcd-2"]
+
+
+@pytest.fixture(autouse=True)
+def without_flock(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(wal_dir, "_WITH_WAL", Script("flock() { :; }\n", wal_dir._WITH_WAL))
+    monkeypatch.setattr(data_dir, "WAL_TOOLS", set(wal_dir.WAL_TOOLS) - {"flock"})
 
 
 def deploy(place: Place) -> None:

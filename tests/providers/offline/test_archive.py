@@ -292,3 +292,9 @@ def test_local_archives_keep_their_layout(
         provider.plan_unarchive("n1", "x").run()
         assert held(data) == "old" and not archive.exists()
     assert (data.is_symlink(), provider.describe_start("n1")) == (is_linked, before)
+
+
+def test_local_cluster_with_a_wal_directory_is_not_archived(tmp_path: Path) -> None:
+    provider = open_demo(tmp_path / "c", nodes=1, launch=False, options=[f"--wal-dir={tmp_path}/wal"])
+    with pytest.raises(NodeError, match="share their flags"):
+        provider.plan_archive("n1", "x").check()

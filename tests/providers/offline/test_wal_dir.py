@@ -281,6 +281,15 @@ def test_file_that_differs_from_its_copy_is_never_deleted(tmp_path: Path) -> Non
     assert (node.wal / "1-9.wal").read_text() == "newer"
 
 
+def test_wal_is_not_taken_for_its_own_copy(tmp_path: Path) -> None:
+    node = Node(tmp_path)
+    (node.data / "member/wal").symlink_to(node.wal)
+    (node.data / LATCH_NAME).mkdir()
+    with pytest.raises(NodeError, match="the same directory"):
+        start(node)
+    assert node.live() == OLD
+
+
 def test_wal_of_an_etcd_that_has_just_started_stays(tmp_path: Path) -> None:
     node = Node(tmp_path)
     with (node.data / "member/snap/db").open() as database:

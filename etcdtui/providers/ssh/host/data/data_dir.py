@@ -398,7 +398,10 @@ class DataDir:
         if not (path := self.wal_path()):
             return ""
 
-        real = self._resolve(path, "wal-dir")[0]
+        real = path
+        # A broken disk is reported by `HostData.check_archive`, and by the command that needs it.
+        with suppress(NodeError):
+            real = self._resolve(path, "wal-dir")[0]
         if not is_separate(real_data_dir, real):
             return ""
         if problem := layout_problem(real_data_dir, real):

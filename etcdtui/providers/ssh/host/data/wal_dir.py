@@ -13,6 +13,7 @@ from etcdtui.providers.offline.wal_dir import WAL_TIMEOUT, WAL_TOOLS, Direction,
 from etcdtui.providers.preludes import BECOME, EXISTS, LISTABLE
 from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.ssh.host.detect.detection import DetectedService
+from etcdtui.providers.ssh.host.detect.mounts import require_mounted
 from etcdtui.providers.ssh.host.files import Files
 
 _IS_LATCHED = Script(f'[ -d "$1/{LATCH_NAME}" ]')
@@ -34,7 +35,7 @@ echo "$size" $(($(stat -f -c '%a * %S' -- "$data")))
 
 
 def complete_move(files: Files) -> None:
-    """Put the WAL into its directory, if an interrupted move keeps etcd from starting. Raises NodeError."""
+    """Put the WAL into its directory, if an interrupted move keeps etcd from starting."""
     detected = files.host.etcd
     if not is_separate(detected.data_dir, detected.wal_dir):
         return
@@ -44,6 +45,7 @@ def complete_move(files: Files) -> None:
     with suppress(ProviderError):
         is_latched = files.call(script(_IS_LATCHED, detected.data_dir)).code == 0
     if is_latched:
+        require_mounted(files.host, detected.data_dir, detected.wal_dir)
         files.run(with_wal(["true"], detected.data_dir, detected.wal_dir, Direction.IN), timeout=WAL_TIMEOUT)
 
 

@@ -25,7 +25,7 @@ def test_only_a_volume_without_anything_to_salvage_is_blocked(tmp_path):
         str(etcd()), f"--data-dir={proc.data_dir}", f"--listen-peer-urls={peer}",
         f"--listen-client-urls={client}", f"--advertise-client-urls={client}",
     ]  # fmt: skip
-    helper = SimpleNamespace(node="n1", place=SimpleNamespace(data_dir=str(proc.data_dir)))
+    helper = SimpleNamespace(node="n1", place=SimpleNamespace(data_dir=str(proc.data_dir), wal_dir=""))
     member = proc.data_dir / "member"
     with contextlib.closing(EtcdCluster(tmp_path, [proc])) as cluster:
         proc.start()
