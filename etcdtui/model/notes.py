@@ -48,6 +48,8 @@ class Topic(StrEnum):
     """Makes the runner ask the provider how to keep the change in its owner's source."""
     INCOMPLETE = "incomplete"
     """The plan leaves out a node that could not be read, so its exit code is not 0."""
+    BUDGET = "budget"
+    """A PodDisruptionBudget does not fit the new size. The summary repeats this warning of the review."""
     EARLIER = "earlier"
     """A warning of the interrupted plan, which a resumed plan repeats and marks as old."""
     LOSS = "loss"

@@ -349,7 +349,9 @@ class _Run:
 
         # The wait for dependents says nothing about etcd, so the result of the step before it is kept.
         shown = self.reports[-2:] if steps and steps[-1].is_a(WaitForDependents) else self.reports[-1:]
-        planned = [note for note in self.plan.notes if note.kind is NoteKind.TASK]
+        planned = [
+            note for note in self.plan.notes if note.kind is NoteKind.TASK or note.topic is Topic.BUDGET
+        ]
         result = Result(
             self.plan,
             Outcome.DONE,

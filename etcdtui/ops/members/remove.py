@@ -28,7 +28,7 @@ from etcdtui.ops.planners.choice import planner_for
 from etcdtui.ops.rolling.checks import is_healthy
 from etcdtui.ops.shortcuts import shortcut
 from etcdtui.ops.statefulset import members as pods
-from etcdtui.ops.statefulset.membership_plans import replacement_steps
+from etcdtui.ops.statefulset.membership_plans import new_member_on, replacement_steps
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import (
     NewNode,
@@ -312,10 +312,7 @@ def _replace_former_member(request: Request, row: EndpointRow, node: Node) -> Pl
             f"try again, or use {Command.action('scale', voters=len(state.voters) + 1)}",
         )
     if planner_for(provider).has_volumes:
-        # A pod whose settings do not show the scheme has a URL for each.
-        schemes = tuple(url.partition("/")[0] for member in state.members for url in member.peer_urls)
-        url = next((url for url in node.peer_urls if url.startswith(schemes)), node.peer_urls[0])
-        return _replace_with_volume(request, row, NewNode(node.name, url, node.client_urls[0]))
+        return _replace_with_volume(request, row, new_member_on(state, node))
     leave_replacement(request, row)
     new_node = NewNode(node.name, node.peer_urls[0], node.client_urls[0])
     steps = (

@@ -79,7 +79,11 @@ def plan_scale(request: Request) -> Plan:
 def _plan(request: Request, wanted: int, scaling: Scaling) -> Plan:
     size = plural(wanted, "voter")
     steps = _with_voter_count_guards(request.state, scaling.steps)
-    if names := join_names(scaling.added):
+    if scaling.added and scaling.removed:
+        added, removed = join_names(scaling.added), join_names(scaling.removed)
+        title = f"scale to {size}: add {added}, remove {removed}"
+        closing = f"Scaled to {size}: added {added}, removed {removed}"
+    elif names := join_names(scaling.added):
         title = f"grow to {size}: add {names}"
         closing = f"Grew to {size}: added {names}"
     elif names := join_names(scaling.removed):

@@ -195,18 +195,22 @@ def join_notes(
         voters: number of additional voters; defaults to one for each new node.
     """
     voters_before = sum(not m.is_learner for m in state.members)
-    notes: list[Note | str] = [
+    return (
         size_note(voters_before + (len(new_nodes) if voters is None else voters)),
         *(f"{sanitize(n.name)}: peer URL {n.peer_url}, client URL {n.client_url}" for n in new_nodes),
-    ]
+        *joining_notes(state, learner=learner),
+    )
+
+
+def joining_notes(state: ClusterState, *, learner: bool) -> tuple[Note | str, ...]:
+    """Describe how a new member affects the quorum until it has caught up."""
     if learner:
-        notes.append(
-            "the new member joins as a learner, which does not count for quorum, and is promoted once in sync"
+        return (
+            "the new member joins as a learner, which does not count for quorum, "
+            "and is promoted once in sync",
         )
-        return tuple(notes)
-    if reason := why_learners_unsupported(state):
-        notes.append(f"{reason}: it joins as a voter")
-    if voters_before == 1:
+    notes = [f"{reason}: it joins as a voter"] if (reason := why_learners_unsupported(state)) else []
+    if sum(not member.is_learner for member in state.members) == 1:
         return *notes, warning("the cluster rejects writes until the second voter has started and caught up")
     return *notes, warning("the new voter counts for quorum before it has started and caught up")
 

@@ -11,7 +11,7 @@ from dataclasses import replace
 
 from etcdtui.errors import AlreadyDone, GuardRefused
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState
-from etcdtui.model.notes import Note, Notes, effect
+from etcdtui.model.notes import Note, Notes, warning
 from etcdtui.model.state.quorum import transferee
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.arguments.bootstrap import ResizeSettings
@@ -60,32 +60,89 @@ adds more delay.
 
 
 def scale(request: Request, wanted: int) -> Scaling:
-    """Plan to add or remove the pods with the highest ordinals, and to remove members that have no pod."""
+    """Plan to make the pods with the lowest ordinals the voters, and to remove all other pods and members.
+
+    That also finishes or reverts a ``kubectl scale``, which adds pods without members.
+    """
+    provider = request.provider
     state = request.state
-    order = orchestrated(request.provider).replicas.removal_order()
+    order = orchestrated(provider).replicas.removal_order()
     without_node = [row for row in state.rows if row.member is not None and row.node is None]
     if elsewhere := [row for row in without_node if is_healthy(state, row)]:
         raise GuardRefused(
             f"{join_names(row.name for row in elsewhere)} is healthy but has no node in this profile",
             "change the membership with add-member and remove-member",
         )
+
     staying = order[-wanted:]
-    if idle := [r.node.name for r in state.rows if r.node and r.node.name in staying and not r.member]:
-        hint = f"run {Command.action('replace-member', sanitize(idle[0]))} first"
-        raise GuardRefused(f"no member of this cluster runs on {join_names(idle)}", hint)
+    idle = [row for name in reversed(staying) if (row := state.row_of_node(name)) and row.member is None]
+    if without_node and (idle or wanted > len(order)):
+        names = join_names(row.name for row in without_node)
+        first = "remove its member first" if idle else f"scale to {len(order)} first, which removes it"
+        raise GuardRefused(f"{names} has no node", first)
+
+    budget = pods.DisruptionBudget(provider)
+    joins = _join_idle(request, idle, budget) if idle else Scaling((), ())
+    voters = len(state.voters) + len(idle)
     if wanted > len(order):
-        if without_node:
-            names = join_names(row.name for row in without_node)
-            raise GuardRefused(f"{names} has no node", f"scale to {len(order)} first, which removes it")
-        return _grow(request, wanted, len(order))
-    if wanted < len(order) or without_node:
-        return _shrink(request, order[: len(order) - wanted], without_node, wanted)
-    if not (steps := pods.DisruptionBudget(request.provider).sized_for(wanted)):
+        rest = _grow(request, wanted, len(order), budget)
+    elif wanted < len(order) or without_node:
+        rest = _shrink(request, order[: len(order) - wanted], without_node, voters, budget)
+    elif idle:
+        rest = Scaling((*_resized_steps(provider, wanted), compare_step(joined=True)), ())
+    elif steps := budget.sized_for(wanted):
+        return Scaling(steps, (size_note(wanted),))
+    else:
         raise AlreadyDone(f"{sanitize(state.name)} has {plural(wanted, 'node')} already")
-    return Scaling(steps, (size_note(wanted),))
+
+    return Scaling(
+        (*joins.steps, *rest.steps),
+        tuple(dict.fromkeys((size_note(wanted), *joins.notes, *rest.notes, *_size_remarks(budget, wanted)))),
+        added=(*joins.added, *rest.added),
+        removed=rest.removed,
+        dangerous=joins.dangerous or rest.dangerous,
+    )
 
 
-def _grow(request: Request, wanted: int, now: int) -> Scaling:
+def _join_idle(request: Request, idle: Sequence[EndpointRow], budget: pods.DisruptionBudget) -> Scaling:
+    """Plan a member and an empty volume for each of these pods, which exist but have no member."""
+    state = request.state
+    members_steps.require_healthy(state)
+    planner_for(request.provider).require_joinable(state)
+
+    steps = list[Step]()
+    for voters, row in enumerate(idle, len(state.voters)):
+        node = row.node
+        # A review has the guards of only the first step, and stopped pods start only in order.
+        needs_own_plan = (
+            node is None
+            or not (node.peer_urls and node.client_urls)
+            or _volume_guards(request, row, node.name)
+            or (steps and node.run_state is RunState.STOPPED)
+        )
+        if node is None or needs_own_plan:
+            hint = f"run {Command.action('replace-member', sanitize(idle[0].name))} first"
+            raise GuardRefused(f"no member of this cluster runs on {join_names(r.name for r in idle)}", hint)
+        steps += budget.around_addition(voters, _replacement(request, row, new_member_on(state, node)))
+
+    names = [row.name for row in idle]
+    notes = (
+        f"no member runs on {join_names(names)}: each pod gets a new member and a new PVC",
+        members_steps.ONE_AT_A_TIME,
+        *members_steps.joining_notes(state, learner=members_steps.learners(state)),
+    )
+    return Scaling(steps, notes, added=names, dangerous=True)
+
+
+def new_member_on(state: ClusterState, node: Node) -> NewNode:
+    """Return the URLs for a new member in an existing pod."""
+    # A pod whose settings do not show the scheme has a URL for each.
+    schemes = tuple(url.partition("/")[0] for member in state.members for url in member.peer_urls)
+    url = next((url for url in node.peer_urls if url.startswith(schemes)), node.peer_urls[0])
+    return NewNode(node.name, url, node.client_urls[0])
+
+
+def _grow(request: Request, wanted: int, now: int, budget: pods.DisruptionBudget) -> Scaling:
     provider = request.provider
     numbered = orchestrated(request.provider)
     state = request.state
@@ -96,25 +153,30 @@ def _grow(request: Request, wanted: int, now: int) -> Scaling:
     learner = members_steps.learners(state)
     max_learners = members_steps.max_learners(request)
     steps = list[Step]()
-    budget = pods.DisruptionBudget(provider)
     for number, new_node in enumerate(new_nodes, now + 1):
         if new_node in scripted:
             joins = _scripted_join_steps(provider, new_node, number)
         else:
             joins = members_steps.join_steps(provider, new_node, learner=learner, most=max_learners)
         steps += budget.around_addition(number - 1, joins)
-    notes = members_steps.join_notes(state, new_nodes, learner=learner)
+    notes = members_steps.join_notes(state, new_nodes, learner=learner, voters=wanted - len(state.voters))
     if scripted:
-        notes = (size_note(wanted), "the pods add themselves as voters")
-    notes += (members_steps.ONE_AT_A_TIME, *_size_remarks(budget, wanted))
+        notes = ("the pods add themselves as voters",)
     steps += [*_resized_steps(provider, wanted), compare_step(joined=True)]
     names = [new_node.name for new_node in new_nodes]
-    return Scaling(steps, notes, added=names, dangerous=bool(scripted) or not learner)
+    return Scaling(
+        steps, (*notes, members_steps.ONE_AT_A_TIME), added=names, dangerous=bool(scripted) or not learner
+    )
 
 
 def _shrink(
-    request: Request, going: tuple[str, ...], without_node: list[EndpointRow], wanted: int
+    request: Request,
+    going: tuple[str, ...],
+    without_node: list[EndpointRow],
+    voters: int,
+    budget: pods.DisruptionBudget,
 ) -> Scaling:
+    """Plan to remove these pods, and the members without a pod. `voters` is the count before that."""
     provider = request.provider
     numbered = orchestrated(request.provider)
     state = request.state
@@ -126,8 +188,9 @@ def _shrink(
     for orphan in without_node:
         if orphan.member is not None:
             steps += members_steps.remove_steps(state, orphan, orphan.member, exclude)
+            voters -= 1 if orphan.is_voter else 0
+
     size = len(numbered.replicas.removal_order())
-    budget = pods.DisruptionBudget(provider)
     for name in going:
         size -= 1
         row = rows.get(name)
@@ -138,16 +201,18 @@ def _shrink(
             removal = members_steps.removal_steps(provider, state, row, row.member, exclude)
         else:
             removal = [members_steps.decommission_step(provider, name, OfMember(None, node.peer_urls, name))]
-        steps += budget.around_removal(size + 1, removal)
+        if row is not None and row.is_voter:
+            removal = budget.around_removal(voters, removal)
+            voters -= 1
+        steps += removal
         if ScaleOptions.of(request).delete_data:
             steps.append(pods.discard_step(provider, name, node.peer_urls, sanitize(name)))
-    steps += [*budget.sized_for(wanted), *(_resized_steps(provider, wanted) if going else ())]
-    deleted = "the PVCs of removed nodes and their data will be deleted"
+
+    steps += [*budget.sized_for(size), *(_resized_steps(provider, size) if going else ())]
+    deleted = warning("the PVCs of removed nodes and their data will be deleted")
     notes: Notes = (
-        size_note(wanted),
         "nodes are removed in reverse ordinal order, each after its member is gone from the member list",
-        *([effect(deleted)] if ScaleOptions.of(request).delete_data else numbered.pods.removal_notes()),
-        *_size_remarks(budget, wanted),
+        *([deleted] if ScaleOptions.of(request).delete_data else numbered.pods.removal_notes()),
     )
     return Scaling(steps, notes, removed=(*(row.name for row in without_node), *going), dangerous=True)
 
@@ -266,6 +331,12 @@ def replacement_steps(request: Request, row: EndpointRow, new_node: NewNode, vot
     Args:
         voters: the number of voters without this pod's member.
     """
+    members = len(request.state.members) + (0 if row.member else 1)
+    steps = [*_replacement(request, row, new_node), *_resized_steps(request.provider, members)]
+    return pods.DisruptionBudget(request.provider).around_addition(voters, steps)
+
+
+def _replacement(request: Request, row: EndpointRow, new_node: NewNode) -> list[Step]:
     provider = request.provider
     state = request.state
     node = new_node.name
@@ -285,9 +356,8 @@ def replacement_steps(request: Request, row: EndpointRow, new_node: NewNode, vot
             Step.of(HaltNode(node), f"halt {sanitize(node)}", orchestrated(provider).pods.plan_halt(node))
         ]
     steps += _rejoin_steps(request, new_node)
-    steps += _resized_steps(provider, len(state.members) + (row.member is None))
     steps[0] = replace(steps[0], guards=(*guards, *steps[0].guards, *_volume_guards(request, row, node)))
-    return pods.DisruptionBudget(provider).around_addition(voters, steps)
+    return steps
 
 
 def _volume_guards(request: Request, row: EndpointRow, node: str) -> tuple[Check, ...]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 
 from etcdtui.errors import ProviderError
-from etcdtui.model.notes import Note, effect
+from etcdtui.model.notes import Note, Topic, warning
 from etcdtui.model.state.quorum import quorum_of
 from etcdtui.model.text import plural, sanitize
 from etcdtui.providers.kube.connection import permissions
@@ -63,7 +63,7 @@ class Budgets:
     def budget_notes(self, nodes: int) -> tuple[Note, ...]:
         state = self._client.state()
         quorum = quorum_of(nodes)
-        remarks = []
+        remarks: list[Note] = []
         for budget in state.budgets or ():
             ours = is_ours(budget)
             spec = budget.get("spec") or {}
@@ -80,13 +80,13 @@ class Budgets:
                 text += f": it would allow {allowed} although etcd tolerates {nodes - quorum}"
             else:
                 continue
+
+            patch = _patch_to_keep(quorum, spec)
+            fix = state.etcd.command("patch", "pdb", name, "--type", "merge", "-p", patch)
             if count_other_pods(budget, state.etcd.replicas):
-                remarks.append(f"{text}: it covers other pods too, so give etcd a budget of its own")
-                continue
-            patch = json.dumps({"spec": {"minAvailable": quorum}})
-            command = state.etcd.command("patch", "pdb", name, "--type", "merge", "-p", patch)
-            remarks.append(f"{text}: {command}")
-        return tuple(map(effect, remarks))
+                fix = "it covers other pods too, so give etcd a budget of its own"
+            remarks.append(warning(f"{text}: {fix}", topic=Topic.BUDGET))
+        return tuple(remarks)
 
     def _own_budget(self) -> Json | None:
         return next((b for b in self._client.state().budgets or () if is_ours(b)), None)
@@ -98,6 +98,12 @@ class Budgets:
             return permissions.is_granted(reader.api, permissions.PATCH_BUDGET, reader.namespace)
         except ApiError:
             return True
+
+
+def _patch_to_keep(pods: int, spec: Json) -> str:
+    """Return a merge patch for a budget. Kubernetes rejects a budget that has both fields."""
+    unset = {"maxUnavailable": None} if "maxUnavailable" in spec else {}
+    return json.dumps({"spec": {"minAvailable": pods, **unset}})
 
 
 def count_other_pods(budget: Json, replicas: int) -> int:

@@ -619,7 +619,7 @@ class Lifecycle:
     def removal_notes(self) -> tuple[Note, ...]:
         if self._client.state().etcd.deletes_pvcs:
             return (
-                effect("Kubernetes deletes their PVCs with all data (persistentVolumeClaimRetentionPolicy)"),
+                warning("Kubernetes deletes their PVCs with all data (persistentVolumeClaimRetentionPolicy)"),
             )
         return (effect("their PVCs are kept, and deleted when nodes with these names are added again"),)
 
