@@ -33,7 +33,12 @@ from etcdtui.ops.arguments.nodes import (
 from etcdtui.ops.arguments.recovery import ArchiveData, EndOperation, RestoreNode, StageRestore
 from etcdtui.ops.arguments.rolling import CanUpgrade, RestartWithVersion, SharesBinary, SwitchVersion
 from etcdtui.ops.arguments.settings import Reconfigure
-from etcdtui.ops.cleanup.preconditions import check_archives, check_not_needed, check_staged_data
+from etcdtui.ops.cleanup.preconditions import (
+    check_archives,
+    check_not_needed,
+    check_staged_data,
+    check_volumes,
+)
 from etcdtui.ops.copies.retirement import check_writes_kept
 from etcdtui.ops.engine.preconditions import Precondition, Repeat
 from etcdtui.ops.engine.safety.disk_space import check_database_space
@@ -105,6 +110,7 @@ PRECONDITIONS = (
         leads=True,
     ),
     Precondition(WritesKept.check, (RemoveLeftovers,), check_archives, Repeat.BEFORE_STEP, leads=True),
+    Precondition(WritesKept.check, (RemoveLeftovers,), check_volumes, Repeat.BEFORE_STEP, leads=True),
     Precondition(WritesKept.check, (RemoveLeftovers,), check_staged_data, Repeat.BEFORE_STEP),
     Precondition("not-needed", (RemoveLeftovers,), check_not_needed, Repeat.BEFORE_STEP),
     Precondition(HasDiskSpace.check, (StageRestore,), check_restore_space, Repeat.NEVER),

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from etcdtui.errors import AlreadyDone, GuardRefused, ProviderError, UsageError
-from etcdtui.model.leftovers import ARCHIVE, FENCE, KINDS, Leftover, Survey, by_node
+from etcdtui.model.leftovers import ARCHIVE, FENCE, KINDS, VOLUME, Leftover, Survey, by_node
 from etcdtui.model.notes import Note, Topic, effect, warning
 from etcdtui.model.text import name_list, plural, sanitize, si_bytes
 from etcdtui.ops.arguments.cleanup import RemoveLeftovers, Selected
@@ -38,6 +38,7 @@ def plan_cleanup(request: Request) -> Plan:
     found = survey(request.provider, request.state, may_create_pod=is_reviewed)
     words = CleanupOptions.of(request).remove.replace(",", " ").split()
     selected = list(dict.fromkeys(leftover for word in words for leftover in _select(word, found)))
+    selected += _on_volumes(selected, found)
     skipped = _skipped(words, selected, found)
     if not selected and found.unread:
         raise ProviderError(sanitize(f"found nothing to remove, but could not search {found.unread[0]}", 400))
@@ -67,6 +68,20 @@ def _select(word: str, found: Survey) -> list[Leftover]:
     if matches and not removable:
         raise GuardRefused(sanitize(f"{matches[0].path} is needed: {matches[0].needed}"))
     return [leftover for leftover in removable if leftover.is_ours or word == leftover.id]
+
+
+def _on_volumes(selected: Sequence[Leftover], found: Survey) -> list[Leftover]:
+    """Return the further leftovers that go with the selected volumes, so that they are checked too."""
+    pods = {leftover.node for leftover in selected if leftover.kind is VOLUME}
+    contents = [
+        leftover for leftover in found.leftovers if leftover.node in pods and leftover not in selected
+    ]
+    for leftover in contents:
+        if leftover.needed:
+            raise GuardRefused(
+                sanitize(f"{leftover.label} is on the volume, and is needed: {leftover.needed}")
+            )
+    return contents
 
 
 def _is_in_group(leftover: Leftover, word: str) -> bool:
@@ -102,7 +117,10 @@ def _removal_step(node: str, leftovers: Sequence[Leftover]) -> Step:
 
 
 def _notes(selected: Sequence[Leftover], skipped: Sequence[Leftover], found: Survey) -> Iterator[Note]:
-    if fenced := [leftover.node for leftover in selected if leftover.kind is FENCE]:
+    volumes = {leftover.node: leftover.path for leftover in selected if leftover.kind is VOLUME}
+    if volumes:
+        yield warning(f"deletes {name_list(volumes.values())} with all files, also those that are not etcd's")
+    if fenced := [item.node for item in selected if item.kind is FENCE and item.node not in volumes]:
         yield warning(f"{name_list(fenced)} can then start without data, and may form an empty cluster")
     if skipped:
         yield warning(f"keeps {plural(len(skipped), 'leftover')}; {describe_unproven(skipped)}")

@@ -8,7 +8,7 @@ from functools import partial
 from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.copies import OwnWrites, Proof, Side, describe_fetching, state_writes
-from etcdtui.model.leftovers import STAGED, Leftover, by_node
+from etcdtui.model.leftovers import STAGED, VOLUME, Leftover, by_node
 from etcdtui.model.notes import Topic, effect, warning
 from etcdtui.model.text import name_list
 from etcdtui.model.unknown import Unknown, attempt
@@ -22,6 +22,8 @@ from etcdtui.ops.copies.notes import ArchiveNote, stored_note
 from etcdtui.ops.engine.guards import Answer
 from etcdtui.ops.engine.plan import all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts, Moment
+from etcdtui.providers.kube.statefulset.data.fence import is_blank
+from etcdtui.providers.orchestrated import orchestrated
 
 _REVIEWED: dict[tuple[str, str], ArchiveNote] = {}
 """The proofs of this process, by the archive's ID and stamp. A review may store nothing on a node, and the
@@ -71,6 +73,47 @@ def check_archives(facts: Facts) -> Answers:
     yield from (warning(text, topic=Topic.LOSS) for text in texts)
     first = next(iter(lossy.values()))[0]
     yield Answer(False, f"{texts[0]}: {describe_fetching(f'{first.node}:{first.data_dir}')}", loses_data=True)
+
+
+def check_volumes(facts: Facts) -> Answers:
+    """A PVC goes without consent only with the proof that its data has no writes of its own."""
+    selected = _selected(facts)
+    volumes = [leftover for leftover in selected if leftover.kind is VOLUME]
+    losses = [
+        f"{volume.path} {loss}"
+        for volume in volumes
+        if (loss := _describe_loss(_compare_volume(volume.node, selected, facts)))
+    ]
+    yield from (warning(text, topic=Topic.LOSS) for text in losses)
+    if losses:
+        yield Answer(False, losses[0], loses_data=True)
+    elif volumes and not any(leftover.data_dir for leftover in selected):
+        yield effect("none expected: no volume has writes of its own", topic=Topic.LOSS)
+
+
+def _compare_volume(pod: str, selected: Sequence[Leftover], facts: Facts) -> Side:
+    """Compare the data directory on a volume. `check_archives` compares the selected archives beside it."""
+    found = attempt(partial(leftovers_of(facts.provider).find, pod))
+    if isinstance(found, Unknown):
+        return found
+    if found.unread:
+        return Unknown(found.unread[0])
+    reviewed = {leftover.id for leftover in selected}
+    if new := [leftover for leftover in found.leftovers if leftover.id not in reviewed]:
+        return Unknown(f"{new[0].label} was not reviewed")
+
+    copy = facts.copies.directory(pod)
+    if not isinstance(copy.copy, Unknown) and copy.copy.data.empty:
+        return attempt(partial(_without_wal, pod, facts))
+    effort = Effort.THOROUGH if facts.moment is Moment.REVIEW else Effort.NORMAL
+    return compare_former_member(facts.copies, copy, effort).copy
+
+
+def _without_wal(pod: str, facts: Facts) -> Side:
+    with orchestrated(facts.provider).volumes.open_files(pod, "") as files:
+        if files is None or is_blank(files):
+            return Proof.NO_WRITES
+    return Unknown("it has a database or a snapshot, but no WAL")
 
 
 def _describe_loss(answer: ArchiveNote | Side) -> str:

@@ -10,6 +10,7 @@ from etcdtui.errors import NotOffered
 from etcdtui.model import leftovers as kinds
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.leftovers import KINDS, Leftover, Lifetime, Survey
+from etcdtui.model.observed.evidence import parse_address
 from etcdtui.model.state.unfinished import OperationRecord, merge_records
 from etcdtui.model.text import natural_order, sanitize
 from etcdtui.ops.arguments.base import Lock
@@ -94,7 +95,23 @@ def reason_to_keep(leftover: Leftover, state: ClusterState) -> str:
     if kind is kinds.FENCE and (not state.members_known or state.members_error):
         return "the member list could not be read, so the node may still be a voter"
 
+    if kind is kinds.VOLUME and (reason := _reason_to_keep_volume(leftover.node, state)):
+        return reason
+
     row = state.row_of_node(leftover.node)
     if kind is kinds.FENCE and row is not None and row.member is not None and row.member.started:
         return f"its member would vote without its data: run {Command.action('replace-member', row.name)}"
     return leftover.needed
+
+
+def _reason_to_keep_volume(pod: str, state: ClusterState) -> str:
+    if state.leader_id is None:
+        return f"the cluster has no leader: repair it first, see {Command('diagnose')}"
+    if not state.members_known or state.members_error:
+        return "the member list could not be read, so the volume may belong to a member"
+
+    for member in state.members:
+        hosts = (address.host for address in map(parse_address, member.peer_urls) if address)
+        if member.name == pod or any(host.partition(".")[0] == pod for host in hosts):
+            return f"{pod} is still member {member.hex_id}, see {Command('diagnose')}"
+    return ""

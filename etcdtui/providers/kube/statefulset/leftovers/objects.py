@@ -83,18 +83,12 @@ class ObjectSearch:
     def _of_pods(self) -> Iterator[Removable]:
         for name, pod in self._client.helpers().items():
             if "deletionTimestamp" not in pod["metadata"]:
-                helper = Leftover(kinds.HELPER, "", f"pod/{name}", age=_age(pod))
+                helper = Leftover(kinds.HELPER, "", f"pod/{name}", age=age_of(pod))
                 yield Removable(helper, partial(self._client.delete_helpers, name))
 
         for name, pod in self._state.pods.items():
             if any(container["image"].endswith(HALTED_SUFFIX) for container in pod["spec"]["containers"]):
                 yield Removable(Leftover(kinds.STOPPED, name, f"pod/{name}"))
-
-        for name in self._state.pods_with_pvcs():
-            if name not in self._state.node_names:
-                for claim in self._state.existing_pvcs(name):
-                    age = _age(self._state.known_pvcs()[claim])
-                    yield Removable(Leftover(kinds.VOLUME, name, f"pvc/{claim}", age=age))
 
     def _devices(self) -> Iterator[Removable]:
         annotations = read_annotations(self._statefulset)
@@ -162,7 +156,7 @@ class ObjectSearch:
                     yield Removable(leftover, remove)
 
         if lease := self._read("the Lease", Lease(self._client).read):
-            yield Removable(Leftover(kinds.BOOKKEEPING, "", _name_of(lease), age=_age(lease)))
+            yield Removable(Leftover(kinds.BOOKKEEPING, "", _name_of(lease), age=age_of(lease)))
 
     def _is_named(self, key: str) -> bool:
         """Return whether the template, the configuration or a current pod names a key of a Secret."""
@@ -209,6 +203,6 @@ def _name_of(data: Json) -> str:
     return f"{data['kind'].lower()}/{data['metadata']['name']}"
 
 
-def _age(data: Json) -> float | None:
+def age_of(data: Json) -> float | None:
     created = timestamp_of(data["metadata"].get("creationTimestamp"))
     return None if created is None else max(0.0, time.time() - created)

@@ -9,13 +9,15 @@ from functools import partial
 
 from etcdtui.errors import NodeError, NotOffered
 from etcdtui.model.cluster import RunState
-from etcdtui.model.leftovers import Leftover, Survey, merge_surveys
+from etcdtui.model.leftovers import VOLUME, Leftover, Survey, merge_surveys
 from etcdtui.providers.kube.siblings import on_all_sets
 from etcdtui.providers.kube.statefulset.data.helper_pod import Helper, HelperPods
 from etcdtui.providers.kube.statefulset.leftovers.objects import ObjectSearch
+from etcdtui.providers.kube.statefulset.leftovers.volumes import find_volumes
 from etcdtui.providers.kube.statefulset.observe.state import pod_state
 from etcdtui.providers.kube.statefulset.pods.lifecycle import Lifecycle
 from etcdtui.providers.kube.statefulset.pods.machines import Machines
+from etcdtui.providers.kube.statefulset.pods.scaling import Scaling
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.settings.node_config import read_launch
 from etcdtui.providers.leftovers.files import (
@@ -47,6 +49,8 @@ class SetLeftovers:
             leftovers = tuple(removable.leftover for removable in search.all())
             surveys.append(Survey(leftovers, tuple(search.unread)))
 
+        surveys.append(Survey(tuple(find_volumes(self._client, node))))
+
         def on_volume(pod: str) -> Survey:
             with self._shell(pod, may_create_pod=may_create_pod) as helper:
                 places = [*around_data(helper.place.data_dir), *named_places(self._named_paths(pod))]
@@ -64,6 +68,10 @@ class SetLeftovers:
             for leftover, remove in ObjectSearch(self._client, self._lifecycle).all():
                 if leftover.id in ids and remove is not None:
                     remove()
+        elif any(leftover.kind is VOLUME for leftover in leftovers):
+            # The other leftovers are on that volume. A helper pod would keep its PVC from being deleted.
+            self._client.delete_helpers()
+            Scaling(self._client, self._lifecycle).plan_discard(node).perform()
         elif node in self._pods_with_volumes():
             with self._shell(node, is_writable=True) as helper:
                 run = partial(self._run, helper)

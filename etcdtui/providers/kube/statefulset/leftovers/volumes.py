@@ -1,0 +1,50 @@
+"""The PVCs that removed pods have left behind."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from etcdtui.model.leftovers import VOLUME, Leftover
+from etcdtui.model.text import name_list
+from etcdtui.model.unknown import Unknown, attempt
+from etcdtui.providers.kube.statefulset.leftovers.objects import age_of
+from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
+
+
+def find_volumes(client: KubeProviderBase, node: str | None) -> Iterator[Leftover]:
+    """Yield a leftover with all PVCs of each removed pod, or only of `node`. Raises ProviderError."""
+    state = client.refresh_all()
+    for pod in state.pods_with_pvcs():
+        if pod in state.node_names or node not in (None, pod):
+            continue
+
+        claims = state.existing_pvcs(pod)
+        age = age_of(state.known_pvcs()[claims[0]])
+        yield Leftover(VOLUME, pod, f"pvc/{','.join(claims)}", age=age, needed=_reason_to_keep(client, pod))
+
+
+def _reason_to_keep(client: KubeProviderBase, pod: str) -> str:
+    state = client.state()
+    claims = state.existing_pvcs(pod)
+    delete = f"copy the data that you need, then run `{state.etcd.command('delete', 'pvc', *claims)}`"
+    if state.foreign_pvcs(pod):
+        return f"it holds the data of another cluster: {delete}"
+    if len(claims) < len(state.etcd.pvc_names(pod)):
+        return f"it cannot be read without the pod's other PVCs: {delete}"
+
+    users = attempt(lambda: _pods_that_mount(client, claims))
+    if isinstance(users, Unknown):
+        return f"a pod may use it ({users.reason})"
+    return f"pod {name_list(users)} uses it" if users else ""
+
+
+def _pods_that_mount(client: KubeProviderBase, claims: Sequence[str]) -> list[str]:
+    """Search the whole namespace. etcdtui's helper pods do not count."""
+    reader = client.reader()
+    users = {
+        pod["metadata"]["name"]
+        for pod in reader.api.get(f"{reader.core}/pods")["items"]
+        for volume in pod["spec"].get("volumes") or ()
+        if (volume.get("persistentVolumeClaim") or {}).get("claimName") in claims
+    }
+    return sorted(users - client.helpers().keys())
