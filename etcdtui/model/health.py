@@ -65,6 +65,8 @@ class Instruction(NamedTuple):
     nodes: tuple[str, ...] = ()
     otherwise: str = ""
     """The same step without etcdtui. It is shown if a command would be refused."""
+    is_optional: bool = False
+    """Whether the step is left out unless its commands can be planned now."""
 
     def sentence(self, target: Sequence[str]) -> str:
         place = f"on {name_list(self.nodes)}, " if self.nodes else ""

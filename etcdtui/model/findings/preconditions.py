@@ -89,6 +89,10 @@ def _unmet(state: ClusterState, remedy: Remedy) -> tuple[_Precondition, str] | N
     return next(((check, instead) for check in conditions if (instead := check(state, rows))), None)
 
 
+def is_safe(state: ClusterState, remedy: Remedy) -> bool:
+    return _unmet(state, remedy) is None
+
+
 def withhold_unsafe(state: ClusterState, findings: Iterable[Finding]) -> tuple[Finding, ...]:
     """Drop the candidates whose preconditions fail. The manual fix goes with the first candidate."""
 

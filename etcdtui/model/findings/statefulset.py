@@ -21,6 +21,7 @@ from etcdtui.model.kubernetes.statefulset import (
     StatefulSet,
     unready_with_new_template,
 )
+from etcdtui.model.leftovers import VOLUME
 from etcdtui.model.next_step import recovery_command
 from etcdtui.model.state.events import Severity
 from etcdtui.model.state.quorum import is_healthy_voter, quorum_of, quorum_status
@@ -163,11 +164,34 @@ def _membership(workload: StatefulSet, state: ClusterState) -> Iterator[Finding]
         elif not member.started and not pod:
             text = f"{label} was added and belongs to no pod: remove the member"
             yield warning(Code.MEMBER_WITHOUT_NODE, text, _scale_to(left), about=[member.label])
+
+    rows = {name: state.row_of_node(name) for name in workload.pods}
+    foreign = [name for name, row in rows.items() if row is not None and state.is_foreign(row)]
     for name, status in workload.pods.items():
         is_running = status.run_state is RunState.RUNNING and not status.deleted_at
-        if is_running and name not in workload.member_pods.values():
-            text = f"pod {name} is running but is not a member: replace it, which adds a new member"
+        if is_running and name not in (*workload.member_pods.values(), *foreign):
+            text = f"pod {name} is running but is not a member"
             yield _of_pod(Code.POD_WITHOUT_MEMBER, name, text, "replace-member")
+    if foreign:
+        yield _foreign_pods(workload, foreign)
+
+
+def _foreign_pods(workload: StatefulSet, foreign: Sequence[str]) -> Finding:
+    """Report the pods that run another cluster. No action changes such a pod while it runs."""
+    names = name_list(foreign)
+    text = f"{names} {'runs' if len(foreign) == 1 else 'run'} another cluster, which may have accepted writes"
+    steps: list[Step] = ["save a snapshot from each cluster, and decide which one has the data to keep"]
+
+    kept = workload.wanted[: -len(foreign)]
+    claims = [claim.name for claim in workload.claims if claim.pod in foreign]
+    if kept and claims and not set(kept) & set(foreign):
+        scale = workload.command("scale", "sts", workload.name, f"--replicas={len(kept)}")
+        delete = workload.command("delete", "pvc", *claims)
+        steps += (
+            f"to keep only the data of {name_list(kept)}, run `{scale}` and `{delete}`",
+            run("then run", Command.action("scale", voters=len(workload.wanted))),
+        )
+    return warning(Code.POD_WITHOUT_MEMBER, text, about=foreign, manual=steps)
 
 
 def _crash_loops(workload: StatefulSet, state: ClusterState) -> Iterator[Finding]:
@@ -177,7 +201,7 @@ def _crash_loops(workload: StatefulSet, state: ClusterState) -> Iterator[Finding
         is_lost = any(phrase in why for phrase in _UNUSABLE_DATA)  # text of etcd
         if pod.waiting_reason == HALTED:
             text = f"{name} was halted by etcdtui, because its data belongs to no member of this cluster"
-            yield _of_pod(Code.POD_FAILING, name, f"{text}: replace the member", "replace-member")
+            yield _of_pod(Code.POD_FAILING, name, text, "replace-member")
             continue
         row = state.row_of_node(name)
         is_silent = name in workload.retrying and row is not None and row.state is State.DOWN
@@ -189,7 +213,7 @@ def _crash_loops(workload: StatefulSet, state: ClusterState) -> Iterator[Finding
         if is_lost or name in workload.self_joining:
             yield _of_pod(Code.POD_FAILING, name, text, "replace-member", "replace the member")
         elif is_silent and not workload.failures.get(name):
-            text += ": its start script hides etcd's errors; if the settings are correct, replace the member"
+            text += ": its start script hides etcd's errors, so check its settings first"
             yield _of_pod(Code.POD_FAILING, name, text, "replace-member")
         else:
             advice = "expand its PVC" if DISK_FULL_MESSAGE in why else "check its log"  # text of etcd
@@ -234,17 +258,18 @@ def _pvc_problems(workload: StatefulSet, state: ClusterState) -> Iterator[Findin
                 )
         elif pod not in workload.pods:
             if state.members_known and pod not in (*workload.member_pods.values(), *workload.stopped):
-                text = f"PVC {pvc} holds the data of a removed member: scaling up deletes it first"
-                yield warning(Code.PVC_LEFT_OVER, text)
+                text = f"PVC {pvc} has no pod and no member: scaling up deletes it first"
+                remove = Command("cleanup").with_option("remove", VOLUME.name)
+                step = run("to compare its data with the cluster and delete it now, run", remove)
+                yield warning(Code.PVC_LEFT_OVER, text, manual=step)
         elif phase == "Missing":
-            text = f"{pod} runs without PVC {pvc}: replace the member"
+            text = f"{pod} runs without PVC {pvc}"
             yield _of_pod(Code.PVC_LOST, pod, text, "replace-member")
         elif phase == "Terminating":
             text = f"PVC {pvc} is being deleted, and its data will be lost when pod {pod} terminates"
-            text += ": replace the member while the others are healthy"
             yield _of_pod(Code.PVC_LOST, pod, text, "replace-member")
         elif phase == "Lost":
-            text = f"PVC {pvc} has lost its volume: replace the member"
+            text = f"PVC {pvc} has lost its volume"
             yield _of_pod(Code.PVC_LOST, pod, text, "replace-member")
         elif phase == "Pending":
             yield warning(
@@ -268,9 +293,9 @@ def _new_pvcs(workload: StatefulSet, state: ClusterState, now: float) -> Iterato
     for pvc, pod, _, when in workload.claims:
         if pod in unhealthy and when and when - first > INITIAL_PVC_WINDOW and now - when < NEW_PVC_MAX_AGE:
             text = f"PVC {pvc} was created {duration(max(0.0, now - when))} ago, and {pod} is not healthy"
-            advice = "if it ran before that, its data is lost: replace the member before others fail"
+            text += "; if it ran before that, its data is lost"
             remedy = Remedy("replace-member", unhealthy[pod])
-            yield critical(Code.PVC_RECREATED, f"{text}; {advice}", remedy, about=[pod])
+            yield critical(Code.PVC_RECREATED, text, remedy, about=[pod])
 
 
 def _absent_pods(workload: StatefulSet, state: ClusterState) -> Iterator[Finding]:

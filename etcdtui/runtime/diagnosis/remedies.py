@@ -121,7 +121,24 @@ class RemedyPlanner:
             return replace(finding.offering(), refusals=tuple(refusals), refused=refused, manual=manual)
 
         run_all((partial(choose, candidates) for candidates in groups), "remedies", PLANNING_TIMEOUT)
-        return self._without_refused_commands(tuple(map(result, findings)))
+        planned = [self._without_impossible_options(result(finding)) for finding in findings]
+        return self._without_refused_commands(planned)
+
+    def _without_impossible_options(self, finding: Finding) -> Finding:
+        """Drop the optional steps that would be refused, or that cannot be planned in time."""
+        optional = [step for step in finding.manual if isinstance(step, Instruction) and step.is_optional]
+        if not optional:
+            return finding
+
+        possible: list[Step] = []
+
+        def ask(step: Instruction) -> None:
+            if all(self.first_possible([remedy], {}) for remedy in _commands(step)):
+                possible.append(step)
+
+        run_all((partial(ask, step) for step in optional), "remedies", PLANNING_TIMEOUT)
+        steps = (step for step in finding.manual if step not in optional or step in possible)
+        return replace(finding, manual=tuple(steps))
 
     def _without_refused_commands(self, findings: Sequence[Finding]) -> tuple[Finding, ...]:
         steps = (step for finding in findings if not finding.remedy for step in finding.manual)

@@ -44,9 +44,7 @@ def test_scale_up_uses_learners_and_scale_down_can_remove_the_leader(place: Plac
         assert pvcs(place) == ["data-etcd-0", "data-etcd-1", "data-etcd-2"]
         assert sorted(place.get("configmap", "etcd-config")["data"]) == ["etcd-0.yaml"]
         stale = [
-            f.message
-            for f in console.session.diagnosis.check_health().findings
-            if "removed member" in f.message
+            f.message for f in console.session.diagnosis.check_health().findings if f.code == "pvc-left-over"
         ]
         assert len(stale) == 2
         # A separate step deletes a removed member's data before its pod name is reused.

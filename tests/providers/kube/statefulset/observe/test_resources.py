@@ -213,7 +213,7 @@ def test_drift_names_each_mismatch_with_its_remedy() -> None:
     (ghost,) = drifts(picture(3, pods, pvcs), [*members, member(3)])
     assert "member etcd-3 (4) has no pod" in ghost and "remove the member" in ghost
     (stale,) = drifts(picture(3, pods, [*pvcs, "datadir-etcd-3"]), members)
-    assert "datadir-etcd-3 holds the data of a removed member" in stale and "scaling up deletes it" in stale
+    assert "datadir-etcd-3 has no pod and no member" in stale and "scaling up deletes it" in stale
     broken = {"restartCount": 5, "state": {"waiting": {"reason": "CrashLoopBackOff"}}}
     looping = pod("etcd-3", container=broken)
     shot = ClusterState("t", members=tuple(members), members_known=True)
@@ -258,8 +258,8 @@ def test_voter_with_a_recreated_pvc_is_reported_immediately() -> None:
 @pytest.mark.parametrize(
     ("pvc", "said"),
     [
-        (None, "etcd-1 runs without PVC datadir-etcd-1: replace the member"),
-        ({"status": {"phase": "Lost"}}, "PVC datadir-etcd-1 has lost its volume: replace the member"),
+        (None, "etcd-1 runs without PVC datadir-etcd-1"),
+        ({"status": {"phase": "Lost"}}, "PVC datadir-etcd-1 has lost its volume"),
         ({"status": {"phase": "Pending"}}, "PVC datadir-etcd-1 is not bound"),
         (
             {"metadata": {"deletionTimestamp": "2024-01-01T00:00:00Z"}},
