@@ -7,6 +7,7 @@ import contextlib
 import sys
 import time
 from collections.abc import Iterator
+from functools import partial
 from importlib import import_module
 from typing import TYPE_CHECKING
 
@@ -15,7 +16,7 @@ from etcdtui.cli.output.printing import print_error
 from etcdtui.cli.output.results import Output
 from etcdtui.cli.target import ask_password, choose, read_config, settings_for, terminal_prompter
 from etcdtui.config.profiles import Config, Profile, UiSettings
-from etcdtui.debug_log import suppress
+from etcdtui.debug_log import log_error, suppress
 from etcdtui.deferred_imports import resume_collecting
 from etcdtui.errors import EtcdtuiError, NoHostAnswers, ProviderError
 from etcdtui.model.cluster import State
@@ -53,17 +54,31 @@ def opened(
     settings = settings_for(args, config, profile)
     # Bootstrapping sets this password for root, so it must be confirmed.
     new = getattr(args, "action", "") == "bootstrap" and not args.dry_run
-    provider = open_provider(profile, ask=ask_password(new=new), prompter=terminal_prompter())
+    ask = ask_password(new=new)
+    provider = open_provider(profile, ask=ask, prompter=terminal_prompter())
     Output.cluster = provider.name
     # A timer's command must not use up a result that is meant for the operator.
     if sys.stderr.isatty() or args.command == "plans":
         for result in lost_terminal.take_missed(provider.name):
             for line in (result.heading, *result.lines):
                 print_error(line)
-    with running(
-        provider, profile, settings, read_only=read_only, patient=patient, judging=judging
-    ) as session:
+
+    run = partial(running, settings=settings, read_only=read_only, patient=patient, judging=judging)
+    with contextlib.ExitStack() as stack:
+        try:
+            session = stack.enter_context(run(provider, profile))
+        except ProviderError as error:
+            if (other := profile_instead(error)) is None:
+                raise
+            session = stack.enter_context(
+                run(open_provider(other, ask=ask, prompter=terminal_prompter()), other)
+            )
         yield session
+
+
+def profile_instead(error: ProviderError) -> Profile | None:
+    """Return the profile of the only cluster that a search has found, if it needs another provider."""
+    return getattr(error, "instead", None)
 
 
 @contextlib.contextmanager
@@ -92,8 +107,13 @@ def running(
             import_module(GRPC_PACKAGE)
         resume_collecting()
         began = time.monotonic()
-        with suppress(*([ProviderError] if patient else [NoHostAnswers] if judging else [])):
+        try:
             provider.observer.connect(session.state().scaled(CONNECT_TIMEOUT))
+        except ProviderError as error:
+            is_tolerated = patient or (judging and isinstance(error, NoHostAnswers))
+            if not is_tolerated or profile_instead(error):
+                raise
+            log_error("connect", error)
         _print_warnings(provider)
         session.start(began)
         yield session

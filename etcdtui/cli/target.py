@@ -15,6 +15,7 @@ import termios
 import threading
 from collections.abc import Callable, Iterator, Mapping
 from fnmatch import fnmatchcase
+from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING
 
@@ -46,14 +47,24 @@ if TYPE_CHECKING:
 
 TARGET_ARGUMENTS = (
     "local", "dir", "this_host", "ssh", "jump", "ssh_transport", "container", "endpoints",
-    "kubeconfig", "context", "namespace", "statefulset", "static_pods", "password_secret",
+    "kubeconfig", "context", "namespace", "statefulset", "selector", "static_pods", "password_secret",
     "tls_secret", "helper_image", "cacert", "cert", "key", "server_name", "user", "insecure_skip_tls_verify",
 )  # fmt: skip
 """Arguments that select or describe a single cluster."""
 PLUGIN = "kubectl-etcdtui"
 """The name of the executable when it is installed as a kubectl plugin."""
 _PLAIN = ("cacert", "cert", "key", "server_name", "user", "insecure_skip_tls_verify")
-_DESCRIBING = ("dir", "jump", "container", "namespace", "statefulset", "static_pods", "tls_secret", *_PLAIN)
+_DESCRIBING = (
+    "dir",
+    "jump",
+    "container",
+    "namespace",
+    "statefulset",
+    "selector",
+    "static_pods",
+    "tls_secret",
+    *_PLAIN,
+)
 """Arguments that only add details to a cluster that is selected by other arguments."""
 _KUBE_OVERRIDES = ("kubeconfig", "helper_image", "password_secret")
 """Arguments that replace the key of the same name in a profile of kind kube."""
@@ -204,7 +215,9 @@ def _selected(args: argparse.Namespace, config: Config, environ: Mapping[str, st
     _only_with(args, ("dir",), "--local", args.local)
     _only_with(args, ("jump",), "--ssh", args.ssh)
     _only_with(args, ("container",), "--this-host or --ssh", args.this_host or args.ssh)
-    _only_with(args, ("namespace", "statefulset", "static_pods", "tls_secret"), "--context", args.context)
+    _only_with(
+        args, ("namespace", "statefulset", "selector", "static_pods", "tls_secret"), "--context", args.context
+    )
     managed = args.local or args.this_host or args.ssh or args.context
     _only_with(args, ("insecure_skip_tls_verify",), "--endpoints", not managed)
     if args.this_host or args.ssh:
@@ -261,7 +274,7 @@ def _named(args: argparse.Namespace, config: Config) -> Profile:
 
 def means_kubernetes(args: argparse.Namespace) -> bool:
     """Return whether to use the kubeconfig's current context, as kubectl plugins do."""
-    named = args.kubeconfig or args.namespace or args.statefulset or args.static_pods
+    named = args.kubeconfig or args.namespace or args.statefulset or args.selector or args.static_pods
     return bool(named) or Path(sys.argv[0]).name == PLUGIN
 
 
@@ -293,13 +306,17 @@ def _kube(args: argparse.Namespace) -> KubeProfile:
 
     if args.statefulset and args.static_pods:
         raise UsageError("--statefulset and --static-pods cannot be combined")
+    if args.selector and (args.statefulset or args.static_pods):
+        raise UsageError("--selector cannot be combined with --statefulset or --static-pods")
     user, password = split_user(args.user or "", os.environ.get("ETCDCTL_PASSWORD", ""))
     return KubeProfile(
-        name="/".join(filter(None, (args.context, args.namespace, args.statefulset))) or "kubernetes",
+        name="/".join(filter(None, (args.context, args.namespace, args.statefulset or args.selector)))
+        or "kubernetes",
         context=args.context or "",
         namespace=args.namespace or "",
         statefulset=args.statefulset or "",
         static_pods=args.static_pods,
+        selector=args.selector or "",
         tls=_given_tls(args),
         tls_secret=args.tls_secret or "",
         user=user,
@@ -456,6 +473,8 @@ def ask_password(*, new: bool = False) -> Callable[[str], str] | None:
     if not sys.stdin.isatty():
         return None
 
+    # A command may open a second provider for the same cluster.
+    @cache
     def ask(prompt: str) -> str:
         password = getpass.getpass(prompt)
         if new and getpass.getpass("Confirm password: ") != password:

@@ -125,6 +125,8 @@ class KubeProfile(ClientProfile):
     """Empty to detect the StatefulSet that runs etcd."""
     static_pods: bool = False
     """Whether to use the static pods of a kubeadm control plane instead of a StatefulSet."""
+    selector: str = ""
+    """A label selector for etcd pods that no StatefulSet owns. etcdtui does not start or stop them."""
     kubeconfig: Path | None = None
     """None for ``KUBECONFIG``, ``~/.kube/config``, or the service account of etcdtui's own pod."""
     tls_secret: str = ""

@@ -128,6 +128,6 @@ def _is_known(profile: Profile, known: Iterable[Profile]) -> bool:
         and other.context in ("", profile.context)
         and other.namespace in ("", profile.namespace)
         and (other.static_pods or other.statefulset in ("", profile.statefulset))
-        and other.static_pods == profile.static_pods
+        and (other.static_pods, other.selector) == (profile.static_pods, profile.selector)
         for other in known
     )

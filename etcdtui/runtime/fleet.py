@@ -279,13 +279,7 @@ class Fleet:
             self.add(profile.with_container(own.label) for own in candidates)
             return
         self.add(
-            replace(
-                profile,
-                name=f"{profile.name}/{candidate.label}",
-                namespace=candidate.namespace,
-                statefulset=candidate.statefulset,
-                static_pods=candidate.static,
-            )
+            replace(candidate.applied_to(profile), name=f"{profile.name}/{candidate.label}")
             for candidate in candidates
         )
 

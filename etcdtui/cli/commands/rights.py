@@ -53,7 +53,7 @@ def text_for(profile: Profile, *, read_only: bool) -> str:
         user = profile.etcd_user
     elif isinstance(profile, KubeProfile):
         text = yaml.safe_dump(role(profile, read_only=read_only), sort_keys=False, default_flow_style=None)
-        parts.append(("" if read_only or profile.static_pods else OPERATING) + text)
+        parts.append(("" if read_only or profile.static_pods or profile.selector else OPERATING) + text)
     if isinstance(profile, EndpointsProfile | KubeProfile):
         user = profile.user
     if isinstance(profile, LocalProfile):
@@ -101,7 +101,10 @@ def role(profile: KubeProfile, *, read_only: bool) -> dict[str, Any]:
             for permission in permissions.ACTING
             if (permission.verb, permission.resource) == ("get", "configmaps")
         ]
-        required = [*permissions.READING, *permissions.for_certificate(profile.tls_secret), *files]
+        reading = permissions.STATIC if profile.selector else permissions.READING
+        required = [*reading, *permissions.for_certificate(profile.tls_secret), *files]
+        # etcdtui changes no object that belongs to selected pods.
+        read_only = read_only or bool(profile.selector)
     required += permissions.for_password(profile.password_secret)
     if not read_only:
         required += [*permissions.ACTING, *permissions.RESTORING]

@@ -13,6 +13,7 @@ from typing import Any, TypeVar
 from etcdtui import paths
 from etcdtui.cli.etcdctl.lines import BAD_CONNECTION, ERROR, LineError
 from etcdtui.cli.output.printing import print_error
+from etcdtui.cli.session import profile_instead
 from etcdtui.cli.target import (
     FROM_VARIABLE,
     announce_cluster,
@@ -109,11 +110,21 @@ class Cluster:
         self.profile: Profile = choose(args, config)
         self.read_only = self.profile.read_only or config.ui.read_only
         self.timeout: float = args.timeout or self.profile.timeout or COMMAND_TIMEOUT
-        self.provider: Provider = open_provider(
-            self.profile, ask=ask_password(), prompter=terminal_prompter()
-        )
+        self._ask = ask_password()
+        self.provider: Provider = open_provider(self.profile, ask=self._ask, prompter=terminal_prompter())
         self._connections: dict[str, EtcdWriter] = {}
         self._asked: tuple[str, ...] = getattr(args, "asked", None) or ()
+
+    def connect(self) -> None:
+        try:
+            self.provider.observer.connect(CONNECT_TIMEOUT)
+        except ProviderError as error:
+            if (other := profile_instead(error)) is None:
+                raise
+            self.provider.close()
+            self.profile = other
+            self.provider = open_provider(other, ask=self._ask, prompter=terminal_prompter())
+            self.provider.observer.connect(CONNECT_TIMEOUT)
 
     def endpoints(self) -> tuple[str, ...]:
         """Return the endpoints as written in the arguments or the profile. Raises LineError."""
@@ -273,7 +284,7 @@ def explained(text: str = "{}", code: int = ERROR) -> Iterator[None]:
 def opened(args: argparse.Namespace) -> Iterator[Cluster]:
     """Connect to the cluster that the arguments select, and close it afterwards."""
     with contextlib.closing(Cluster(args)) as cluster:
-        cluster.provider.observer.connect(CONNECT_TIMEOUT)
+        cluster.connect()
         for text in cluster.provider.observer.warnings():
             print_error(f"warning: {text}")
         yield cluster

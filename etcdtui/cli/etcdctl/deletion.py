@@ -35,6 +35,7 @@ _PAGE_BYTES = 2 << 20
 _SELECTORS = (
     "config", "local", "dir", "this_host", "ssh", "jump", "endpoints", "cacert", "cert", "key", "server_name",
     "insecure_skip_tls_verify", "user", "context", "namespace", "statefulset", "static_pods", "tls_secret",
+    "selector",
     "password_secret", "ssh_transport", "container", "kubeconfig",
 )  # fmt: skip
 """The flags that select a cluster."""

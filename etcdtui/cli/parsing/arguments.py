@@ -329,6 +329,9 @@ def add_target(command: Parser, *, timeout: bool = True, named: bool = True) -> 
     )
     group.add_argument("--statefulset", metavar="NAME", help="with --context, use this StatefulSet")
     group.add_argument(
+        "-l", "--selector", metavar="LABELS", help="with --context, watch the etcd pods with these labels"
+    )
+    group.add_argument(
         "--static-pods",
         action="store_true",
         help="with --context, use the static pods of a kubeadm control plane",

@@ -141,7 +141,7 @@ class PodLogs(KubeProviderBase):
         reader = owner.reader()
         if problem := owner.node_problem(node):
             raise NodeError(f"{node}: {problem}")
-        query = {"container": owner.state().etcd.container, **query}
+        query = {"container": owner.container(node).name, **query}
         try:
             for line in reader.api.lines(f"{reader.core}/pods/{node}/log", query, timeout, stop):
                 yield _COLOR.sub("", line.decode(errors="replace"))
@@ -150,7 +150,7 @@ class PodLogs(KubeProviderBase):
 
 
 class KubePods(PodLogs, Provider):
-    """Reads pods and connects to their etcd. Shared by StatefulSets and static pods."""
+    """Reads pods and connects to their etcd. Shared by StatefulSets and other pods."""
 
     is_remote = True
     reading: Sequence[permissions.Permission] = permissions.READING

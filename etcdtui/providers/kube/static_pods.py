@@ -3,9 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass, fields
-from typing import Any, ClassVar
-from urllib.parse import urlsplit
+from typing import ClassVar
 
 from etcdtui.config.remote import KubeProfile
 from etcdtui.errors import ProviderError
@@ -13,17 +11,14 @@ from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.findings.environment import unmanaged_nodes
 from etcdtui.model.health import Finding
-from etcdtui.model.text import plural, sanitize
-from etcdtui.providers.kube.connection import permissions
+from etcdtui.model.text import sanitize
 from etcdtui.providers.kube.connection.websocket import etcdctl_endpoint
-from etcdtui.providers.kube.provider import KubePods
+from etcdtui.providers.kube.pod_list import PodList, PodListState, WatchedPods
 from etcdtui.providers.kube.statefulset.observe.reader import StatefulSetReader
 from etcdtui.providers.kube.statefulset.observe.resources import Json, etcd_container, options
-from etcdtui.providers.kube.statefulset.observe.spec import EtcdSet, read_set
-from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState, pod_state
+from etcdtui.providers.kube.statefulset.observe.spec import EtcdSet
+from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState
 from etcdtui.providers.kube.statefulset.selection import SELECTOR, SYSTEM, is_static
-from etcdtui.providers.kube.statefulset.settings.node_config import read_config
-from etcdtui.providers.settings.node_config import NodeConfig
 from etcdtui.suggestions import CURRENT_CONTEXT, Kubectl
 
 REASON = (
@@ -33,47 +28,12 @@ REASON = (
 HINT = "use --ssh HOST, or --this-host on a control plane node"
 
 
-@dataclass(frozen=True, slots=True)
-class StaticSet(EtcdSet):
-    """Static pods, presented as a StatefulSet."""
-
-    names: tuple[str, ...]
-    urls: Mapping[str, str]
-    """Advertised client URL of each pod, taken from its command line."""
-    options: Mapping[str, tuple[str, ...]]
-    """etcdctl flags for each pod that point to the certificates inside that pod."""
-
-    def pod(self, ordinal: int) -> str:
-        return self.names[ordinal]
-
-    def ordinal(self, pod: str) -> int | None:
-        return self.names.index(pod) if pod in self.names else None
-
-    def host(self, pod: str) -> str:
-        return urlsplit(self.urls[pod]).hostname or ""
-
-    def client_url(self, pod: str, *, tls: bool | None = None) -> str:
-        """Return the client URL that the pod advertises."""
-        del tls
-        return self.urls[pod]
-
-
-class StaticPodsState(StatefulSetState):
+class StaticPodsState(PodListState):
     __slots__ = ()
     kind: ClassVar[str] = "static pods"
 
-    def sentence(self) -> str:
-        """Return a summary, such as ``etcd: 3 pods, 3 ready``."""
-        return f"{self.etcd.name}: {plural(len(self.pods), 'pod')}, {self._ready()} ready"
 
-    def note(self) -> str:
-        return f"{self.etcd.namespace} {self._ready()}/{len(self.pods)} static pods ready"
-
-    def _ready(self) -> int:
-        return sum(pod_state(pod, self.etcd.container).ready for pod in self.pods.values())
-
-
-def read_static(namespace: str, pods: Mapping[str, Json], kubectl: Kubectl = CURRENT_CONTEXT) -> StaticSet:
+def read_static(namespace: str, pods: Mapping[str, Json], kubectl: Kubectl = CURRENT_CONTEXT) -> PodList:
     """Return the static pods that run etcd. Raises ProviderError if there are none."""
     etcds = {name: pod for name, pod in sorted(pods.items()) if is_static(pod)}
     if not etcds:
@@ -81,16 +41,8 @@ def read_static(namespace: str, pods: Mapping[str, Json], kubectl: Kubectl = CUR
     # A second etcd cluster may store Kubernetes events. kubeadm names the main one `etcd`.
     chosen = min((_manifest_name(pod) for pod in etcds.values()), key=lambda name: (name != "etcd", name))
     selected = {name: pod for name, pod in etcds.items() if _manifest_name(pod) == chosen}
-    spec = {"replicas": len(selected), "template": {"spec": next(iter(selected.values()))["spec"]}}
-    base = read_set({"metadata": {"name": "etcd", "namespace": namespace}, "spec": spec}, kubectl=kubectl)
-    # Clear the peer URLs, because `base` has the URLs of only one pod.
-    values: dict[str, Any] = {f.name: getattr(base, f.name) for f in fields(EtcdSet)} | {"peer_urls": ""}
-    return StaticSet(
-        **values,
-        names=tuple(selected),
-        urls={name: _client_url(pod) for name, pod in selected.items()},
-        options={name: _client_flags(pod) for name, pod in selected.items()},
-    )
+    urls = {name: _client_url(pod) for name, pod in selected.items()}
+    return PodList.of("etcd", namespace, selected, urls, kubectl)
 
 
 def _manifest_name(pod: Json) -> str:
@@ -133,10 +85,9 @@ class StaticPodsReader(StatefulSetReader):
         return StaticPodsState(etcd, {name: pods[name] for name in etcd.names})
 
 
-class StaticPods(KubePods):
+class StaticPods(WatchedPods):
     """Provider for static pods. It reads the pods and connects to etcd, but cannot start or stop them."""
 
-    reading = permissions.STATIC
     reader_type = StaticPodsReader
 
     def profile_keys(self) -> Mapping[str, object]:
@@ -155,18 +106,11 @@ class StaticPods(KubePods):
     def _etcdctl_fallback(self, pod: str, url: str) -> EtcdWriter | None:
         return self._own_etcdctl(pod, url) if self._credentials is None else None
 
-    def node_config(self, node: str) -> NodeConfig:
-        return read_config(self, node, is_static=True)
-
     def _own_etcdctl(self, pod: str, url: str) -> EtcdWriter:
-        etcd = self.state().etcd
-        options = etcd.options.get(pod, ()) if isinstance(etcd, StaticSet) else ()
-        return etcdctl_endpoint(self.container(pod), url, options, HINT)
+        pod_json = self.state().pods.get(pod)
+        flags = _client_flags(pod_json) if pod_json else ()
+        return etcdctl_endpoint(self.container(pod), url, flags, HINT)
 
     def findings(self, state: ClusterState) -> tuple[Finding, ...]:
         del state
         return (unmanaged_nodes(REASON, HINT),)
-
-    def check_permissions(self, read_only: bool) -> tuple[Finding, ...]:
-        del read_only
-        return super().check_permissions(True)

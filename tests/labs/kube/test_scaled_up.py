@@ -35,7 +35,7 @@ def test_one_plan_adds_some_of_the_new_pods_and_removes_the_others(place: Place,
         console.until(lambda state: len(state.nodes) == 3 and state.leader_id is not None)
         result = console.session.execute(console.prepare("scale", voters=2))
         assert result.outcome is Outcome.DONE, result.message
-        assert names(place) == sorted(place.pods()) == ["etcd-0", "etcd-1"]
+        assert names(place) == ["etcd-0", "etcd-1"] and "etcd-2" not in place.pods()
         assert "blue" in place.etcdctl("get", "color", pod="etcd-1")
 
         # The summary repeats the warning about the budget, and its command works.

@@ -56,6 +56,8 @@ class PortForward:
         """Whether the API server denied the port-forward."""
         self.node_problem: Callable[[], str] = lambda: ""
         """Returns a reason if the pod's Kubernetes node is not Ready. Its kubelet may respond anyway."""
+        self.current_pod: Callable[[], str] | None = None
+        """Returns the name of the pod for the next connection, if it can change. May raise ProviderError."""
         self.paused_until = float("-inf")
         self._last_loss: tuple[float, str] = (float("-inf"), "")
         self._access = access
@@ -125,6 +127,8 @@ class PortForward:
                     self._open.discard(connection)
 
     def _connect(self) -> Any:
+        if self.current_pod is not None:
+            self._path = f"{self._path.rpartition('/')[0]}/{self.current_pod()}"
         return open_websocket(self._access, f"{self._path}/portforward", [("ports", str(self._port))])
 
     def _record_error(self, error: str, *, lost: bool) -> None:

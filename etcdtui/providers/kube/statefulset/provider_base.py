@@ -226,7 +226,8 @@ class KubeProviderBase(LoggedIn):
         for name, pod_json in state.pods.items():
             if host and (pod_json.get("status") or {}).get("podIP") == host:
                 return name, port
-        raise ProviderError(f"{host or url}: not a pod of StatefulSet {state.etcd.name}")
+        owner = "StatefulSet" if state.kind == StatefulSetState.kind else "the selection"
+        raise ProviderError(f"{host or url}: not a pod of {owner} {state.etcd.name}")
 
     def ordinal_of(self, node: str) -> int:
         """Return the ordinal of a node. Raises NodeError."""
