@@ -36,6 +36,8 @@ from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.recovery.member_files import copy_files, node_etcd, work_directory
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import data_of, lifecycle_of, offline_tools
+from etcdtui.providers.offline.data_dir import DataFiles
+from etcdtui.tasks import parallel
 
 _PATRONI = "if Patroni uses them, stop its replicas first, or a stale one can promote itself"
 _RESTORED = f"snap/{1:016x}-"
@@ -185,9 +187,15 @@ def existing_keys(request: Request) -> tuple[str, ...] | Unknown:
 def read_newest(provider: Provider, nodes: Sequence[str], directory: Path) -> V2Data | None:
     """Return the newest readable v2 store of the nodes; None if it is unused. Works in `directory`."""
     source = data_of(provider)
+
+    def search(node: str) -> DataFiles | None:
+        files = source.data_files(node)
+        return files if files.may_have_v2() else None
+
+    # The cluster may be down, and each search may need a helper pod. The large copies take turns.
     results = []
-    for node in nodes:
-        if (files := source.data_files(node)).may_have_v2():
+    for node, files in zip(nodes, parallel("v2 keys", search, nodes), strict=True):
+        if files is not None:
             find_etcd = partial(node_etcd, source, node)
             with work_directory(directory) as work:
                 results.append(rescue_v2(copy_files(files, work, "*.snap", "*.wal"), find_etcd, work))
