@@ -39,7 +39,7 @@ def run(_root: Path, quick: bool) -> Iterator[Row]:
     with lab_up() as lab, namespace(lab) as place:
         place.config_files(3)
         place.wait_ready(3)
-        with closing(_connect(place)) as provider, closing(OurPoll(provider, 3)) as ours:
+        with closing(connect(place)) as provider, closing(OurPoll(provider, 3)) as ours:
             ours.poll()
             with closing(BarePoll([provider.dial(url).target.address for url in provider.seeds()])) as bare:
                 figures = interleave(ours.poll, bare.poll, 5 if quick else 41, warm_up=True)
@@ -49,7 +49,7 @@ def run(_root: Path, quick: bool) -> Iterator[Row]:
         yield Row("a deleted pod is noticed", "`kubectl get pods --watch`", "ms", 1.3, *figures)
 
 
-def _connect(place: Place) -> KubeProvider:
+def connect(place: Place) -> KubeProvider:
     profile = KubeProfile(
         name="bench",
         context=place.kube.context,
@@ -76,7 +76,7 @@ def _delete_pod(place: Place, kubectl: Path) -> tuple[float, float]:
     argv = [str(kubectl), f"--kubeconfig={place.kube.kubeconfig}", f"--context={place.kube.context}",
             "-n", place.name, "get", "pods", POD, "--watch"]  # fmt: skip
     with (
-        closing(Session(_connect(place), profile="bench", timeout=3.0)) as session,
+        closing(Session(connect(place), profile="bench", timeout=3.0)) as session,
         closing(Terminal(argv)) as watch,
     ):
         session.start()

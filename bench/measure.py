@@ -2,19 +2,25 @@
 
 from __future__ import annotations
 
+import contextlib
 import resource
+import shlex
+import socket
 import statistics
 import subprocess
 import sys
 import time
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
+from urllib.parse import urlsplit
 
 from etcdtui.etcd.rpc import generated
+from etcdtui.polling import attempts
 from tests.support.tools import etcd as binary
 
 ETCDTUI = (sys.executable, "-m", "etcdtui")
 COMMAND_TIMEOUT = 1200
+PORT_INTERVAL = 0.02
 LARGE_QUOTA = "--quota-backend-bytes=8000000000"
 IMPORT_ETCD3 = f"""
 import importlib.util, sys
@@ -108,6 +114,21 @@ def peak_memory(*argv: object) -> tuple[str, float]:
 def etcdctl(*urls: str) -> tuple[str, ...]:
     """Return the start of an etcdctl command line."""
     return str(binary(tool="etcdctl")), f"--endpoints={','.join(urls)}"
+
+
+def wait_for_ports(*urls: str) -> None:
+    """Wait until etcd listens. An etcdctl that comes earlier loses a second to gRPC's backoff."""
+    for url in map(urlsplit, urls):
+        for _ in attempts(COMMAND_TIMEOUT, PORT_INTERVAL):
+            with contextlib.suppress(OSError), socket.create_connection((url.hostname, url.port), 1):
+                break
+
+
+def port_wait_script(url: str) -> str:
+    """Return a shell command that does the same as `wait_for_ports`."""
+    parts = urlsplit(url)
+    loop = f"until : 2>/dev/null >/dev/tcp/{parts.hostname}/{parts.port}; do sleep {PORT_INTERVAL}; done"
+    return shlex.join(("bash", "-c", loop))
 
 
 def seconds(call: Callable[..., object], *args: object, **kwargs: object) -> float:

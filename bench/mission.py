@@ -1,7 +1,8 @@
 """The keys that stop, start, restart and check a follower, pressed in the real console.
 
 The hosts and the jump host are those of `bench.ssh`. The console is logged in. Its peer is one ``ssh -J``
-command, with two logins, that does the job and waits for the exit or for ``etcdctl endpoint health``.
+command, with two logins, that does the job and waits for the exit, or for the port and then for
+``etcdctl endpoint health``.
 
 An action's time runs from its key to the review, and from `y` to the result. The pause in between belongs to
 the operator, and includes the guard against typing ahead. Set ETCDTUI_LOG_FILE for the console's debug log.
@@ -20,11 +21,13 @@ from pathlib import Path
 import psutil
 
 from bench import ssh
-from bench.measure import ETCDTUI, Row, command, etcdctl, medians, seconds
+from bench.measure import ETCDTUI, Row, command, etcdctl, medians, port_wait_script, seconds
 from bench.terminal import Terminal
 
 PAUSE = 2.5
 """Seconds between two measurements, in which the console finishes its background reads."""
+ROUNDS = 7
+"""The time that etcd takes to exit varies by a second."""
 TIMEOUT = 60
 ESCAPE = "\x1b"
 Samples = defaultdict[str, list[float]]
@@ -83,7 +86,7 @@ def member_id(status: str) -> str:
 
 
 def run(root: Path, quick: bool) -> Iterator[Row]:
-    rounds = 1 if quick else 3
+    rounds = 1 if quick else ROUNDS
     with ssh.started_hosts(root) as (config, tarball, jump_port):
         new, urls = ssh.write_profile(root / "ours", config, tarball)
         command(*ETCDTUI, "bootstrap", *new, "--yes")
@@ -123,7 +126,8 @@ def _with_ssh(config: Path, pid_file: Path, urls: Sequence[str], rounds: int) ->
     etcd = shlex.join(psutil.Process(int(pid_file.read_text())).cmdline())
     health = shlex.join([*etcdctl(urls[0]), "endpoint", "health"])
     stop = f"pid=$(cat {pid_file}); kill $pid; while [ -e /proc/$pid/exe ]; do sleep 0.02; done"
-    start = f"nohup {etcd} >/dev/null 2>&1 </dev/null & echo $! >{pid_file}; until {health}; do :; done"
+    spawn = f"nohup {etcd} >/dev/null 2>&1 </dev/null & echo $! >{pid_file}"
+    start = f"{spawn}; {port_wait_script(urls[0])}; until {health}; do :; done"
     scripts = {
         "login": "true",
         "check": f"{health} --cluster",

@@ -20,7 +20,7 @@ import yaml
 
 from bench.kube import require_lab
 from bench.measure import Row, medians
-from bench.mission import PAUSE, TIMEOUT, Operator, Samples, member_id, timed
+from bench.mission import PAUSE, ROUNDS, TIMEOUT, Operator, Samples, member_id, timed
 from bench.scale import RETRY_INTERVAL, SETTLE_TIME
 from bench.slow_link import slow_link
 from bench.ssh import ROUND_TRIP
@@ -32,16 +32,21 @@ CLEAR_FIELD = "\x05\x15"
 
 def run(root: Path, quick: bool) -> Iterator[Row]:
     require_lab()
-    rounds = 1 if quick else 3
+    rounds = 1 if quick else ROUNDS
+    scalings = 1 if quick else 3
     with _distant_cluster(root) as place:
-        ours = _with_console(place, root, rounds)
+        ours = _with_console(place, root, rounds, scalings)
     with _distant_cluster(root) as place:
-        peer = _with_kubectl(place, rounds)
+        peer = _with_kubectl(place, rounds, scalings)
 
     for work, name in (("`x`: stop a pod", "stop"), ("`s`: start a pod", "start")):
         yield Row(work, "kubectl and etcdctl", "s", 1.2, *medians(ours[name], peer[name]))
-    figures = medians([sum(ours["scale"])], [sum(peer["scale"])])
+    figures = medians(_there_and_back(ours["scale"]), _there_and_back(peer["scale"]))
     yield Row("`S`: scale from 3 to 5 to 3 pods", "kubectl and etcdctl", "s", 1.2, *figures)
+
+
+def _there_and_back(samples: list[float]) -> list[float]:
+    return [up + down for up, down in zip(samples[::2], samples[1::2], strict=True)]
 
 
 @contextlib.contextmanager
@@ -63,7 +68,7 @@ def _distant_cluster(root: Path) -> Iterator[Place]:
             yield replace(place, kube=replace(lab, kubeconfig=str(root / "kubeconfig")))
 
 
-def _with_console(place: Place, root: Path, rounds: int) -> Samples:
+def _with_console(place: Place, root: Path, rounds: int, scalings: int) -> Samples:
     profile = {
         "kind": "kube",
         "kubeconfig": place.kube.kubeconfig,
@@ -79,14 +84,16 @@ def _with_console(place: Place, root: Path, rounds: int) -> Samples:
             operator.perform("stop", "x")
             operator.perform("start", "s")
 
-        for voters in (5, 3):
-            time.sleep(SETTLE_TIME - PAUSE)
-            operator.wait("Enter: review", operator.console.press("S"))
-            operator.perform("scale", f"{CLEAR_FIELD}{voters}\r")
+        for _ in range(scalings):
+            for voters in (5, 3):
+                time.sleep(SETTLE_TIME - PAUSE)
+                operator.wait("Enter: review", operator.console.press("S"))
+                operator.perform("scale", f"{CLEAR_FIELD}{voters}\r")
+            _delete_old_volumes(place)
     return operator.samples
 
 
-def _with_kubectl(place: Place, rounds: int) -> Samples:
+def _with_kubectl(place: Place, rounds: int, scalings: int) -> Samples:
     samples: Samples = defaultdict(list)
     # This fills kubectl's cache of the API's resources.
     place.run("get", "statefulset,pods")
@@ -95,10 +102,17 @@ def _with_kubectl(place: Place, rounds: int) -> Samples:
         timed(samples["start"], _start_pod, place, 2)
 
     members: dict[int, str] = {}
-    for change in (_grow, _shrink):
-        time.sleep(SETTLE_TIME - PAUSE)
-        timed(samples["scale"], change, place, members)
+    for _ in range(scalings):
+        for change in (_grow, _shrink):
+            time.sleep(SETTLE_TIME - PAUSE)
+            timed(samples["scale"], change, place, members)
+        _delete_old_volumes(place)
     return samples
+
+
+def _delete_old_volumes(place: Place) -> None:
+    """Let every round start like the first one."""
+    place.run("delete", "pvc", "data-etcd-3", "data-etcd-4")
 
 
 def _stop_pod(place: Place, ordinal: int) -> None:

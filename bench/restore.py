@@ -30,7 +30,17 @@ import psutil
 import yaml
 
 from bench import snapshot, ssh
-from bench.measure import ETCDTUI, Row, command, etcdctl, interleave, medians, peak_memory, seconds
+from bench.measure import (
+    ETCDTUI,
+    Row,
+    command,
+    etcdctl,
+    interleave,
+    medians,
+    peak_memory,
+    seconds,
+    wait_for_ports,
+)
 from bench.pods import pod
 from bench.slow_link import slow_link
 from etcdtui.ops.arguments.recovery import REVISION_BUMP
@@ -111,6 +121,7 @@ class Cluster:
         ssh.on_all_hosts(lambda n: None if n == leader else stop(n))
         stop(leader)
         ssh.on_all_hosts(start)
+        wait_for_ports(*self._urls)
         for _ in attempts(600, 0.1):
             with contextlib.suppress(RuntimeError):
                 command(*etcdctl(*self._urls), "endpoint", "health")

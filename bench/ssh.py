@@ -24,7 +24,17 @@ from unittest import mock
 
 import yaml
 
-from bench.measure import ETCDTUI, Row, command, etcdctl, interleave, medians, seconds, take_turns
+from bench.measure import (
+    ETCDTUI,
+    Row,
+    command,
+    etcdctl,
+    interleave,
+    medians,
+    seconds,
+    take_turns,
+    wait_for_ports,
+)
 from bench.slow_link import slow_link
 from bench.terminal import Terminal
 from etcdtui.exit_codes import WARNINGS
@@ -194,6 +204,7 @@ def _bootstrap_with_ssh(root: Path, config: Path, tarball: Path) -> float:
     with _stopping_members(root):
         began = time.monotonic()
         on_all_hosts(install)
+        wait_for_ports(*urls)
         while time.monotonic() - began < HEALTH_TIMEOUT:
             with contextlib.suppress(RuntimeError):
                 command(*etcdctl(*urls), "endpoint", "health")
