@@ -10,7 +10,7 @@ import pytest
 from etcdtui.providers.factory import open_provider
 from etcdtui.runtime.session import Session
 from tests.cli.command import Cli
-from tests.labs.kube.support import where
+from tests.labs.kube.support import POLL_TIMEOUT, on_a_terminal, read_until, where
 from tests.support.consoles import ready
 from tests.support.kube import Place, image
 from tests.support.waiting import wait_until
@@ -53,6 +53,7 @@ def cli(place: Place, tmp_path: Path) -> Cli:
     return Cli(tmp_path, place.kube.environ())
 
 
+@pytest.mark.long
 def test_deployment_is_found_and_its_pods_are_left_to_it(place: Place, cli: Cli, tmp_path: Path) -> None:
     deploy(place)
     target = ("--context", place.kube.context, "-n", place.name)
@@ -66,13 +67,16 @@ def test_deployment_is_found_and_its_pods_are_left_to_it(place: Place, cli: Cli,
     for words in (("stop", "default"), ("scale", "3"), ("restore", str(tmp_path / "s.db"))):
         result = cli(*words, *target, "--yes")
         assert result.returncode != 0 and "Deployment db" in result.stderr, result.stderr
+    with on_a_terminal(cli, "launch", *target) as terminal:
+        read_until(terminal, b"1 of 1 voters healthy")
     assert "selector: app=db" in cli("adopt", "db", *target).stdout
 
 
 @pytest.mark.long
 def test_session_follows_the_new_pod_of_a_deployment(place: Place) -> None:
     deploy(place)
-    with contextlib.closing(Session(open_provider(where(place, selector="app=db")), refresh=0.5)) as session:
+    provider = open_provider(where(place, selector="app=db"))
+    with contextlib.closing(Session(provider, profile="test", refresh=0.5, timeout=POLL_TIMEOUT)) as session:
         session.provider.observer.connect(30)
         session.start()
         (old,) = ready(session, 1).nodes
