@@ -31,7 +31,7 @@ class PodList(EtcdSet):
     def of(
         cls, name: str, namespace: str, pods: Mapping[str, Json], urls: Mapping[str, str], kubectl: Kubectl
     ) -> PodList:
-        first = next(iter(pods.values()), {"spec": {}})
+        first: Json = next(iter(pods.values()), {"spec": {}})
         spec = {"replicas": len(pods), "template": {"spec": first["spec"]}}
         base = read_set({"metadata": {"name": name, "namespace": namespace}, "spec": spec}, kubectl=kubectl)
         # Clear the peer URLs, because `base` has the URLs of only one pod.

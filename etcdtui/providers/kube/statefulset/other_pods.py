@@ -94,14 +94,16 @@ def _marks_of(pod: Json) -> set[object]:
 
 def selector_of(cluster: Sequence[Json], others: Sequence[Json]) -> str:
     """Return a label selector for a cluster's pods that matches none of `others`; empty if there is none."""
-    common = dict(frozenset.intersection(*(frozenset(labels_of(pod).items()) for pod in cluster)))
+    common: dict[str, str] = dict(
+        frozenset.intersection(*(frozenset(labels_of(pod).items()) for pod in cluster))
+    )
 
     def excludes_others(labels: Mapping[str, str]) -> bool:
         return not any(labels.items() <= labels_of(pod).items() for pod in others)
 
     # Labels such as a version change over time, so one label that names the application is the best.
     choices = [{key: common[key]} for key in ("app.kubernetes.io/instance", "app") if key in common]
-    for labels in (*choices, common):
+    for labels in [*choices, common]:
         if excludes_others(labels):
             return ",".join(f"{key}={value}" for key, value in sorted(labels.items())) or ALL_PODS
 
