@@ -130,7 +130,8 @@ def _release(tree: Tree, release: ReleasePlan) -> ReleasePlan:
     """Add the release source. In the file, the source's name is the key, and its path or URL is the value."""
     source = Source(tree.one_of(*Source) or Source.INSTALLED)
     where = str(tree.path(source) or "") if source is Source.TARBALL else tree.text(source, "its location")
-    return replace(release, source=source, where=where)
+    version = release.version or ("" if source is Source.INSTALLED else bootstrap.version_in_name(where))
+    return replace(release, version=version, source=source, where=where)
 
 
 def _settings(tree: Tree) -> dict[str, Setting]:

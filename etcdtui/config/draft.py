@@ -7,11 +7,12 @@ from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from enum import StrEnum
 from pathlib import Path
-from typing import Any, cast
+from typing import Any, NamedTuple, cast
 
 from etcdtui.config import parse
 from etcdtui.config.bootstrap import nested, section_of
 from etcdtui.config.profiles import NAME, NAME_HAS, Profile, endpoints
+from etcdtui.config.remote import KubeProfile, SshProfile
 from etcdtui.config.writer import as_yaml
 from etcdtui.config.yaml_tree import Tree, compose
 from etcdtui.debug_log import suppress
@@ -90,6 +91,8 @@ def _all_fields() -> tuple[About, ...]:
                 page = PLAN if location == KUBE and not about.needs else HOW
                 fields += [replace(item, page=page, location=location) for item in _by_source(about)]
     fields += _PROFILE
+    # The version's default comes from the tarball's name, so it is asked afterwards.
+    fields.sort(key=lambda about: about.key in ("release.version", "release.sha256"))
     return tuple(
         one
         for item in fields
@@ -103,6 +106,16 @@ COLUMNS = {about.key: about for about, _ in settings_of(MemberPlan())}
 """Columns of the member table."""
 
 
+class Origin(NamedTuple):
+    """The saved profile from which the wizard was opened."""
+
+    name: str
+    kind: Location
+    file: Path
+    keys: Mapping[str, Any]
+    """Its keys for which the wizard has no field, such as `known_hosts`."""
+
+
 @dataclass
 class Draft:
     """The values entered in the wizard so far. An empty value means the default."""
@@ -111,6 +124,7 @@ class Draft:
     """Entered text by `FIELDS` key."""
     rows: list[dict[str, str]] = field(default_factory=lambda: [{}, {}, {}])
     """Rows of the member table, each keyed by `COLUMNS`."""
+    origin: Origin | None = None
 
     @property
     def kind(self) -> Location:
@@ -120,12 +134,29 @@ class Draft:
     def name(self) -> str:
         return self.text("name")
 
+    @property
+    def extends_profile(self) -> bool:
+        """Whether saving adds the bootstrap to the profile of `origin`, instead of creating a profile."""
+        return self.origin is not None and (self.origin.name, self.origin.kind) == (self.name, self.kind)
+
+    def copy(self) -> Draft:
+        return Draft(dict(self.values), [dict(row) for row in self.rows], self.origin)
+
     def field(self, key: str) -> About:
         return next(about for about in FIELDS if about.key == key and about.location in ("", self.kind))
 
     def text(self, key: str) -> str:
         """Return the value of a field, or its default."""
-        return self.values.get(key, "").strip() or self.field(key).proposal
+        return self.values.get(key, "").strip() or self.proposal(self.field(key))
+
+    def proposal(self, about: About) -> str:
+        """Return the value that an empty field stands for."""
+        if about.key != "release.version":
+            return about.proposal
+
+        source = self.text("release.source")
+        has_tarball = source in (Source.TARBALL, Source.URL, Source.HOST_URL)
+        return bootstrap.version_in_name(self.text(f"release.{source}")) if has_tarball else ""
 
     def shows(self, about: About) -> bool:
         """Return whether a field is relevant with the current values."""
@@ -160,14 +191,18 @@ class Draft:
         else:
             start = {"kind": "kube"}
             own["user"] = "root" if plan.auth else ""
-        return {**start, **nested(without_empty(own)), "bootstrap": section_of(plan)}
+
+        kept = self.origin.keys if self.origin is not None and self.origin.kind is self.kind else {}
+        return {**start, **kept, **nested(without_empty(own)), "bootstrap": section_of(plan)}
 
     def profile(self) -> Profile:
         """Return the profile, which may still be incomplete. Raises ConfigError."""
         settings = {key: value for key, value in self.mapping().items() if key != "bootstrap"}
-        root = compose("draft", as_yaml(settings))
+        # Paths are relative to the file that they come from.
+        file = str(self.origin.file) if self.origin is not None else "draft"
+        root = compose(file, as_yaml(settings))
         assert root is not None  # noqa: S101  # the mapping always contains `kind`
-        base: Any = parse.profile("draft", Tree("draft", root))
+        base: Any = parse.profile("draft", Tree(file, root))
         return cast(Profile, replace(base, name=self.name, bootstrap=self.plan()))
 
     def _value(self, about: About) -> Any:
@@ -195,6 +230,7 @@ class Draft:
         collected = [*self._invalid()]
         places = {problem.where for problem in collected}
         collected += [problem for problem in bootstrap.problems(self.plan()) if problem.where not in places]
+        collected += [replace(p, text=f"{p.text}: choose generated") for p in bootstrap.exposure(self.plan())]
         # Report only one error for a row that is still empty.
         empty = tuple(f"members[{n}]." for n in range(len(self.rows)) if not self.cell(n, "host"))
         shown = [p for p in collected if not p.where.startswith(empty) or p.where.endswith(".host")]
@@ -226,6 +262,37 @@ class Draft:
         for row in range(len(self.rows)) if self.kind == HOSTS else ():
             for column, about in COLUMNS.items():
                 yield about, self.cell(row, column), f"members[{row}].{column}"
+
+
+def draft_of(profile: SshProfile | KubeProfile, saved: Mapping[str, Any] | None, file: Path) -> Draft:
+    """Return a draft for the hosts or the namespace of a profile.
+
+    Args:
+        saved: the profile's keys in `file`; None if flags have defined it.
+    """
+    draft = Draft()
+    if isinstance(profile, SshProfile):
+        draft.rows = []
+        for host in profile.hosts:
+            own = profile.host_settings.get(bare_host(host))
+            draft.rows.append({"host": host, "address": own.address if own else ""})
+        key_file = str(profile.identity_file or "")
+        draft.values = {"jump": ",".join(profile.jump), "user": profile.user, "identity_file": key_file}
+    else:
+        draft.values = {
+            "kind": KUBE,
+            "context": profile.context,
+            "namespace": profile.namespace,
+            "statefulset": profile.statefulset,
+            "kubeconfig": str(profile.kubeconfig or ""),
+        }
+
+    if saved is not None:
+        in_wizard = {"kind", "hosts", *draft.values}
+        others = {key: value for key, value in saved.items() if key not in in_wizard}
+        draft.origin = Origin(profile.name, draft.kind, file, others)
+        draft.values["name"] = profile.name
+    return draft
 
 
 def parsed(about: About, typed: str) -> Any:

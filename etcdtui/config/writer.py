@@ -8,7 +8,7 @@ import stat
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from pathlib import Path
-from typing import Any
+from typing import Any, cast
 
 import yaml
 
@@ -89,6 +89,11 @@ def with_profile(file: Path, name: str, mapping: Mapping[str, Any], *, replace: 
     else:
         after = _add_in_block(before, profiles[1], name, mapping)
     return Written(file, before, after, _verify(file, before, after, name))
+
+
+def saved_keys(file: Path, name: str) -> dict[str, Any]:
+    """Return a profile's keys as they are in a valid file. Raises ConfigError."""
+    return dict(cast(Any, _value_at(_read(file), ["profiles", name])) or {})
 
 
 def with_bootstrap_values(

@@ -346,6 +346,8 @@ class Node:
     """The Unix time at which its PVC was created, if that was before its StatefulSet."""
     respawns: int = 0
     """How often systemd has restarted the unit after a failure, since it was last started by a command."""
+    restarted_by: str = ""
+    """The service manager that starts etcd again after a kill; empty if none is known to."""
 
     @property
     def host(self) -> str:
@@ -420,6 +422,13 @@ class EndpointRow:
         if self.member is not None and self.member.name:
             return self.member.name
         return self.node.name if self.node else self.endpoint or self.key
+
+    @property
+    def full_name(self) -> str:
+        """The member with its node if their names differ: ``m2 on n2``."""
+        if self.node is None or self.node.name == self.name:
+            return self.name
+        return f"{self.name} on {self.node.name}"
 
     @property
     def is_voter(self) -> bool:

@@ -9,8 +9,9 @@ from fnmatch import fnmatchcase
 from msgspec import UNSET
 
 from etcdtui.errors import GuardRefused, NotOffered, UsageError
+from etcdtui.model.bootstrap.plan import exposure
 from etcdtui.model.cluster import ClusterState, Member, Node, RunState
-from etcdtui.model.notes import StepResult, Topic, effect, suggestion
+from etcdtui.model.notes import StepResult, Topic, effect, suggestion, warning
 from etcdtui.model.state.quorum import is_unknown, quorum_status
 from etcdtui.model.text import name_list, plural, sanitize
 from etcdtui.ops.access import auth
@@ -188,7 +189,10 @@ def plan_bootstrap(request: Request) -> Plan:
     if provider.wants_users():
         steps += _users(request)
     cluster = f"{sanitize(request.state.name)}: {plural(len(provider.member_names()), 'member')}"
+    boot = provider.profile.bootstrap
+    remedy = 'set "TLS" in the wizard, or `tls` in the profile, to generated'
     notes = (
+        *(warning(f"{problem.text}: {remedy}") for problem in (exposure(boot) if boot else ())),
         effect("existing files and data are never overwritten"),
         *map(effect, provider.advice()),
         suggestion("save a first snapshot", Command("snapshot save")),

@@ -18,6 +18,7 @@ from etcdtui.deferred_imports import resume_collecting
 from etcdtui.errors import UsageError
 from etcdtui.model.state.events import Event, Severity
 from etcdtui.model.text import plural, sanitize
+from etcdtui.ops.shortcuts import SHORTCUTS, Shortcut, shortcut
 from etcdtui.runtime import lost_terminal
 from etcdtui.runtime.session import Session
 from etcdtui.suggestions import OPTION_WORDING, WORDING
@@ -32,12 +33,12 @@ from etcdtui.ui.rendering.headline import INTERRUPTED
 from etcdtui.ui.rendering.spans import Line, Span, width_of
 from etcdtui.ui.screens.main import MainScreen
 from etcdtui.ui.threads import StateReady, post, report_crashes, run
+from etcdtui.ui.vacancy import VacancyWatch
 from etcdtui.ui.widgets.column_store import remembered
 
 if TYPE_CHECKING:
     from etcdtui.ops.engine.action import Action
     from etcdtui.ops.engine.resume import InterruptedPlan
-    from etcdtui.ops.shortcuts import Shortcut
     from etcdtui.runtime.demo.drills import Attempt, Drill
     from etcdtui.runtime.fleet import Fleet
     from etcdtui.ui.screens.charts import ChartStrip
@@ -94,6 +95,7 @@ class EtcdtuiApp(AppActions):
         self.from_list = from_list
         self.opened = []
         self.last_cluster = ""
+        self.wizard_for = None
         self.load_actions = tuple
         self.bound = {}
         self._prepare = prepare
@@ -120,11 +122,13 @@ class EtcdtuiApp(AppActions):
         self.opened.append(session)
         self.flow = ActionFlow(self, session)
         self.past = Past(self, session)
+        self.vacancy = VacancyWatch(self, session, partial(self._show_vacancy, session))
         self._interrupted_checked_at: float | None = None
         """Time of the last check for interrupted operations. None before the first check."""
         self._early: tuple[Event, ...] = ()
         """Events recorded before we subscribed. The subscription may deliver them again."""
         self._strip: ChartStrip | None = None
+        self.checked = ()
         self._unsubscribe: list[Callable[[], None]] = []
 
     def _key_of(self, action: Shortcut | Action) -> str:
@@ -139,8 +143,6 @@ class EtcdtuiApp(AppActions):
 
     def _bind_actions(self) -> None:
         """Bind the keys of all actions. For an unavailable action, `action_perform` shows the reason."""
-        from etcdtui.ops.shortcuts import SHORTCUTS
-
         actions: Sequence[Shortcut | Action] = SHORTCUTS
         if self.settings.keymap:
             from etcdtui.ops.registry import ACTIONS
@@ -184,6 +186,12 @@ class EtcdtuiApp(AppActions):
                 actions.append(way_out)
 
         useful = useful_keys(main.state, main.selected)
+        bound = self.bound
+        if self.vacancy.found is not None and not self.session.read_only:
+            # Without a `bootstrap` section, the key opens the wizard.
+            actions = [Shortcut(**shortcut("bootstrap"))]
+            bound = {"bootstrap": self._key_of(actions[0])}
+            useful = ["bootstrap", "clusters"]
         if self.fleet is None or self.from_list:
             useful.remove("clusters")
         if "log" in useful and self.session.logs is None:
@@ -192,7 +200,7 @@ class EtcdtuiApp(AppActions):
         labels = {"details": "fold/unfold"} if main.is_on_plans else {}
         back = (Span(" esc", "key", "app.clusters"), Span(" clusters ")) if self.from_list else ()
         room = width - width_of(back)
-        return *back, *footer_line(self.keys, actions, self.bound, [*labels, *useful], room, worst, labels)
+        return *back, *footer_line(self.keys, actions, bound, [*labels, *useful], room, worst, labels)
 
     def on_load(self) -> None:
         """Word commands as keys, and options as fields. The screens start later, and inherit this."""
@@ -303,8 +311,9 @@ class EtcdtuiApp(AppActions):
         if not self.is_running or message.source is not self.session:
             # The console is closing or has switched to another cluster.
             return
+        self.vacancy.follow(message.state)
         if self.past.at is None:
-            self.main.show(message.state)
+            self.main.show(self.vacancy.shown(message.state))
         self._draw_charts()
         self._draw_findings()
         self.flow.state_arrived()
@@ -314,6 +323,18 @@ class EtcdtuiApp(AppActions):
                 update(message.state)
             if getattr(screen, "HIDES_OTHERS", False):
                 break
+
+    def _show_vacancy(self, session: Session) -> None:
+        if session is not self.session or not self.screen_stack:
+            return
+
+        found = self.vacancy.found
+        key = format_key(self._key_of(Shortcut(**shortcut("bootstrap"))))
+        self.main.show_vacancy(found, "" if session.read_only else key)
+        if found is not None and self.past.at is None:
+            self.clear_notifications()
+            events = [event for event in session.events() if not self.vacancy.hides(event)]
+            self.main.show_moment(self.vacancy.shown(session.state()), events)
 
     def _draw_charts(self) -> None:
         """Draw the selected member's metrics if the terminal is large enough."""
@@ -334,9 +355,11 @@ class EtcdtuiApp(AppActions):
             from etcdtui.ui.rendering.finding_lines import finding_lines, first_lines
 
             # For a demo cluster, known issues of the etcd version appear only in the health check.
-            visible = [f for f in findings(main.state) if not self._demo or f.check != "known issues"]
-            lines = finding_lines(visible, self.fix_label, shlex.split(self.session.target))
+            polled = findings(main.state)
+            visible = [f for f in polled if not self._demo or f.check != "known issues"]
+            others = (*polled, *(self.checked if self.past.at is None else ()))
             key = format_key(self.keys["health"])
+            lines = finding_lines(visible, self.fix_label, shlex.split(self.session.target), others, key)
             main.show_findings(first_lines(lines, main.size.width, main.room_for_findings, key))
 
     def _check_interrupted(self) -> None:
@@ -378,7 +401,7 @@ class EtcdtuiApp(AppActions):
     def _show_event(self, session: Session, event: Event) -> None:
         """Add an event to the timeline unless it is already there."""
         is_live = session is self.session and self.past.at is None
-        if is_live and not any(event is early for early in self._early):
+        if is_live and not self.vacancy.hides(event) and not any(event is early for early in self._early):
             self.main.timeline.add([event])
 
     def _failed(self, error: Exception) -> None:

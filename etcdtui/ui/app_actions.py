@@ -34,15 +34,18 @@ from etcdtui.ui.threads import post, run
 from etcdtui.ui.widgets.column_store import remember
 
 if TYPE_CHECKING:
+    from etcdtui.config.remote import KubeProfile, SshProfile
     from etcdtui.model.health import Finding, Remedy
     from etcdtui.model.views.fleet import Summary
     from etcdtui.ops.engine.action import Action
     from etcdtui.ops.engine.plan import Plan, Result
     from etcdtui.ops.shortcuts import Shortcut
+    from etcdtui.providers.setup.vacancy import Vacancy
     from etcdtui.runtime.fleet import Fleet
     from etcdtui.suggestions import Command as Suggestion
     from etcdtui.ui.screens.commands import Command
     from etcdtui.ui.suggested import Offers
+    from etcdtui.ui.vacancy import VacancyWatch
 
 
 REFRESH_INTERVALS = (0.2, 0.5, 1.0, 2.0, 5.0, 10.0, 30.0, 60.0)
@@ -62,6 +65,9 @@ class AppActions(Console):
     """The previously displayed cluster; empty if there is none."""
     flow: ActionFlow
     past: Past
+    vacancy: VacancyWatch
+    wizard_for: SshProfile | KubeProfile | None
+    """Set if the console has exited so that the wizard can open with this profile's hosts or namespace."""
     keys: dict[str, str]
     """The current key bindings by binding ID."""
     load_actions: Callable[[], tuple[Action, ...]]
@@ -147,7 +153,9 @@ class AppActions(Console):
         def decided(answer: str | None) -> None:
             for provider in providers:
                 provider.keep_running = answer == "keep"
-            if answer is not None:
+            if answer is None:
+                self.wizard_for = None
+            else:
                 self.exit(0)
 
         if not providers:
@@ -222,10 +230,16 @@ class AppActions(Console):
         """
         if self.past.at is not None:
             self.say("You are viewing history; press Esc to return to the live view", "warning")
+        elif action_id == "bootstrap" and (vacancy := self.vacancy.found) and self._needs_wizard(vacancy):
+            self.wizard_for = vacancy.profile
+            self.leave()
         elif self.flow.has_planners:
             self._perform(action_id, row, offered)
         else:
             self.flow.load_planners(action_id, partial(self._perform, action_id, row, offered))
+
+    def _needs_wizard(self, vacancy: Vacancy) -> bool:
+        return vacancy.profile.bootstrap is None and not self.session.read_only
 
     def _perform(self, action_id: str, row: str, offered: Sequence[Remedy]) -> None:
         for action in self.actions:

@@ -38,6 +38,9 @@ class Console(InputApp[int]):
     from_list: bool
     """Whether the console was launched with the cluster list. If so, Esc returns to the list."""
 
+    checked: Sequence[Finding] = ()
+    """The findings of the last health check, until a plan may have changed them."""
+
     @property
     def main(self) -> MainScreen:
         """Return the main screen, even if a panel covers it."""
@@ -122,6 +125,7 @@ class Console(InputApp[int]):
 
     def plan_ended(self) -> None:
         """Let the open screens read again what a plan may have changed."""
+        self.checked = ()
         for screen in self.screen_stack:
             if (reload := getattr(screen, "plan_ended", None)) is not None:
                 reload()

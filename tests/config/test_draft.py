@@ -7,9 +7,9 @@ from pathlib import Path
 
 import pytest
 
-from etcdtui.config.draft import Draft
+from etcdtui.config.draft import Draft, draft_of
 from etcdtui.config.remote import KubeProfile, SshProfile
-from etcdtui.config.writer import with_profile
+from etcdtui.config.writer import save, saved_keys, with_profile
 from etcdtui.model.bootstrap.plan import HostsBootstrap, KubeBootstrap
 
 ROWS = [{"host": "op@a:22"}, {"host": "b", "name": "b1", "peer_port": "3380"}, {"host": "c"}]
@@ -81,3 +81,59 @@ def test_each_problem_is_reported_at_its_field_or_cell() -> None:
     assert "members[3].address" in errors and "members[2].name" not in errors
     assert errors["name"].startswith("expected letters") and errors["tls"].startswith("expected one of")
     assert errors["release.tarball"] == "file not found: /no/such" and "release.version" in errors
+
+
+def test_version_comes_from_the_name_of_the_tarball(tmp_path: Path) -> None:
+    tarball = tmp_path / "etcd-v3.6.17-linux-amd64.tar.gz"
+    tarball.touch()
+    draft = Draft({"release.source": "tarball", "release.tarball": str(tarball)}, ROWS)
+
+    assert not [problem for problem in draft.problems() if problem.hard]
+    assert draft.mapping()["bootstrap"]["release"]["version"] == "3.6.17"
+
+    without_version = {"kind": "ssh", "hosts": ["a"], "bootstrap": {"release": {"tarball": str(tarball)}}}
+    assert (
+        with_profile(tmp_path / "c.yaml", "new", without_version).profile.bootstrap.release.version
+        == "3.6.17"
+    )
+
+
+@pytest.mark.parametrize(
+    ("values", "host", "expected"),
+    [
+        ({}, "etcd-a", "listens on 0.0.0.0"),
+        ({}, "10.0.0.1", "anyone who can reach the members"),
+        ({"kind": "kubernetes"}, "", "any pod"),
+        ({}, "127.0.0.1", ""),
+        ({"tls": "generated"}, "etcd-a", ""),
+        ({"auth": "yes"}, "etcd-a", ""),
+    ],
+)
+def test_open_cluster_gets_a_warning(values: dict[str, str], host: str, expected: str) -> None:
+    texts = [p.text for p in Draft(values, [{"host": host}]).problems() if p.where == "tls" and not p.hard]
+    assert [expected in text for text in texts] == ([True] if expected else [])
+
+
+def test_wizard_extends_the_profile_that_it_was_opened_from(tmp_path: Path) -> None:
+    file = tmp_path / "config.yaml"
+    keys = {"kind": "ssh", "hosts": ["a"], "jump": ["j"], "known_hosts": "known", "sudo": False}
+    written = with_profile(file, "prod", keys)
+    save(written)
+
+    draft = draft_of(written.profile, saved_keys(file, "prod"), file)
+    assert draft.extends_profile and draft.profile().known_hosts == written.profile.known_hosts
+
+    extended = with_profile(file, draft.name, draft.mapping(), replace=True).profile
+    assert [member.host for member in extended.bootstrap.members] == ["a"]
+    assert replace(extended, bootstrap=None) == written.profile
+
+    draft.values["name"] = "other"
+    assert not draft.extends_profile
+
+
+def test_wizard_takes_the_namespace_of_flags(tmp_path: Path) -> None:
+    draft = draft_of(
+        KubeProfile(name="ctx/db", context="ctx", namespace="db"), None, tmp_path / "config.yaml"
+    )
+    assert not draft.extends_profile
+    assert {"kind": "kube", "context": "ctx", "namespace": "db"}.items() <= draft.mapping().items()

@@ -17,11 +17,11 @@ from etcdtui.cli.commands import cronjob
 from etcdtui.cli.output.printing import manifests, print_error
 from etcdtui.cli.session import opened
 from etcdtui.cli.target import by_name, choose, kubeconfig_path, read_config
-from etcdtui.config.draft import HOSTS, KUBE, Draft, without_empty
+from etcdtui.config.draft import HOSTS, KUBE, Draft, draft_of, without_empty
 from etcdtui.config.load import find_file
 from etcdtui.config.profiles import DEMO, NAME, NAME_HAS, Config, EndpointsProfile, Profile, TlsPaths
 from etcdtui.config.remote import KubeProfile, SshProfile
-from etcdtui.config.writer import as_yaml, check_writable, save, with_profile
+from etcdtui.config.writer import as_yaml, check_writable, save, saved_keys, with_profile
 from etcdtui.debug_log import suppress
 from etcdtui.errors import ConfigError, ProviderError, UsageError
 from etcdtui.model.bootstrap.plan import Discovery, HostsBootstrap, Tls, problems, sentence
@@ -110,15 +110,31 @@ def wants_wizard(args: argparse.Namespace) -> bool:
 
 def wizard(args: argparse.Namespace) -> int:
     """Run the wizard, save the profile, and open the console at the bootstrap review."""
-    from etcdtui.cli.commands.launch import console
-    from etcdtui.ui.prompter import ConsolePrompter
-    from etcdtui.ui.wizard.app import WizardApp
-
     if args.this_host:
         raise UsageError("a new cluster cannot be bootstrapped with --this-host", "use --ssh")
     if not (sys.stdin.isatty() and sys.stdout.isatty()):
         hint = "for a profile with a `bootstrap` section: etcdtui bootstrap PROFILE --dry-run"
         raise UsageError("the wizard needs a terminal", hint)
+
+    if (code := _run_wizard(args, first_draft(args))) is None:
+        print("Cancelled")
+    return code or 0
+
+
+def bootstrap_from(args: argparse.Namespace, origin: SshProfile | KubeProfile) -> int | None:
+    """Run the wizard with the hosts or the namespace of an open profile. None if it is cancelled."""
+    file = find_file(args.config)[0]
+    is_saved = origin.name in read_config(args, required=False).profiles
+    saved = saved_keys(file, origin.name) if is_saved else None
+    return _run_wizard(args, draft_of(origin, saved, file))
+
+
+def _run_wizard(args: argparse.Namespace, first: Draft) -> int | None:
+    """Return the exit code of the console that follows the wizard; None if the wizard is cancelled."""
+    from etcdtui.cli.commands.launch import console
+    from etcdtui.ui.prompter import ConsolePrompter
+    from etcdtui.ui.wizard.app import WizardApp
+
     config = read_config(args, required=False)
     file = find_file(args.config)[0]
     check_writable(file)
@@ -127,14 +143,13 @@ def wizard(args: argparse.Namespace) -> int:
         console_signals.handle_signals(),
         contextlib.closing(CliWizardBackend(file, config, prompter)) as backend,
     ):
-        draft = WizardApp(first_draft(args), backend, theme=config.ui.theme, prompter=prompter).run_or_raise()
+        draft = WizardApp(first, backend, theme=config.ui.theme, prompter=prompter).run_or_raise()
     if draft is None:
         if console_signals.received():
             return exit_codes.after_signal(console_signals.received())
-        print("Cancelled")
-        return 0
+        return None
     try:
-        written = with_profile(file, draft.name, draft.mapping())
+        written = with_profile(file, draft.name, draft.mapping(), replace=draft.extends_profile)
         save(written)
     except ConfigError:
         # Print the profile, so that the user does not have to enter it again.
@@ -200,17 +215,22 @@ class CliWizardBackend:
 
     def preview(self, draft: Draft) -> Sequence[tuple[str, str]]:
         """Return the profile, the steps with their calls, and all files or manifests."""
-        profile = with_profile(Path(self.file), draft.name, draft.mapping()).profile
+        profile = with_profile(
+            Path(self.file), draft.name, draft.mapping(), replace=draft.extends_profile
+        ).profile
         with contextlib.closing(self._open(profile)) as provider:
             assert provider.bootstrap is not None  # noqa: S101  # the profile has a plan
             steps = provider.bootstrap.bootstrap_steps()
-            advice = provider.bootstrap.advice()
         calls = [(step.title, step.operation.summary) for step in steps]
         if draft.plan().auth:
             calls += [(step.title, step.call) for step in (auth.root_step(""), auth.enable_step(""))]
         listed = "\n".join(f"{n}. {title}\n   {call}" for n, (title, call) in enumerate(calls, 1))
+        plan = draft.plan()
+        records = []
+        if isinstance(plan, HostsBootstrap) and plan.discovery.by is Discovery.SRV:
+            records.append(("DNS records, to create first", "\n".join(etcd_config.srv_records(plan))))
         return (
-            *((("Recommendations", "\n".join(advice)),) if advice else ()),
+            *records,
             (f"Profile, saved to {self.file}", as_yaml({draft.name: draft.mapping()})),
             ("Steps, after another review", listed),
             ("Files and commands" if draft.kind == HOSTS else "Manifests", render(profile)),

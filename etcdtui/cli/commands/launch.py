@@ -36,7 +36,9 @@ from etcdtui.runtime.session import Session
 from etcdtui.ui.prompter import ConsolePrompter
 
 if TYPE_CHECKING:
+    from etcdtui.config.remote import KubeProfile, SshProfile
     from etcdtui.runtime.fleet import Fleet
+    from etcdtui.ui.app import EtcdtuiApp
 
 HEAD_START = 0.3
 """Maximum seconds that the first frame waits for the connections to be started."""
@@ -47,9 +49,8 @@ def launch(args: argparse.Namespace) -> int:
     several = choose_several(args, config, by_default=True)
     if several is None:
         return console(args, config, choose(args, config))
-    return in_terminal(
-        "`etcdtui status --all` prints the cluster status", lambda: _list(args, config, several)
-    )
+    instead = "`etcdtui status --all` prints the cluster status"
+    return _with_wizard(args, partial(in_terminal, instead, partial(_list, args, config, several)))
 
 
 def demo(args: argparse.Namespace) -> int:
@@ -88,7 +89,37 @@ def console(args: argparse.Namespace, config: Config, profile: Profile, *, begin
             code, _ = _open(args, config, other, settings, begin)
         return code
 
-    return in_terminal(f"{instead} prints the cluster status", opened)
+    return _with_wizard(args, partial(in_terminal, f"{instead} prints the cluster status", opened))
+
+
+class _WizardWanted(Exception):
+    """The operator has left the console to bootstrap a cluster on this profile's hosts or namespace."""
+
+    def __init__(self, profile: SshProfile | KubeProfile) -> None:
+        self.profile = profile
+
+
+def _run(app: EtcdtuiApp) -> int:
+    from etcdtui.ui.app import run_console
+
+    code = run_console(app)
+    if app.wizard_for is not None and not console_signals.received():
+        raise _WizardWanted(app.wizard_for)
+    return code
+
+
+def _with_wizard(args: argparse.Namespace, run: Callable[[], int]) -> int:
+    """Run a console. If it opens the wizard and that is cancelled, run the console again."""
+    while True:
+        try:
+            return run()
+        except _WizardWanted as wanted:
+            origin = wanted.profile
+
+        from etcdtui.cli.commands.bootstrap import bootstrap_from
+
+        if (code := bootstrap_from(args, origin)) is not None:
+            return code
 
 
 def in_terminal(instead: str, run: Callable[[], int]) -> int:
@@ -127,9 +158,9 @@ def _open(
         cleanup.close(session.close)
         # The logins then proceed while Textual is imported. A prompt waits until the console runs.
         wait([session.tasks.spawn("connect", cluster.provider.observer.start_connecting)], HEAD_START)
-        from etcdtui.ui.app import EtcdtuiApp, run_console
+        from etcdtui.ui.app import EtcdtuiApp
 
-        session.target = shlex.join(_target(args, config, profile))
+        session.target = shlex.join(_target(args, config, profile, is_new=begin == "bootstrap"))
         launched = session.watch_plans().expect_launch() if cluster.starts else lambda: None
 
         def prepare() -> str:
@@ -157,16 +188,16 @@ def _open(
             fleet=fleet,
             demo=args.command == "demo",
         )
-        code = run_console(app)
+        code = _run(app)
     return code, cluster.instead()
 
 
-def _target(args: argparse.Namespace, config: Config, profile: Profile) -> list[str]:
+def _target(args: argparse.Namespace, config: Config, profile: Profile, *, is_new: bool = False) -> list[str]:
     """Return the arguments that select the open cluster. One that is given by flags has no profile."""
     if args.command == "demo":
         return ["--local", "--dir", str(args.dir)] if args.dir else [profile.name]
     # The wizard has saved its flags as a profile.
-    if args.command == "bootstrap" or (profile.name in config.profiles and not target_arguments(args)):
+    if is_new or (profile.name in config.profiles and not target_arguments(args)):
         return [profile.name, *(["--config", str(args.config)] if args.config else [])]
     return target_arguments(args)
 
@@ -175,7 +206,7 @@ def _list(args: argparse.Namespace, config: Config, profiles: Sequence[Profile])
     """Open a console with a list of clusters; return its exit code."""
     from etcdtui.providers.discovery import search, with_this_host
     from etcdtui.runtime.fleet import NoCluster
-    from etcdtui.ui.app import EtcdtuiApp, run_console
+    from etcdtui.ui.app import EtcdtuiApp
 
     prompter = ConsolePrompter()
     with Cleanup() as cleanup:
@@ -191,7 +222,7 @@ def _list(args: argparse.Namespace, config: Config, profiles: Sequence[Profile])
             return clusters
 
         app = EtcdtuiApp(placeholder, config.ui, prompter=prompter, fleet=fleet, from_list=True)
-        return run_console(app)
+        return _run(app)
 
 
 def _fleet(

@@ -9,6 +9,7 @@ import dataclasses
 import functools
 import typing
 from collections.abc import Callable, Iterator
+from contextvars import ContextVar
 from enum import StrEnum
 from typing import Any, TypeVar, cast
 
@@ -70,6 +71,16 @@ class About:
         if self.kind is Kind.BOOL:
             return self.choices[bool(self.default)]
         return "" if isinstance(self.default, tuple) else str(self.default)
+
+
+LABELS: ContextVar[Callable[[str], str] | None] = ContextVar("labels", default=None)
+"""Returns the label of a key's field. It is set for the wizard, and for the work that it starts."""
+
+
+def setting_name(key: str) -> str:
+    """Return a setting's name for a message: its field in the wizard, and otherwise its key."""
+    label_of = LABELS.get()
+    return f'"{label_of(key)}"' if label_of else f"`{key}`"
 
 
 _KINDS = {bool: Kind.BOOL, int: Kind.INT, str: Kind.TEXT}

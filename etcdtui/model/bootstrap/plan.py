@@ -160,7 +160,8 @@ class ReleasePlan:
     """The etcd release for the hosts. In the configuration file, the key of the path or URL is the source."""
 
     version: Annotated[str, About(
-        "etcd version", "such as 3.6.17; default: whatever is installed", "etcd's version in quotes",
+        "etcd version", "such as 3.6.17; default: the installed one, or from the tarball's name",
+        "etcd's version in quotes",
         key="release.version", needs=_SOURCES, clean=lambda text: text.removeprefix("v"))] = ""
     source: Annotated[Source, About(
         "Installation source", "installed, tarball, url (downloaded here) or host_url (by each host)",
@@ -332,6 +333,23 @@ def _common(plan: Bootstrap) -> Iterator[Problem]:
         yield Problem(f"settings.{name}", "set by the member table; remove it here")
 
 
+def exposure(plan: Bootstrap) -> tuple[Problem, ...]:
+    """Return a warning if other machines can use the cluster without a certificate or a password."""
+    if plan.tls is not Tls.NONE or plan.auth:
+        return ()
+
+    who = "any pod that can reach the members"
+    if isinstance(plan, HostsBootstrap):
+        addresses = [parse_ip(member.dialed.strip("[]")) for member in plan.members if member.host]
+        if all(address is not None and address.is_loopback for address in addresses):
+            return ()
+        who = "anyone who can reach the members"
+        if None in addresses:
+            who = "etcd listens on 0.0.0.0, and anyone who can reach the hosts"
+
+    return (Problem("tls", f"without TLS or a login, {who} can read and change all keys", hard=False),)
+
+
 # -- hosts -------------------------------------------------------------------------------------
 
 
@@ -427,15 +445,21 @@ def _discovery(plan: HostsBootstrap) -> Iterator[Problem]:
         yield Problem("discovery_endpoints", f"etcd {version} does not support it yet: use discovery_url")
 
 
+def version_in_name(tarball: str) -> str:
+    """Return the version in a path or URL such as ``etcd-v3.6.17-linux-amd64.tar.gz``; empty without one."""
+    named = re.search(r"(?<![0-9.])v?(\d+\.\d+\.\d+)(?=-linux)", tarball.rpartition("/")[2])
+    return named[1] if named else ""
+
+
 def _release(plan: HostsBootstrap) -> Iterator[Problem]:
     release = plan.release
     if release.source is not Source.INSTALLED and not release.where:
         yield Problem(f"release.{release.source}", "expected the path or URL of the tarball")
     if release.source is not Source.INSTALLED and planned_version(plan) is None:
         yield Problem("release.version", f"expected the version of the tarball, such as {RELEASE}")
-    named = re.search(r"(?<![0-9.])v?(\d+\.\d+\.\d+)(?=-linux)", release.where.rpartition("/")[2])
-    if release.source is not Source.INSTALLED and named and release.version and named[1] != release.version:
-        text = f"{release.version}, but the tarball's file name has {named[1]}"
+    named = version_in_name(release.where)
+    if release.source is not Source.INSTALLED and named and release.version and named != release.version:
+        text = f"{release.version}, but the tarball's file name has {named}"
         yield Problem("release.version", text, hard=False)
     if release.sha256 and not _SHA256.fullmatch(release.sha256):
         yield Problem("release.sha256", "expected 64 hexadecimal digits in lower case")

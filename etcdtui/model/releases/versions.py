@@ -98,11 +98,15 @@ _REPLAYED_LEARNER = _Issue(
 _PROMOTED_BY_UPDATE = _Issue(
     "makes a learner a voter when its peer URLs are changed", "3.4.0<3.5.31 3.6.0<3.6.12"
 )
+_KILLED_UNDER_LOAD = _Issue("can corrupt its data when killed under load", "3.5.0<3.5.3")
+_CRASHED_ALONE = _Issue(
+    "can lose an acknowledged write when it crashes as the only member", "0.0<3.4.21 3.5.0<3.5.5"
+)
 _ISSUES = (
-    _Issue("can corrupt its data when killed under load", "3.5.0<3.5.3"),
+    _KILLED_UNDER_LOAD,
     _KILLED_WHILE_DEFRAGMENTED,
     _Issue("can join with inconsistent data if authentication is enabled", "3.4.20<3.4.22 3.5.5<3.5.6"),
-    _Issue("can lose an acknowledged write when it crashes as the only member", "0.0<3.4.21 3.5.0<3.5.5"),
+    _CRASHED_ALONE,
     _Issue("can go back to an earlier revision when it crashes in a compaction", "0.0<3.4.32 3.5.0<3.5.14"),
     _DEFRAG_WHILE_CATCHING_UP,
     _REPLAYED_LEARNER,
@@ -209,6 +213,12 @@ def promotes_by_update(versions: Iterable[Version]) -> Version | None:
 def safe_defrag(version: Version) -> Version | None:
     """Return the fixed version if defragmenting `version` can corrupt a member that is catching up."""
     return _DEFRAG_WHILE_CATCHING_UP.fixed(version)
+
+
+def kill_defects(version: Version, *, is_alone: bool) -> tuple[str, ...]:
+    """Return the known issues by which a SIGKILL can lose data."""
+    issues = (_KILLED_UNDER_LOAD, _CRASHED_ALONE) if is_alone else (_KILLED_UNDER_LOAD,)
+    return tuple(f"{issue.text} (fixed in {fixed})" for issue in issues if (fixed := issue.fixed(version)))
 
 
 def defrag_defects(version: Version) -> tuple[str, ...]:

@@ -8,6 +8,7 @@ from dataclasses import replace
 from etcdtui.errors import AlreadyDone, NodeError, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState, State
 from etcdtui.model.notes import Note, Notes, Topic, effect, suggestion, warning
+from etcdtui.model.releases.versions import kill_defects, parse_version
 from etcdtui.model.state.quorum import after_losing, is_healthy_voter, quorum_of, quorum_status
 from etcdtui.model.text import name_list, sanitize
 from etcdtui.ops.arguments.nodes import (
@@ -274,6 +275,24 @@ def _election_sentence(row: EndpointRow) -> str:
     return f"{sanitize(row.name)} is not the leader: no election is needed"
 
 
+def _kill_risks(state: ClusterState, row: EndpointRow) -> list[Note]:
+    status = row.reading.status
+    if status is None or (version := parse_version(status.version)) is None:
+        return []
+
+    defects = kill_defects(version, is_alone=len(state.voters) == 1)
+    return [warning(f"possible: etcd {version} {' and '.join(defects)}", topic=Topic.LOSS)] if defects else []
+
+
+def _return_after_kill(node: Node) -> list[Note]:
+    name = sanitize(node.name)
+    if manager := node.restarted_by or ("Kubernetes" if node.describe_command else ""):
+        return [effect(f"not needed: {manager} starts {name} again", topic=Topic.UNDO)]
+    if node.container:
+        return [effect(f"the container's restart policy may start {name} again")]
+    return []
+
+
 def plan_kill_node(request: Request) -> Plan:
     """Plan to kill a node, unless that would break the quorum."""
     row, node = target(request, "kill")
@@ -295,7 +314,9 @@ def plan_kill_node(request: Request) -> Plan:
         undo=start_step(provider, row, node, is_undo=True) if can_start(provider) else None,
     )
     consequences = (
+        *_kill_risks(request.state, row),
         budget_note(request.state, row),
+        *_return_after_kill(node),
         _election_sentence(row),
         "the process cannot shut down cleanly; it replays its write-ahead log at the next start",
         _start_again(request.state, [node]),

@@ -15,6 +15,8 @@ from etcdtui.model.text import sanitize
 from etcdtui.providers.operation import Operation
 from etcdtui.suggestions import Command
 
+NO_ETCD = "etcd is not installed: install it, or set `release` in the profile's `bootstrap` section"
+
 
 @dataclass(frozen=True, slots=True)
 class BootstrapStep:
@@ -45,6 +47,13 @@ class PreflightResult:
     summary: str = ""
     is_unchecked: bool = False
     """Whether the host could not be checked. Then `wrong` has the error, which names the host itself."""
+    lacks_etcd: bool = False
+    """Whether the plan relies on an installed etcd that the host does not have. `wrong` omits this."""
+
+    @property
+    def obstacles(self) -> tuple[str, ...]:
+        """All problems that prevent the bootstrap of a saved profile."""
+        return (NO_ETCD, *self.wrong) if self.lacks_etcd else self.wrong
 
     def sentences(self, texts: tuple[str, ...]) -> tuple[str, ...]:
         """Prefix each text with the host name."""

@@ -86,8 +86,19 @@ def unchecked_line(overview: Overview) -> Line:
     return (Span("? not checked  ", "dim"), Span(sanitize(checks), hangs=True))
 
 
-def finding_lines(findings: Sequence[Finding], fix_label: FixLabel, target: Sequence[str] = ()) -> list[Line]:
-    """Return the main screen's findings. Only the causes have more than one line."""
+def finding_lines(
+    findings: Sequence[Finding],
+    fix_label: FixLabel,
+    target: Sequence[str] = (),
+    others: Sequence[Finding] = (),
+    key: str = "c",
+) -> list[Line]:
+    """Return the main screen's findings. Only the causes have more than one line.
+
+    Args:
+        others: findings of the health check. Its problems are named if `findings` lacks their check.
+        key: the key of the health check.
+    """
     overview = overview_of(findings)
     lines: list[Line] = []
     for group in listed_groups(overview):
@@ -99,8 +110,20 @@ def finding_lines(findings: Sequence[Finding], fix_label: FixLabel, target: Sequ
     if overview.unchecked:
         lines.append(unchecked_line(overview))
     if overview.passed and not overview.is_incident:
-        lines.append(passed_line(overview))
+        lines.append(_outcome_line(overview, findings, others, key or "the health check"))
     return lines
+
+
+def _outcome_line(overview: Overview, polled: Sequence[Finding], others: Sequence[Finding], key: str) -> Line:
+    """The polls run only some of the checks, so their success must not stand for all."""
+    shown = {finding.check for finding in polled}
+    problems = [f for f in others if f.severity in (Severity.CRITICAL, Severity.WARNING)]
+    if more := [finding for finding in problems if finding.check not in shown]:
+        checks = ", ".join(dict.fromkeys(sanitize(finding.check) for finding in more))
+        return Span("▲ the health check has found more: ", "warn"), Span(checks), Span(f" ({key})", "key")
+
+    passed = Span(f"✔ {plural(len(overview.passed), 'live check')} passed", "ok")
+    return passed, Span(f" · {key} also checks the nodes, logs and links", "dim")
 
 
 def first_lines(lines: Sequence[Line], width: int, height: int, key: str) -> list[Line]:

@@ -141,6 +141,16 @@ _MAX_BRIEF_CALL = 200
 _DIFF_TONES = {"+ ": "ok", "- ": "bad"}
 
 
+def _members_on_nodes(plan: Plan, state: ClusterState) -> str:
+    """Steps name nodes, and the table names members. Return the pairs whose names differ."""
+    if not any(step.node for step in plan.steps):
+        return ""
+
+    is_about_one = len(plan.member_ids) == 1 and len({step.node for step in plan.steps} - {""}) == 1
+    rows = [row for row in state.rows if not is_about_one or row.member_id in plan.member_ids]
+    return sanitize(", ".join(row.full_name for row in rows if row.full_name != row.name))
+
+
 def review_lines(
     plan: Plan,
     verdicts: Sequence[GuardResult],
@@ -170,6 +180,8 @@ def review_lines(
         lines += [(Span("    "), Span(line, _DIFF_TONES.get(line[:2], ""))) for line in remark.lines]
     if details:
         lines += [(Span(f"  {reason}", "dim"),) for reason in passed_checks(verdicts)]
+    if state is not None and (placed := _members_on_nodes(plan, state)):
+        lines.append((Span(f"Members: {placed}", "dim"),))
     ids = ", ".join(f"{i:x}" for i in plan.member_ids)
     heading = Span(f"{plural(len(plan.steps), 'step')} on cluster {sanitize(plan.cluster_name)}", "dim")
     more = f"{plural(hidden, 'more note')} and " if hidden else ""

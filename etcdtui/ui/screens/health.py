@@ -191,6 +191,8 @@ class HealthScreen(Panel[Finding]):
             return
 
         self._report = report
+        if self._is_live:
+            self._console_app.checked = report.findings
         self._impact = client_impact(self._console_app.main.state, report.findings)
         if self._spinner is None:
             self._show_status(Span(" Healthy ", "badge") if report.healthy else Span(" Unhealthy ", "alert"))

@@ -5,7 +5,7 @@ from __future__ import annotations
 import time
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
-from typing import ClassVar
+from typing import TYPE_CHECKING, ClassVar
 
 from textual.app import ComposeResult
 from textual.binding import Binding, BindingType
@@ -24,11 +24,14 @@ from etcdtui.ui.keymap import KEYS, format_key
 from etcdtui.ui.rendering import cluster as render
 from etcdtui.ui.rendering.columns import Slot, all_column_slots, fit
 from etcdtui.ui.rendering.headline import Headline, headline, tour
-from etcdtui.ui.rendering.spans import Line, Span, folded, rule, width_of
+from etcdtui.ui.rendering.spans import Line, Span, fitted, folded, rule, width_of
 from etcdtui.ui.widgets.filter import FilterField
 from etcdtui.ui.widgets.tables import Grid, Lines
 from etcdtui.ui.widgets.timeline import Timeline
 from etcdtui.ui.widgets.waits import Wait
+
+if TYPE_CHECKING:
+    from etcdtui.providers.setup.vacancy import Vacancy
 
 PANES = ("endpoints", "members", "timeline")
 HEADER_LINES = 2
@@ -85,6 +88,8 @@ class MainScreen(Screen[None]):
         """Title of the last interrupted operation, or empty if there is none."""
         self._to_leader = demo
         """Whether to move the cursor to the leader as soon as one is elected."""
+        self._vacancy: Line = ()
+        """The header's second line while there is no etcd."""
         self._past = ""
         """Label of the point in history that is displayed. Empty in the live view."""
 
@@ -225,6 +230,8 @@ class MainScreen(Screen[None]):
         self._read_only = read_only
         self._past = ""
         self.interrupted = ""
+        if self._vacancy:
+            self.show_vacancy(None, "")
         self.unfilter()
 
         for grid in (self.endpoints, self._members):
@@ -259,8 +266,23 @@ class MainScreen(Screen[None]):
             interrupted=self._unfinished,
             waited=self._connecting.clock,
         )
+        if self._vacancy and not self._past:
+            lines = (lines[0], fitted(self._vacancy, self._area.width))
         self._header.show(lines)
         self.show_keys()
+
+    def show_vacancy(self, vacancy: Vacancy | None, key: str) -> None:
+        """Say that there is no etcd, or stop saying so. `key` starts a bootstrap; empty if none does."""
+        self._vacancy = ()
+        notice: list[Line] = []
+        if vacancy is not None:
+            action = "app.perform('bootstrap')"
+            offer = (render.DOT, Span(key, "key", action), Span(": bootstrap", "", action)) if key else ()
+            self._vacancy = (Span(f" No etcd {vacancy.place}", "strong"), *offer)
+            notice = [(Span(vacancy.searched),)]
+
+        self.show_notice(notice)
+        self.show_header()
 
     def _tour(self) -> Line | None:
         """Return the demo's next hint. It is empty beside a notice, and None for other clusters."""
@@ -462,7 +484,7 @@ class MainScreen(Screen[None]):
         self.set_interval(1.0, self._show_clocks)
 
     def _show_clocks(self) -> None:
-        if self._outdated or render.is_connecting(self.state):
+        if self._outdated or (render.is_connecting(self.state) and not self._vacancy):
             self.show_header()
 
     def on_resize(self, event: Resize) -> None:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from functools import partial
 from typing import Any, ClassVar, Protocol
 
 from textual.app import ComposeResult
@@ -15,8 +16,9 @@ from textual.widgets import Input, Static
 
 from etcdtui.config.draft import HOSTS, HOW, KUBE, PLAN, WHERE, Draft
 from etcdtui.errors import EtcdtuiError
-from etcdtui.model.bootstrap.plan import Problem
-from etcdtui.model.text import plural, sanitize
+from etcdtui.model.bootstrap.fields import LABELS
+from etcdtui.model.bootstrap.plan import Problem, Source
+from etcdtui.model.text import name_list, plural, sanitize
 from etcdtui.providers.setup.bootstrap import PreflightResult
 from etcdtui.ui import themes
 from etcdtui.ui.input import InputApp
@@ -137,6 +139,10 @@ class WizardApp(InputApp[Draft]):
                 yield Static("", id="review-text", markup=False)
         yield Static("", id="messages", markup=False)
         yield Static("", id="keys")
+
+    def on_load(self) -> None:
+        """Let the preflight checks name the fields. Their tasks inherit this context."""
+        LABELS.set(partial(pages.label_of, self.draft))
 
     def on_mount(self) -> None:
         for field in self.query(Input):
@@ -285,7 +291,11 @@ class WizardApp(InputApp[Draft]):
 
     def _check(self) -> None:
         problems = self.draft.problems()
-        if self._backend.taken(self.draft.name):
+        bare = [host for host, result in self.results.items() if result.lacks_etcd]
+        if bare and self.draft.kind == HOSTS and self.draft.text("release.source") == Source.INSTALLED:
+            text = f"there is no etcd on {name_list(bare)} yet: choose tarball, url or host_url"
+            problems = (Problem("release.source", text), *problems)
+        if self._backend.taken(self.draft.name) and not self.draft.extends_profile:
             text = f"{sanitize(self._backend.file)} already has a profile with this name"
             problems = (Problem("name", text), *problems)
         self.problems = problems
@@ -330,7 +340,7 @@ class WizardApp(InputApp[Draft]):
         self._checking = True
         self._check_wait = Wait()
         self._checked_draft = mapping
-        draft = Draft(dict(self.draft.values), [dict(row) for row in self.draft.rows])
+        draft = self.draft.copy()
         run(
             self,
             self.tasks,
@@ -345,6 +355,10 @@ class WizardApp(InputApp[Draft]):
         self._checking = False
         self._preflight_error = ""
         self.results = {result.place: result for result in results}
+        was_ready = self.ready
+        self._check()
+        if self.at == REVIEW_PAGE and self.ready != was_ready:
+            self._begin_review()
         self._preflight_if_needed()
         self._draw()
 
@@ -370,8 +384,12 @@ class WizardApp(InputApp[Draft]):
         )
 
     def _show_preview(self, parts: Sequence[tuple[str, str]]) -> None:
+        if not self.ready:
+            return
+
         self._previewed = True
-        self._show_review(pages.preview_lines(parts))
+        advice = [pages.problem_line(p, pages.label_of(self.draft, p.where)) for p in self.problems]
+        self._show_review([*advice, *([()] if advice else ()), *pages.preview_lines(parts)])
         self._draw()
 
     def _on_preview_error(self, error: EtcdtuiError) -> None:
@@ -394,7 +412,9 @@ class WizardApp(InputApp[Draft]):
         rows = range(len(self.draft.rows)) if self.draft.kind == HOSTS else ()
         hosts = {pages.host_of(self.draft, row) for row in rows}
         results = {place: result for place, result in self.results.items() if place in hosts or not place}
-        lines = pages.message_lines(self.draft, self.focused, self.problems, results, self._state())
+        # The review lists the problems itself.
+        problems = () if self.at == REVIEW_PAGE else self.problems
+        lines = pages.message_lines(self.draft, self.focused, problems, results, self._state())
         if self._preflight_error:
             lines.append((Span("✖ ", "bad"), Span(self._preflight_error, "bad")))
         self.query_one("#messages", Static).update(prose(lines))

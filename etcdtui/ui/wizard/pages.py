@@ -50,6 +50,8 @@ class FieldPage(VerticalScroll, can_focus=False):
                 # Hosts and Kubernetes share some setting names, so reload the value from the draft.
                 line.query_one(Input).value = self._draft.values.get(field.key, "") or _initial_value(field)
             line.display = shown
+            if not field.choices:
+                line.query_one(Input).placeholder = self._draft.proposal(field)
 
 
 def _initial_value(field: About) -> str:
@@ -136,6 +138,23 @@ def label_of(draft: Draft, where: str) -> str:
     return next((field.label for field in FIELDS if field.key == where and draft.shows(field)), where)
 
 
+def is_open(draft: Draft, problem: Problem) -> bool:
+    """Return whether a problem only asks for a value that the operator has not entered yet."""
+    if problem.where.startswith("members["):
+        row, _, column = problem.where.removeprefix("members[").partition("].")
+        return problem.hard and not draft.cell(int(row), column)
+
+    field = next((field for field in FIELDS if field.key == problem.where and draft.shows(field)), None)
+    if field is None or not problem.hard or problem.where == "name":
+        return False
+    return draft.values.get(field.key, "").strip() in ("", _initial_value(field))
+
+
+def _message_line(draft: Draft, problem: Problem, label: str = "") -> Line:
+    line = problem_line(problem, label)
+    return (Span("· ", "dim"), Span(line[-1].text)) if is_open(draft, problem) else line
+
+
 def problem_line(problem: Problem, label: str = "") -> Line:
     """Format a problem as one line, prefixed with its field's label."""
     sign, tone = ("✖ ", "bad") if problem.hard else ("▲ ", "warn")
@@ -188,13 +207,13 @@ def message_lines(
         lines = [(Span(COLUMNS[focused.column].help, "dim"),)]
     elif where and not isinstance(focused, Cell):
         lines = [(Span(draft.field(where).help, "dim"),)]
-    lines += [problem_line(p) for p in problems if p.where == where]
+    lines += [_message_line(draft, p) for p in problems if p.where == where]
     if host in results and host:
         lines += result_lines(results[host])
     # A host's warnings are shown only while its row is focused. Its errors are always shown.
     others = (result for place, result in results.items() if place not in ("", host))
     lines += [line for result in others for line in result_lines(result) if line[0].text == "✖ "]
-    lines += [problem_line(p, label_of(draft, p.where)) for p in problems if p.where != where]
+    lines += [_message_line(draft, p, label_of(draft, p.where)) for p in problems if p.where != where]
     lines += result_lines(results[""]) if "" in results else []
     return [*lines, (Span(state, "dim"),)] if state else lines
 

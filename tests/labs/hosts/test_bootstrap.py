@@ -9,6 +9,7 @@ from pathlib import Path
 
 import pytest
 
+from etcdtui.errors import NodeError
 from etcdtui.model.bootstrap.plan import Discovery, DiscoveryConfig, HostsBootstrap, Tls
 from etcdtui.ops.engine.plan import Outcome
 from tests.labs.hosts.bare import DOMAIN, LEFT, assert_laid, bare, console, plan_for, tarball, zone
@@ -75,14 +76,15 @@ def test_members_discover_each_other_through_dns_srv(lab: Lab, tmp_path: Path, b
     with zone(lab.nodes) as served:
         session = console(lab, tmp_path, plan)
         session.fresh(5)
-        messages = session.prepare("bootstrap").consequences
-        assert "DNS must have: _etcd-server-ssl._tcp.kv.test. 300 IN SRV 0 0 2380 n1.kv.test." in messages
         served.services["_etcd-server-ssl._tcp.kv.test"] = [("n1.kv.test", 2380), ("n2.kv.test", 2380)]
-        result = bring_up(session)
-        assert result.outcome is Outcome.FAILED
-        assert "_etcd-server-ssl._tcp.kv.test has no record for n3.kv.test:2380 (found:" in result.message
+        with pytest.raises(
+            NodeError, match=r"_etcd-server-ssl._tcp.kv.test has no record for n3.kv.test:2380"
+        ):
+            session.prepare("bootstrap")
         assert lab.nodes[0].run("sh", "-c", "pidof etcd || :") == ""
         served.services["_etcd-server-ssl._tcp.kv.test"].append(("n3.kv.test", 2380))
+        messages = session.prepare("bootstrap").consequences
+        assert "DNS must have: _etcd-server-ssl._tcp.kv.test. 300 IN SRV 0 0 2380 n1.kv.test." in messages
         result = bring_up(session)
         assert result.outcome is Outcome.DONE, result.message
         assert {m.name for m in session.fresh(5).members} == {"m-n1", "m-n2", "m-n3"}

@@ -7,8 +7,10 @@ from dataclasses import replace
 import pytest
 
 from etcdtui.config.profiles import UiSettings
-from etcdtui.model.cluster import State
+from etcdtui.model.cluster import ClusterState, State
+from etcdtui.model.health import Finding, HealthReport
 from etcdtui.model.state.events import Severity
+from etcdtui.ui.rendering.cluster import detail_lines
 from etcdtui.ui.widgets.tables import Grid
 from tests.ui.pilot import SIZES, console, feed, screen_text, shows, until
 from tests.ui.scripted import (
@@ -78,13 +80,37 @@ async def test_large_screen_shows_the_findings() -> None:
         await until(pilot, lambda: "[c] Findings" not in screen_text(app))
 
 
+async def test_findings_pane_does_not_contradict_the_health_check() -> None:
+    warning = Finding("disk", Severity.WARNING, "the disk of n1 is slow")
+    session = ScriptedSession(healthy(), report=HealthReport((), (warning,), 0))
+    async with console(session, (200, 50)) as (app, pilot):
+        await feed(pilot, session, healthy())
+        await shows(app, pilot, "live checks passed · c also checks")
+
+        await pilot.press("c")
+        await shows(app, pilot, warning.message, "last run")
+        await pilot.press("escape")
+        await feed(pilot, session, healthy())
+        assert "checks passed" not in await shows(app, pilot, "the health check has found more: disk")
+
+
+def test_member_whose_loss_keeps_the_quorum_is_not_amber() -> None:
+    def tone(state: ClusterState, index: int) -> str:
+        return detail_lines(state, state.rows[index], (), 200, 4)[0][1].tone
+
+    assert tone(healthy(), 1) == "ok"
+    assert tone(leader_killed(), 0) == "warn"
+    assert tone(leader_killed(), 1) == "bad"
+
+
 async def test_demo_shows_the_tour_hints() -> None:
-    """The demo also hides the known issues of its old etcd version."""
+    """The known issues of its old etcd version stay out of the header, and are only named in the pane."""
     members = [Ep("n1", version="3.5.1"), Ep("n2", State.LEADER, version="3.5.1"), Ep("n3", version="3.5.1")]
     session = ScriptedSession(snapshot(members))
     async with console(session, (200, 50), demo=True) as (app, pilot):
         await feed(pilot, session, snapshot(members))
-        assert "known issues" not in await shows(app, pilot, "checks passed")
+        text = await shows(app, pilot, "the health check has found more: known issues (c)")
+        assert "checks passed" not in text and "upgrade to" not in text
         await shows(app, pilot, "3 of 3 voters healthy · K kills the leader, s starts it again")
         assert app.main.selected is not None and app.main.selected.name == "n2"
         await pilot.press("j")

@@ -86,7 +86,7 @@ async def test_three_hosts_are_configured_by_keyboard(size: tuple[int, int]) -> 
         await until(pilot, lambda: "4 voters" in text(app))
         await pilot.press("ctrl+x", "pagedown")
         await until(pilot, lambda: "Installation source" in text(app) and "4 voters" not in text(app))
-        await pilot.press("right", "tab", "tab", *"/no/where", "pagedown")
+        await pilot.press("right", "tab", *"/no/where", "pagedown")
         await until(pilot, lambda: "file not found: /no/where" in text(app))
         await pilot.press("y", "escape", "left", "pagedown")
         await until(pilot, lambda: "new: [/x]" in text(app) and "y: save the profile" in text(app))
@@ -182,3 +182,28 @@ def test_wizard_crash_prints_no_local_variables(monkeypatch, capfd):
     with pytest.raises(ValueError, match="6"):
         WizardApp(Draft(), Script()).run_or_raise()
     assert "s3cret" not in "".join(capfd.readouterr())
+
+
+async def test_hosts_without_etcd_are_no_error_until_the_review(monkeypatch: pytest.MonkeyPatch) -> None:
+    bare = [PreflightResult("h1", summary="amd64", lacks_etcd=True)]
+    monkeypatch.setattr(Script, "preflight", lambda *_: bare)
+    async with wizard(draft=Draft(rows=[{"host": "h1"}])) as (app, pilot, _script):
+        await pilot.press("pagedown")
+        await until(pilot, lambda: "Installation source: there is no etcd on h1 yet" in text(app))
+        assert "✖" not in text(app)
+
+        await pilot.press("pagedown", "pagedown")
+        await until(pilot, lambda: "✖ Installation source" in text(app))
+        await pilot.press("y")
+        assert app.return_code is None
+
+
+async def test_review_warns_of_a_cluster_without_tls_and_ctrl_c_cancels() -> None:
+    async with wizard(draft=Draft(rows=[{"host": "h1"}])) as (app, pilot, _script):
+        await pilot.press("pagedown", "pagedown", "pagedown")
+        await until(pilot, lambda: "y: save" in text(app))
+        assert "▲ TLS: without TLS or a login, etcd listens on 0.0.0.0" in text(app)
+
+        await pilot.press("ctrl+c")
+        await until(pilot, lambda: app.return_code is not None)
+    assert app.return_value is None

@@ -130,10 +130,14 @@ def discovery_steps(boot: HostsBootstrap) -> tuple[str, ...]:
     return ("records",) if boot.discovery.by is Discovery.SRV else ()
 
 
+class WrongRecords(NodeError):
+    """A nameserver has answered, and its SRV records do not match the members."""
+
+
 def check_records(host: Host, boot: HostsBootstrap) -> str:
     """Query the host's nameservers for the records that ``--discovery-srv`` needs.
 
-    Raises NodeError if a record is missing or unexpected, or if no nameserver responds.
+    Raises WrongRecords if a record is missing or unexpected, and NodeError if no nameserver responds.
     """
     ssl = "" if boot.tls is Tls.NONE else "-ssl"
     domain = boot.discovery.domain.rstrip(".")
@@ -143,13 +147,14 @@ def check_records(host: Host, boot: HostsBootstrap) -> str:
     if missing := expected - actual:
         listed = ", ".join(f"{target}:{port}" for target, port in sorted(missing))
         present = ", ".join(f"{sanitize(target)}:{port}" for target, port in sorted(actual)) or "nothing"
-        raise NodeError(
+        records = "; ".join(etcd_config.srv_records(boot))
+        raise WrongRecords(
             f"{host.name}: {name} has no record for {listed} (found: {present})",
-            "create the records that the plan shows, and wait until the nameservers return them",
+            f"create these records, and wait until the nameservers return them: {records}",
         )
     if unexpected := actual - expected:
         listed = ", ".join(f"{sanitize(target)}:{port}" for target, port in sorted(unexpected))
-        raise NodeError(
+        raise WrongRecords(
             f"{host.name}: {name} also has records for {listed}: etcd would wait for those members"
         )
     return f"{host.name}: {name} has records for {plural(len(actual), 'member')}"

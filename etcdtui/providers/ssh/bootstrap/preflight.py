@@ -9,6 +9,7 @@ from dataclasses import dataclass, field, replace
 from typing import Any
 
 from etcdtui.errors import EtcdtuiError, OutcomeUnknown, ProviderError
+from etcdtui.model.bootstrap.fields import setting_name
 from etcdtui.model.bootstrap.plan import HostsBootstrap, MemberPlan, Runner, Source, Tls, problems, sentence
 from etcdtui.model.settings import etcd_config
 from etcdtui.model.settings.config_file import load_or_empty
@@ -53,9 +54,6 @@ MACHINES = {
     "x86_64": "amd64", "aarch64": "arm64", "ppc64le": "ppc64le", "s390x": "s390x", "riscv64": "riscv64",
 }  # fmt: skip
 """Architectures that etcd is built for. Maps the `uname -m` name to the name used in release tarballs."""
-
-
-_HINTS = {"systemd": ": set `run: process`"}
 
 
 @dataclass(slots=True)
@@ -157,7 +155,11 @@ def evaluate_host_reports(
     """
     out = [
         PreflightResult(
-            host, tuple(_host_problems(report, token, tarball)), tuple(_advice(report)), _host_summary(report)
+            host,
+            tuple(_host_problems(report, token, tarball)),
+            tuple(_advice(report)),
+            _host_summary(report),
+            lacks_etcd=report.etcd == "",
         )
         for host, report in reports.items()
     ]
@@ -224,8 +226,6 @@ def _host_problems(report: HostReport, token: str, tarball: str) -> list[str]:
         out.append(f"etcd is not built for {sanitize(report.system)} on {sanitize(report.machine)}")
     elif (built := _tarball_architecture(tarball)) and built != MACHINES[report.machine]:
         out.append(f"{tarball} is for {built}, but this host is {MACHINES[report.machine]}")
-    if report.etcd == "":
-        out.append("etcd is not installed: install it, or set `release`")
     if report.taken and not ours:
         ports = ", ".join(map(str, report.taken))
         out.append(f"port {ports} is in use")
@@ -233,17 +233,20 @@ def _host_problems(report: HostReport, token: str, tarball: str) -> list[str]:
         out.append("the data directory is a file")
     if report.data in ("full", "hidden") and not ours:
         what = "is not empty" if report.data == "full" else "cannot be read"
-        out.append(f"the data directory {what}: it is not overwritten; archive it, or set another `data_dir`")
+        remedy = f"archive it, or set another {setting_name('data_dir')}"
+        out.append(f"the data directory {what}: it is not overwritten; {remedy}")
     if report.config == "foreign":
         out.append("the configuration file was not written by etcdtui: it is not overwritten")
     elif report.config == "ours" and not ours and report.data in ("full", "hidden"):
         out.append(f"a member of another cluster ({sanitize(report.token, 60)}) already exists on this host")
-    out += [f"{tool} is not installed" + _HINTS.get(tool, "") for tool in report.lacks]
-    out += [f"{sanitize(name)} cannot be resolved on this host: set `address`" for name in report.unknown]
+    hints = {"systemd": f": set {setting_name('run')} to process"}
+    out += [f"{tool} is not installed" + hints.get(tool, "") for tool in report.lacks]
+    address = setting_name("address")
+    out += [f"{sanitize(name)} cannot be resolved on this host: set {address}" for name in report.unknown]
     if report.closed and not ours:
         out.append(f"{', '.join(dict.fromkeys(report.closed))} cannot be written to: set other directories")
     if report.unit == "foreign":
-        out.append("the unit was not written by etcdtui: set another `unit`")
+        out.append(f"the unit was not written by etcdtui: set another {setting_name('unit')}")
     if report.space is not None and report.space < MIN_FREE_BYTES and not ours:
         out.append(f"only {si_bytes(report.space)} free for the data, {si_bytes(MIN_FREE_BYTES)} needed")
     return out

@@ -12,7 +12,7 @@ from urllib.parse import urlsplit
 from etcdtui import paths
 from etcdtui.config.profiles import TlsPaths
 from etcdtui.config.remote import SshHost, SshProfile
-from etcdtui.debug_log import suppress
+from etcdtui.debug_log import log_error, suppress
 from etcdtui.errors import NodeError, ProviderError
 from etcdtui.etcd.access import ClientTls, Credentials
 from etcdtui.model.bootstrap.plan import (
@@ -35,10 +35,13 @@ from etcdtui.providers.certs import provided
 from etcdtui.providers.certs.issue import utc_now
 from etcdtui.providers.certs.store import PkiStore
 from etcdtui.providers.operation import Operation
+from etcdtui.providers.preludes import EXISTS
+from etcdtui.providers.script import Script, script
 from etcdtui.providers.setup.bootstrap import BootstrapStep, PreflightResult
 from etcdtui.providers.setup.host_setup import HostSetup
 from etcdtui.providers.ssh.bootstrap import files, steps
 from etcdtui.providers.ssh.bootstrap.discovery import (
+    WrongRecords,
     announce,
     check_records,
     check_service,
@@ -61,6 +64,9 @@ from etcdtui.providers.ssh.host.settings.addresses import member_name
 from etcdtui.providers.ssh.provider import SshProvider
 from etcdtui.providers.tools import Work
 from etcdtui.suggestions import Command
+
+_ARE_ABSENT = Script(EXISTS, 'is_absent "$1" && is_absent "$2"')
+_READ_ONLY_STEPS = ("check", "records", "service")
 
 
 class SshBootstrapProvider(SshProvider):
@@ -227,7 +233,7 @@ class SshBootstrapProvider(SshProvider):
                 name,
                 titles[name],
                 self.plan_step(name),
-                read_only=name in ("check", "records", "service"),
+                read_only=name in _READ_ONLY_STEPS,
                 starts=name == "start",
                 ends=name == "undo start",
                 undo=step(f"undo {name}") if f"undo {name}" in titles else None,
@@ -236,7 +242,10 @@ class SshBootstrapProvider(SshProvider):
 
         release = () if boot.release.source is Source.INSTALLED else ("release",)
         tls = ("tls",) if boot.tls in (Tls.GENERATED, Tls.PROVIDED) else ()
-        names = ("check", *release, "places", *tls, "files", *discovery_steps(boot), "start", "settle")
+        # Everything that only reads comes before the first change.
+        reads = [name for name in discovery_steps(boot) if name in _READ_ONLY_STEPS]
+        writes = [name for name in discovery_steps(boot) if name not in _READ_ONLY_STEPS]
+        names = ("check", *reads, *release, "places", *tls, "files", *writes, "start", "settle")
         return tuple(map(step, names))
 
     def preflight(self) -> tuple[PreflightResult, ...]:
@@ -248,6 +257,15 @@ class SshBootstrapProvider(SshProvider):
             return results
         of_all = next((result for result in results if not result.place), PreflightResult(""))
         return (*(s for s in results if s.place), replace(of_all, wrong=(*of_all.wrong, *wrong)))
+
+    def is_untouched(self) -> bool:
+        """Return whether no planned member has a configuration file or data. Never asks for a password."""
+        for name, member in self._members.items():
+            host = self.host(name)
+            paths = etcd_config.config_file(self.boot, member), etcd_config.data_dir(self.boot, member)
+            if not host.probed or host.shell.run_privileged(script(_ARE_ABSENT, *paths)).code != 0:
+                return False
+        return True
 
     def planned_nodes(self) -> tuple[str, ...]:
         return tuple(self._members)
@@ -363,7 +381,7 @@ class SshBootstrapProvider(SshProvider):
 
     def _check(self) -> str:
         results = self.preflight()
-        if wrong := [text for result in results for text in result.sentences(result.wrong)]:
+        if wrong := [text for result in results for text in result.sentences(result.obstacles)]:
             raise ProviderError("; ".join(wrong))
         summary = [f"{result.place}: {result.summary}" for result in results if result.summary]
         advice = [text for result in results for text in result.sentences(result.advice)]
@@ -399,9 +417,20 @@ class SshBootstrapProvider(SshProvider):
                 return check_service(first.host, boot)
             return announce(self.dial, boot, self.name, lambda: first.record.add("announced"))
 
+        def refuse_wrong_records() -> None:
+            try:
+                perform()
+            except WrongRecords:
+                raise
+            except ProviderError as error:
+                # The step reports a host or a nameserver that does not answer.
+                log_error("records", error)
+
         if step == "records":
             summary = f"query every host's nameservers for: {'; '.join(etcd_config.srv_records(boot))}"
-        elif step == "service":
+            return Operation(summary, perform, check=refuse_wrong_records)
+
+        if step == "service":
             summary = f"GET {boot.discovery.url}/_config/size, from {first.name}"
         else:
             service = ", ".join(boot.discovery.endpoints[:1])
@@ -433,7 +462,7 @@ class _Provisioning(SshProvisioning):
             self._provider.name,
             check_ports=False,
         )
-        wrong = [text for result in results for text in result.wrong]
+        wrong = [text for result in results for text in result.obstacles]
         if wrong := [*wrong, *port_faults(host, (node.peer_url, node.client_url))]:
             hint = "fix this first; the membership has not changed"
             raise NodeError(f"{host.name}: {'; '.join(wrong)}", hint)

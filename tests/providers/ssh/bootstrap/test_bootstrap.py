@@ -263,7 +263,7 @@ def test_preflight_reports_are_turned_into_errors_and_advice() -> None:
         "e: only 102 kB free for the data, 300 MB needed",
         "g: etcd-v3.5.1-linux-amd64.tar.gz is for amd64, but this host is arm64",
         "g: the unit was not written by etcdtui: set another `unit`",
-        "h: systemd is not installed: set `run: process`",
+        "h: systemd is not installed: set `run` to process",
         "h: tar is not installed",
         "h: m1 cannot be resolved on this host: set `address`",
         "h: /etc cannot be written to: set other directories",

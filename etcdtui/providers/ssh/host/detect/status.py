@@ -233,6 +233,15 @@ def is_service_down(probe: ProbeResult) -> bool:
     return has_ended or probe.unit.get("SubState") == "auto-restart"
 
 
+def restarted_by(probe: ProbeResult, detected: DetectedService) -> str:
+    """Return `Node.restarted_by`."""
+    if detected.is_pod:
+        return "the kubelet"
+    if probe.unit.get("Restart") in ("always", "on-failure", "on-abnormal", "on-abort"):
+        return "systemd"
+    return "its supervisor" if detected.respawns else ""
+
+
 def is_restarting(probe: ProbeResult, detected: DetectedService) -> bool:
     """Return whether etcd has failed, and systemd or its container's engine is about to start it again."""
     container = detected.container
