@@ -53,7 +53,9 @@ if TYPE_CHECKING:
 def act(args: argparse.Namespace) -> int:
     """Run the action that the arguments select, and return the exit code."""
     if bootstrap.wants_wizard(args):
-        return bootstrap.wizard(args)
+        from etcdtui.cli.commands.launch import bootstrap_wizard
+
+        return bootstrap_wizard(args)
     given = options(args)
     config = read_config(args)
     if profiles := choose_several(args, config):

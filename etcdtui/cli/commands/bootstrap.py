@@ -12,7 +12,6 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
-from etcdtui import exit_codes
 from etcdtui.cli.commands import cronjob
 from etcdtui.cli.output.printing import manifests, print_error
 from etcdtui.cli.session import opened
@@ -108,30 +107,26 @@ def wants_wizard(args: argparse.Namespace) -> bool:
     return args.action == "bootstrap" and not (named or args.yes or args.dry_run or args.save)
 
 
-def wizard(args: argparse.Namespace) -> int:
-    """Run the wizard, save the profile, and open the console at the bootstrap review."""
+def wizard(args: argparse.Namespace) -> Profile | None:
+    """Run the wizard with the hosts or the namespace of the flags. See `_run_wizard`."""
     if args.this_host:
         raise UsageError("a new cluster cannot be bootstrapped with --this-host", "use --ssh")
     if not (sys.stdin.isatty() and sys.stdout.isatty()):
         hint = "for a profile with a `bootstrap` section: etcdtui bootstrap PROFILE --dry-run"
         raise UsageError("the wizard needs a terminal", hint)
-
-    if (code := _run_wizard(args, first_draft(args))) is None:
-        print("Cancelled")
-    return code or 0
+    return _run_wizard(args, first_draft(args))
 
 
-def bootstrap_from(args: argparse.Namespace, origin: SshProfile | KubeProfile) -> int | None:
-    """Run the wizard with the hosts or the namespace of an open profile. None if it is cancelled."""
+def wizard_from(args: argparse.Namespace, origin: SshProfile | KubeProfile) -> Profile | None:
+    """Run the wizard with the hosts or the namespace of an open profile. See `_run_wizard`."""
     file = find_file(args.config)[0]
     is_saved = origin.name in read_config(args, required=False).profiles
     saved = saved_keys(file, origin.name) if is_saved else None
     return _run_wizard(args, draft_of(origin, saved, file))
 
 
-def _run_wizard(args: argparse.Namespace, first: Draft) -> int | None:
-    """Return the exit code of the console that follows the wizard; None if the wizard is cancelled."""
-    from etcdtui.cli.commands.launch import console
+def _run_wizard(args: argparse.Namespace, first: Draft) -> Profile | None:
+    """Return the profile that the wizard has saved; None if it was cancelled, or ended by a signal."""
     from etcdtui.ui.prompter import ConsolePrompter
     from etcdtui.ui.wizard.app import WizardApp
 
@@ -145,18 +140,18 @@ def _run_wizard(args: argparse.Namespace, first: Draft) -> int | None:
     ):
         draft = WizardApp(first, backend, theme=config.ui.theme, prompter=prompter).run_or_raise()
     if draft is None:
-        if console_signals.received():
-            return exit_codes.after_signal(console_signals.received())
         return None
     try:
         written = with_profile(file, draft.name, draft.mapping(), replace=draft.extends_profile)
-        save(written)
+        backup = save(written)
     except ConfigError:
         # Print the profile, so that the user does not have to enter it again.
         sys.stdout.write(as_yaml({draft.name: draft.mapping()}))
         raise
     print(f"Profile {draft.name} saved to {file}; bootstrap it with `etcdtui bootstrap {draft.name}`")
-    return console(args, read_config(args, required=False), written.profile, begin="bootstrap")
+    if backup and draft.extends_profile:
+        print(f"The previous file is in {backup}")
+    return written.profile
 
 
 def first_draft(args: argparse.Namespace) -> Draft:

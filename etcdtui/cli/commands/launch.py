@@ -116,10 +116,26 @@ def _with_wizard(args: argparse.Namespace, run: Callable[[], int]) -> int:
         except _WizardWanted as wanted:
             origin = wanted.profile
 
-        from etcdtui.cli.commands.bootstrap import bootstrap_from
+        from etcdtui.cli.commands.bootstrap import wizard_from
 
-        if (code := bootstrap_from(args, origin)) is not None:
+        if (code := _after_wizard(args, wizard_from(args, origin))) is not None:
             return code
+
+
+def bootstrap_wizard(args: argparse.Namespace) -> int:
+    """Run `etcdtui bootstrap` without a profile."""
+    from etcdtui.cli.commands.bootstrap import wizard
+
+    if (code := _after_wizard(args, wizard(args))) is None:
+        print("Cancelled")
+    return code or 0
+
+
+def _after_wizard(args: argparse.Namespace, saved: Profile | None) -> int | None:
+    """Open the review of the bootstrap, and return the exit code. None if the wizard was cancelled."""
+    if saved is not None:
+        return console(args, read_config(args, required=False), saved, begin="bootstrap")
+    return exit_codes.after_signal(console_signals.received()) if console_signals.received() else None
 
 
 def in_terminal(instead: str, run: Callable[[], int]) -> int:
