@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
+from typing import NamedTuple
 
 from etcdtui.errors import EtcdtuiError, UsageError
 from etcdtui.model.cluster import EndpointRow, Node
@@ -79,10 +80,28 @@ def unmanaged_members(request: Request) -> dict[str, bool]:
     return {sanitize(row.name): row.reading.answered for row in rows}
 
 
-def _absent(request: Request) -> list[str]:
-    """Return the names of the nodes and members that a plan cannot reach."""
-    unreachable = (sanitize(node.name) for node in planner_for(request.provider).left_out(request.state))
-    return list(dict.fromkeys((*unreachable, *unmanaged_members(request))))
+class _Absent(NamedTuple):
+    """The nodes and members that a plan cannot reach."""
+
+    names: str
+    size: int
+
+
+def _absent(request: Request) -> _Absent:
+    state = request.state
+    nodes = planner_for(request.provider).left_out(state)
+    members = list(unmanaged_members(request))
+
+    # A host that never answered has not told its member, so it may be the host of any of `members`.
+    rows = {node.name: state.row_of_node(node.name) for node in nodes}
+    hosts = [sanitize(name) for name, row in rows.items() if row is None or row.member is None]
+    hosts = [host for host in hosts if host not in members]
+    known = [sanitize(name) for name, row in rows.items() if row is not None and row.member is not None]
+
+    names = ", ".join((*known, *(members or hosts)))
+    if members and hosts:
+        names += f" (unreachable hosts: {', '.join(hosts)})"
+    return _Absent(names, len(known) + max(len(members), len(hosts)))
 
 
 def absent_notes(request: Request, survivor: str = "") -> Iterator[Note]:
@@ -95,14 +114,13 @@ def absent_notes(request: Request, survivor: str = "") -> Iterator[Note]:
         survivor: the node that keeps the cluster ID, or empty if a new cluster is created.
     """
     state = request.state
-    gone = _absent(request)
+    names, gone = _absent(request)
     if not gone:
         return
-    names = ", ".join(gone)
     voters = max(len(state.voters), len(state.nodes))
     command = Command("replace-member")
     yield warning(f"unreachable nodes keep their old data: {names}")
-    if len(gone) < quorum_of(voters):
+    if gone < quorum_of(voters):
         yield effect(f"{names} alone cannot elect a leader: run {command} once they are back")
     elif survivor:
         yield warning(
@@ -207,7 +225,7 @@ def archive_others_steps(request: Request, others: Sequence[Node], *, is_fenced:
     Args:
         is_fenced: whether the operator has disabled etcd on these nodes, so that all steps may fail.
     """
-    spare_votes = quorum_to_elect(request.state) - 1 - len(_absent(request))
+    spare_votes = quorum_to_elect(request.state) - 1 - _absent(request).size
     # If the absent nodes alone are a quorum, the review has warned of it.
     tolerated = None if is_fenced or spare_votes < 0 else spare_votes
     names = tuple(node.name for node in others)

@@ -24,7 +24,13 @@ from etcdtui.providers.ssh.connection.hints import Hints
 from etcdtui.providers.ssh.host.data.records import HostRecords
 from etcdtui.providers.ssh.host.detect.detection import ServiceSettings
 from etcdtui.providers.ssh.host.detect.probe import ProbeResult
-from etcdtui.providers.ssh.host.detect.status import describe, is_restarting, is_service_down, mismatches
+from etcdtui.providers.ssh.host.detect.status import (
+    describe,
+    is_restarting,
+    is_service_down,
+    mismatches,
+    restarted_by,
+)
 from etcdtui.providers.ssh.host.host import PROBE_TIMEOUT, Detection, Host
 
 if TYPE_CHECKING:
@@ -368,6 +374,7 @@ class EtcdHost(Host):
             run=str(pid or "") if detected.is_pod else "",
             memory_limit=int(limit) if (limit := unit.get("MemoryMax", "")).isdecimal() else None,
             respawns=int(count) if (count := unit.get("NRestarts", "")).isdecimal() else 0,
+            restarted_by=restarted_by(known.probe or ProbeResult(), detected),
             server=detected.server, container=detected.container.name if detected.container else "",
             was_oom_killed=bool(detected.container and detected.container.was_oom_killed),
         )  # fmt: skip
