@@ -455,6 +455,8 @@ def _kube(tree: Tree, common: _Common) -> Profile:
     section = tree.child("bootstrap")
     if tree.boolean("static_pods") and (tree.has("statefulset") or section):
         tree.fail("static_pods cannot be combined with statefulset or bootstrap", name="static_pods")
+    if tree.has("selector") and (tree.has("statefulset") or tree.boolean("static_pods") or section):
+        tree.fail("selector cannot be combined with statefulset, static_pods or bootstrap", name="selector")
     client = _client(tree)
     if secret := tree.text("password_secret", "NAME or NAME/KEY of a Secret"):
         if not re.fullmatch(SECRET_REFERENCE, secret):
@@ -470,6 +472,7 @@ def _kube(tree: Tree, common: _Common) -> Profile:
         namespace=tree.text("namespace", "the name of a namespace"),
         statefulset=tree.text("statefulset", "the name of a StatefulSet"),
         static_pods=tree.boolean("static_pods"),
+        selector=tree.text("selector", "a label selector, such as app=etcd"),
         kubeconfig=tree.path("kubeconfig"),
         tls_secret=tree.text("tls_secret", "the name of a Secret"),
         helper_image=tree.text("helper_image", "an image with a shell"),

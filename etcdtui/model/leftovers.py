@@ -216,11 +216,10 @@ STOPPED = Kind(
 )
 VOLUME = Kind(
     "volume",
-    Lifetime.IN_USE,
+    Lifetime.SELECTED,
     origin="a removal of a pod",
-    where="a PVC without a pod",
+    where="a PVC without a pod; the next `scale` up also deletes it",
     needed="while you may want its keys back",
-    removed_by="the next `scale` up",
 )
 BOOKKEEPING = Kind(
     "bookkeeping",

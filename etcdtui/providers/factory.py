@@ -224,6 +224,10 @@ def _kube_for_console(profile: KubeProfile, provider: KubePods, chooser: Chooser
         try:
             return provider.connect_and_check()
         except AmbiguousTarget as error:
+            if chooser is not None and error.instead is not None:
+                other.append(error.instead)
+                chooser.leave()
+                return ""
             candidates = error.candidates
             at = (
                 chooser.choose(error.question, [(c.label, c.summary) for c in candidates])
@@ -232,9 +236,7 @@ def _kube_for_console(profile: KubeProfile, provider: KubePods, chooser: Chooser
             )
             if chooser is None or at is None:
                 raise
-            chosen = candidates[at]
-            named = replace(profile, namespace=chosen.namespace, statefulset=chosen.statefulset)
-            other.append(replace(named, static_pods=chosen.static))
+            other.append(candidates[at].applied_to(profile))
             chooser.leave()
             return ""
 
@@ -278,6 +280,10 @@ def _kube(profile: KubeProfile, environ: Mapping[str, str], ask: AskPassword | N
         from etcdtui.providers.kube.static_pods import StaticPods
 
         return StaticPods(profile, tls=tls, credentials=credentials)
+    if profile.selector:
+        from etcdtui.providers.kube.selected_pods import SelectedPods
+
+        return SelectedPods(profile, tls=tls, credentials=credentials)
     if profile.bootstrap is None:
         from etcdtui.providers.kube.provider import KubeProvider
 

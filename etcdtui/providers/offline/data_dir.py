@@ -404,18 +404,24 @@ class LocalFiles:
 
 # A request has its method, the tag and the length of its path, and the path. The length can be a line break.
 # Without -a, grep takes zeros for line ends, and so needs little time and memory for a preallocated file.
+# BusyBox's grep tries each of those empty lines, so they are squeezed. A failure of tr counts as a match.
 _FIND_V2 = Script(
     LISTABLE,
     FIND_WAL,
     r"""
 find_wal "$1" "$2"; listable "$1/member/snap"; listable "$wal"
 pattern=$(printf '(PUT|POST)\032..?/[12]/|^/[12]/|"Path":"/[12]/')
+search() { LC_ALL=C grep -qE "$pattern" "$1"; }
+if ! grep --version >/dev/null 2>&1 && command -v tr >/dev/null; then
+    search() { { LC_ALL=C tr -s '\000' <"$1" || printf '\n/1/\n'; } | LC_ALL=C grep -qE "$pattern"; }
+fi
 for file in "$1"/member/snap/*.snap "$wal"/*.wal; do
-    is_absent "$file" || { LC_ALL=C grep -qE "$pattern" "$file"; [ $? = 1 ] || exit 0; }
+    is_absent "$file" || { search "$file"; [ $? = 1 ] || exit 0; }
 done
 echo none
 """,
     needs="grep",
+    optional="tr",
 )
 # Prints the node's time, and then a line for each file.
 _LIST = Script(

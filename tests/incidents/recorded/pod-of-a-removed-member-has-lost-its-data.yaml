@@ -1,11 +1,9 @@
 about: The member of etcd-1 was removed, and a file has replaced its data.
 expected:
-  first: warning node-without-member confirmed
+  first: critical member-not-added confirmed
   members:
   - etcd-1
   fix: replace-member http://etcd-1.etcd.etcdtui-a25b29.svc.cluster.local:2379
-  others:
-  - pod-failing replace-member http://etcd-1.etcd.etcdtui-a25b29.svc.cluster.local:2379
 
 incident: !incident.Incident
   state: !cluster.ClusterState
@@ -88,7 +86,7 @@ incident: !incident.Incident
         - !traffic.Traffic {seconds: 38.2523, methods: {MemberList: !traffic.Calls {codes: {OK: 3}, ours: {OK: 2}}, MemberRemove: !traffic.Calls {codes: {OK: 1, Unavailable: 2}}, Put: !traffic.Calls {codes: {OK: 1}, timed: 1, spent: 0.0022, is_apply_time: true}, Status: !traffic.Calls {codes: {OK: 6}, ours: {OK: 6}}}, held: {!traffic.Held WATCHERS: 0, !traffic.Held STREAMS: 0, !traffic.Held LEASES: 0, !traffic.Held CONNECTIONS: 18}, received: 46.0, sent: 1267.0, cpu: 0.5}
     facts: !facts.ClusterFacts {settings: {etcd-0: !facts.MemberSettings {values: {}}}, valid_since: 1798743609.4764}
     timeout: 3.0
-    location: !location.Location {sites: [[StatefulSet, etcdtui-a25b29/etcd 5d3cb925-e3a4-4f47-955b-9ba1cf5173f7]], addresses: [[kube, '127.0.0.1:16443 etcdtui-a25b29/etcd on machine#01a41dba316e']]}
+    location: !location.Location {sites: [[StatefulSet, etcdtui-a25b29/etcd 5d3cb925-e3a4-4f47-955b-9ba1cf5173f7]], addresses: [[kube, '127.0.0.1:16443 etcdtui-a25b29/etcd on machine#01a41dba316e']], uid: 'kube:5d3cb925-e3a4-4f47-955b-9ba1cf5173f7'}
     emptied_nodes: !set []
   facts: !facts.ClusterFacts
     settings:
@@ -182,7 +180,6 @@ incident: !incident.Incident
         logs_flags: true
         revision: 1
         highest_revision: 1
-      log: []
       log_command: kubectl logs --tail=100 -n etcdtui-a25b29 etcd-0 -c etcd
       is_pod: true
       pod: !pods.Pod

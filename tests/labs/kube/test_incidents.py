@@ -98,7 +98,7 @@ def test_replicas_are_raised_without_adding_a_member(scene):
     scene.settings["initial-cluster-state"] = "existing"
     scene.apply()
     scene.wait_restarts("etcd-1")
-    assert "etcd-1 was never added" in scene.diagnose()
+    assert "etcd-1 is not a member of this cluster" in scene.diagnose()
     scene.run_commands()
     scene.assert_whole(2)
 

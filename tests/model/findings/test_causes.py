@@ -299,7 +299,7 @@ def test_force_new_cluster_is_removed_before_the_members_are_replaced():
 
 @pytest.mark.parametrize(
     ("error", "code"),
-    [("PeerURLs: no match found for existing member", "member-not-added"), ("novel", "start-failed")],
+    [("PeerURLs: no match found for existing member", "member-not-added"), ("novel", "member-not-added")],
 )
 def test_node_without_a_member_is_not_started_into_the_same_error(error, code):
     case = incident(RunState.FAILED, exit_error=error)

@@ -8,6 +8,7 @@ from dataclasses import replace
 from etcdtui.model.findings.causes.certainty import with_certainty
 from etcdtui.model.findings.causes.detectors import in_order
 from etcdtui.model.findings.causes.incident import Incident
+from etcdtui.model.findings.causes.last_resort import with_replacement
 from etcdtui.model.findings.causes.pods.advice import for_pods
 from etcdtui.model.findings.causes.roots import with_roots
 from etcdtui.model.findings.causes.search import Search
@@ -26,4 +27,5 @@ def explain(incident: Incident, links: Sequence[Link]) -> tuple[Finding, ...]:
     findings = with_certainty(incident, with_roots(search))
     if incident.state.data_loss:
         return findings
-    return tuple(for_pods(incident, with_values(incident, finding)) for finding in findings)
+    advised = (for_pods(incident, with_values(incident, finding)) for finding in findings)
+    return tuple(with_replacement(incident, finding) for finding in advised)

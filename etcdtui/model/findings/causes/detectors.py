@@ -13,6 +13,7 @@ from etcdtui.model.findings.causes import (
     gateway,
     latch,
     limits,
+    membership,
     network,
     odd_one,
     paths,
@@ -35,7 +36,7 @@ class Priority(IntEnum):
     """The weight of a detector's evidence, the strongest first. The urgency of a finding is in its `Rule`."""
 
     PLATFORM = 1
-    """A mount or an address is gone, or Kubernetes does not let etcd run."""
+    """A mount, an address or the membership is missing, or Kubernetes does not let etcd run."""
     SURROUNDINGS = 2
     """Limits and disks, whose errors often look like damaged data or a wrong setting."""
     OWN_FILES = 3
@@ -58,6 +59,7 @@ BY_PRIORITY: dict[Priority, tuple[CauseDetector, ...]] = {
         OfMember(units.failed_dependency, When.STOPPED),
         OfMember(addresses.old_member_list),
         OfMember(reported.changed_address),
+        OfMember(membership.not_a_member),
         OfMember(pod_starting.not_created),
         OfMember(pod_starting.unbound_claim),
         OfMember(pod_starting.not_scheduled),
@@ -83,7 +85,7 @@ BY_PRIORITY: dict[Priority, tuple[CauseDetector, ...]] = {
         OfMember(odd_one.default_identity),
         OfMember(odd_one.other_member),
         OfMember(odd_one.loopback_peer_url),
-        OfMember(odd_one.not_added),
+        OfMember(membership.not_added),
         OfMember(settings.wrong_initial_cluster),
         OfMember(settings.forced_new_cluster),
         OfMember(settings.rejected_setting),

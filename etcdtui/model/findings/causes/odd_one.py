@@ -298,39 +298,6 @@ def other_member(incident: Incident, row: EndpointRow) -> Cause | None:
     return None
 
 
-def not_added(incident: Incident, row: EndpointRow) -> Cause | None:
-    """Report a node that tries to join a cluster whose member list does not have it."""
-    error = incident.exit_error(row)
-    urls = peer_urls(row, ())
-    symptom = re.search(JOIN_ERROR, error)
-    if incident.is_member(row) or not symptom or not urls or row.node is None:
-        return None
-    if waiting := [other.member for other in incident.rows if other.member and not other.member.started]:
-        text = f"{row.name} has the peer URL {urls[0]}, but was added with {', '.join(waiting[0].peer_urls)}"
-        step = f"run `etcdctl member update {waiting[0].hex_id} --peer-urls={','.join(urls)}`"
-        related = incident.with_code(Code.PEER_URL_MISMATCH, Code.MEMBER_NEVER_STARTED)
-        return Cause(
-            Code.PEER_URL_MISMATCH,
-            row.name,
-            (row,),
-            text,
-            "`member add` was run with another URL.",
-            (step,),
-            needs_restart=True,
-            explains=tuple(own for own in related if own.row in (row.key, waiting[0].hex_id)),
-        )
-    return Cause(
-        Code.MEMBER_NOT_ADDED,
-        row.name,
-        (row,),
-        f"{row.name} was never added: it is not in the member list, so it cannot join ({symptom[0]})",
-        "A node can join only after `member add`.",
-        (replace_manually(row),),
-        remedies=(Remedy("replace-member", row.key),),
-        explains=tuple(incident.problems("number of voters")),
-    )
-
-
 def loopback_peer_url(incident: Incident, row: EndpointRow) -> Cause | None:
     """Report a member that is listed with a loopback address, although its peers are on other machines."""
     listed = peer_urls(row, incident.members)

@@ -179,7 +179,7 @@ def for_pods(incident: Incident, finding: Finding) -> Finding:
         return replace(finding.offering(), manual=tuple(rejoin))
     names = {row.name for row in rows}
     steps = [_off_node(step, names) for step in finding.manual]
-    if step := _instead(finding, pods):
+    if step := _restore_member_id(incident, rows[0], finding) or _instead(finding, pods):
         steps[:1] = [sanitize(step)]
     if finding.code is Code.TCP_FAILS and (policies := pods[0].workload.policies):
         steps.append(
@@ -188,6 +188,14 @@ def for_pods(incident: Incident, finding: Finding) -> Finding:
     is_on_host = isinstance(finding.verify, Instruction) and finding.verify.nodes
     verify = incident.read_log(rows[0]) if is_on_host else finding.verify
     return _with_rollout(incident, replace(finding, manual=tuple(steps), verify=verify), pods)
+
+
+def _restore_member_id(incident: Incident, row: EndpointRow, finding: Finding) -> str:
+    """Return the repair if a start script has passed an unusable ID to etcdctl, as Bitnami's does."""
+    is_rejected = "bad member ID arg" in incident.exit_error(row)  # text of etcdctl
+    if finding.code is not Code.START_FAILED or not is_rejected or row.member is None:
+        return ""
+    return f"if the file `member_id` in its data directory is empty, write {row.member.hex_id} into it"
 
 
 def _off_node(step: Step, pods: set[str]) -> Step:

@@ -1,0 +1,125 @@
+"""Finds the nodes that are not members of the serving cluster. No change of their settings lets them join."""
+
+from __future__ import annotations
+
+import re
+
+from etcdtui.model.cluster import EndpointRow, RunState
+from etcdtui.model.findings.base import run
+from etcdtui.model.findings.causes.incident import Cause, Incident, peer_urls
+from etcdtui.model.findings.causes.odd_one import JOIN_ERROR
+from etcdtui.model.findings.codes import Code
+from etcdtui.model.findings.consistency import replace_manually
+from etcdtui.model.findings.rules import Trait, has_trait
+from etcdtui.model.health import Remedy
+from etcdtui.model.settings.effective import split_urls
+from etcdtui.model.state.quorum import quorum_status
+from etcdtui.suggestions import Command
+
+
+def not_a_member(incident: Incident, row: EndpointRow) -> Cause | None:
+    """Report a node that fails beside a serving cluster whose member list does not have it.
+
+    This comes before its other faults: repaired, empty nodes could bootstrap a second cluster.
+    """
+    if row.node is None or incident.is_member(row) or row.reading.answered:
+        return None
+    if row.node.run_state is RunState.UNKNOWN or not quorum_status(incident.state).has_quorum:
+        return None
+    if _may_be_a_member(incident) or _has_data_of_former_member(incident, row):
+        return None
+
+    error = incident.exit_error(row)
+    is_stopped = row.node.run_state is RunState.STOPPED
+    is_failing = bool(error or incident.settings(row).problems)
+    if not is_failing and (is_stopped or not _would_bootstrap(incident, row)):
+        return None
+    return never_added(incident, row)
+
+
+def _may_be_a_member(incident: Incident) -> bool:
+    """A wrong name or peer URL separates a node from its member, which is then silent and has no node."""
+    return any(row.member and row.node is None and not row.reading.answered for row in incident.rows)
+
+
+def _has_data_of_former_member(incident: Incident, row: EndpointRow) -> bool:
+    """Those findings are about the membership too, and know more about the node's data."""
+    return any(
+        finding.code is Code.MEMBER_REMOVED or has_trait(finding, Trait.DATA_GONE)
+        for finding in incident.findings
+        if finding.is_problem and finding.row == row.key
+    )
+
+
+def _would_bootstrap(incident: Incident, row: EndpointRow) -> bool:
+    """Return whether etcd would start a new cluster on this node, if it has no data."""
+    settings = incident.settings(row)
+    if not settings.is_complete or settings.get("initial-cluster-state") == "existing":
+        return False
+    listed = [pair.partition("=")[0] for pair in split_urls(settings.get("initial-cluster"))]
+    return not listed or settings.get("name") in listed
+
+
+def never_added(incident: Incident, row: EndpointRow) -> Cause:
+    """Return the cause for a node without a member."""
+    error = incident.exit_error(row) or (row.node.detail if row.node else "")
+    replace_member = Remedy("replace-member", row.key)
+    text = f"{row.name} is not a member of this cluster, so it cannot join"
+    reason = "A node can join only after `member add`. Changing its settings can start a second cluster."
+    details = (f"{row.name}: {error[:300]}",) if error else ()
+    explains = tuple(incident.problems("number of voters"))
+
+    if incident.node(row).pod is None:
+        steps = (replace_manually(row),)
+        return Cause(
+            Code.MEMBER_NOT_ADDED, row.name, (row,), text, reason, steps,
+            remedies=(replace_member,), explains=explains, details=details,
+        )  # fmt: skip
+
+    # One plan adds all such pods.
+    state = incident.state
+    finish = Remedy("scale", options=(("voters", str(len(state.nodes))),))
+    last_nodes = state.nodes[len(state.members) :]
+    added = {other.node.name for other in incident.rows if other.node and not other.member}
+    revert = Command.action("scale", voters=len(state.members))
+    can_revert = added == {node.name for node in last_nodes}
+    if can_revert:
+        reason = (
+            "Raising the replicas adds pods, but no members. Changing initial-cluster can start a second "
+            f"cluster. To remove the new pods instead, scale to {len(state.members)} with etcdtui."
+        )
+    return Cause(
+        Code.MEMBER_NOT_ADDED,
+        "pods",
+        (row,),
+        text,
+        reason,
+        (run("remove the new pods with", revert) if can_revert else replace_manually(row),),
+        remedies=(finish, replace_member) if len(added) > 1 else (replace_member,),
+        explains=explains,
+        details=details,
+    )
+
+
+def not_added(incident: Incident, row: EndpointRow) -> Cause | None:
+    """Report a node that etcd's peers have turned away, because the member list lacks its peer URL."""
+    urls = peer_urls(row, ())
+    symptom = re.search(JOIN_ERROR, incident.exit_error(row))
+    if incident.is_member(row) or not symptom or not urls or row.node is None:
+        return None
+
+    waiting = [other.member for other in incident.rows if other.member and not other.member.started]
+    if not waiting:
+        return never_added(incident, row)
+
+    related = incident.with_code(Code.PEER_URL_MISMATCH, Code.MEMBER_NEVER_STARTED)
+    return Cause(
+        Code.PEER_URL_MISMATCH,
+        row.name,
+        (row,),
+        f"{row.name} has the peer URL {urls[0]}, but was added with {', '.join(waiting[0].peer_urls)}",
+        "`member add` was run with another URL.",
+        (f"run `etcdctl member update {waiting[0].hex_id} --peer-urls={','.join(urls)}`",),
+        needs_restart=True,
+        explains=tuple(own for own in related if own.row in (row.key, waiting[0].hex_id)),
+    )

@@ -1,0 +1,56 @@
+"""The search for v2 keys in a preallocated WAL, with this machine's tools and with BusyBox's."""
+
+from __future__ import annotations
+
+import os
+import shutil
+import subprocess
+from pathlib import Path
+
+import pytest
+
+from etcdtui.providers.offline.data_dir import ShellFiles
+
+V2_REQUEST = b"\x12\x03PUT\x1a\x09/1/leader"
+
+
+def tools(tmp_path: Path, kind: str) -> str:
+    """Return a PATH."""
+    if kind == "system":
+        return os.environ["PATH"]
+    if not (busybox := shutil.which("busybox")):
+        pytest.skip("BusyBox is not installed")
+
+    folder = tmp_path / "bin"
+    folder.mkdir()
+    for name in ("grep", "tr"):
+        (folder / name).symlink_to(busybox)
+    if kind == "failing tr":
+        (folder / "tr").unlink()
+        (folder / "tr").symlink_to(shutil.which("false") or "")
+    return f"{folder}:{os.environ['PATH']}"
+
+
+@pytest.mark.parametrize(
+    ("kind", "entry", "expected"),
+    [
+        ("system", b"", False),
+        ("system", V2_REQUEST, True),
+        ("busybox", b"", False),
+        ("busybox", V2_REQUEST, True),
+        ("failing tr", b"", True),
+    ],
+)
+def test_only_a_complete_search_rules_out_v2_keys(
+    tmp_path: Path, kind: str, entry: bytes, expected: bool
+) -> None:
+    for name in ("snap", "wal"):
+        (tmp_path / "member" / name).mkdir(parents=True)
+    zeros = bytes(10_000)
+    (tmp_path / "member/wal/0-0.wal").write_bytes(b"v3 entry" + zeros + entry + zeros)
+    environ = {"PATH": tools(tmp_path, kind)}
+
+    def run(argv):
+        return subprocess.run(argv, capture_output=True, check=True, env=environ).stdout
+
+    assert ShellFiles(str(tmp_path), run).may_have_v2() is expected
