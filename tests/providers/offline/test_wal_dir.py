@@ -22,6 +22,7 @@ from etcdtui.providers.leftovers.files import around_data, find_files
 from etcdtui.providers.offline.archive import Output, Restore, RestoreTool
 from etcdtui.providers.offline.data_dir import ShellFiles
 from etcdtui.providers.offline.wal_dir import Direction, layout_problem
+from etcdtui.providers.ssh.bootstrap.files import data_removal
 from etcdtui.providers.ssh.host.data.data_dir import HostData
 from tests.providers.offline.plain_node import Plain, call
 from tests.support.tools import BOTH, etcd
@@ -336,3 +337,11 @@ def test_stamp_of_an_archive_covers_its_wal(tmp_path: Path) -> None:
 )
 def test_wal_directory_must_not_contain_the_data_or_move_with_it(wal: str, is_refused: bool) -> None:
     assert bool(layout_problem("/d/etcd", wal)) == is_refused
+
+
+@pytest.mark.parametrize("delete", [False, True])
+def test_teardown_leaves_no_wal_for_the_next_cluster(tmp_path: Path, delete: bool) -> None:
+    node = Node(tmp_path)
+    node.run(data_removal(node.data_dir, node.wal_dir, delete=delete)[1])
+    assert node.seen_by_etcd() == {}
+    assert [contents(kept) for kept in node.root.glob("data.destroyed.*")] == ([] if delete else [OLD])

@@ -13,6 +13,7 @@ from typing import Any
 from etcdtui.config.remote import SshHost
 from etcdtui.errors import NodeError
 from etcdtui.model.bootstrap.plan import Discovery, HostsBootstrap, MemberPlan, Runner, Source, Tls
+from etcdtui.model.leftovers import LATCH_NAME
 from etcdtui.model.notes import StepResult
 from etcdtui.model.settings import etcd_config
 from etcdtui.model.settings.config_file import load_or_empty
@@ -23,6 +24,7 @@ from etcdtui.providers.certs import provided
 from etcdtui.providers.certs.issue import Names
 from etcdtui.providers.certs.parse import describe, load, trust_anchor
 from etcdtui.providers.certs.store import PkiStore
+from etcdtui.providers.offline.wal_dir import Direction, is_separate, with_wal
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.preludes import EXISTS, MADE
 from etcdtui.providers.script import Script, script, script_file
@@ -158,12 +160,12 @@ def _writable_dir(data_dir: str) -> str:
 
 _MOVE_DATA = Script(
     EXISTS,
-    r"""
-exists "$1" || { echo "no data there"; exit 0; }
+    rf"""
+exists "$1" || {{ echo "no data there"; exit 0; }}
 to=$1.destroyed.$(date -u +%Y%m%dT%H%M%SZ) || exit
-mv -T -- "$1" "$to" && echo "data moved to $to"
+mv -T -- "$1" "$to" && rm -rf -- "${{to:?}}/{LATCH_NAME}" && echo "data moved to $to"
 """,
-    needs="date mv",
+    needs="date mv rm",
 )
 _DELETE_DATA = Script(
     EXISTS,
@@ -518,7 +520,10 @@ class MemberInstall:
         return self._operation(summary, lambda: self.host.service.stop(STOP_TIMEOUT))
 
     def plan_remove_data(self, *, delete: bool) -> Operation:
-        return self._removal(*data_removal(self.data, delete=delete))
+        # etcd runs in a directory that is not known here, so a relative path stays.
+        wal_dir = str(self.boot.settings.get("wal-dir", ""))
+        is_movable = wal_dir.startswith("/") and is_separate(self.data, wal_dir)
+        return self._removal(*data_removal(self.data, wal_dir if is_movable else "", delete=delete))
 
     def plan_remove_files(self) -> Operation:
         """Delete the unit, configuration and certificates that etcdtui wrote."""
@@ -533,11 +538,16 @@ def command_runner_for(host: Host, boot: HostsBootstrap) -> Run:
     return host.shell.sudo if boot.runner is Runner.SYSTEMD else host.shell.run
 
 
-def data_removal(path: str, *, delete: bool) -> tuple[str, list[str]]:
+def data_removal(path: str, wal_dir: str, *, delete: bool) -> tuple[str, list[str]]:
     """Return the summary and the command that archive a data directory by renaming it, or delete it."""
     if delete:
-        return f"delete {path}", script(_DELETE_DATA, path)
-    return f"rename {path} with the suffix .destroyed and the time", script(_MOVE_DATA, path)
+        summary, argv = f"delete {path}", script(_DELETE_DATA, path)
+    else:
+        summary, argv = f"rename {path} with the suffix .destroyed and the time", script(_MOVE_DATA, path)
+
+    if not wal_dir:
+        return summary, argv
+    return f"{summary}, together with the WAL in {wal_dir}", with_wal(argv, path, wal_dir, Direction.OUT)
 
 
 # -- certificates ------------------------------------------------------------------------------

@@ -139,7 +139,7 @@ def initial_peer_urls(host: EtcdHost) -> set[str]:
 
 def plan_remove_additional_data(host: EtcdHost, *, delete: bool) -> Operation:
     """Archive or delete the host's data directory. Raises NodeError if the directory is unknown."""
-    summary, argv = files.data_removal(host.data_dir.path(), delete=delete)
+    summary, argv = files.data_removal(host.data_dir.path(), host.data_dir.wal_path(), delete=delete)
     command = host.files.command(argv, files.REMOVAL_TIMEOUT)
 
     def perform() -> str:
