@@ -6,14 +6,12 @@ import json
 import re
 
 from etcdtui.exit_codes import FAILED, NO_QUORUM, REFUSED
-from tests.faults.layout import DATA
-from tests.labs.hosts.installations.cluster import WAL_DISK
+from tests.labs.hosts.installations.cluster import LOSE_DATA
 from tests.labs.hosts.installations.site import TARGET, Site
 from tests.labs.hosts.machines import sh
 from tests.support.tools import etcd
 
 QUOTA = 3 << 30
-LOSE_DATA = f"rm -rf {DATA} {WAL_DISK}/*"
 
 
 def status(site: Site) -> None:
@@ -107,8 +105,19 @@ def recover(site: Site) -> None:
     site.shell.run(line)
     site.assert_serves(TARGET)
     if others:
-        site.shell.run(f"etcdtui scale {site.installation.size} prod")
-        site.assert_serves()
+        _scale_back(site)
+
+
+def _scale_back(site: Site) -> None:
+    line = f"etcdtui scale {site.installation.size} prod"
+    if site.installation.version == "3.3":
+        # Without learners, the quorum needs the second member before it runs.
+        assert "rejects writes until" in " ".join(site.shell.run(line, REFUSED).split())
+        site.assert_serves(TARGET)
+        line += " --waive quorum-after-change"
+
+    site.shell.run(line)
+    site.assert_serves()
 
 
 def refusal(site: Site, line: str) -> str:

@@ -31,6 +31,7 @@ UNIT, VARIABLES, START_SCRIPT = (
 )
 WAL_DISK = "/mnt/wal"
 WAL = {"inside": f"{DATA}/wal", "mount": f"{WAL_DISK}/etcd"}
+LOSE_DATA = f"rm -rf {DATA} {WAL_DISK}/*"
 PASSWORD = "etcd-secret"
 _JUDGE_FILES = "/root/judge"
 _REMOVE = f"""

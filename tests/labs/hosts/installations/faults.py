@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 import shlex
 from collections.abc import Callable
+from dataclasses import replace
 from random import Random
 from subprocess import CompletedProcess
 
@@ -14,8 +15,9 @@ from etcdtui.exit_codes import DONE, FAILED, NO_QUORUM, WARNINGS
 from tests.faults import advice
 from tests.faults.fault import Fault
 from tests.faults.files import broken_file
-from tests.faults.layout import BINARY, CONFIG, DATA, Layout
+from tests.faults.layout import BINARY, CONFIG, DATA, DISK, Layout
 from tests.faults.settings import wrong_setting
+from tests.labs.hosts.installations.cluster import LOSE_DATA
 from tests.labs.hosts.installations.site import TARGET, Site
 from tests.support.waiting import wait_until
 
@@ -74,7 +76,10 @@ def rejected_value(site: Site) -> None:
 
 
 def mistyped_path(site: Site) -> None:
-    _stage_and_repair(site, _draw(wrong_setting, "data-dir: /var/lib/etdc"))
+    """Root can create any data directory, and etcd would fill it from a separate WAL that is complete."""
+    would_heal = site.cluster.account == "root" and site.installation.wal != "default"
+    setting = f"wal-dir: {DISK}/wal" if would_heal else "data-dir: /var/lib/etdc"
+    _stage_and_repair(site, _draw(wrong_setting, setting))
 
 
 def tiny_quota(site: Site) -> None:
@@ -90,7 +95,10 @@ def permissions(site: Site) -> None:
 def lost_data(site: Site) -> None:
     if site.installation.size == 1:
         site.shell.run("etcdtui snapshot save prod")
-    _stage_and_repair(site, _draw(broken_file, f"{DATA} is missing"))
+
+    # A WAL on its own mount is lost too, or etcd would rebuild the data from it.
+    fault = _draw(broken_file, f"{DATA} is missing")
+    _stage_and_repair(site, replace(fault, change=lambda hosts, node: hosts.sh(node, LOSE_DATA)))
 
 
 def _stage_and_repair(site: Site, fault: Fault) -> None:
