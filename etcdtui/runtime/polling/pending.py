@@ -9,8 +9,8 @@ from etcdtui.model.cluster import ClusterState, Route, State
 from etcdtui.model.state.quorum import quorum_status, voters_agree
 from etcdtui.model.text import sanitize
 from etcdtui.runtime.polling.cross_checks import needs_comparison, quorum_in_doubt
-from etcdtui.runtime.polling.readings import outnumbered_clusters
-from etcdtui.runtime.polling.state import Observed, Pending, PollerState, Source, Topic
+from etcdtui.runtime.polling.readings import before_3_4, outnumbered_clusters
+from etcdtui.runtime.polling.state import NEVER, Observed, Pending, PollerState, Source, Topic
 
 DISCOVERY_TIMEOUT = 30.0
 """Seconds after which etcdtui stops waiting. A login and a probe of a host can both time out before that."""
@@ -83,6 +83,10 @@ def _unfinished(state: ClusterState, poller: PollerState, not_before: float) -> 
     is_doubtful = began.get(Topic.MEMBERS, 0) < last_joined and outnumbered_clusters(known.readings.values())
     if can_ask and (is_unread or is_doubtful or known.members_pending):
         work["the member list"] = Topic.MEMBERS
+    # Without a quorum, listing the alarms would only time out.
+    are_alarms_unread = began.get(Topic.ALARMS) == NEVER and before_3_4(known.readings.values())
+    if are_alarms_unread and quorum_status(state).has_quorum:
+        work["the alarms"] = Topic.ALARMS
     if known.cross.quorum_read_at < max(last_joined, not_before) and quorum_in_doubt(known):
         work["a linearizable read"] = Topic.CROSS_CHECKS
     if began.get(Topic.CROSS_CHECKS, 0) < last_joined and needs_comparison(known):

@@ -313,8 +313,6 @@ def _tick(state: PollerState, now: float) -> PollerState:
     state = _read_if_idle(state, [Topic.MEMBERS], now, MEMBER_LIST_INTERVAL)
     if state.settings.has_nodes:
         state = _read_if_idle(state, [Topic.NODES], now, _nodes_interval(state))
-    if before_3_4(state.known.readings.values()):
-        state = _read_if_idle(state, [Topic.ALARMS], now, MEMBER_LIST_INTERVAL)
 
     return _publish_by(state, now + GRACE)
 
@@ -494,7 +492,16 @@ def _store_status(state: PollerState, url: str, new: Reading, now: float) -> Pol
         # A tick may come a little early.
         state = _read_if_idle(state, [MetricsOf(url)], now, 0.9 * interval)
 
-    return _refresh_members(state, new, now)
+    return _refresh_members(_refresh_alarms(state, new, now), new, now)
+
+
+def _refresh_alarms(state: PollerState, reading: Reading, now: float) -> PollerState:
+    """List the alarms of etcd 3.3. While one is active, a plan may be waiting for it to be disarmed."""
+    if not before_3_4([reading]):
+        return state
+
+    interval = 0.9 * state.settings.refresh if state.known.alarms else MEMBER_LIST_INTERVAL
+    return _read_if_idle(state, [Topic.ALARMS], now, interval)
 
 
 def _refresh_members(state: PollerState, reading: Reading, now: float) -> PollerState:

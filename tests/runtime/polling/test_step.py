@@ -9,9 +9,10 @@ from random import Random
 import pytest
 
 from etcdtui.errors import DeadlineExceeded, ProviderError, Unreachable
-from etcdtui.model.cluster import ClusterState, EndpointStatus, Member, Node, RunState, State
+from etcdtui.model.cluster import Alarm, ClusterState, EndpointStatus, Member, Node, RunState, State
 from etcdtui.runtime.polling.state import (
     NEVER,
+    AlarmList,
     Asked,
     Configured,
     CrossCheckResults,
@@ -288,3 +289,38 @@ def test_skipping_repeats_delays_no_change(seed):
                 vars(world).update(healthy if number % 2 else change)
                 world.run(1)
             assert worlds[0].shown == worlds[1].shown
+
+
+class WithoutAlarmsInStatus(Simulation):
+    """etcd 3.3, whose alarms take half a second to list."""
+
+    def __init__(self, *alarms):
+        self.alarms = alarms
+        super().__init__(lambda source: [0.5 if source is Topic.ALARMS else 0.02])
+
+    def read(self, source):
+        if source is Topic.ALARMS:
+            return AlarmList(self.alarms)
+        value = super().read(source)
+        return replace(value, raft_applied_index=None, errors=()) if source in IDS else value
+
+
+def test_first_settled_state_of_etcd_3_3_has_its_alarms():
+    world = WithoutAlarmsInStatus(Alarm(1, "NOSPACE"))
+    world.run(0.3)
+    assert "the alarms" in world.view().pending
+
+    world.run(0.4)
+    cluster = world.view()
+    assert cluster.alarms == (Alarm(1, "NOSPACE"),)
+    assert "the alarms" not in cluster.pending
+
+
+def test_alarms_of_etcd_3_3_are_listed_often_only_while_one_is_active():
+    world = WithoutAlarmsInStatus(Alarm(1, "NOSPACE"))
+    world.run(3)
+    world.alarms = ()
+    world.run(2)
+
+    assert world.view().alarms == ()
+    assert world.run(30)[Topic.ALARMS] <= 3
