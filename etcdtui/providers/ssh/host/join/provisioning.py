@@ -14,6 +14,7 @@ from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError, NodeError, ProviderError
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.notes import StepResult
+from etcdtui.model.settings.effective import split_urls
 from etcdtui.model.settings.tls import FILE_KINDS
 from etcdtui.model.state.advertised import is_loopback, parse_ip
 from etcdtui.model.state.membership import initial_cluster_flag
@@ -275,7 +276,8 @@ class Provisioning:
             for key, path in tls_settings(pattern.settings).items()
             if (own := adapt_path(path, swaps)) != path
         }
-        changes |= {key: value for key, value in _join_settings(node, name, initial_cluster).items() if value}
+        joining = _join_settings(node, name, initial_cluster, {**pattern.settings, **changes})
+        changes |= {key: value for key, value in joining.items() if value}
         if not (changes.get("data-dir") or pattern.settings.get("data-dir", "")).startswith("/"):
             raise NodeError(f"{sibling.name}: the full path of its data directory is unknown")
         return pattern, changes, name
@@ -311,7 +313,7 @@ def _prepare_former_member(host: EtcdHost, node: NewNode, initial_cluster: Mappi
     host.require_stopped("prepared")
     before = read(host)
     name = node.member or before.settings.get("name") or node.name
-    changes = _join_settings(node, name, initial_cluster)
+    changes = _join_settings(node, name, initial_cluster, before.settings)
     already = all(before.settings.get(key) == value for key, value in changes.items())
     host.data_dir.create(host.data_dir.path(), owner(host.files, before), host.data_dir.wal_path())
     if not already:
@@ -334,14 +336,21 @@ def _write(host: EtcdHost, sibling: EtcdHost, pattern: Source, texts: Mapping[st
     host.forget(_service_like(sibling, pattern, host))
 
 
-def _join_settings(node: NewNode, name: str, initial_cluster: Mapping[str, str]) -> dict[str, str]:
+def _join_settings(
+    node: NewNode, name: str, initial_cluster: Mapping[str, str], settings: Mapping[str, str]
+) -> dict[str, str]:
+    """Return the changes to `settings`. The plan names one client URL, but clients may use the others."""
+    advertised = settings.get("advertise-client-urls", "")
+    if node.client_url not in split_urls(advertised):
+        advertised = node.client_url
+
     members = dict(initial_cluster)
     if name != node.name and node.name in members:
         members[name] = members.pop(node.name)
     return {
         "name": name,
         "initial-advertise-peer-urls": node.peer_url,
-        "advertise-client-urls": node.client_url,
+        "advertise-client-urls": advertised,
         "initial-cluster": initial_cluster_flag(members),
         "initial-cluster-state": "existing",
     }
