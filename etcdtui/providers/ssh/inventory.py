@@ -10,6 +10,7 @@ from functools import cached_property
 from importlib import import_module
 from typing import TYPE_CHECKING, Protocol
 
+from etcdtui import paths
 from etcdtui.config.remote import HostTls, SshHost, SshProfile, this_host_name
 from etcdtui.errors import EtcdtuiError, ProviderError
 from etcdtui.model.cluster import Member, Node
@@ -124,6 +125,7 @@ class Inventory:
     def _new_host(self, text: str, connection: Connection) -> EtcdHost:
         from etcdtui.providers.ssh.connection.commands.shell import Shell
         from etcdtui.providers.ssh.host.etcd_host import EtcdHost
+        from etcdtui.providers.ssh.host.last_process import LastProcess
 
         name = parse_host(text).host
         settings = self._settings(text)
@@ -131,6 +133,9 @@ class Inventory:
         address = settings.address if settings.like or text in self._discovered_hosts else ""
         host = EtcdHost(
             name, connection, shell, self._logins.service_settings(name, settings), address, connection.hints
+        )
+        host.last_process = LastProcess(
+            paths.of_profile("processes", self.profile.name, f".{host.record_name}.json")
         )
         if own_tls := settings.host_tls:
             shared = self.profile.host_tls or HostTls()

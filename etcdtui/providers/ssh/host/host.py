@@ -53,6 +53,7 @@ from etcdtui.providers.ssh.host.detect.status import describe, is_restarting
 from etcdtui.providers.ssh.host.detect.supervision import KNOWN_UNITS, Action, Supervisor, supervisor_named
 from etcdtui.providers.ssh.host.detect.survey import FULL_PROBE, IF_ROOTLESS
 from etcdtui.providers.ssh.host.detect.unit import environment_files, unit_variables
+from etcdtui.providers.ssh.host.last_process import LastProcess
 
 
 def exclude_others(
@@ -204,6 +205,8 @@ class Host:
         self.configured: Final = configured
         self.hints: Final = hints or Hints()
         self.usual_files: Final = UsualFiles(shell, self.hints)
+        self.last_process = LastProcess()
+        """The inventory replaces it with one that has a file."""
         self._name = name
         self._keeps_name = bool(address or container)
         self._detection = Detection()
@@ -462,6 +465,7 @@ class Host:
 
     def drop_command(self, tag: str) -> None:
         """Retire the saved start command by renaming its file."""
+        self.last_process.forget()
         checked(self.shell.run(script(_RETIRE, RECORDS, self.record_name, tag)), self.name)
 
     @property
@@ -681,7 +685,7 @@ class _Detector:
             is_guess = not (
                 probe.pids or self.etcd.container or self._host.container or self.configured.container
             )
-            recorded = self._recorded(detected) if is_guess else detected
+            recorded = self._recorded(detected, self._host.kept()) if is_guess else detected
             self.etcd = detected if recorded.contained else recorded
             return probe
         if detected.manager is ServiceManager.SYSTEMD:
@@ -700,7 +704,9 @@ class _Detector:
         configured = self.configured.unit or self.configured.manifest or self.configured.command
         if not self._runs(probe) and not configured and detected.manager is not ServiceManager.STATIC_POD:
             # Prefer the saved command of a process that etcdtui stopped over a unit that never ran.
-            detected = self._recorded(detected)
+            detected = self._recorded(detected, self._host.kept() or self._last_seen(probe, detected))
+        elif self._runs(probe) and not configured:
+            self._host.last_process.note(detected, probe.machine_id)
         if detected.manifest not in ("", self.configured.manifest or MANIFEST, self.etcd.manifest):
             # The manifest is not at the path that was probed, so probe again.
             probe = self._run_probe(detected, timeout, full=True)
@@ -759,8 +765,17 @@ class _Detector:
         self._files[path] = content.decode("utf-8", "replace")
         return self._files[path]
 
-    def _recorded(self, detected: DetectedService) -> DetectedService:
-        raw = self._host.kept()
+    def _last_seen(self, probe: ProbeResult, detected: DetectedService) -> dict[str, Any]:
+        """Return a process that has exited without etcdtui, unless the host has been set up differently."""
+        if detected.manager is not ServiceManager.UNKNOWN or probe.candidates or probe.strangers:
+            return {}
+
+        values = self._host.last_process.values(probe.machine_id)
+        if not values or self._host.kept(RETIRED):
+            return {}
+        return values if attempt(partial(self._host.exists, str(values.get("binary")))) is not False else {}
+
+    def _recorded(self, detected: DetectedService, raw: Mapping[str, Any]) -> DetectedService:
         with suppress(ValueError, KeyError, TypeError):
             argv = tuple(str(word) for word in raw["argv"])
             log = self.configured.log_file or str(raw["log"])

@@ -19,7 +19,7 @@ UNIT_PROPERTIES = (
     "Id", "LoadState", "ActiveState", "SubState", "MainPID", "NRestarts", "StateChangeTimestamp", "Result",
     "ExecMainStatus", "UnitFileState", "ExecStart", "Environment", "EnvironmentFiles", "Restart", "User",
     "FragmentPath", "DropInPaths", "Job", "MemoryMax", "ExecMainPID", "RestartUSec",
-    "WorkingDirectory",
+    "WorkingDirectory", "StandardOutput", "StandardError",
 )  # fmt: skip
 
 ARGUMENTS = Script(

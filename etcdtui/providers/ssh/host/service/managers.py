@@ -14,6 +14,7 @@ from etcdtui.providers.ssh.host.service.manager import (
 from etcdtui.providers.ssh.host.service.process import PlainProcess, Supervised
 from etcdtui.providers.ssh.host.service.static_pod import StaticPod
 from etcdtui.providers.ssh.host.service.systemd import Systemd
+from etcdtui.providers.ssh.host.service.unit_log_file import UnitWithLogFile, has_log_file
 
 _MANAGERS: Mapping[ServiceManager, type[Manager]] = {
     ServiceManager.UNKNOWN: Manager,
@@ -36,4 +37,6 @@ def manager_of(host: Host) -> Manager:
         return SERVERS[detected.manager](host, detected.server)
     if detected.container is not None:
         return InContainer(host, detected.container)
+    if detected.manager is ServiceManager.SYSTEMD and has_log_file(host):
+        return UnitWithLogFile(host)
     return manager_type(detected.manager)(host)

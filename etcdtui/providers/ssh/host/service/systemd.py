@@ -216,7 +216,7 @@ class Systemd(Manager):
         dated = [] if self.log_noise() else ["-o", "short-iso"]
         return [*journal(self.host.etcd.unit), "-n", str(lines), *dated]
 
-    def log_since(self, moment: str) -> list[str]:
+    def log_since(self, moment: str) -> list[str] | None:
         return journal_command(self.host.etcd.unit, "--since", moment)
 
     def plain_lines(self, lines: Iterable[str]) -> Iterable[str]:

@@ -378,7 +378,11 @@ def test_exited_unit_without_etcd_is_started_with_restart() -> None:
     states = [describe(parse_probe(text + more), detected, SshHost(), "")[0] for more in ("", runs)]
     assert states == [RunState.STOPPED, RunState.RUNNING]
     host: Any = SimpleNamespace(
-        etcd=detected, shell=None, require=lambda _: None, unit_property=lambda _: "exited"
+        etcd=detected,
+        shell=None,
+        configured=SshHost(),
+        require=lambda _: None,
+        unit_property=lambda _: "exited",
     )
     service = Service(host, cast("Any", None))
     assert service.command("start").command.argv[1] == "restart"

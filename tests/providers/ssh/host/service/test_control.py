@@ -17,6 +17,7 @@ from etcdtui.providers.ssh.host.service.systemd import Systemd
 def test_active_unit_is_stopped_before_its_etcd_has_started(state, is_stopped):
     host = mock.Mock(etcd=DetectedService(ServiceManager.SYSTEMD, "etcd.service"), configured=SshHost())
     host.probe.return_value = ProbeResult(unit={"ActiveState": state})
+    host.unit_property.return_value = ""
     service = Service(host, mock.Mock(), lambda: None)
     with mock.patch.object(Systemd, "command") as command:
         service.stop(1)
@@ -24,8 +25,8 @@ def test_active_unit_is_stopped_before_its_etcd_has_started(state, is_stopped):
 
 
 def test_masked_unit_is_not_stopped_for_a_restart():
-    host = mock.Mock(etcd=DetectedService(ServiceManager.SYSTEMD, "etcd.service"))
-    host.unit_property = {"LoadState": "masked"}.get
+    host = mock.Mock(etcd=DetectedService(ServiceManager.SYSTEMD, "etcd.service"), configured=SshHost())
+    host.unit_property = lambda name: "masked" if name == "LoadState" else ""
     host.shell.operation.return_value = Operation("", str)
     with pytest.raises(GuardRefused, match=r"would not start again: .* as masked"):
         Service(host, mock.Mock(), lambda: 7).plan_start().check()

@@ -1,0 +1,66 @@
+"""Remembers a manually started etcd on the operator's machine. Once it has exited, its host has no trace."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+from typing import Any
+
+from etcdtui import paths
+from etcdtui.debug_log import suppress
+from etcdtui.model.formats import newer
+from etcdtui.model.untrusted import read_json
+from etcdtui.providers.ssh.host.detect.detection import DetectedService, ServiceManager
+
+_MAX_SIZE = 1024 * 1024
+
+
+class LastProcess:
+    """The last process that was seen on one host. A file that is damaged or not private counts as empty."""
+
+    def __init__(self, path: Path | None = None) -> None:
+        """Without a path, nothing is remembered."""
+        self._path = path
+
+    def note(self, running: DetectedService, machine: str) -> None:
+        """Remember a running etcd if it can be started again as it is. Otherwise forget the previous one."""
+        is_manual = running.manager is ServiceManager.PROCESS and not (
+            running.contained or running.supervisor
+        )
+        if not is_manual:
+            self.forget()
+            return
+
+        if not running.binary:
+            # Without root, the binary, directory and environment of another account's process are hidden.
+            if self.values(machine).get("argv") != list(running.argv):
+                self.forget()
+            return
+
+        values = {
+            "machine": machine,
+            "binary": running.binary.removesuffix(" (deleted)"),
+            "argv": list(running.argv),
+            "log": running.log_file,
+            "uid": running.uid,
+            "cwd": running.cwd,
+            "env": dict(running.env),
+        }
+        if self._path is not None and values != self.values(machine):
+            paths.save_record(self._path, json.dumps(values))
+
+    def values(self, machine: str) -> dict[str, Any]:
+        """Return the process in the format of `Host.kept`. Empty unless it ran on this machine."""
+        if self._path is None:
+            return {}
+
+        with suppress(OSError, ValueError):
+            values = read_json(paths.read_private(self._path, _MAX_SIZE).decode())
+            if isinstance(values, dict) and not newer(values) and values.get("machine") == machine:
+                return values
+        return {}
+
+    def forget(self) -> None:
+        if self._path is not None:
+            with suppress(OSError):
+                self._path.unlink(missing_ok=True)

@@ -1,0 +1,97 @@
+"""A manually started etcd that exits between two commands. Canned probes prove nothing about SSH."""
+
+from dataclasses import replace
+from unittest import mock
+
+import pytest
+
+from etcdtui.config.remote import SshHost
+from etcdtui.providers.ssh.host import host as host_module
+from etcdtui.providers.ssh.host.detect.detection import DetectedService, ServiceManager
+from etcdtui.providers.ssh.host.detect.probe import ProbeResult, Process
+from etcdtui.providers.ssh.host.last_process import LastProcess
+
+ARGV = ("./etcd", "--name=n1", "--initial-cluster=n1=http://10.0.0.1:2380")
+PROCESS = Process(
+    pid=7,
+    uid=0,
+    argv=ARGV,
+    exe="/tmp/etcd/etcd",
+    cwd="/tmp/etcd",
+    out="/tmp/etcd/log",
+    env={"ETCD_DATA_DIR": "/d"},
+)
+
+
+@pytest.fixture
+def look(tmp_path):
+    """Return a function that detects the service as a new command would."""
+
+    def look(*processes, records=None, has_binary=True, **probe) -> DetectedService:
+        host = host_module.Host("n1", mock.Mock(), mock.MagicMock(), SshHost())
+        host.last_process = LastProcess(tmp_path / "n1.json")
+        host.kept = lambda what="": (records or {}).get(what, {})
+        host.exists = lambda _: has_binary
+
+        result = ProbeResult(processes=list(processes), **{"machine_id": "first", **probe})
+        with mock.patch.object(host_module._Detector, "_run_probe", return_value=result):
+            host.probe(full=True)
+        return host.etcd
+
+    return look
+
+
+def test_exited_process_keeps_its_command_log_and_settings(look):
+    assert look().manager is ServiceManager.UNKNOWN
+    running = look(PROCESS)
+
+    exited = look()
+    assert exited.manager is ServiceManager.PROCESS
+    assert (exited.argv, exited.cwd, exited.uid, exited.log_file) == (ARGV, "/tmp/etcd", 0, "/tmp/etcd/log")
+    assert (exited.env, exited.data_dir) == (running.env, "/d")
+
+
+@pytest.mark.parametrize(
+    "change",
+    [
+        {"has_binary": False},
+        {"machine_id": "reinstalled"},
+        {"records": {host_module.RETIRED: {"runs": True}}},
+        {"candidates": {"etcd.service": True}},
+        {"strangers": [replace(PROCESS, uid=1000)]},
+    ],
+    ids=lambda change: next(iter(change)),
+)
+def test_process_is_not_assumed_on_a_host_that_has_changed(look, change):
+    look(PROCESS)
+    assert look(**change).manager is not ServiceManager.PROCESS
+
+
+def test_command_that_is_saved_on_the_host_goes_first(look):
+    look(PROCESS)
+    assert look(records={"": {"argv": ["etcd", "--name=new"], "log": "", "uid": 0}}).member_name == "new"
+
+
+def test_process_that_is_seen_without_root_neither_is_saved_nor_erases_the_saved_one(look):
+    hidden = replace(PROCESS, exe="", cwd="", out="", env={})
+    look(hidden)
+    assert look().manager is ServiceManager.UNKNOWN
+
+    look(PROCESS)
+    look(hidden)
+    assert look().data_dir == "/d"
+
+    look(replace(hidden, argv=("./etcd", "--name=other")))
+    assert look().manager is ServiceManager.UNKNOWN
+
+
+def test_process_is_forgotten_once_a_unit_has_run_etcd(look):
+    look(PROCESS)
+    look(replace(PROCESS, cgroup="/system.slice/kv.service"), candidates={"kv.service": True})
+    assert look().manager is ServiceManager.UNKNOWN
+
+
+@pytest.mark.parametrize("text", ["", "[]", '{"machine": "first"}', '{"machine": "first", "argv": 1}'])
+def test_damaged_file_is_ignored(look, tmp_path, text):
+    (tmp_path / "n1.json").write_text(text)
+    assert look().manager is ServiceManager.UNKNOWN
