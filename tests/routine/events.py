@@ -8,6 +8,7 @@ from pathlib import Path
 from random import Random
 
 from tests.routine.hosts import HostWorld
+from tests.routine.monitoring_faults import full_disk, missing_credentials, monitoring_restarts
 from tests.routine.month import Month
 from tests.routine.world import SIZE
 from tests.support.tools import release
@@ -118,8 +119,7 @@ def replacement(month: Month, random: Random) -> None:
 
 
 def outage(month: Month, random: Random) -> None:
-    majority = random.sample(sorted(month.world.members()), 2)
-    month.expect_alert("quorum", month.world.without(majority), 60)
+    month.expect_alert("quorum", month.without_majority(random), 60)
 
 
 def broken_backups(month: Month, random: Random) -> None:
@@ -150,6 +150,9 @@ ONCE = (
     replacement,
     outage,
     broken_backups,
+    full_disk,
+    missing_credentials,
+    monitoring_restarts,
 )
 EVENTS: dict[str, Event] = {event.__name__: event for event in (*TWICE, *ONCE)}
 

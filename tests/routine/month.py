@@ -5,7 +5,9 @@ from __future__ import annotations
 import contextlib
 import json
 import time
+from collections.abc import Iterator
 from pathlib import Path
+from random import Random
 from typing import Any
 
 from tests.cli.command import Cli
@@ -71,17 +73,22 @@ class Month:
         self.writers.append(writer)
         writer.start()
 
-    def restart_recorder(self) -> None:
+    def restart_recorder(self, *, alertmanager: str = "", password_file: Path | None = None) -> None:
         """Write the profiles as they are now, and start `record` with them."""
         self.recorder.stop()
 
         shared: dict[str, Any] = {"snapshots": {"to": str(self.backups), "keep": KEEP, "every": "1m"}}
         on_finding: dict[str, Any] = {"command": self.recorder.alert_command}
+        if alertmanager:
+            on_finding["alertmanager"] = [alertmanager]
         if self._is_patient:
             shared["timeout"] = "5s"
             on_finding["after"] = {"quorum": "15s", "snapshots": "10m"}
 
         profile = self.world.profile() | shared | {"on_finding": on_finding}
+        if password_file:
+            prefix = "etcd_" if profile["kind"] == "ssh" else ""
+            profile |= {f"{prefix}user": "root", f"{prefix}password_file": str(password_file)}
         self.operator.config(json.dumps({"profiles": {PROFILE: profile}}))
         self.colleague.config(json.dumps({"profiles": {PROFILE: self.world.direct_profile() | shared}}))
 
@@ -111,10 +118,14 @@ class Month:
         listed = json.loads(self.run("snapshot", "list", PROFILE, "-o", "json"))
         return sorted(listed, key=lambda row: row["time"])
 
-    def expect_alert(
-        self, finding: str, fault: contextlib.AbstractContextManager[None], timeout: float
-    ) -> None:
-        """Keep up a fault until it alerts, and wait until that is resolved. Any further alert is false."""
+    @contextlib.contextmanager
+    def alerting(
+        self, finding: str, fault: contextlib.AbstractContextManager[object], timeout: float
+    ) -> Iterator[None]:
+        """Run the block once a fault has alerted. Then end the fault, and wait until that is resolved.
+
+        Any further alert is false.
+        """
         earlier = len(self.recorder.alerts())
 
         def received(state: str) -> Alert | None:
@@ -125,5 +136,15 @@ class Month:
 
         with fault:
             self.true_alerts.append(wait_until(lambda: received("appeared"), f"{finding} alerts", timeout))
+            yield
             assert not received("ended"), f"{finding} was resolved while its fault lasted"
         self.true_alerts.append(wait_until(lambda: received("ended"), f"{finding} is resolved", timeout))
+
+    def expect_alert(
+        self, finding: str, fault: contextlib.AbstractContextManager[object], timeout: float
+    ) -> None:
+        with self.alerting(finding, fault, timeout):
+            pass
+
+    def without_majority(self, random: Random) -> contextlib.AbstractContextManager[None]:
+        return self.world.without(random.sample(sorted(self.world.members()), 2))

@@ -25,15 +25,14 @@ class Recorder:
         self._cli = cli
         self._profile = profile
         self._process: subprocess.Popen[bytes] | None = None
-        self._port = 0
+        (self.port,) = free_ports(1)
         self._alerts = cli.root / "alerts.jsonl"
         self._alerts.touch()
         self.log = cli.root / "record.log"
         self.alert_command = ["sh", "-c", 'printf "%s\\n" "$(cat)" >>"$0"', str(self._alerts)]
 
     def start(self) -> None:
-        (self._port,) = free_ports(1)
-        argv = [sys.executable, "-m", "etcdtui", "record", self._profile, "--listen", str(self._port)]
+        argv = [sys.executable, "-m", "etcdtui", "record", self._profile, "--listen", str(self.port)]
         with self.log.open("a") as log:
             self._process = subprocess.Popen(
                 argv, stdin=subprocess.DEVNULL, stdout=log, stderr=log, env=self._cli.environ()
@@ -70,7 +69,7 @@ class Recorder:
 
     def _worries(self, since: float) -> list[str]:
         assert self._process and self._process.poll() is None, f"record has exited: {self.log.read_text()}"
-        with urlopen(f"http://127.0.0.1:{self._port}/metrics", timeout=scaled_timeout(10)) as response:
+        with urlopen(f"http://127.0.0.1:{self.port}/metrics", timeout=scaled_timeout(10)) as response:
             families = text_string_to_metric_families(response.read().decode())
         samples = {family.name: family.samples for family in families}
 

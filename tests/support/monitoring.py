@@ -7,6 +7,7 @@ import subprocess
 from urllib.request import urlopen
 
 from tests.support.etcd import free_ports
+from tests.support.timeouts import scaled_timeout
 from tests.support.tools import missing
 from tests.support.waiting import wait_until
 
@@ -31,15 +32,16 @@ def prometheus(root, jobs, **config):
     return _server("prometheus", root, port, config, f"--storage.tsdb.path={root / 'tsdb'}")
 
 
-def alertmanager(root, port, webhook):
-    route = {"receiver": "hook", "group_wait": "0s", "group_interval": "200ms"}
+def alertmanager(root, port, webhook, group_interval="200ms", *, remembers=False):
+    """With `remembers`, it exits as under systemd, and so stores which notifications it has sent."""
+    route = {"receiver": "hook", "group_wait": "0s", "group_interval": group_interval}
     config = {"route": route, "receivers": [{"name": "hook", "webhook_configs": [{"url": webhook}]}]}
     flags = ("--cluster.listen-address=", f"--storage.path={root / 'alertmanager'}")
-    return _server("prometheus-alertmanager", root, port, config, *flags)
+    return _server("prometheus-alertmanager", root, port, config, *flags, is_stopped_cleanly=remembers)
 
 
 @contextlib.contextmanager
-def _server(name, root, port, config, *flags):
+def _server(name, root, port, config, *flags, is_stopped_cleanly=False):
     """Yield the URL once the server is ready."""
     program = shutil.which(name) or missing(name, f"apt-get install {name}")
     file = root / f"{name}.yaml"
@@ -56,5 +58,8 @@ def _server(name, root, port, config, *flags):
         try:
             wait_until(is_ready, f"{name} is ready", 40, 0.1)
             yield url
+            if is_stopped_cleanly:
+                process.terminate()
+                process.wait(scaled_timeout(30))
         finally:
             process.kill()
