@@ -138,7 +138,11 @@ matches=$(set --
 for d in /etc/systemd/system /run/systemd/system /run/systemd/generator \
     /usr/local/lib/systemd/system /lib/systemd/system /usr/lib/systemd/system; do
     [ $d != /lib/systemd/system ] || [ ! $d -ef /usr$d ] || continue
-    for file in "$d"/*.service; do [ ! -f "$file" ] || [ ! -r "$file" ] || set -- "$@" "$file"; done
+    for file in "$d"/*.service; do
+        [ -f "$file" ] || continue
+        # systemctl also shows the command of a unit that only root can read.
+        if [ -r "$file" ]; then set -- "$@" "$file"; else printf 'etcd %s\n' "${file##*/}"; fi
+    done
 done
 [ $# = 0 ] || awk -v etcd="$starts" -v usual=" $known " '
     FNR == 1 { text = ""; name = FILENAME; sub(/.*\//, "", name) }
