@@ -210,7 +210,11 @@ def test_status_works_without_quorum_by_skipping_the_login(
         for proc in cluster.procs[1:]:
             proc.kill()
         # Requesting a token would block for 6 s while etcd waits for a quorum.
-        assert connect(cluster.procs[0], user=ROOT).status(20).member_id
+        survivor = connect(cluster.procs[0], user=ROOT)
+        assert survivor.status(20).member_id
+
+        wait_until(lambda: not survivor.status(20).leader, "the survivor has lost its leader")
+        assert len(survivor.member_list(20)) == 3
 
 
 def test_password_is_not_sent_in_plain_text_if_the_cluster_uses_tls(locked: EtcdCluster) -> None:

@@ -125,6 +125,8 @@ class GrpcConnection:
         self._token_owner: Credentials | None = None
         self._auth_off = False
         """The server reported that authentication is disabled. No token is fetched until it demands one."""
+        self.is_leaderless = False
+        """Whether the member's last status had no leader, so that it cannot issue a token."""
         self._watches_disconnects = False
         self._keepalive_request: Any = None
         self._setup_error = _incomplete_key_pair(target)
@@ -159,8 +161,9 @@ class GrpcConnection:
             fallback: called before a rejected request fetches a token. A result other than None is returned.
         """
         deadline = time.monotonic() + timeout
-        # Authenticate needs quorum, and most versions answer Status without a token.
-        token = self._token_for_request(deadline, timeout, fetch=name not in ("Status", "Authenticate"))
+        # Authenticate needs quorum, and most versions answer Status and MemberList without a token.
+        skips_login = name in ("Status", "Authenticate") or (name == "MemberList" and self.is_leaderless)
+        token = self._token_for_request(deadline, timeout, fetch=not skips_login)
         try:
             return self._send(name, path, fields, timeout, deadline, token)
         except EtcdError as error:

@@ -126,7 +126,9 @@ class Endpoint:
             return status_without_leader(self.target, timeout / 2, self._grpc.tasks)
 
         response = self._grpc.call("Status", READS["Status"], {}, timeout, fallback=from_metrics)
-        return response if isinstance(response, EndpointStatus) else messages.endpoint_status(response)
+        status = response if isinstance(response, EndpointStatus) else messages.endpoint_status(response)
+        self._grpc.is_leaderless = not status.leader
+        return status
 
     def member_list(self, timeout: float, *, linearizable: bool = False) -> tuple[Member, ...]:
         response = self.ask("MemberList", timeout, linearizable=linearizable)
