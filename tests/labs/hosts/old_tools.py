@@ -16,6 +16,7 @@ for word; do
     systemctl:--lines=* | systemctl:--quiet | systemctl:--no-block | systemctl:--no-legend) ;;
     systemctl:--no-pager | systemctl:--no-reload | systemctl:--runtime | systemctl:--version) ;;
     journalctl:-[abefklmnopqruxDFM]* | journalctl:--since* | journalctl:--until* | journalctl:--no-pager) ;;
+    journalctl:--all) ;;
     *:-*) refuse "$word";;
     timedatectl:show | systemctl:revert | systemctl:clean | systemctl:freeze) refuse "$word";;
     esac
