@@ -6,6 +6,7 @@ import re
 import shlex
 from collections.abc import Callable
 from dataclasses import replace
+from pathlib import PurePosixPath
 from random import Random
 from subprocess import CompletedProcess
 
@@ -17,7 +18,7 @@ from tests.faults.fault import Fault
 from tests.faults.files import broken_file
 from tests.faults.layout import BINARY, CONFIG, DATA, DISK, Layout
 from tests.faults.settings import wrong_setting
-from tests.labs.hosts.installations.cluster import LOSE_DATA
+from tests.labs.hosts.installations.cluster import LOSE_DATA, UNIT
 from tests.labs.hosts.installations.site import TARGET, Site
 from tests.support.waiting import wait_until
 
@@ -114,7 +115,10 @@ def _stage_and_repair(site: Site, fault: Fault) -> None:
     for command in commands:
         site.shell.run(command, (DONE, WARNINGS))
     if steps:
-        manual = re.sub(rf"` (in|from) {site.cluster.config_file}", rf"` \1 {CONFIG}", "; ".join(steps))
+        # A unit is named without its directory.
+        file = site.cluster.config_file
+        place = PurePosixPath(file).name if file == UNIT else file
+        manual = re.sub(rf"` (in|from) {re.escape(place)}", rf"` \1 {CONFIG}", "; ".join(steps))
         assert advice.follow(hosts, manual), "the next step needs judgment"
     site.assert_serves()
 
