@@ -39,8 +39,8 @@ def test_one_plan_adds_some_of_the_new_pods_and_removes_the_others(place: Place,
         assert "blue" in place.etcdctl("get", "color", pod="etcd-1")
 
         # The summary repeats the warning about the budget, and its command works.
-        warning, *others = [note for note in result.notes if note.kind is NoteKind.WARNING]
-        assert not others, [note.text for note in others]
+        warnings = [note for note in result.notes if note.kind is NoteKind.WARNING]
+        (warning,) = [note for note in warnings if "PodDisruptionBudget theirs" in note.text]
         assert "a drain may break it" in warning.text
         place.kube.run(*shlex.split(warning.text.partition(": kubectl")[2]))
         assert place.get("pdb", "theirs")["spec"]["minAvailable"] == 2

@@ -94,20 +94,22 @@ def _marks_of(pod: Json) -> set[object]:
 
 def selector_of(cluster: Sequence[Json], others: Sequence[Json]) -> str:
     """Return a label selector for a cluster's pods that matches none of `others`; empty if there is none."""
-    common: dict[str, str] = dict(
-        frozenset.intersection(*(frozenset(labels_of(pod).items()) for pod in cluster))
-    )
+    first = labels_of(cluster[0])
+    common = {
+        key: value for key, value in first.items() if all(labels_of(pod).get(key) == value for pod in cluster)
+    }
 
     def excludes_others(labels: Mapping[str, str]) -> bool:
         return not any(labels.items() <= labels_of(pod).items() for pod in others)
 
     # Labels such as a version change over time, so one label that names the application is the best.
     choices = [{key: common[key]} for key in ("app.kubernetes.io/instance", "app") if key in common]
-    for labels in [*choices, common]:
+    choices.append(common)
+    for labels in choices:
         if excludes_others(labels):
             return ",".join(f"{key}={value}" for key, value in sorted(labels.items())) or ALL_PODS
 
-    for key in sorted(labels_of(cluster[0])):
+    for key in sorted(first):
         values = {labels_of(pod).get(key, "") for pod in cluster}
         if all(values) and all(labels_of(pod).get(key) not in values for pod in others):
             return f"{key} in ({','.join(sorted(values))})"
