@@ -112,6 +112,8 @@ def one_plan_per_cluster(plan: Plan) -> Iterator[None]:
 
 MAX_POLL_AGE = 0.5
 """If the preconditions take more seconds than this, the guards get a new poll."""
+MAX_STEP_GAP = 0.05
+"""If the guards follow a verification within this many seconds, they use its poll of a remote cluster."""
 GUARD_WAIT = 8.0
 """Seconds to keep retrying guards that fail for a temporary reason, such as a leader election."""
 GUARD_WAIT_MIDWAY = 30.0
@@ -256,6 +258,10 @@ class _Run:
     phase: StepPhase = StepPhase.GUARD
     losses_before: int = 0
     """`Link.losses` when the current step and its companions began."""
+    polled_at: float = 0.0
+    """The monotonic time at which the last poll was requested."""
+    verified_at: float | None = None
+    """The monotonic time at which `state` has passed a verification; None once a guard has considered it."""
 
     def __post_init__(self) -> None:
         self.state = self.context.state()
@@ -533,7 +539,8 @@ class _Run:
 
     def _refused(self, step: Step) -> list[guards.GuardResult]:
         """Return the guards that fail on a fresh state. Raises if the plan cannot continue at all."""
-        self._poll(step)
+        if not self._is_just_verified():
+            self._poll(step)
         self._require_own_cluster(step)
         unmet = self._unmet_preconditions(step)
 
@@ -571,6 +578,18 @@ class _Run:
             self.notes.append(unread_warning(step.node, foreign))
         elif foreign:
             self._refuse(step, foreign)
+
+    def _is_just_verified(self) -> bool:
+        """Return whether the state that has verified the previous step is as good as a new one, only once."""
+        verified_at, self.verified_at = self.verified_at, None
+        if verified_at is None or not self.context.provider.observer.is_remote:
+            return False
+
+        is_complete = not (self.state.pending or self.state.timed_out or self.state.provider_error)
+        has_all_answers = all(row.reading.answered for row in self.state.voters)
+        now = time.monotonic()
+        is_new = now - verified_at < MAX_STEP_GAP and now - self.polled_at < MAX_POLL_AGE
+        return is_complete and has_all_answers and is_new
 
     def _poll(self, step: Step) -> None:
         try:
@@ -803,6 +822,7 @@ class _Run:
             logged.outcome = end.name.lower()
 
         if end is WaitEnd.DONE:
+            self.verified_at = time.monotonic()
             return f"{did}; {result.text}" if did else result.text
         if end is WaitEnd.CANCELLED:
             raise _PlanStopped(Outcome.CANCELLED, f"{step.title}: cancelled: {result.text}")
@@ -838,7 +858,7 @@ class _Run:
 
     def _fresh(self, *, settled: bool = False) -> ClusterState:
         """Return a fresh state. Members that were not polled since this call began are marked unknown."""
-        requested_at = time.monotonic()
+        self.polled_at = requested_at = time.monotonic()
         state = self.context.settled(fresh=True) if settled else self.context.fresh()
 
         rows = tuple(_unknown_if_older(row, requested_at) for row in state.rows)

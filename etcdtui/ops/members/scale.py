@@ -7,8 +7,6 @@ from dataclasses import replace
 
 from etcdtui.errors import AlreadyDone, GuardRefused, ProviderError, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow
-from etcdtui.model.state.membership import MIN_CONNECTED
-from etcdtui.model.state.quorum import quorum_of
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.arguments.members import (
     AddMember,
@@ -127,12 +125,8 @@ def _grow(request: Request, wanted: int, count: int) -> Scaling:
     learner = members_steps.learners(state)
     max_learners = members_steps.max_learners(request)
     steps: list[Step] = []
-    proven = len(state.voters)
-    for voters, new_node in enumerate(new_nodes, proven + 1):
-        # The next member may join at once if quorum survives the failure of all members that are not proven.
-        is_held = not learner or voters == wanted or proven < quorum_of(voters + 1)
-        proven = voters if is_held else proven
-        hold = MIN_CONNECTED if is_held else 0.0
+    holds = members_steps.join_holds(len(state.voters), wanted, learner=learner)
+    for new_node, hold in zip(new_nodes, holds, strict=True):
         steps += members_steps.join_steps(provider, new_node, learner=learner, most=max_learners, hold=hold)
     steps.append(compare_step(joined=True))
     notes = (*members_steps.join_notes(state, new_nodes, learner=learner), members_steps.ONE_AT_A_TIME)

@@ -304,6 +304,22 @@ def join_steps(
     ]
 
 
+def join_holds(voters: int, wanted: int, *, learner: bool) -> list[float]:
+    """Return the seconds for which each new voter is watched before the plan continues.
+
+    The next member may join at once if the quorum survives the failure of all members that were not watched.
+    The last watch covers them too.
+    """
+    holds = []
+    proven = voters
+    for count in range(voters + 1, wanted + 1):
+        is_held = not learner or count == wanted or proven < quorum_of(count + 1)
+        if is_held:
+            proven = count
+        holds.append(MIN_CONNECTED if is_held else 0.0)
+    return holds
+
+
 def require_data_steps(provider: Provider, node: str, who: OfMember) -> list[Step]:
     """Return the step that prevents a joined member from starting with an empty data directory."""
     if provider.provisioning is None:

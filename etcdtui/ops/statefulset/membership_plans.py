@@ -153,11 +153,14 @@ def _grow(request: Request, wanted: int, now: int, budget: pods.DisruptionBudget
     learner = members_steps.learners(state)
     max_learners = members_steps.max_learners(request)
     steps = list[Step]()
-    for number, new_node in enumerate(new_nodes, now + 1):
+    holds = members_steps.join_holds(now, wanted, learner=learner and not scripted)
+    for number, (new_node, hold) in enumerate(zip(new_nodes, holds, strict=True), now + 1):
         if new_node in scripted:
             joins = _scripted_join_steps(provider, new_node, number)
         else:
-            joins = members_steps.join_steps(provider, new_node, learner=learner, most=max_learners)
+            joins = members_steps.join_steps(
+                provider, new_node, learner=learner, most=max_learners, hold=hold
+            )
         steps += budget.around_addition(number - 1, joins)
     notes = members_steps.join_notes(state, new_nodes, learner=learner, voters=wanted - len(state.voters))
     if scripted:

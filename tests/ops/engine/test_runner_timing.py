@@ -140,6 +140,32 @@ def test_restart_scenario(cluster: Cluster, clock: Clock, tmp_path: Path, what: 
         assert cluster.count("fresh") == 0
 
 
+@pytest.mark.parametrize(
+    ("is_remote", "poll_time", "pause", "polls"),
+    [(True, 0.2, 0, 2), (False, 0.2, 0, 3), (True, 0.2, 0.1, 3), (True, 0.6, 0, 3)],
+    ids=["shared", "local cluster", "pause between the steps", "slow poll"],
+)
+def test_guards_share_only_a_new_poll_with_the_verification(
+    cluster, monkeypatch, is_remote, poll_time, pause, polls
+):
+    """The cluster is polled before and after a check. A third poll may come before the next step."""
+    monkeypatch.setattr(type(cluster.observer), "is_remote", is_remote, raising=False)
+    check = replace(WAIT, verify=Check.of(NodeRunState("n2", states=("running",))))
+    plan = planned(cluster)
+    plan = replace(plan, steps=(check, *plan.steps))
+    cluster.on("fresh", lambda: cluster.wait(poll_time), 2)
+    counts = []
+
+    def watch(report: Progress) -> None:
+        if report.phase is StepPhase.DONE and not counts:
+            cluster.wait(pause)
+        if report.phase is StepPhase.RUN and report.step_index == 1:
+            counts.append(cluster.count("fresh"))
+
+    assert run(plan, cluster, progress=watch).outcome is DONE
+    assert counts[0] == polls
+
+
 def test_audit_log_records_each_step_with_its_duration(cluster: Cluster) -> None:
     cluster.on("node.stop", lambda: cluster.wait(2)).on("node.start", lambda: cluster.wait(3))
     plan = replace(planned(cluster), cluster_id=None, place="")

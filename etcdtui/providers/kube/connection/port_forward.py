@@ -11,7 +11,8 @@ import socket
 import ssl
 import threading
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from functools import partial
 from pathlib import Path
 from typing import Any, cast
@@ -58,6 +59,8 @@ class PortForward:
         """Returns a reason if the pod's Kubernetes node is not Ready. Its kubelet may respond anyway."""
         self.current_pod: Callable[[], str] | None = None
         """Returns the name of the pod for the next connection, if it can change. May raise ProviderError."""
+        self.is_suspended = False
+        """Whether new connections are closed at once."""
         self.paused_until = float("-inf")
         self._last_loss: tuple[float, str] = (float("-inf"), "")
         self._access = access
@@ -106,6 +109,11 @@ class PortForward:
         self.cut()
 
     def _serve(self, connection: socket.socket) -> None:
+        if self.is_suspended:
+            self._record_error("its pod is being stopped", lost=False)
+            connection.close()
+            return
+
         with connection, timed(LOG, f"port-forward {self._path}:{self._port}") as call:
             with self._lock:
                 self._open.add(connection)
@@ -259,10 +267,25 @@ class PortForwards:
 
     def cut(self, pod: str) -> None:
         """Close a pod's connections. The next dial opens new ones."""
-        with self._lock:
-            forwards = [forward for (name, _), forward in self._by_pod_port.items() if name == pod]
-        for forward in forwards:
+        for forward in self._of(pod):
             forward.cut()
+
+    @contextmanager
+    def suspended(self, pod: str) -> Iterator[None]:
+        """Have no connection to a pod. Through a port-forward, a client delays etcd's exit by a second."""
+        forwards = self._of(pod)
+        for forward in forwards:
+            forward.is_suspended = True
+            forward.cut()
+        try:
+            yield
+        finally:
+            for forward in forwards:
+                forward.is_suspended = False
+
+    def _of(self, pod: str) -> list[PortForward]:
+        with self._lock:
+            return [forward for (name, _), forward in self._by_pod_port.items() if name == pod]
 
     def close(self) -> None:
         """Delete the socket directory. The port-forwards close with the tasks of their `Access`."""

@@ -5,6 +5,7 @@ from __future__ import annotations
 import threading
 import time
 from collections.abc import Callable, Iterable, Iterator
+from contextlib import AbstractContextManager
 from dataclasses import replace
 from typing import Any
 from urllib.parse import urlsplit
@@ -254,6 +255,10 @@ class KubeProviderBase(LoggedIn):
                 yield
         finally:
             self._callbacks.remove(changed.set)
+
+    def disconnected_from(self, node: str) -> AbstractContextManager[None]:
+        """Close the port-forwards to a pod, and keep them closed while it is stopped."""
+        return self._forwards.suspended(node)
 
     def wait_until_gone(self, node: str, timeout: float) -> None:
         """Wait until a pod is deleted.

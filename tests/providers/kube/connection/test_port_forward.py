@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+import socket
 import threading
 from collections.abc import Callable
+from contextlib import closing
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -12,7 +15,7 @@ import pytest
 from etcdtui.errors import ProviderError, Unreachable
 from etcdtui.etcd.access import Target
 from etcdtui.providers.kube.connection import port_forward
-from etcdtui.providers.kube.connection.port_forward import PortForward, tunneled
+from etcdtui.providers.kube.connection.port_forward import PortForward, PortForwards, tunneled
 from tests.support.timeouts import scaled_timeout
 
 
@@ -73,3 +76,26 @@ def test_unused_prepared_connection_is_closed(tmp_path: Path, monkeypatch: pytes
         assert ended.wait(scaled_timeout(10))
     finally:
         forward.close()
+
+
+def test_suspended_port_forward_opens_no_connection_to_the_pod(monkeypatch: pytest.MonkeyPatch) -> None:
+    attempts = []
+
+    def refuse(_access: object, path: str, _query: object) -> None:
+        attempts.append(path)
+        raise ProviderError("no API server")
+
+    def connect() -> None:
+        with socket.socket(socket.AF_UNIX) as client:
+            client.connect(str(forward.address))
+            assert client.recv(1) == b""
+
+    monkeypatch.setattr(port_forward, "open_websocket", refuse)
+    access: Any = SimpleNamespace(tasks=SimpleNamespace(own=lambda owned, _close: owned))
+    with closing(PortForwards()) as forwards, closing(forwards.to(access, "x", "etcd-0", 2379)) as forward:
+        with forwards.suspended("etcd-0"):
+            connect()
+        assert not attempts and not forward.lost
+
+        connect()
+        assert attempts == ["/api/v1/namespaces/x/pods/etcd-0/portforward"]

@@ -210,11 +210,13 @@ class Lifecycle:
             if count <= etcd.replicas:
                 self._require_stoppable(etcd, node)
                 self.pre_stop.block(node)
-                self.scale(etcd, request, stopped_from=etcd.size)
 
-            self.end_pods(deletions)
-            # etcd exits immediately, but the kubelet may take the whole grace period to report it.
-            self._client.wait_until_gone(node, max(timeout, etcd.grace + POD_TERMINATION_GRACE))
+            with self._client.disconnected_from(node):
+                if count <= etcd.replicas:
+                    self.scale(etcd, request, stopped_from=etcd.size)
+                self.end_pods(deletions)
+                # etcd exits immediately, but the kubelet may take the whole grace period to report it.
+                self._client.wait_until_gone(node, max(timeout, etcd.grace + POD_TERMINATION_GRACE))
             return f"{node}: stopped, replicas are {count - 1} of {etcd.size}"
 
         summary = f"{self.scale_summary(count - 1)} to stop {node}{self.pre_stop.remark(node)}"
