@@ -103,7 +103,9 @@ def selector_of(cluster: Sequence[Json], others: Sequence[Json]) -> str:
         return not any(labels.items() <= labels_of(pod).items() for pod in others)
 
     # Labels such as a version change over time, so one label that names the application is the best.
-    choices = [{key: common[key]} for key in ("app.kubernetes.io/instance", "app") if key in common]
+    choices: list[dict[str, str]] = [
+        {key: common[key]} for key in ("app.kubernetes.io/instance", "app") if key in common
+    ]
     choices.append(common)
     for labels in choices:
         if excludes_others(labels):
