@@ -55,6 +55,16 @@ def test_each_part_of_a_path_is_shown_and_only_a_closed_one_is_blamed(mode, code
     ]
 
 
+@pytest.mark.parametrize(("owner", "code"), [("root", Code.FILE_ACCESS_DENIED), ("etcd", Code.START_FAILED)])
+def test_data_of_another_account_is_found_although_etcd_3_4_gives_no_reason(owner, code):
+    files = dict.fromkeys((DATA, f"{DATA}/member"), directory(owner, 0o700))
+
+    finding = first(exit_error=f"etcdmain: error listing data dir: {DATA}", files=files)
+
+    assert finding.code is code
+    assert (f"chown -R etcd {DATA}" in manual_of(finding)) == (owner == "root")
+
+
 def test_part_that_was_not_read_is_not_called_missing():
     finding = first(exit_error=f"novel {DATA}", error_paths={"/srv": directory()})
     assert (finding.code, shown(finding)[0]) == (Code.START_FAILED, "path: /srv root:root 0755")

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import posixpath
+import re
 import shlex
 
 from etcdtui.model.cluster import EndpointRow
@@ -63,6 +64,10 @@ def broken_configuration(incident: Incident, row: EndpointRow) -> Cause | None:
     )
 
 
+_DENIED = re.compile("permission denied|error listing data dir", re.IGNORECASE)
+"""etcd 3.3 and 3.4 leave out the reason why they cannot list the data directory."""
+
+
 def denied_file(incident: Incident, row: EndpointRow) -> Cause | None:
     """Report the file whose owner and mode keep etcd out. ACLs are not read, so an error must confirm it."""
     node = incident.node(row)
@@ -70,7 +75,7 @@ def denied_file(incident: Incident, row: EndpointRow) -> Cause | None:
     account = account_of(incident, row)
     denials = incident.with_code(Code.CERTIFICATE_UNREADABLE)
     errors = [file for own in denials if row.name in own.members for file in own.terms]
-    errors += (line for line in (node.exit_error, *node.log[-20:]) if "permission denied" in line.lower())
+    errors += (line for line in (node.exit_error, *node.log[-20:]) if _DENIED.search(line))
     data = [settings.get(name).rstrip("/") for name in ("data-dir", "wal-dir") if settings.get(name)]
     for path, file in sorted(node.files.items()) if errors and account else ():
         is_data = any(f"{path}/".startswith(f"{directory}/") for directory in data)
