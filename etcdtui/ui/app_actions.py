@@ -192,8 +192,10 @@ class AppActions(Console):
         if attempt is None:
             return self._offers.option_wording(option, None, "")
 
-        if any(field.name == option.name and field.in_form for field in attempt.action.fields):
-            attempt.names_field = True
+        for field in attempt.action.fields:
+            if field.name == option.name:
+                attempt.names_field |= field.in_form
+                attempt.names_command |= not field.in_form
         return self._offers.option_wording(option, attempt.action, attempt.member)
 
     def startable(self, commands: Sequence[Suggestion]) -> list[Suggestion]:

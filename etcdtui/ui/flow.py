@@ -43,6 +43,8 @@ class Attempt:
     """The name of the target; empty for the cluster."""
     names_field: bool = False
     """Whether a message has named a field of the action's form."""
+    names_command: bool = False
+    """Whether a message has named an option that only the palette can set. A form would hide the palette."""
 
 
 class ActionFlow:
@@ -152,7 +154,8 @@ class ActionFlow:
         def failed(error: EtcdtuiError) -> None:
             # Reopen the form only if the error can be corrected there.
             is_about_field = attempt.names_field and not error.steps
-            if has_form and (is_about_field or isinstance(error, UsageError | OptionNeeded)):
+            is_about_input = isinstance(error, UsageError | OptionNeeded) and not attempt.names_command
+            if has_form and (is_about_field or is_about_input):
                 self._ask(action, row, typed, str(error))
             else:
                 self._refused(error)

@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from etcdtui.errors import GuardRefused
+from etcdtui.errors import GuardRefused, UsageError
 from etcdtui.model.health import Remedy
 from etcdtui.model.notes import Note, task
 from etcdtui.ops.engine.plan import Outcome, Summary
@@ -171,3 +171,15 @@ async def test_form_keeps_an_option_that_has_no_field() -> None:
         await pilot.press("enter")
         await shows(app, pilot, "y: run")
     assert session.options[-1]["ca_key"] == "/ca.key"
+
+
+async def test_refusal_that_names_a_palette_command_leaves_the_palette_free(monkeypatch) -> None:
+    def refuse(*_: object) -> None:
+        raise UsageError("no alarm", f"use {Option('before_alarm')}")
+
+    free_space = next(action for action in ACTIONS if action.id == "free-space")
+    monkeypatch.setattr(ScriptedSession, "prepare", refuse)
+    async with console(ScriptedSession(healthy())) as (app, pilot):
+        app.call_later(app.begin, free_space, {})
+        await shows(app, pilot, "Refused", "use `:free-space --before-alarm`")
+        assert app.screen is app.main

@@ -250,7 +250,9 @@ def initial_event(state: ClusterState) -> Event | None:
         summary = f"no leader; {summary}"
 
     missing = f"; not responding: {', '.join(out)}" if out else ""
-    severity = Severity.OK if not out else Severity.WARNING if total.has_quorum else Severity.CRITICAL
+    severity = Severity.WARNING if total.has_quorum else Severity.CRITICAL
+    if not out or state.as_planned:
+        severity = Severity.OK
     return Event(state.wall_time, "provider", severity, f"connected: {summary}{missing}")
 
 
@@ -287,4 +289,5 @@ class ReplacementDetector:
             text = f"revision went back from {last} to {revision}: data was restored, or it is a new cluster"
         else:
             return None
-        return Event(state.wall_time, "provider", Severity.WARNING, text)
+        # A running restore or recovery does this on purpose.
+        return Event(state.wall_time, "provider", Severity.OK if state.as_planned else Severity.WARNING, text)

@@ -43,7 +43,7 @@ class Panel(ModalScreen[T]):
     Panel { align: center bottom; background: transparent; }
     Panel #panel { width: 100%; height: auto; max-height: 100%; background: $bar; border-top: heavy $accent; }
     Panel #panel { border-title-align: right; border-title-color: $foreground; }
-    Panel #panel-title { height: 1; padding: 0 1; }
+    Panel #panel-title { height: 1; padding: 0 1; text-wrap: nowrap; text-overflow: ellipsis; }
     Panel #panel-text { width: 100%; height: auto; padding: 0 1; scrollbar-size: 1 1; }
     Panel #panel-text { background: $bar; scrollbar-background: $bar; overflow-x: hidden; }
     Panel #panel-hint { height: 1; padding: 0 1; color: $tone-dim; }
