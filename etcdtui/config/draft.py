@@ -151,7 +151,7 @@ class Draft:
 
     def proposal(self, about: About) -> str:
         """Return the value that an empty field stands for."""
-        if about.key != "release.version":
+        if about.key != "release.version" or self.kind != HOSTS:
             return about.proposal
 
         source = self.text("release.source")

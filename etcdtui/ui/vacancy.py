@@ -67,9 +67,12 @@ class VacancyWatch:
         return state if self.found is None else replace(state, rows=(), nodes=(), provider_error="")
 
     def hides(self, event: Event) -> bool:
-        """Return whether an event only reports that the planned members do not answer."""
-        is_failure = event.severity in (Severity.WARNING, Severity.CRITICAL)
-        return self.found is not None and is_failure and event.kind not in ("action", "provider")
+        """Return whether an event only reports that nothing answers. A lost connection stays visible."""
+        if self.found is None or event.kind == "action":
+            return False
+        if event.kind == "provider":
+            return event.severity is Severity.CRITICAL
+        return event.severity in (Severity.WARNING, Severity.CRITICAL)
 
 
 def _has_signs_of_etcd(state: ClusterState) -> bool:

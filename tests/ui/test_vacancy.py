@@ -55,10 +55,11 @@ async def test_read_only_console_does_not_open_the_wizard(monkeypatch: pytest.Mo
 
 async def test_planned_members_are_not_down(monkeypatch: pytest.MonkeyPatch) -> None:
     session = on_hosts(PLANNED, replace(PROFILE, bootstrap=HostsBootstrap()), monkeypatch)
-    session.note(Severity.CRITICAL, "no endpoint answers: n1", "endpoint")
+    session.note(Severity.CRITICAL, "no endpoint answers: n1", "provider")
+    session.note(Severity.WARNING, "connection to n2 lost", "provider")
     async with console(session) as (app, pilot):
         session.feed(PLANNED)
-        text = await shows(app, pilot, "No etcd on n1, n2")
+        text = await shows(app, pilot, "No etcd on n1, n2", "connection to n2 lost")
         assert "✖" not in text and "down" not in text
 
         await feed(pilot, session, healthy())

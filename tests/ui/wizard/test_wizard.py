@@ -207,3 +207,9 @@ async def test_review_warns_of_a_cluster_without_tls_and_ctrl_c_cancels() -> Non
         await pilot.press("ctrl+c")
         await until(pilot, lambda: app.return_code is not None)
     assert app.return_value is None
+
+
+async def test_wizard_opens_on_a_namespace() -> None:
+    async with wizard(draft=Draft({"kind": KUBE, "namespace": "db"})) as (app, pilot, _script):
+        await pilot.press("pagedown", "pagedown", "pagedown")
+        await until(pilot, lambda: "y: save" in text(app) and "any pod" in text(app))

@@ -26,6 +26,7 @@ from etcdtui.model.bootstrap.plan import (
     problems,
     sentence,
 )
+from etcdtui.model.cluster import Member
 from etcdtui.model.notes import StepResult, warning
 from etcdtui.model.settings import etcd_config
 from etcdtui.model.text import sanitize
@@ -85,6 +86,8 @@ class SshBootstrapProvider(SshProvider):
         self._store = PkiStore(home / "pki" / profile.name, profile.name)
         self._downloads = home / "releases"
         self._additional_urls: dict[str, None] = {}
+        self._listed_urls: frozenset[str] = frozenset()
+        """The client URLs of the last member list."""
         self.replan(profile.bootstrap)
         self.provisioning, self.host_access, self.bootstrap = _Provisioning(self), _HostAccess(self), self
 
@@ -101,11 +104,21 @@ class SshBootstrapProvider(SshProvider):
         planned = {name: etcd_config.data_dir(self.boot, member) for name, member in self._members.items()}
         return {host: known or planned.get(host.name, "") for host, known in super().data_dirs().items()}
 
+    def discover(self, members: Sequence[Member]) -> None:
+        super().discover(members)
+        self._listed_urls = frozenset(url for member in members for url in member.client_urls)
+
     def seeds(self) -> tuple[str, ...]:
         """Return the client URLs from the member table and the URLs that the hosts advertise."""
         planned = [etcd_config.client_url(self.boot, member) for member in self.boot.members]
-        advertised = [url for host in list(self._inventory.by_id.values()) for url in host.etcd.client_urls]
-        return tuple(dict.fromkeys([*planned, *advertised]))
+        hosts = list(self._inventory.by_id.values())
+        advertised = [url for host in hosts for url in host.etcd.client_urls]
+
+        # The member table still has a member that was removed. Its decommissioned host is not down.
+        listed = self._listed_urls
+        free = {host.name for host in hosts if host.available} if listed else set()
+        urls = dict.fromkeys([*planned, *advertised])
+        return tuple(url for url in urls if url in listed or self._planned_host_for(url) not in free)
 
     def _default_url(self, host: EtcdHost) -> str:
         member = self._members.get(host.name)

@@ -10,9 +10,11 @@ import pytest
 
 from etcdtui.errors import NodeError
 from etcdtui.model.bootstrap.plan import Discovery, DiscoveryConfig
+from etcdtui.model.cluster import Member
 from etcdtui.model.settings import etcd_config
 from etcdtui.providers.setup.vacancy import find_vacancy
 from etcdtui.providers.ssh.bootstrap import discovery
+from etcdtui.providers.ssh.host.host import Host
 from tests.providers.ssh.stage import Stage
 from tests.support.waiting import wait_until
 
@@ -43,3 +45,17 @@ def test_hosts_are_vacant_only_without_the_data_of_a_member(stage: Stage) -> Non
 
         Path(etcd_config.data_dir(stage.boot, stage.members[2])).mkdir(parents=True)
         assert find_vacancy(session.whole_provider) is None
+
+
+def test_removed_member_of_the_table_is_no_longer_polled(
+    stage: Stage, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    urls = [etcd_config.client_url(stage.boot, member) for member in stage.members]
+    with closing(stage.session(stage.boot)) as session:
+        provider = session.whole_provider
+        provider.hosts()
+        monkeypatch.setattr(Host, "available", property(lambda host: host.name == "n2"))
+        assert set(provider.seeds()) == set(urls), "before the bootstrap, all planned members count"
+
+        provider.discover([Member(1, "m0", client_urls=(urls[0],))])
+        assert set(provider.seeds()) == set(urls[:2])
