@@ -26,6 +26,7 @@ from etcdtui.providers.ssh.host.service.manager import (
     EXIT_WINDOW,
     SUPERVISOR_TIMEOUT,
     Control,
+    Definition,
     ExitLog,
     Manager,
     NextStart,
@@ -72,6 +73,12 @@ class PlainProcess(Manager):
 
     def _needs_record(self) -> bool:
         return True
+
+    def definition(self, probe: ProbeResult) -> Definition:
+        """Only root's name is known without a process. The owner of the data names any other account."""
+        definition, detected = super().definition(probe), self.host.etcd
+        is_root = detected.uid == 0 and not switched_account(detected.argv)
+        return definition._replace(account="root") if is_root else definition
 
     def next_start(self, probe: ProbeResult, read: ReadFile) -> NextStart:
         start = super().next_start(probe, read)

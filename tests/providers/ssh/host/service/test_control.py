@@ -10,6 +10,7 @@ from etcdtui.providers.operation import Operation
 from etcdtui.providers.ssh.host.detect.detection import DetectedService, ServiceManager
 from etcdtui.providers.ssh.host.detect.probe import ProbeResult
 from etcdtui.providers.ssh.host.service.control import Service
+from etcdtui.providers.ssh.host.service.process import PlainProcess
 from etcdtui.providers.ssh.host.service.systemd import Systemd
 
 
@@ -30,3 +31,9 @@ def test_masked_unit_is_not_stopped_for_a_restart():
     host.shell.operation.return_value = Operation("", str)
     with pytest.raises(GuardRefused, match=r"would not start again: .* as masked"):
         Service(host, mock.Mock(), lambda: 7).plan_start().check()
+
+
+@pytest.mark.parametrize(("uid", "account"), [(0, "root"), (1000, ""), (-1, "")])
+def test_stopped_process_of_root_keeps_its_account(uid, account):
+    host = mock.Mock(etcd=DetectedService(ServiceManager.PROCESS, uid=uid))
+    assert PlainProcess(host).definition(ProbeResult()).account == account
