@@ -60,7 +60,7 @@ def _in_namespace(provider: KubeProvider) -> Vacancy | None:
     from etcdtui.providers.kube.statefulset.selection import candidates_in_all_namespaces  # noqa: PLC0415
 
     profile = provider.profile
-    if profile.static_pods:
+    if profile.static_pods or profile.selector:
         return None
 
     api = provider.api()
