@@ -358,7 +358,7 @@ class ActionFlow:
 
         if self.attempt is None:
             action = next((action for action in self._session.actions() if action.id == plan.action), None)
-            self.attempt = action and Attempt(action, "")
+            self.attempt = Attempt(action, "") if action else None
 
         cancel = threading.Event()
         self.running = panel = ProgressPanel(plan, cancel, self._session.target)

@@ -313,7 +313,7 @@ def plan_kill_node(request: Request) -> Plan:
         verify_timeout=provider.timeouts.kill,
         undo=start_step(provider, row, node, is_undo=True) if can_start(provider) else None,
     )
-    consequences = (
+    consequences: Notes = (
         *_kill_risks(request.state, row),
         budget_note(request.state, row),
         *_return_after_kill(node),
