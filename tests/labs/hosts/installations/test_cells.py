@@ -17,7 +17,8 @@ from tests.labs.hosts.lab import Lab
 pytestmark = [pytest.mark.discovery, pytest.mark.timeout(900)]
 
 Cell = Callable[[Site], None]
-IN_CI: dict[str, tuple[str, ...]] = {}
+IN_CI = {"c07": ("health", "replace", "rejected_value"), "c10": ("restore", "permissions")}
+"""The other cells are `long`."""
 
 
 class Sites:
