@@ -18,8 +18,8 @@ from etcdtui.ops.backups.snapshots import Break, Origin, Saved
 
 SUFFIXES = (".db", f".db{encryption.SUFFIX}")
 """The suffixes of generated names. Retention ignores a file that the operator gave another suffix."""
-_GENERATED = re.compile(r"(?:[0-9a-f]+|unknown)-\d{8}T\d{6}Z-")
-"""The start of the names of `save_snapshot.file_for`."""
+_GENERATED = re.compile(r"(?:[0-9a-f]+|unknown)-\d{8}T\d{6}Z-.+-[0-9a-f]{6}\.db(?:\.age)?")
+"""The names of `save_snapshot.file_for`."""
 _MAX_DOUBTFUL = 10
 _DAY = 86400.0
 
@@ -143,7 +143,7 @@ def _beyond_keep(
     for item in series.saved[:-1]:
         if not item.path.name.endswith(SUFFIXES):
             named.append((item, Kept.NAMED))
-        elif spares_named and not _GENERATED.match(item.path.name):
+        elif spares_named and not _GENERATED.fullmatch(item.path.name):
             named.append((item, Kept.GIVEN_NAME))
         else:
             counted.append(item)

@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from etcdtui.ops.backups.retention import decide
-from etcdtui.ops.backups.snapshots import Origin, Saved
+from etcdtui.ops.backups.snapshots import Link, Origin, Saved
 
 DAY = 86400.0
 NOW = 100 * DAY
@@ -64,3 +64,21 @@ def test_snapshots_expire_by_count_and_by_age(options, numbers):
 )
 def test_snapshots_with_data_that_later_ones_lack_never_expire(revisions, keys, numbers):
     assert deleted(revisions, keys=keys) == numbers
+
+
+@pytest.mark.parametrize(
+    ("name", "is_deleted"),
+    [
+        ("c1-20260102T030405Z-r10-5f3a09.db", True),
+        ("unknown-20260102T030405Z-etcd-0-5f3a09.db.age", True),
+        ("db-20260102T030405Z-before-upgrade.db", False),
+        ("c1-20260102T030405Z-r10-5f3a09-keep.db", False),
+    ],
+)
+def test_given_name_may_begin_like_a_generated_one(name, is_deleted):
+    link = Link(("series",), spares_named=True)
+    old, new = (
+        Saved(path, Origin("c", "c1", "n1", "3.6", NOW, 1, "", None, 10, 1, 1, number=n, link=link))
+        for n, path in enumerate((Path(name), Path("new.db")), 1)
+    )
+    assert decide((old, new), new.path, 1, 0, NOW).expired == ((old.path,) if is_deleted else ())
