@@ -29,7 +29,21 @@ delete_copies() {
     rm -f -- "$wal"/*.wal "$wal"/[01].tmp "$wal/etcdtui-part"
     [ ! -d "$wal" ] || synced -- "$wal"
 }
+# Another etcd may have the same wal-dir. A container has other paths, so files are compared by their inodes.
+require_unused() {
+    for process in /proc/[0-9]*; do
+        { read -r program <"$process/comm"; } 2>/dev/null && [ "$program" = etcd ] || continue
+        for handle in "$process"/fd/*; do
+            [ -f "$handle" ] || continue
+            for file in "$wal"/*.wal; do
+                # shellcheck disable=SC3013
+                [ ! "$handle" -ef "$file" ] || fail "process ${process##*/} (etcd) uses the WAL in $wal"
+            done
+        done
+    done
+}
 gather() {
+    require_unused
     if [ ! -d "$data" ]; then
         has_wal "$wal" || return 0
         mkdir -p -m 700 -- "$data"; own "$wal" "$data"; label_like "$wal" "$data"

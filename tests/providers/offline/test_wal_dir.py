@@ -26,6 +26,7 @@ from etcdtui.providers.ssh.bootstrap.files import data_removal
 from etcdtui.providers.ssh.host.data.data_dir import HostData
 from tests.providers.offline.plain_node import Plain, call
 from tests.support.tools import BOTH, etcd
+from tests.support.waiting import wait_until
 
 PLAN = "0123456789ab"
 NAMES = ("snap/db", "wal/0-0.wal", "wal/1-9.wal")
@@ -298,6 +299,33 @@ def test_wal_of_an_etcd_that_has_just_started_stays(tmp_path: Path) -> None:
         with pytest.raises(NodeError, match="has locked"):
             archive(node)
     assert node.seen_by_etcd() == OLD
+
+
+def test_wal_of_another_running_etcd_stays(tmp_path: Path) -> None:
+    """A copied configuration names the same wal-dir."""
+    node = Node(tmp_path)
+    shutil.rmtree(node.wal)
+    peer, client = "unix://peer:1", "unix://client:1"
+    argv = [
+        etcd(), "--data-dir=other", f"--wal-dir={node.wal}", f"--listen-peer-urls={peer}",
+        f"--listen-client-urls={client}", f"--advertise-client-urls={client}",
+    ]  # fmt: skip
+    teardown = data_removal(node.data_dir, node.wal_dir, delete=True)[1]
+
+    with subprocess.Popen(argv, cwd=tmp_path, stderr=subprocess.DEVNULL) as other:
+        try:
+            (file,) = wait_until(lambda: list(node.wal.glob("*.wal")), "etcd has created its WAL")
+            for act in (archive, lambda node: node.run(teardown)):
+                with pytest.raises(NodeError, match=f"process {other.pid} .* uses the WAL"):
+                    act(node)
+            assert file.exists() and not (node.data / LATCH_NAME).exists()
+        finally:
+            other.kill()
+
+    # A mere reader, such as a diagnosis, is no obstacle.
+    with file.open():
+        archive(node)
+    assert (node.archive / "member/wal" / file.name).exists()
 
 
 @pytest.mark.usefixtures("kill_at")
