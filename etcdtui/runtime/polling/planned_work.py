@@ -75,6 +75,8 @@ class PlannedWork:
         """By ID: the plans that were running recently, and when."""
         self._last_active: dict[str, float] = {}
         """By node: the Unix time of the last poll in which it had an activity."""
+        self._last_bootstrap = -math.inf
+        """The Unix time of the last poll during a bootstrap. Its pods have events before they have rows."""
         self._launching = False
         self._launch_deadline = 0.0
 
@@ -103,6 +105,8 @@ class PlannedWork:
             if not self._last_seen and not launched:
                 self._progress, self._planned_exits, self._election_since = {}, set(), None
                 return state
+            if any(map(_is_bootstrap, plans)):
+                self._last_bootstrap = state.wall_time
             rows = []
             for row in state.rows:
                 causes = [_cause(plan, row) for plan in plans]
@@ -125,7 +129,8 @@ class PlannedWork:
 
     def lower_severity(self, event: Event) -> Event:
         """Return a provider's event, as information if it is a routine warning that a plan has caused."""
-        if event.wall_time <= self._last_active.get(event.routine_for, -math.inf) + POLL_LAG_GRACE:
+        last_active = max(self._last_active.get(event.routine_for, -math.inf), self._last_bootstrap)
+        if event.routine_for and event.wall_time <= last_active + POLL_LAG_GRACE:
             return replace(event, severity=Severity.OK)
         return event
 

@@ -226,7 +226,8 @@ def _planned_line(state: ClusterState) -> Line:
     """Return the header's line for a cluster whose members a plan is stopping, starting or adding."""
     now = quorum_status(state)
     serves = f"{now.healthy} of {now.voters} voters healthy" if now.has_quorum else "no writes meanwhile"
-    activities = Span(sanitize(state.activities) or "electing a leader", "learner")
+    waits_for = "electing a leader" if state.rows else "waiting for the first member"
+    activities = Span(sanitize(state.activities) or waits_for, "learner")
     return (*_voter_markers(state), activities, DOT, Span(serves, "strong"))
 
 

@@ -11,7 +11,7 @@ import pytest
 
 from etcdtui.model.cluster import ClusterState, RunState
 from etcdtui.model.findings import findings
-from etcdtui.model.state.events import Severity, between
+from etcdtui.model.state.events import Event, Severity, between
 from etcdtui.model.views.fleet import Condition, summarize
 from etcdtui.ops.engine.plan import Outcome, Plan, Step
 from etcdtui.ops.engine.records.store import PlanStore, StepStatus
@@ -87,6 +87,17 @@ def test_bootstrap_is_no_outage_unless_a_node_fails(tmp_path: Path) -> None:
         state = watched.poll(nodes)
         assert not problems(state) and "down" not in header(state)
     assert "n3 is down" in problems(watched.poll("uuf"))
+
+
+def test_bootstrap_expects_pods_before_they_have_rows(tmp_path: Path) -> None:
+    watched = Watched(tmp_path, "wait", action="bootstrap")
+    watched.begin(0)
+    state = watched.work.mark(ClusterState("demo", taken_at=100, wall_time=1000))
+    assert "waiting for the first member" in header(state)
+
+    unbound = Event(1000, "node", Severity.WARNING, "unbound PVC", routine_for="etcd-0")
+    assert watched.work.lower_severity(unbound).severity is Severity.OK
+    assert watched.work.lower_severity(replace(unbound, routine_for="")).severity is Severity.WARNING
 
 
 def test_restart_is_shown_as_stopping_and_starting(tmp_path: Path) -> None:
