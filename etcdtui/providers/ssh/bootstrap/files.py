@@ -24,12 +24,12 @@ from etcdtui.providers.certs import provided
 from etcdtui.providers.certs.issue import Names
 from etcdtui.providers.certs.parse import describe, load, trust_anchor
 from etcdtui.providers.certs.store import PkiStore
-from etcdtui.providers.offline.wal_dir import Direction, is_separate, with_wal
+from etcdtui.providers.offline.wal_dir import HAS_WAL, Direction, is_separate, with_wal
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.preludes import EXISTS, MADE
 from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.setup import bootstrap
-from etcdtui.providers.ssh.connection.commands.shell import HostCommand
+from etcdtui.providers.ssh.connection.commands.shell import HostCommand, checked
 from etcdtui.providers.ssh.host.detect.detection import DetectedService, ServiceManager
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.files import UNDO_DATA, UNDO_FILES, UNDO_LINK, InstallRecord, Run
@@ -167,6 +167,7 @@ mv -T -- "$1" "$to" && rm -rf -- "${{to:?}}/{LATCH_NAME}" && echo "data moved to
 """,
     needs="date mv rm",
 )
+_FIND_WAL = Script(HAS_WAL, '! has_wal "$1" || echo yes')
 _DELETE_DATA = Script(
     EXISTS,
     r"""
@@ -504,12 +505,21 @@ class MemberInstall:
                 "create a new plan",
                 final=True,
             )
-        if data and not text and self.host.exists(f"{self.data}/member"):
+        if data and not text and (directory := self._directory_with_data()):
             raise NodeError(
-                f"{self.host.name}: {self.data} contains member data, but {self.config} is missing, "
+                f"{self.host.name}: {directory} contains member data, but {self.config} is missing, "
                 "so its cluster is unknown",
                 "remove the directory manually if it is no longer needed",
             )
+
+    def _directory_with_data(self) -> str:
+        """Return the data directory or the WAL directory, if it holds data of a member."""
+        if self.host.exists(f"{self.data}/member"):
+            return self.data
+        wal_dir = separate_wal_dir(self.boot, self.data)
+        if wal_dir and checked(self.run(script(_FIND_WAL, wal_dir)), self.host.name).out:
+            return wal_dir
+        return ""
 
     def plan_stop(self) -> Operation:
         """Stop the member and disable its start at boot."""
@@ -520,10 +530,7 @@ class MemberInstall:
         return self._operation(summary, lambda: self.host.service.stop(STOP_TIMEOUT))
 
     def plan_remove_data(self, *, delete: bool) -> Operation:
-        # etcd runs in a directory that is not known here, so a relative path stays.
-        wal_dir = str(self.boot.settings.get("wal-dir", ""))
-        is_movable = wal_dir.startswith("/") and is_separate(self.data, wal_dir)
-        return self._removal(*data_removal(self.data, wal_dir if is_movable else "", delete=delete))
+        return self._removal(*data_removal(self.data, separate_wal_dir(self.boot, self.data), delete=delete))
 
     def plan_remove_files(self) -> Operation:
         """Delete the unit, configuration and certificates that etcdtui wrote."""
@@ -536,6 +543,12 @@ class MemberInstall:
 
 def command_runner_for(host: Host, boot: HostsBootstrap) -> Run:
     return host.shell.sudo if boot.runner is Runner.SYSTEMD else host.shell.run
+
+
+def separate_wal_dir(boot: HostsBootstrap, data_dir: str) -> str:
+    """Return the planned ``wal-dir``. Empty for a relative one: etcd's directory is not known here."""
+    wal_dir = str(boot.settings.get("wal-dir", ""))
+    return wal_dir if wal_dir.startswith("/") and is_separate(data_dir, wal_dir) else ""
 
 
 def data_removal(path: str, wal_dir: str, *, delete: bool) -> tuple[str, list[str]]:

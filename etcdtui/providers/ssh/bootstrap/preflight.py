@@ -40,8 +40,8 @@ MIN_FREE_BYTES, RECOMMENDED_FREE_BYTES = 300_000_000, 4_000_000_000
 FSYNC_SAMPLES = 100
 
 # Arguments: data directory, configuration file, unit file, etcd binary, other directories that must be
-# writable, required tools, member host names (each list is one argument), then the ports. The script leaves
-# no files behind.
+# writable, required tools, member host names (each list is one argument), a separate WAL directory, then the
+# ports. The script leaves no files behind.
 PROBE = Script(
     SAFELY,
     EXISTS,
@@ -70,6 +70,8 @@ class HostReport:
     """Ports that are already in use."""
     data: str = ""
     """State of the data directory: ``absent``, ``empty``, ``full``, ``hidden`` (unreadable) or ``file``."""
+    is_wal_dir_used: bool = False
+    """Whether a separate WAL directory has files, or cannot be read."""
     config: str = ""
     """Origin of the configuration file: ``ours`` (etcdtui), ``foreign``, or empty if there is no file."""
     settings: dict[str, Any] = field(default_factory=dict)
@@ -129,6 +131,8 @@ def parse(text: str, asked: float, answered: float) -> HostReport:
             report.taken += (int(rest),)
         elif word == "data":
             report.data = rest
+        elif word == "wal":
+            report.is_wal_dir_used = True
         elif word in ("config", "unit"):
             setattr(report, word, "ours" if rest.strip() not in ("0", "") else "foreign")
         elif word == "set":
@@ -235,6 +239,8 @@ def _host_problems(report: HostReport, token: str, tarball: str) -> list[str]:
         what = "is not empty" if report.data == "full" else "cannot be read"
         remedy = f"archive it, or set another {setting_name('data_dir')}"
         out.append(f"the data directory {what}: it is not overwritten; {remedy}")
+    if report.is_wal_dir_used and not ours:
+        out.append("the wal-dir is not known to be empty: etcd would delete or use its files")
     if report.config == "foreign":
         out.append("the configuration file was not written by etcdtui: it is not overwritten")
     elif report.config == "ours" and not ours and report.data in ("full", "hidden"):
@@ -400,6 +406,7 @@ def _probe(host: Host, member: MemberPlan, boot: HostsBootstrap, check_ports: bo
     asked = time.time()
     clock = checked(run(["date", "+clock %s.%N"]), host.name).text
     answered = time.time()
-    argv = script(PROBE, data_dir, config, unit, binary, directories, tools, " ".join(names), *ports)
+    wal_dir = files.separate_wal_dir(boot, data_dir)
+    argv = script(PROBE, data_dir, config, unit, binary, directories, tools, " ".join(names), wal_dir, *ports)
     text = checked(run(argv, timeout=PROBE_TIMEOUT), host.name).text
     return parse(text + clock, asked, answered)

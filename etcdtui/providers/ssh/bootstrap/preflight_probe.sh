@@ -1,4 +1,4 @@
-data=$1 config=$2 unit=$3 program=$4 folders=$5 tools=$6 names=$7; shift 7
+data=$1 config=$2 unit=$3 program=$4 folders=$5 tools=$6 names=$7 wal=$8; shift 8
 echo "clock $(date +%s.%N)"
 echo "machine $(uname -s) $(uname -m)"
 if [ -n "$program" ]; then
@@ -17,6 +17,9 @@ if [ -d "$data" ]; then
 elif [ -e "$data" ]; then echo "data file"
 elif is_absent "$data"; then echo "data absent"
 else echo "data hidden"; fi
+if [ -n "$wal" ] && ! is_absent "$wal"; then
+    entries=$(ls -A "$wal/" 2>/dev/null) && [ -z "$entries" ] || echo "wal used"
+fi
 if [ -e "$config" ]; then
     echo "config $(grep -c 'written by etcdtui' "$config" 2>/dev/null)"
     grep -q 'written by etcdtui' "$config" 2>/dev/null && sed 's/^/set /' "$config"

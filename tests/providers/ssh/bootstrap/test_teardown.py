@@ -7,13 +7,15 @@ from __future__ import annotations
 
 import shutil
 import subprocess
+from contextlib import closing
+from dataclasses import replace
 
 import pytest
 
 from etcdtui.errors import PlanStale
-from etcdtui.ops.engine.plan import Outcome
+from etcdtui.ops.engine.plan import Outcome, Result
 from tests.providers.ssh.stage import Stage, run_to_its_end
-from tests.support.consoles import done, ready
+from tests.support.consoles import bring_up, done, ready
 
 pytestmark = pytest.mark.timeout(240)
 
@@ -58,3 +60,29 @@ def test_member_that_has_lost_its_data_does_not_start(stage: Stage) -> None:
     done(session.execute(session.prepare("replace-member", session.state().find("m2"))))
     ready(session, 3)
     session.close()
+
+
+@pytest.mark.slow
+def test_files_of_others_in_the_wal_directory_stay(stage: Stage) -> None:
+    wal = stage.root / "wal"
+    wal.mkdir()
+    backup, foreign = wal / "backup.db", wal / "0-0.wal"
+    boot = replace(stage.boot, members=stage.members[:1], settings={"wal-dir": str(wal)})
+
+    with closing(stage.session(boot)) as session:
+
+        def destroy() -> Result:
+            return session.execute(session.prepare("destroy", None, {"data": "delete"}), override="new")
+
+        # etcd deletes the whole directory when it creates a WAL.
+        backup.touch()
+        assert "the wal-dir is not known to be empty" in bring_up(session).message
+        backup.unlink()
+        run_to_its_end(session)
+        ready(session, 1)
+        done(destroy())
+        assert not list(wal.iterdir())
+
+        foreign.touch()
+        assert "so its cluster is unknown" in destroy().message
+        assert foreign.exists()
