@@ -15,6 +15,10 @@ require_empty() {
 move() {
     require_empty "$2"; mkdir -p -m 700 -- "$2"
     [ -z "${ETCDTUI_WAL_DIR:-}" ] || [ "$2" != "$data" ] || set_latch "$data" "$ETCDTUI_WAL_DIR"
+    # A WAL that was set aside for a wal-dir is the member's again if that setting is gone.
+    if [ -z "${ETCDTUI_WAL_DIR:-}" ] && [ -e "$1/member/wal.unused" ] && ! exists "$1/member/wal"; then
+        mv -- "$1/member/wal.unused" "$1/member/wal"; synced -- "$1/member"
+    fi
     unfence "$2"
     mv -- "$1/member" "$2/"; synced -- "$2" "$2/.." "$1"
 }

@@ -261,6 +261,15 @@ def test_unused_wal_at_the_default_place_does_not_replace_the_real_one(tmp_path:
     assert (node.seen_by_etcd(), stale.read_text()) == (OLD, "stale")
 
 
+def test_undo_after_a_wrong_wal_dir_was_removed_finds_the_wal(tmp_path: Path) -> None:
+    node = Node(tmp_path)
+    node.wal = node.wal.rename(node.data / "member/wal")
+    archive(node)
+    node.wal_dir = ""
+    unarchive(node)
+    assert node.seen_by_etcd() == OLD
+
+
 def test_wal_that_appears_beside_a_fence_is_never_deleted(tmp_path: Path) -> None:
     node = Node(tmp_path)
     archive(node)
