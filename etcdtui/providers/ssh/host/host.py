@@ -437,6 +437,7 @@ class Host:
         Args:
             more: additional `DetectedService` fields to save.
         """
+        self.last_process.forget()
         self.keep("", {"argv": list(argv), "log": log_file, "uid": uid, "cwd": self.etcd.cwd, **more})
 
     def keep(self, what: str, values: Mapping[str, Any]) -> None:
@@ -704,9 +705,9 @@ class _Detector:
         configured = self.configured.unit or self.configured.manifest or self.configured.command
         if not self._runs(probe) and not configured and detected.manager is not ServiceManager.STATIC_POD:
             # Prefer the saved command of a process that etcdtui stopped over a unit that never ran.
-            detected = self._recorded(detected, self._host.kept() or self._last_seen(probe, detected))
+            detected = self._stopped_process(probe, detected)
         elif self._runs(probe) and not configured:
-            self._host.last_process.note(detected, probe.machine_id)
+            self._host.last_process.note(detected, probe.machine_id, self._host.kept)
         if detected.manifest not in ("", self.configured.manifest or MANIFEST, self.etcd.manifest):
             # The manifest is not at the path that was probed, so probe again.
             probe = self._run_probe(detected, timeout, full=True)
@@ -764,6 +765,19 @@ class _Detector:
         self._read_errors.pop(path, None)
         self._files[path] = content.decode("utf-8", "replace")
         return self._files[path]
+
+    def _stopped_process(self, probe: ProbeResult, detected: DetectedService) -> DetectedService:
+        """Return the saved command, unless etcd has run with other data since."""
+        if not (saved := self._host.kept()):
+            return self._recorded(detected, self._last_seen(probe, detected))
+
+        recorded = self._recorded(detected, saved)
+        if not self._host.last_process.follows(saved, probe.machine_id):
+            return recorded
+        if not (values := self._last_seen(probe, detected)):
+            return recorded
+        seen = self._recorded(detected, values)
+        return recorded if (seen.data_dir, seen.wal_dir) == (recorded.data_dir, recorded.wal_dir) else seen
 
     def _last_seen(self, probe: ProbeResult, detected: DetectedService) -> dict[str, Any]:
         """Return a process that has exited without etcdtui, unless the host has been set up differently."""

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Callable
 from pathlib import Path
 from typing import Any
 
@@ -22,8 +23,12 @@ class LastProcess:
         """Without a path, nothing is remembered."""
         self._path = path
 
-    def note(self, running: DetectedService, machine: str) -> None:
-        """Remember a running etcd if it can be started again as it is. Otherwise forget the previous one."""
+    def note(self, running: DetectedService, machine: str, read_saved: Callable[[], dict[str, Any]]) -> None:
+        """Remember a running etcd if it can be started again as it is. Otherwise forget the previous one.
+
+        Args:
+            read_saved: returns the command that is saved on the host. It is older than this sight.
+        """
         is_manual = running.manager is ServiceManager.PROCESS and not (
             running.contained or running.supervisor
         )
@@ -46,8 +51,12 @@ class LastProcess:
             "cwd": running.cwd,
             "env": dict(running.env),
         }
-        if self._path is not None and values != self.values(machine):
-            paths.save_record(self._path, json.dumps(values))
+        if self._path is not None and not values.items() <= self.values(machine).items():
+            paths.save_record(self._path, json.dumps({**values, "follows": read_saved()}))
+
+    def follows(self, saved: dict[str, Any], machine: str) -> bool:
+        """Return whether the process was seen after this command had been saved on the host."""
+        return self.values(machine).get("follows") == saved
 
     def values(self, machine: str) -> dict[str, Any]:
         """Return the process in the format of `Host.kept`. Empty unless it ran on this machine."""

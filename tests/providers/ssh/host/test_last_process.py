@@ -72,6 +72,13 @@ def test_command_that_is_saved_on_the_host_goes_first(look):
     assert look(records={"": {"argv": ["etcd", "--name=new"], "log": "", "uid": 0}}).member_name == "new"
 
 
+def test_process_that_was_seen_after_the_command_was_saved_goes_first(look):
+    """The operator has restored a snapshot into another directory, and has started etcd by hand."""
+    records = {"": {"argv": list(ARGV), "log": "", "uid": 0, "env": {"ETCD_DATA_DIR": "/old"}}}
+    look(PROCESS, records=records)
+    assert look(records=records).data_dir == "/d"
+
+
 def test_process_that_is_seen_without_root_neither_is_saved_nor_erases_the_saved_one(look):
     hidden = replace(PROCESS, exe="", cwd="", out="", env={})
     look(hidden)
