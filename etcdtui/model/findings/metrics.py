@@ -223,15 +223,12 @@ def _network(state: ClusterState, row: EndpointRow, stats: Measures) -> Iterator
             target = _name(other) if (other := state.row_by_key(peer)) else sanitize(peer, 20)
             text = f"{_name(row)}: a round trip to {target} takes {seconds * 1000:.0f} ms"
             yield warning(Code.PEER_LATENCY, text, about=(row, other or peer))
+    # The rates are from the last scrape, which can be some seconds old.
+    window = stats.seconds + max(0.0, state.taken_at - stats.at)
     for peer, rate in stats.lost_messages.items():
         other = state.row_by_key(peer)
         connected = stats.active_peers is None or peer in stats.active_peers
-        if (
-            rate > MAX_LOST_MESSAGES
-            and connected
-            and other is not None
-            and _up_for(state, other) > stats.seconds
-        ):
+        if rate > MAX_LOST_MESSAGES and connected and other is not None and _up_for(state, other) > window:
             text = f"{_name(row)} cannot reach {_name(other)}: {rate:.0f} messages per second are lost"
             yield critical(Code.PEER_MESSAGES_LOST, text, about=(row, other))
 

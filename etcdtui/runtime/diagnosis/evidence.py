@@ -121,6 +121,13 @@ def _urls(state: ClusterState, members: Sequence[Member]) -> dict[str, bool]:
     return dict.fromkeys(clients, False) | dict.fromkeys(peers, True)
 
 
+def _is_retired(path: str) -> bool:
+    """Return whether etcdtui has taken a directory out of service, also for another member on the host."""
+    words = posixpath.basename(path).split(".")
+    suffixes = (".".join(words[at:]) for at in range(1, len(words)))
+    return "destroyed" in words or any(kind_of_name(Area.DATA, suffix) for suffix in suffixes)
+
+
 class _Node:
     """Collects the evidence of one row."""
 
@@ -287,11 +294,8 @@ class _Node:
         data_dir = self._settings.get("data-dir").rstrip("/")
         is_empty = evidence.files.get(f"{data_dir}/member", Unknown("not read")) is None
         if is_empty and data_dir.startswith("/"):
-            evidence.data_beside = {
-                path: file
-                for path, file in read_data_beside(access, data_dir).items()
-                if kind_of_name(Area.DATA, path.removeprefix(f"{data_dir}.")) is None
-            }
+            found = read_data_beside(access, data_dir)
+            evidence.data_beside = {path: file for path, file in found.items() if not _is_retired(path)}
 
     def read_firewall(self) -> None:
         if self._access is not None and not self._access.is_pod:

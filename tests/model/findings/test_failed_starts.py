@@ -65,6 +65,14 @@ def test_data_of_another_account_is_found_although_etcd_3_4_gives_no_reason(owne
     assert (f"chown -R etcd {DATA}" in manual_of(finding)) == (owner == "root")
 
 
+def test_permission_for_an_empty_data_directory_is_advised_only_for_a_new_member():
+    parts = {"/srv": directory(), "/srv/app": directory(mode=0o700), DATA: None}
+
+    finding = first(exit_error=f"error listing data dir: {DATA}", error_paths=parts, files={DATA: None})
+
+    assert "Only for a new member, run `chmod a+x /srv/app`" in manual_of(finding)
+
+
 def test_part_that_was_not_read_is_not_called_missing():
     finding = first(exit_error=f"novel {DATA}", error_paths={"/srv": directory()})
     assert (finding.code, shown(finding)[0]) == (Code.START_FAILED, "path: /srv root:root 0755")

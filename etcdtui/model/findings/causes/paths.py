@@ -79,12 +79,16 @@ def closed_directory(incident: Incident, row: EndpointRow) -> Cause | None:
         return None
     account = account_of(incident, row)
     path, directory = closed
+    data_dir = incident.settings(row).get("data-dir").rstrip("/")
+    repair = f"chmod a+x {shlex.quote(path)}"
     if allowed_bits(directory, account) & _SEARCH:
-        data_dir = shlex.quote(incident.settings(row).get("data-dir"))
-        create = f"install -d -m 700 -o {shlex.quote(account)} {data_dir}"
-        step = f"mount its data or correct data-dir; only for a new member, run `{create}`"
-    else:
-        step = f"run `chmod a+x {shlex.quote(path)}`"
+        repair = f"install -d -m 700 -o {shlex.quote(account)} {shlex.quote(data_dir)}"
+
+    step = f"run `{repair}`"
+    files = incident.node(row).files
+    if any(part in files and files[part] is None for part in (data_dir, f"{data_dir}/member")):
+        # With the permission, etcd would start empty.
+        step = f"{data_dir} has no data: mount it, or correct data-dir. Only for a new member, {step}"
 
     return Cause(
         Code.FILE_ACCESS_DENIED,
