@@ -13,7 +13,7 @@ from etcdtui.model.leftovers import VOLUME, Leftover, Survey, merge_surveys
 from etcdtui.providers.kube.siblings import on_all_sets
 from etcdtui.providers.kube.statefulset.data.helper_pod import Helper, HelperPods
 from etcdtui.providers.kube.statefulset.leftovers.objects import ObjectSearch
-from etcdtui.providers.kube.statefulset.leftovers.volumes import find_volumes
+from etcdtui.providers.kube.statefulset.leftovers.volumes import find_volumes, other_data
 from etcdtui.providers.kube.statefulset.observe.state import pod_state
 from etcdtui.providers.kube.statefulset.pods.lifecycle import Lifecycle
 from etcdtui.providers.kube.statefulset.pods.machines import Machines
@@ -55,7 +55,16 @@ class SetLeftovers:
             with self._shell(pod, may_create_pod=may_create_pod) as helper:
                 places = [*around_data(helper.place.data_dir), *named_places(self._named_paths(pod))]
                 run = partial(self._run, helper)
-                return find_files(pod, places, run, is_etcd_hidden=self._hides_etcd(helper, pod))
+                survey = find_files(pod, places, run, is_etcd_hidden=self._hides_etcd(helper, pod))
+                if pod in self._client.state().node_names:
+                    return survey
+
+                # The PVC of a removed pod can be deleted, and only the known data is compared before that.
+                mounts = [mount["mountPath"] for mount in helper.place.mounts]
+                listed = [leftover.path for leftover in survey.leftovers]
+                others = other_data(mounts, helper.place.data_dir, listed, run)
+                unread = [f"{pod} ({path} has other data of etcd)" for path in others]
+                return merge_surveys([survey, Survey(unread=tuple(unread))])
 
         pods = [pod for pod in self._pods_with_volumes() if node in (None, pod)]
         surveys += parallel("leftovers", lambda pod: or_unread(pod, partial(on_volume, pod)), pods)

@@ -2,13 +2,33 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 
 from etcdtui.model.leftovers import VOLUME, Leftover
 from etcdtui.model.text import name_list
 from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.providers.kube.statefulset.leftovers.objects import age_of
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
+from etcdtui.providers.script import Script, script
+
+_DATA_DIRECTORIES = Script(
+    r"""
+for mount; do
+    for folder in "$mount" "$mount"/* "$mount"/*/* "$mount"/*/*/*; do
+        [ ! -f "$folder/member/snap/db" ] || printf '%s\n' "$folder"
+    done
+done
+"""
+)
+
+
+def other_data(
+    mounts: Sequence[str], data_dir: str, leftovers: Sequence[str], run: Callable[[Sequence[str]], str]
+) -> list[str]:
+    """Return further directories with etcd's data on a pod's volumes, as after a change of data-dir."""
+    found = run(script(_DATA_DIRECTORIES, *(mount.rstrip("/") for mount in mounts))).splitlines()
+    listed = tuple(f"{path}/" for path in leftovers)
+    return [path for path in found if path != data_dir and not f"{path}/".startswith(listed)]
 
 
 def find_volumes(client: KubeProviderBase, node: str | None) -> Iterator[Leftover]:
