@@ -240,6 +240,8 @@ profiles:
     statefulset: etcd
     # Instead of a StatefulSet: the static pods of a kubeadm control plane.
     # static_pods: true
+    # Or any other etcd pods, such as those of a Deployment. They are watched, but not stopped or scaled.
+    # selector: app=etcd
     # Secret with CA, client certificate and key. `tls` and `user` work as in kind endpoints.
     tls_secret: etcd-client
     # Secret and key with the password of `user` (default: root). Not with `bootstrap`.

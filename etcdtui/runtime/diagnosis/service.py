@@ -149,6 +149,7 @@ class DiagnosisService:
     ) -> HealthReport:
         from etcdtui.model.findings import findings as polled_findings
         from etcdtui.model.findings.causes.roots import without_conflicts
+        from etcdtui.model.findings.mounts import read_error
         from etcdtui.providers.moment import end_moment
         from etcdtui.runtime.diagnosis.earlier_traffic import with_earlier_traffic
         from etcdtui.runtime.diagnosis.failed_fixes import killed_members
@@ -166,6 +167,10 @@ class DiagnosisService:
                 checking = tasks.submit("data", partial(self._session.check_data, state, "thorough"))
                 facts = self._read_facts(state)
                 state = checking.result()
+            if any(read_error(replace(state, facts=facts), row) for row in state.rows):
+                # The check of the data may have asked for the sudo password meanwhile.
+                end_moment()
+                facts = self._read_facts(state)
             evidence = None
         state = with_earlier_traffic(
             replace(state, facts=facts.condensed(time.time())), self._session.profile
