@@ -119,7 +119,7 @@ def decide(args: argparse.Namespace, session: Session, plan: Plan, **details: An
         review = partial(_review, args, session, plan, verdicts, _valid_consent(args, plan))
         print(review(Detail.BRIEF if can_ask() else Detail.STEPS), file=sys.stderr)
         cluster = "" if has_selector(args) else f"{session.profile}: "
-        confirm(sanitize(cluster + plan.title), "--yes or --dry-run", "cancelled", review())
+        confirm(sanitize(cluster + plan.title), "--yes or --dry-run", "cancelled", review(is_at_prompt=True))
     elif not _refusals(args, plan, verdicts):
         for warning in leading_warnings(plan):
             # The text of a loss may be unclear without the review's heading.
@@ -170,9 +170,12 @@ def _review(
     verdicts: Sequence[GuardResult],
     consent: Consent,
     detail: Detail = Detail.STEPS,
+    *,
+    is_at_prompt: bool = False,
 ) -> str:
     detail = Detail.COMMANDS if args.verbose else detail
-    return format_review(plan, verdicts, session.state(), target_arguments(args), detail, consent)
+    target = target_arguments(args)
+    return format_review(plan, verdicts, session.state(), target, detail, consent, is_at_prompt=is_at_prompt)
 
 
 def _dry_run(

@@ -34,12 +34,14 @@ def format_review(
     target: Sequence[str],
     detail: Detail,
     consent: Consent = NO_CONSENT,
+    *,
+    is_at_prompt: bool = False,
 ) -> str:
     """Return the review, safe to print. `target` has the arguments that select the cluster."""
     is_brief = detail <= Detail.BRIEF
     lines = [sanitize(plan.title)]
     prefixes = _PREFIXES
-    if is_brief and all(map(consent.allows, verdicts)):
+    if (is_brief or is_at_prompt) and all(map(consent.allows, verdicts)):
         # A prompt follows, so the plan must not look refused.
         prefixes = {**_PREFIXES, "refused": "ACCEPTED RISK: "}
 

@@ -340,7 +340,7 @@ def _snapshots(commands: Subparsers) -> None:
         "--keep",
         type=number(0, 10_000),
         metavar="N",
-        help="keep the newest N snapshots of this cluster; 0 keeps all "
+        help="keep the newest N snapshots of this cluster in that folder, whatever their names; 0 keeps all "
         "(default: the profile's snapshots.keep, or all)",
     )
     save.add_argument(

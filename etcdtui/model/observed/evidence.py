@@ -158,6 +158,8 @@ class NodeEvidence:
     surroundings: Surroundings = field(default_factory=Surroundings)
     unit_failure: UnitFailure | None = None
     failed_dependencies: tuple[FailedDependency, ...] = ()
+    dependency_started: float = 0.0
+    """The time at which a unit that a stopped etcd requires was last started."""
     error_paths: dict[str, FileStatus | None] = field(default_factory=dict)
     """Like `files`, for each part of the paths in `exit_error`."""
     data_beside: dict[str, FileStatus] = field(default_factory=dict)

@@ -342,7 +342,7 @@ class _Run:
             notes=tuple(self.notes),
             final=end.final,
             completed=f"done before: {', '.join(step.title for step in done)}" if done else "",
-            to_undo=f"to undo: {', '.join(step.title for step in undos)}" if undos else "",
+            to_undo=f"to undo: {', '.join(dict.fromkeys(step.title for step in undos))}" if undos else "",
             aftermath=aftermath,
             step_results=tuple(self.results),
         )

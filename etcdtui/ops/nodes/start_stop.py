@@ -267,7 +267,9 @@ RESTART_NODE = Action(
 )
 
 
-def _election_sentence(row: EndpointRow) -> str:
+def _election_sentence(state: ClusterState, row: EndpointRow) -> str:
+    if row.state is State.LEADER and not after_losing(state, [row]).has_quorum:
+        return f"{sanitize(row.name)} is the leader, and too few voters remain to elect another"
     if row.state is State.LEADER:
         return (
             f"{sanitize(row.name)} is the leader: writes stop for about a second until a new one is elected"
@@ -317,7 +319,7 @@ def plan_kill_node(request: Request) -> Plan:
         *_kill_risks(request.state, row),
         budget_note(request.state, row),
         *_return_after_kill(node),
-        _election_sentence(row),
+        _election_sentence(request.state, row),
         "the process cannot shut down cleanly; it replays its write-ahead log at the next start",
         _start_again(request.state, [node]),
     )

@@ -40,3 +40,5 @@ class NodeAccess:
     read_whole_log: Callable[[int], Sequence[str]] | None = None
     """Returns all of these lines, if `read_log` filters them."""
     failed_dependencies: tuple[FailedDependency, ...] = ()
+    dependency_started: float = 0.0
+    """Seconds after the boot at which a unit that a stopped etcd requires was last started."""

@@ -101,6 +101,8 @@ def read_node(
         script(_SCRIPT, str(access.pid or ""), access.cwd, place, access.unit, *words), TIMEOUT
     )
     zone = parse_node(output, evidence, before, time.time())
+    if access.dependency_started and evidence.booted:
+        evidence.dependency_started = evidence.booted + access.dependency_started
     now = before + (evidence.clock[1] - 1 if evidence.clock else 0)
     evidence.surroundings = parse_surroundings(output, access, now)
     if not access.is_pod and "finished" not in output.splitlines():

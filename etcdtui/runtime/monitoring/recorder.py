@@ -99,7 +99,8 @@ class Recorder:
         session.read_metrics(METRICS_INTERVAL)
         self._open_history(session)
         place = f" in {session.history.file}" if session.history else " without a history"
-        self._write(f"recording {session.profile}{place}; press Ctrl+C to stop")
+        silence = "" if session.on_finding.has_targets else "; on_finding has no target for alerts"
+        self._write(f"recording {session.profile}{place}{silence}; press Ctrl+C to stop")
 
         session.subscribe_events(self._log_event)
         for event in session.events():

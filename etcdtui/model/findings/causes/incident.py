@@ -209,8 +209,10 @@ class Incident:
 
     @property
     def changed_at(self) -> float:
-        """The latest of all `change_times`."""
-        return max((time for row in self.rows for time in self.change_times(row).values()), default=0.0)
+        """The latest of all `change_times`, and of the starts of the units that etcd requires."""
+        times = [time for row in self.rows for time in self.change_times(row).values()]
+        times += (self.node(row).dependency_started for row in self.rows)
+        return max(times, default=0.0)
 
     def has_changed(self, row: EndpointRow, *paths: str) -> bool | None:
         """Return whether a file is newer than the last good start; None if that is unknown."""

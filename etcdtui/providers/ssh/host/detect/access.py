@@ -10,7 +10,7 @@ from etcdtui.etcd.starts import RELEVANT_LINES
 from etcdtui.model.observed.surroundings import public_variables
 from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.providers.inspection import NodeAccess
-from etcdtui.providers.ssh.host.detect.dependencies import read_failed_dependencies
+from etcdtui.providers.ssh.host.detect.dependencies import Dependencies, read_dependencies
 from etcdtui.providers.ssh.host.detect.shell_command import is_server, unwrap_command
 from etcdtui.providers.ssh.host.detect.status import is_service_down
 from etcdtui.providers.ssh.host.detect.unit_failure import read_failure
@@ -44,7 +44,7 @@ def host_access(host: EtcdHost) -> NodeAccess:
         failure = read_failure(unit, run)
     # A start that fails for a dependency leaves no trace in the unit's own state.
     is_down = bool(unit) and host.latest.pid is None and is_service_down(probe)
-    dependencies = read_failed_dependencies(unit, run) if is_down else ()
+    dependencies = read_dependencies(unit, run) if is_down else Dependencies()
 
     last_pid = definition.last_pid
     return NodeAccess(
@@ -59,7 +59,8 @@ def host_access(host: EtcdHost) -> NodeAccess:
         last_pid=int(last_pid) if last_pid.isdecimal() and not is_contained else None,
         unit=unit,
         unit_failure=failure,
-        failed_dependencies=dependencies,
+        failed_dependencies=dependencies.failed,
+        dependency_started=dependencies.last_start,
         command=definition.command,
         variables=public_variables(unwrap_command(service.argv, service.env, lambda _: "").env),
         log_command=manager.log_advice(),

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
+from typing import NamedTuple
 
 from etcdtui.model.monitoring.log_line import is_from_systemd
 from etcdtui.model.observed.surroundings import FailedDependency
@@ -13,14 +14,22 @@ from etcdtui.providers.ssh.host.detect.unit import bus_words, journal
 Run = Callable[[Sequence[str], float], str]
 _REQUIREMENTS = ("Requires", "Requisite", "BindsTo")
 """systemd adds the mounts of ``RequiresMountsFor`` to ``Requires``."""
-_PROPERTIES = ("Id", "LoadState", "ActiveState", *_REQUIREMENTS)
+_STARTED = "InactiveExitTimestampMonotonic"
+_PROPERTIES = ("Id", "LoadState", "ActiveState", _STARTED, *_REQUIREMENTS)
 _UNUSABLE = ("not-found", "masked", "bad-setting", "error")
 _MAX_DEPTH = 4
 
 
-def read_failed_dependencies(unit: str, run: Run) -> tuple[FailedDependency, ...]:
+class Dependencies(NamedTuple):
+    failed: tuple[FailedDependency, ...] = ()
+    last_start: float = 0.0
+    """Seconds after the boot at which one of them was last started."""
+
+
+def read_dependencies(unit: str, run: Run) -> Dependencies:
     """Follow the requirements of a unit that is down. An active unit ends the search."""
     failed = []
+    last_start = 0.0
     seen = {unit}
     inactive = list(_show([unit], run))
     for _ in range(_MAX_DEPTH):
@@ -32,6 +41,9 @@ def read_failed_dependencies(unit: str, run: Run) -> tuple[FailedDependency, ...
         inactive = []
         for properties in _show(required, run):
             name = properties["Id"]
+            if (microseconds := properties.get(_STARTED, "")).isdecimal():
+                last_start = max(last_start, float(microseconds) / 1e6)
+
             if properties.get("ActiveState") == "active":
                 continue
             if properties.get("LoadState") in _UNUSABLE:
@@ -40,7 +52,7 @@ def read_failed_dependencies(unit: str, run: Run) -> tuple[FailedDependency, ...
                 failed.append(FailedDependency(name, "failed", _last_line(name, run)))
             else:
                 inactive.append(properties)
-    return tuple(failed)
+    return Dependencies(tuple(failed), last_start)
 
 
 def _show(units: Iterable[str], run: Run) -> Iterator[dict[str, str]]:

@@ -215,12 +215,15 @@ class Manager:
         with unknown_if_disconnected(host, "the start"):
             state, detail, pid = self._confirm_start(wait())
             if state.has_ended:
-                problem = f"{host.name}: etcd exited right after starting: {detail}"
-                if reason := log.last_error():
-                    problem += f": {reason}"
-                raise NodeError(problem)
+                raise self._start_error(log, detail)
 
         return f"{host.name}: started" + (f" (pid {pid})" if pid else "")
+
+    def _start_error(self, log: ExitLog, detail: str) -> NodeError:
+        problem = f"{self.host.name}: etcd exited right after starting: {detail}"
+        if reason := log.last_error():
+            problem += f": {reason}"
+        return NodeError(problem)
 
     def _confirm_start(self, state: RunState) -> ServiceState:
         """Detect the new process, and return its description with the state that the start has reached."""

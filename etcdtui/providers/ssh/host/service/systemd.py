@@ -21,7 +21,7 @@ from etcdtui.providers.operation import Operation
 from etcdtui.providers.script import Script, script
 from etcdtui.providers.settings.node_files import FileEdit
 from etcdtui.providers.ssh.connection.commands.shell import HostCommand
-from etcdtui.providers.ssh.host.detect.dependencies import read_failed_dependencies
+from etcdtui.providers.ssh.host.detect.dependencies import read_dependencies
 from etcdtui.providers.ssh.host.detect.detection import ServiceManager
 from etcdtui.providers.ssh.host.detect.probe import ProbeResult, Process
 from etcdtui.providers.ssh.host.detect.shell_command import is_server
@@ -138,9 +138,22 @@ class Systemd(Manager):
 
     def _failed_dependencies(self) -> tuple[FailedDependency, ...]:
         shell = self.host.shell
-        return read_failed_dependencies(
+        return read_dependencies(
             self.host.etcd.unit, lambda argv, timeout: shell.run_privileged(argv, timeout=timeout).text
-        )
+        ).failed
+
+    def _dependency_error(self) -> NodeError | None:
+        """Return the error for a start that systemd has given up before it ran etcd."""
+        failed = self._failed_dependencies()
+        if not failed:
+            return None
+
+        problem = f"{self.host.name}: {self.host.etcd.unit} requires {failed[0].unit}, which does not start"
+        reason = failed[0].last_line or f"systemd shows it as {failed[0].state}"
+        return NodeError(sanitize(f"{problem}: {reason}", 500), "repair that first")
+
+    def _start_error(self, log: ExitLog, detail: str) -> NodeError:
+        return self._dependency_error() or super()._start_error(log, detail)
 
     def plan_start_dependencies(self) -> Operation | None:
         """A unit stays failed after its repair, so only a start shows whether it works."""
@@ -154,10 +167,9 @@ class Systemd(Manager):
         def start() -> str:
             result = command.call()
             if result.code:
-                lines = [own.last_line for own in self._failed_dependencies() if own.last_line]
-                reason = sanitize("; ".join(lines) or result.last_error, 300)
-                problem = f"{host.name}: {host.etcd.unit} requires {names}, which does not start: {reason}"
-                raise NodeError(problem, "repair that first")
+                raise self._dependency_error() or NodeError(
+                    f"{host.name}: {sanitize(result.last_error, 300)}"
+                )
             return f"{host.name}: started {names}"
 
         return host.shell.operation(shlex.join(command.argv), start, command)

@@ -1,12 +1,16 @@
 """A table stands in for systemctl, so this does not prove what systemd prints."""
 
 from etcdtui.model.observed.surroundings import FailedDependency
-from etcdtui.providers.ssh.host.detect.dependencies import read_failed_dependencies
+from etcdtui.providers.ssh.host.detect.dependencies import read_dependencies
 
 WAL = r"var-lib-etcd\x2dwal.mount"
 
 
 def failed(**units):
+    return read(**units).failed
+
+
+def read(**units):
     units = {"etcd": "ActiveState=inactive\nRequires=a b", **units}
 
     def run(argv, _timeout):
@@ -15,7 +19,7 @@ def failed(**units):
         names = argv[argv.index("--") + 1 :]
         return "\n\n".join(f"Id={name}\n{units.get(name, 'ActiveState=active')}" for name in names)
 
-    return read_failed_dependencies("etcd", run)
+    return read_dependencies("etcd", run)
 
 
 def test_failed_unit_is_found_with_its_own_last_line():
@@ -31,3 +35,8 @@ def test_search_follows_inactive_units_to_a_mount():
 
 def test_finished_oneshot_and_failure_behind_an_active_unit_are_harmless():
     assert failed(a="ActiveState=inactive", b="ActiveState=active\nRequires=c", c="ActiveState=failed") == ()
+
+
+def test_latest_start_of_a_required_unit_is_known():
+    started = "ActiveState=inactive\nInactiveExitTimestampMonotonic="
+    assert read(a=f"{started}7000000", b=f"{started}2000000").last_start == 7
