@@ -138,6 +138,7 @@ class _Node:
         self._state = state
         self.row = row
         self._settings = facts.settings.get(row.name, _UNKNOWN_SETTINGS)
+        self._all_settings = facts.settings
         self._access: NodeAccess | None = None
         self._zone = "Z"
         self._whole_log: Sequence[str] = ()
@@ -225,6 +226,9 @@ class _Node:
             yield from (path, posixpath.dirname(path))
         current = {name: setting.value for name, setting in self._settings.values.items()}
         earlier = [start.settings for start in starts if start.ready_at is not None][-3:]
+        if not earlier:
+            # Without a log, the other members show where the WAL may have been.
+            earlier = [current | {"wal-dir": other.get("wal-dir")} for other in self._all_settings.values()]
         for settings in () if access.is_contained else (current, *earlier):
             if data := re.sub("/+$", "", settings.get("data-dir", "")):
                 wal = settings.get("wal-dir") or f"{data}/member/wal"

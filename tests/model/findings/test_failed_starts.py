@@ -11,6 +11,8 @@ from etcdtui.model.findings.causes.paths import parts_of, paths_in
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.rules import manual_of
 from etcdtui.model.observed.evidence import FileStatus, Start
+from etcdtui.model.settings.effective import resolve
+from etcdtui.model.settings.setting import Setting
 from tests.model.build import down
 from tests.model.findings.evidence import CONFIG, NOW, file, incident, problems
 
@@ -71,6 +73,19 @@ def test_permission_for_an_empty_data_directory_is_advised_only_for_a_new_member
     finding = first(exit_error=f"error listing data dir: {DATA}", error_paths=parts, files={DATA: None})
 
     assert "Only for a new member, run `chmod a+x /srv/app`" in manual_of(finding)
+
+
+@pytest.mark.parametrize("is_left_behind", [True, False])
+def test_mistyped_wal_dir_is_found_without_a_log(is_left_behind):
+    files = {"/wal/0.wal": file(NOW)} if is_left_behind else {"/wal/*": None}
+    case = incident(RunState.STOPPED, {"data-dir": DATA, "wal-dir": "/wla"}, starts=[], files=files)
+    usual = resolve([Setting("data-dir", DATA, CONFIG), Setting("wal-dir", "/wal", CONFIG)])
+    case.facts.settings.update(n1=usual, n2=usual)
+
+    finding = problems(case)[0]
+
+    assert (finding.code is Code.DATA_DIR_CHANGED) == is_left_behind
+    assert ("set `wal-dir=/wal`" in manual_of(finding)) == is_left_behind
 
 
 def test_part_that_was_not_read_is_not_called_missing():

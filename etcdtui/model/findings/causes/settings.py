@@ -45,8 +45,10 @@ def moved_data(incident: Incident, row: EndpointRow) -> Cause | None:
     good = incident.good_start(row)
     is_empty = incident.started_empty(row)
     others_have_data = not all(map(incident.started_empty, incident.references(row)))
-    if good is None or not incident.is_member(row) or missing_mount(incident, row):
+    if not incident.is_member(row) or missing_mount(incident, row):
         return None
+    if good is None:
+        return _wal_where_others_have_it(incident, row)
     if incident.serves(row) and (others_have_data or not is_empty):
         return None
     old = [good.settings.get(name, "") for name in DATA_SETTINGS]
@@ -57,10 +59,33 @@ def moved_data(incident: Incident, row: EndpointRow) -> Cause | None:
     was_copied = incident.has_wal(row, *new) and not is_empty and has_database
     if not moved or was_copied or not incident.has_wal(row, *old):
         return None
-    cause = _cause(incident, row, moved, "does not use its data")
-    left_behind = f"WAL is still in {old[1] or old[0]}"
     if old[1] and old[1] == new[1]:
-        left_behind = f"database is still in {old[0]}"
+        return _data_left_behind(incident, row, moved, f"database is still in {old[0]}")
+    return _data_left_behind(incident, row, moved, f"WAL is still in {old[1] or old[0]}")
+
+
+def _wal_where_others_have_it(incident: Incident, row: EndpointRow) -> Cause | None:
+    """Without a log, compare with the members that have the same data-dir, and so another host."""
+    data_dir, wal_dir = map(incident.settings(row).get, DATA_SETTINGS)
+    if is_running(row) or not data_dir or incident.has_wal(row, data_dir, wal_dir):
+        return None
+
+    for other in incident.references(row):
+        theirs = incident.settings(other)
+        usual = theirs.get("wal-dir")
+        is_comparable = theirs.is_complete and theirs.get("data-dir") == data_dir
+        if is_comparable and incident.has_wal(row, data_dir, usual):
+            moved = Difference(
+                "wal-dir", wal_dir or None, usual or None, f"{other.name} has {usual or 'none'}"
+            )
+            return _data_left_behind(incident, row, [moved], f"WAL is still in {usual or data_dir}")
+    return None
+
+
+def _data_left_behind(
+    incident: Incident, row: EndpointRow, moved: Sequence[Difference], left_behind: str
+) -> Cause:
+    cause = _cause(incident, row, moved, "does not use its data")
     return replace(
         cause,
         code=Code.DATA_DIR_CHANGED,
