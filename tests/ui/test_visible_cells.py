@@ -1,4 +1,4 @@
-"""What the terminal shows is current. The tests read tmux's cells, because a widget can hold more."""
+"""The visible screen is current. The tests read tmux's cells, because a widget can hold more."""
 
 from __future__ import annotations
 

@@ -83,7 +83,7 @@ def group(saved: Sequence[Saved]) -> list[Series]:
 
 
 def find_endings(everything: Sequence[Series]) -> dict[Series, Break]:
-    """Return why a later snapshot has not continued a series. The series that are still open are missing."""
+    """Return the reason for the end of each series. The series that are still open are missing."""
     by_id: dict[str, list[Ending]] = {}
     for series in everything:
         for ending in series.link.endings:

@@ -24,7 +24,7 @@ from etcdtui.providers.script import Script, script, script_file
 WAL_TIMEOUT = 3600.0
 """Seconds for a command that may copy a WAL to another disk."""
 WAL_TOOLS = ("cmp", "cp", "flock", "ln")
-"""The programs that only a node with a separate WAL needs."""
+"""The commands that only a node with a separate WAL needs."""
 
 FIND_WAL = Script(
     f"""
@@ -69,7 +69,7 @@ def is_separate(data_dir: str, wal_dir: str) -> bool:
 
 
 def layout_problem(data_dir: str, wal_dir: str) -> str:
-    """Return why the WAL cannot be moved with the data, or an empty string. Both paths are real ones."""
+    """Return the obstacle to moving the WAL with the data, or an empty string. Both paths are real ones."""
     if posixpath.commonpath((data_dir, wal_dir)) == wal_dir:
         return f"its wal-dir {wal_dir} contains its data, and etcd deletes all of it when it creates a WAL"
     member = f"{data_dir}/member"

@@ -191,7 +191,7 @@ class History:
             self._failed(trouble)
 
     def _follow_file(self) -> None:
-        """Open the file anew if it has another name now, or was deleted to free space. Raises OSError."""
+        """Open the file again if it has another name now, or was deleted to free space. Raises OSError."""
         file = self._wanted_file
         if file == self.file:
             if self._inode is not None and _inode_of(file) == self._inode:

@@ -51,7 +51,7 @@ def timestamp(wall_time: float) -> str:
 
 
 def disarmed(text: str) -> str:
-    """Keep a member's name from notifying somebody in a chat, or from hiding the target of a link."""
+    """Keep a member's name from notifying a user in a chat, or from hiding the target of a link."""
     for markup, replacement in _CHAT_MARKUP:
         text = markup.sub(replacement, text)
     return text

@@ -1,4 +1,4 @@
-"""Shows what the console is waiting for, and for how long."""
+"""Shows the subject and the duration of each wait."""
 
 from __future__ import annotations
 

@@ -43,7 +43,7 @@ def _may_be_a_member(incident: Incident) -> bool:
 
 
 def _has_data_of_former_member(incident: Incident, row: EndpointRow) -> bool:
-    """Those findings are about the membership too, and know more about the node's data."""
+    """A finding about a removed member or lost data knows more about the node."""
     return any(
         finding.code is Code.MEMBER_REMOVED or has_trait(finding, Trait.DATA_GONE)
         for finding in incident.findings

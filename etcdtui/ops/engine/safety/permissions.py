@@ -13,7 +13,7 @@ from etcdtui.ops.engine.guards import Answer
 from etcdtui.ops.engine.preconditions import Answers, Facts
 
 NEED_ROOT_ROLE = (Defragment, AddMember, PromoteMember, RemoveMember, UpdatePeerUrls, EnableDowngrade)
-"""With authentication, all etcd versions refuse these to other users. Some versions let anybody compact."""
+"""With authentication, all etcd versions refuse these to other users. Some let any client compact."""
 _FUTURE_REVISION = 1 << 62
 
 

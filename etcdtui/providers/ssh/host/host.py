@@ -206,7 +206,7 @@ class Host:
         self.hints: Final = hints or Hints()
         self.usual_files: Final = UsualFiles(shell, self.hints)
         self.last_process = LastProcess()
-        """The inventory replaces it with one that has a file."""
+        """The inventory gives it a file."""
         self._name = name
         self._keeps_name = bool(address or container)
         self._detection = Detection()

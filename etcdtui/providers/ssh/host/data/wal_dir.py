@@ -1,4 +1,4 @@
-"""What a WAL directory of its own means for the start of etcd on a host, and for a new member there."""
+"""Checks a separate WAL directory on a host, before a start of etcd and for a new member."""
 
 from __future__ import annotations
 
