@@ -52,8 +52,10 @@ class Evidence:
         cluster = self.state.cluster_id or self.before.cluster_id
         if proven := self._proven_keepers():
             name = max(proven, key=self._progress)
-            leads = voting_rows(self.state)[name].member_id == self.state.leader_id
-            return DataLoss(cluster, proven[name], None if leads else now, since, name, is_verified=True)
+            # If the others' leader has crashed, the current status can be the keeper's own.
+            speakers = (self.state.leader_id, self.current.member_id if self.current else None)
+            is_own = voting_rows(self.state)[name].member_id in speakers
+            return DataLoss(cluster, proven[name], None if is_own else now, since, name, is_verified=True)
         if not self._held_more():
             return None
         likely = self.likely_keepers()

@@ -77,11 +77,11 @@ class Stage:
         assert done.returncode == code, (line, done.stdout, done.stderr)
         return done.stdout + done.stderr
 
-    def fix(self, *messages):
+    def fix(self, message):
         """Run the first finding's fix, and assert that the old keys are served without any alarm."""
         first, *others = problems(self.cli, "demo")
         assert (first["severity"], first["check"]) == ("critical", "data loss"), first
-        assert any(message in first["message"] for message in messages) and first["fix"], first
+        assert message in first["message"] and first["fix"], first
         assert not any(f["remedy"] in ("start-node", "start-all", "replace-member") for f in others)
         self.run(f"{first['fix'].removeprefix('etcdtui ')} --yes")
         assert self.keys("n1") == KEYS
@@ -184,8 +184,7 @@ def test_copy_on_a_running_member_is_recovered(cli):
             stage.put("n2", b"new", 10)
         finally:
             os.kill(pid, signal.SIGCONT)
-        # If n1 leads for a moment, the others append the rest of its log to theirs, and reach its revision.
-        stage.fix("n1 has the only copy", f"n1 has data (revision {KEYS + 1}) from a raft log")
+        stage.fix("n1 has the only copy")
 
 
 @pytest.mark.slow

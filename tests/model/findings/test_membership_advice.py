@@ -30,6 +30,11 @@ def test_host_without_a_member_is_added_instead_of_reconfigured():
     assert (first.code, first.remedy) == ("member-not-added", "replace-member")
 
 
+def test_former_member_that_has_crashed_is_no_failed_join():
+    crashed = incident(RunState.FAILED, exit_error="panic: need non-empty snapshot", has_crashed=True)
+    assert "member-not-added" not in codes(without_member(crashed))
+
+
 def test_member_with_the_same_error_is_not_added_again():
     assert "member-not-added" not in codes(incident(RunState.FAILED, exit_error=NO_NAME))
 

@@ -31,6 +31,9 @@ def not_a_member(incident: Incident, row: EndpointRow) -> Cause | None:
 
     error = incident.exit_error(row)
     is_stopped = row.node.run_state is RunState.STOPPED
+    if incident.node(row).has_crashed and not row.node.is_restarting:
+        # It has served as a member, and does not try to join.
+        return None
     is_failing = bool(error or incident.settings(row).problems)
     if not is_failing and (is_stopped or not _would_bootstrap(incident, row)):
         return None
