@@ -38,6 +38,7 @@ _DATA_BESIDE = Script(
 for wal in "${1%/}"/*/member/wal; do
     set -- "$wal"/*.wal
     [ -f "$1" ] || continue
+    # shellcheck disable=SC2010 # only ls prints the targets of many links at once
     case $(ls -l /proc/[0-9]*/fd 2>/dev/null | grep -cF -- " $wal/") in
     0) of_file "$wal" "${wal%/member/wal}";;
     esac

@@ -37,7 +37,7 @@ from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.providers.offline.raft_log import FIRST_WAL, LogStart, count_writes, read_start
 from etcdtui.providers.offline.wal_dir import FIND_WAL
 from etcdtui.providers.preludes import LISTABLE
-from etcdtui.providers.script import Script, script
+from etcdtui.providers.script import Script, script, script_file
 from etcdtui.suggestions import Command
 
 DATABASE = "snap/db"
@@ -408,18 +408,7 @@ class LocalFiles:
 _FIND_V2 = Script(
     LISTABLE,
     FIND_WAL,
-    r"""
-find_wal "$1" "$2"; listable "$1/member/snap"; listable "$wal"
-pattern=$(printf '(PUT|POST)\032..?/[12]/|^/[12]/|"Path":"/[12]/')
-search() { LC_ALL=C grep -qE "$pattern" "$1"; }
-if ! grep --version >/dev/null 2>&1 && command -v tr >/dev/null; then
-    search() { { LC_ALL=C tr -s '\000' <"$1" || printf '\n/1/\n'; } | LC_ALL=C grep -qE "$pattern"; }
-fi
-for file in "$1"/member/snap/*.snap "$wal"/*.wal; do
-    is_absent "$file" || { search "$file"; [ $? = 1 ] || exit 0; }
-done
-echo none
-""",
+    script_file(__name__, "data_dir_find_v2.sh"),
     needs="grep",
     optional="tr",
 )

@@ -35,8 +35,10 @@ find_wal() {{ if [ -d "$1/$latch" ] && [ -d "$1/member/wal" ]; then wal=$1/membe
 """``find_wal DATA_DIR WAL_DIR`` sets ``wal`` to the directory that has the whole WAL now."""
 HAS_WAL = Script(LISTABLE, 'has_wal() { listable "$1"; set -- "$1"/*.wal; exists "$1"; }\n')
 """``has_wal DIRECTORY``."""
-SET_LATCH = Script(f"\nlatch={LATCH_NAME}", script_file(__name__, "wal_dir_latch.sh"), needs="mkdir rm")
-"""``set_latch DATA_DIR WAL_DIR``. It comes after `SYNCED`."""
+SET_LATCH = Script(
+    SYNCED, f"\nlatch={LATCH_NAME}", script_file(__name__, "wal_dir_latch.sh"), needs="mkdir rm"
+)
+"""``set_latch DATA_DIR WAL_DIR``."""
 _WITH_WAL = Script(
     HAS_WAL,
     LIKE,

@@ -1,0 +1,10 @@
+find_wal "$1" "$2"; listable "$1/member/snap"; listable "$wal"
+pattern=$(printf '(PUT|POST)\032..?/[12]/|^/[12]/|"Path":"/[12]/')
+search() { LC_ALL=C grep -qE "$pattern" "$1"; }
+if ! grep --version >/dev/null 2>&1 && command -v tr >/dev/null; then
+    search() { { LC_ALL=C tr -s '\000' <"$1" || printf '\n/1/\n'; } | LC_ALL=C grep -qE "$pattern"; }
+fi
+for file in "$1"/member/snap/*.snap "$wal"/*.wal; do
+    is_absent "$file" || { search "$file"; [ $? = 1 ] || exit 0; }
+done
+echo none
