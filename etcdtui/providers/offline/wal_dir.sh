@@ -16,7 +16,7 @@ own() { own_like "$@" 2>/dev/null || [ "$(id -u)" != 0 ] || fail "cannot change 
 copy() { ln -- "$1" "$2" 2>/dev/null || cp -a -- "$1" "$2"; }
 delete_copies() {
     # shellcheck disable=SC3013
-    [ ! "$wal" -ef "$inner" ] || fail "$wal and $inner are the same directory"
+    [ ! "$wal" -ef "$inner" ] || fail "wal-dir and member/wal are the same directory: $wal"
     listable "$wal"
     for file in "$wal"/*.wal; do
         ! is_there "$file" || cmp -s -- "$file" "$inner/${file##*/}" ||

@@ -438,7 +438,8 @@ class Host:
             more: additional `DetectedService` fields to save.
         """
         self.last_process.forget()
-        self.keep("", {"argv": list(argv), "log": log_file, "uid": uid, "cwd": self.etcd.cwd, **more})
+        command = {"argv": list(argv), "log": log_file, "uid": uid, "cwd": self.etcd.cwd, **more}
+        self.keep("", {**command, "saved_at": time.time()})
 
     def keep(self, what: str, values: Mapping[str, Any]) -> None:
         """Save values as a JSON record in the login account's home. Raises NodeError on failure."""
@@ -707,7 +708,7 @@ class _Detector:
             # Prefer the saved command of a process that etcdtui stopped over a unit that never ran.
             detected = self._stopped_process(probe, detected)
         elif self._runs(probe) and not configured:
-            self._host.last_process.note(detected, probe.machine_id, self._host.kept)
+            self._host.last_process.note(detected, probe.machine_id, probe.pids)
         if detected.manifest not in ("", self.configured.manifest or MANIFEST, self.etcd.manifest):
             # The manifest is not at the path that was probed, so probe again.
             probe = self._run_probe(detected, timeout, full=True)

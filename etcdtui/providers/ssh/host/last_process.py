@@ -3,7 +3,8 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Callable
+import time
+from collections.abc import Iterable
 from pathlib import Path
 from typing import Any
 
@@ -23,12 +24,8 @@ class LastProcess:
         """Without a path, nothing is remembered."""
         self._path = path
 
-    def note(self, running: DetectedService, machine: str, read_saved: Callable[[], dict[str, Any]]) -> None:
-        """Remember a running etcd if it can be started again as it is. Otherwise forget the previous one.
-
-        Args:
-            read_saved: returns the command that is saved on the host. It is older than this sight.
-        """
+    def note(self, running: DetectedService, machine: str, pids: Iterable[int]) -> None:
+        """Remember a running etcd if it can be started again as it is. Otherwise forget the previous one."""
         is_manual = running.manager is ServiceManager.PROCESS and not (
             running.contained or running.supervisor
         )
@@ -50,13 +47,19 @@ class LastProcess:
             "uid": running.uid,
             "cwd": running.cwd,
             "env": dict(running.env),
+            "pids": sorted(pids),
         }
         if self._path is not None and not values.items() <= self.values(machine).items():
-            paths.save_record(self._path, json.dumps({**values, "follows": read_saved()}))
+            paths.save_record(self._path, json.dumps({**values, "seen_at": time.time()}))
 
     def follows(self, saved: dict[str, Any], machine: str) -> bool:
-        """Return whether the process was seen after this command had been saved on the host."""
-        return self.values(machine).get("follows") == saved
+        """Return whether the process was first seen after this command had been saved on the host.
+
+        A command without a time is from a release that remembered no process, so it counts as older.
+        """
+        with suppress(KeyError, TypeError):
+            return bool(self.values(machine)["seen_at"] > saved.get("saved_at", 0))
+        return False
 
     def values(self, machine: str) -> dict[str, Any]:
         """Return the process in the format of `Host.kept`. Empty unless it ran on this machine."""

@@ -1,5 +1,6 @@
 """A manually started etcd that exits between two commands. Canned probes prove nothing about SSH."""
 
+import time
 from dataclasses import replace
 from unittest import mock
 
@@ -69,7 +70,8 @@ def test_process_is_not_assumed_on_a_host_that_has_changed(look, change):
 
 def test_command_that_is_saved_on_the_host_goes_first(look):
     look(PROCESS)
-    assert look(records={"": {"argv": ["etcd", "--name=new"], "log": "", "uid": 0}}).member_name == "new"
+    saved = {"argv": ["etcd", "--name=new"], "log": "", "uid": 0, "saved_at": time.time()}
+    assert look(records={"": saved}).member_name == "new"
 
 
 def test_process_that_was_seen_after_the_command_was_saved_goes_first(look):
