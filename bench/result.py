@@ -5,8 +5,7 @@ from __future__ import annotations
 import json
 import os
 import platform
-import statistics
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import asdict, dataclass, field
 from datetime import UTC, datetime
 from pathlib import Path
@@ -35,7 +34,7 @@ def _describe_machine() -> str:
 
 @dataclass
 class Run:
-    """The results of one run, and the conditions under which they were measured."""
+    """The results of one run, and its conditions. Of these, the page shows only the machine."""
 
     date: str = field(default_factory=lambda: f"{datetime.now(UTC):%Y-%m-%d}")
     machine: str = field(default_factory=_describe_machine)
@@ -72,23 +71,29 @@ def save(runs: Sequence[Run], topics: Mapping[str, str]) -> None:
 
 
 def _render(runs: Sequence[Run], topics: Mapping[str, str]) -> str:
-    tables: dict[str, list[Row]] = {}
-    for name, topic in topics.items():
-        for row in (row for run in runs for row in run.parts.get(name, ())):
-            tables.setdefault(topic, []).append(row)
-    blocks = ["\n".join(_describe(run, is_first=run is runs[0]) for run in runs)]
-    for topic, rows in tables.items():
-        blocks += [f"## {topic}", "\n".join([_HEADER, *map(table_line, rows)])]
+    blocks = [*_describe_machines(runs)]
+    for run in runs:
+        blocks += [f"The part `{name}` is incomplete: {reason}." for name, reason in run.skipped.items()]
+
+    rows = {name: part for run in runs for name, part in run.parts.items()}
+    for topic in dict.fromkeys(topics.values()):
+        names = [name for name in topics if topics[name] == topic and name in rows]
+        if names:
+            lines = [table_line(row) for name in names for row in rows[name]]
+            command = f'`make bench PARTS="{" ".join(names)}"`'
+            blocks += [f"## {topic}", command, "\n".join([_HEADER, *lines])]
+
     return "\n\n".join(blocks)
 
 
-def _describe(run: Run, *, is_first: bool) -> str:
-    subject = "Run" if is_first else f"Run of {', '.join(f'`{name}`' for name in run.parts)}"
-    return (
-        f"- {subject}: {run.date}, {run.seconds / 60:.1f} minutes, on {run.machine}. Load average: "
-        f"{run.loads[0]:.1f} before, median {statistics.median(run.loads):.1f}, maximum {max(run.loads):.1f}."
-        + "".join(f"\n- The part `{name}` is incomplete: {reason}." for name, reason in run.skipped.items())
-    )
+def _describe_machines(runs: Sequence[Run]) -> Iterator[str]:
+    """Name the first run's machine, and the parts that were measured on another one."""
+    usual = runs[0].machine
+    yield f"Measured on {usual}."
+
+    for run in runs:
+        if run.parts and run.machine != usual:
+            yield f"Measured on {run.machine}: {', '.join(f'`{name}`' for name in run.parts)}."
 
 
 def table_line(row: Row) -> str:

@@ -43,7 +43,8 @@ def test_full_run_replaces_the_results_and_lists_missing_parts(page: Path) -> No
     assert text.startswith("intro\n")
     assert text.endswith("\nlimits\n")
     assert "earlier run" not in text
-    assert "Load average: " in text
+    assert text.count("Measured on ") == 1
+    assert '## A\n\n`make bench PARTS="fast"`\n' in text
     assert "`ssh` is incomplete: sshd is missing" in text
     assert "`broken` is incomplete: it failed with TimeoutError" in text
     assert "| slow work | a script | 3 s | 2 s | 1.5 | ≤ 1.2 | **no** | 1 |" in text
@@ -58,8 +59,17 @@ def test_saved_parts_replace_only_their_own_rows(page: Path) -> None:
     text = page.read_text()
     assert "| fast work |" not in text
     assert text.index("| faster work |") < text.index("| slow work |")
-    assert text.count("Run of `fast`") == 1
+    assert text.count("Measured on ") == 1
     assert [list(run.parts) for run in result.load()] == [["slow"], ["fast"]]
+
+
+def test_part_from_another_machine_is_named(page: Path) -> None:
+    bench.main([])
+    later = result.Run(machine="64 cores", parts={"fast": list(fast(page, _quick=False))})
+    result.save([*result.load(), later], {"fast": "A", "slow": "B"})
+
+    assert page.read_text().count("Measured on ") == 2
+    assert "Measured on 64 cores: `fast`." in page.read_text()
 
 
 def test_failed_part_keeps_its_earlier_rows(page: Path) -> None:
