@@ -30,21 +30,9 @@ import psutil
 import yaml
 
 from bench import snapshot, ssh
-from bench.measure import (
-    ETCDTUI,
-    Row,
-    command,
-    etcdctl,
-    interleave,
-    medians,
-    peak_memory,
-    seconds,
-    wait_for_ports,
-)
+from bench.measure import ETCDTUI, Row, command, etcdctl, interleave, medians, peak_memory, seconds
 from bench.pods import pod
-from bench.slow_link import slow_link
 from etcdtui.ops.arguments.recovery import REVISION_BUMP
-from etcdtui.polling import attempts
 from tests.support.etcd import running
 from tests.support.keys import QUICK, fill
 from tests.support.tools import etcd as binary
@@ -121,14 +109,10 @@ class Cluster:
         ssh.on_all_hosts(lambda n: None if n == leader else stop(n))
         stop(leader)
         ssh.on_all_hosts(start)
-        wait_for_ports(*self._urls)
-        for _ in attempts(600, 0.1):
-            with contextlib.suppress(RuntimeError):
-                command(*etcdctl(*self._urls), "endpoint", "health")
-                took = time.monotonic() - began
-                self._delete_old_data()
-                return took
-        raise TimeoutError("the members of the script did not become healthy")
+        ssh.wait_until_healthy(self._urls)
+        took = time.monotonic() - began
+        self._delete_old_data()
+        return took
 
     def under_writes(self, restore: Callable[[], float], gaps: list[float]) -> float:
         """Return the seconds of a restore, and append its longest time without a write to `gaps`."""
@@ -158,7 +142,7 @@ def run(root: Path, quick: bool) -> Iterator[Row]:
     size = 100_000_000 if quick else int(os.environ.get("BENCH_RESTORE", "1000")) * 1_000_000
     file, rounds = root / "snapshot.db", 1 if quick else 3
     with snapshot.filled(root, size) as (source, _):
-        command(*etcdctl(*source.urls), "snapshot", "save", file)
+        snapshot.save_from(source.urls[0], file)
     shutil.rmtree(root / "cluster")
     with ssh.started_hosts(root, "etcdutl") as (config, tarball, _):
         cluster = Cluster(root / "ours", config, tarball, file)
@@ -187,15 +171,11 @@ def run_over_link(root: Path, quick: bool) -> Iterator[Row]:
         for first in range(0, 2500 if quick else 30_000, snapshot.PODS_PER_TRANSACTION):
             numbers = range(first, first + snapshot.PODS_PER_TRANSACTION)
             fill(source, ((b"/registry/pods/ns/p-%07d" % number, pod(number)) for number in numbers))
-        command(*etcdctl(*source.urls), "snapshot", "save", file)
+        snapshot.save_from(source.urls[0], file)
     share = len(zlib.compress(file.read_bytes(), 1)) / file.stat().st_size
-    with (
-        ssh.started_hosts(root, "etcdutl") as (config, tarball, jump_port),
-        slow_link(jump_port, LINK_ROUND_TRIP, LINK_SPEED) as port,
-    ):
+    with ssh.started_hosts(root, "etcdutl") as (config, tarball, jump_port), contextlib.ExitStack() as stack:
         cluster = Cluster(root / "ours", config, tarball, file)
-        jump = f"Host jump\n Port {port}\n HostKeyAlias [127.0.0.1]:{jump_port}\n"
-        config.write_text(f"{config.read_text()}{jump}Host h*\n ProxyJump jump\n")
+        stack.enter_context(ssh.behind_jump_host(config, jump_port, LINK_ROUND_TRIP, LINK_SPEED))
         _, ours, plain = interleave(cluster.restore, cluster.restore_with_script, rounds)
         work = (
             f"restore {snapshot.size_of(file)} of pods, which gzip shrinks to {share * 100:.0f} %, "

@@ -22,7 +22,8 @@ from pathlib import Path
 from unittest import mock
 
 from bench.kube import connect, require_lab
-from bench.measure import ETCDTUI, Row, command, etcdctl, interleave
+from bench.measure import ETCDTUI, Row, command, interleave
+from bench.snapshot import save_from
 from etcdtui.ops.arguments.recovery import REVISION_BUMP
 from etcdtui.tasks import Tasks, parallel
 from tests.support.kube import Place, image, lab_up, namespace
@@ -49,7 +50,7 @@ def run(root: Path, quick: bool) -> Iterator[Row]:
             addresses = (pod["status"].get("podIP") for pod in reader.pods().values())
             return [f"http://{address}:2379" for address in addresses if address]
 
-        command(*etcdctl(urls()[0]), "snapshot", "save", file)
+        save_from(urls()[0], file)
 
         def outage(restore: Callable[[Place, Path], None]) -> float:
             place.wait_ready(3)

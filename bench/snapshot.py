@@ -78,9 +78,9 @@ def run_save(root: Path, quick: bool) -> Iterator[Row]:
 def run_read(root: Path, quick: bool) -> Iterator[Row]:
     small, large, size = root / "small.db", root / "large.db", _large_size(quick)
     with filled(root, size // 4) as (cluster, pods):
-        command(*etcdctl(*cluster.urls), "snapshot", "save", small)
+        save_from(cluster.urls[0], small)
         _grow(cluster, pods, size)
-        command(*etcdctl(*cluster.urls), "snapshot", "save", large)
+        save_from(cluster.urls[0], large)
     shutil.rmtree(root / "cluster")
 
     peaks: list[float] = []
@@ -96,6 +96,10 @@ def run_read(root: Path, quick: bool) -> Iterator[Row]:
         1.2,
         *medians(peaks, [_read(small) for _ in peaks]),
     )
+
+
+def save_from(url: str, file: Path) -> None:
+    command(*etcdctl(url), "snapshot", "save", file)
 
 
 def size_of(file: Path) -> str:

@@ -11,13 +11,14 @@ host, and only the link to it is slow.
 from __future__ import annotations
 
 import contextlib
+import math
 import os
 import shlex
 import signal
 import tarfile
 import tempfile
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 from unittest import mock
@@ -26,6 +27,7 @@ import yaml
 
 from bench.measure import (
     ETCDTUI,
+    PORT_INTERVAL,
     Row,
     command,
     etcdctl,
@@ -38,13 +40,14 @@ from bench.measure import (
 from bench.slow_link import slow_link
 from bench.terminal import Terminal
 from etcdtui.exit_codes import WARNINGS
+from etcdtui.polling import attempts
 from tests.support.etcd import free_ports
 from tests.support.sshd import USER, keygen, sshds
 from tests.support.tools import etcd as binary
 from tests.support.tools import release
 
 HOSTS = range(3)
-HEALTH_TIMEOUT = 60
+HEALTH_TIMEOUT = 600
 ROUND_TRIP = 0.05
 WATCH = 2.0
 """Seconds for which `diagnose` watches the members by default."""
@@ -135,9 +138,11 @@ def run(root: Path, quick: bool) -> Iterator[Row]:
 
 
 @contextlib.contextmanager
-def behind_jump_host(config: Path, jump_port: int) -> Iterator[None]:
+def behind_jump_host(
+    config: Path, jump_port: int, round_trip: float = ROUND_TRIP, speed: float = math.inf
+) -> Iterator[None]:
     """Route all hosts of an ssh_config file through the slow link to the jump host."""
-    with slow_link(jump_port, ROUND_TRIP) as port:
+    with slow_link(jump_port, round_trip, speed) as port:
         jump = f"Host jump\n Port {port}\n HostKeyAlias [127.0.0.1]:{jump_port}\n"
         config.write_text(f"{config.read_text()}{jump}Host h*\n ProxyJump jump\n")
         yield
@@ -154,6 +159,16 @@ def write_plain_profile(root: Path, config: Path) -> tuple[str, ...]:
 def on_all_hosts(call: Callable[[int], None]) -> None:
     with ThreadPoolExecutor(len(HOSTS)) as pool:
         list(pool.map(call, HOSTS))
+
+
+def wait_until_healthy(urls: Sequence[str]) -> None:
+    """Wait as a peer's script does: for the ports, and then for ``etcdctl endpoint health``."""
+    wait_for_ports(*urls)
+    for _ in attempts(HEALTH_TIMEOUT, PORT_INTERVAL):
+        with contextlib.suppress(RuntimeError):
+            command(*etcdctl(*urls), "endpoint", "health")
+            return
+    raise TimeoutError("the members of the script did not become healthy")
 
 
 def write_profile(root: Path, config: Path, tarball: Path) -> tuple[tuple[object, ...], list[str]]:
@@ -204,12 +219,8 @@ def _bootstrap_with_ssh(root: Path, config: Path, tarball: Path) -> float:
     with _stopping_members(root):
         began = time.monotonic()
         on_all_hosts(install)
-        wait_for_ports(*urls)
-        while time.monotonic() - began < HEALTH_TIMEOUT:
-            with contextlib.suppress(RuntimeError):
-                command(*etcdctl(*urls), "endpoint", "health")
-                return time.monotonic() - began
-    raise TimeoutError("the members of the script did not become healthy")
+        wait_until_healthy(urls)
+        return time.monotonic() - began
 
 
 @contextlib.contextmanager
