@@ -64,10 +64,10 @@ def test_stop_does_not_overwrite_a_concurrent_replica_change(
     provider = console.session.provider
     assert isinstance(provider, KubeProvider)
 
-    def meanwhile() -> None:
+    def meanwhile(*_: object) -> None:
         three.run("scale", "statefulset/etcd", "--replicas=4")
 
-    monkeypatch.setattr(provider, "delete_helpers", meanwhile)
+    monkeypatch.setattr(provider, "delete_helpers_if", meanwhile)
     result = console.session.execute(console.prepare("stop-node", "etcd-2"))
     assert result.outcome.value == "failed"
     assert "StatefulSet etcd was changed by another client in the meantime" in result.message

@@ -18,6 +18,7 @@ from etcdtui.ops.engine.plan import Outcome
 from etcdtui.ops.engine.records import store
 from etcdtui.ops.engine.records.audit import who
 from etcdtui.ops.engine.runner import run
+from etcdtui.providers.process_identity import _start_time
 from tests.ops.engine.timing import HERE, KEY, LOCK, planned, taken
 from tests.ops.rolling.planning import lost
 from tests.ops.scripted import TTL, Cluster, clock, cluster
@@ -30,7 +31,7 @@ ELECTION = Refused("no leader", details="etcdserver: no leader")
 SILENCE = DeadlineExceeded("no answer in 1.5 s")
 BUSY = Refused("too many requests", details="etcdserver: too many requests")
 DENIED = Refused("permission denied", details="etcdserver: permission denied")
-PARENT = replace(HERE, pid=os.getppid(), started=store._start_time(os.getppid()) or "")
+PARENT = replace(HERE, pid=os.getppid(), started=_start_time(os.getppid()) or "")
 HELD = f"{KEY} is held until the plan ends"
 ALL = ["lock with lease 1", "stop n2", "start n2", "revoke lease 1"]
 

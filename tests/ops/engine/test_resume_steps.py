@@ -14,7 +14,6 @@ from etcdtui.model.notes import archived, task
 from etcdtui.ops.copies.reading import CopyReader
 from etcdtui.ops.engine import resume
 from etcdtui.ops.engine.plan import Check, Mode, Outcome, Step
-from etcdtui.ops.engine.records import store
 from etcdtui.ops.engine.records.store import PlanStore, StepStatus
 from etcdtui.ops.engine.resume import InterruptedPlan, interrupted_plans
 from etcdtui.ops.engine.verifications import run_check
@@ -238,7 +237,7 @@ def test_only_plans_of_this_cluster_are_listed(
 ) -> None:
     kept = stored(tmp_path, **fields)
     assert interrupted_plans(kept, state) == ()
-    monkeypatch.setattr(store, "_start_time", lambda pid: None)
+    monkeypatch.setattr("etcdtui.providers.process_identity._start_time", lambda pid: None)
     plans = interrupted_plans(kept, state)
     assert [each.why for each in plans] == ["its console exited during step 2 of 2 (start n3)"] * offered
 
@@ -255,7 +254,7 @@ def test_fully_completed_plan_is_moved_to_finished(tmp_path: Path, monkeypatch: 
     file = kept.begin(left("--", STOP, START).entry.plan, "lab", "paper", ())
     for index in (0, 1):
         file.mark(index, StepStatus.DONE)
-    monkeypatch.setattr(store, "_start_time", lambda pid: None)
+    monkeypatch.setattr("etcdtui.providers.process_identity._start_time", lambda pid: None)
     with monkeypatch.context() as patch:
         patch.setattr(PlanStore, "retire", _full)
         assert interrupted_plans(kept, UP) == ()

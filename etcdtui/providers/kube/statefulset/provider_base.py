@@ -376,15 +376,16 @@ class KubeProviderBase(LoggedIn):
         )
         return {pod["metadata"]["name"]: pod for pod in response["items"]}
 
-    def delete_helpers(self, name: str = "", *, wait: bool = True) -> None:
-        """Delete the named helper pod, or all helper pods, and wait until they are gone.
+    def delete_helpers(self, name: str, *, wait: bool = True) -> None:
+        """Delete the named helper pod; see `delete_helpers_if`."""
+        self.delete_helpers_if(lambda pod: pod["metadata"]["name"] == name, wait=wait)
 
-        Raises ProviderError.
-        """
+    def delete_helpers_if(self, is_selected: Callable[[Json], bool], *, wait: bool = True) -> None:
+        """Delete some of the helper pods, and wait until they are gone. Raises ProviderError."""
         requested: set[str] = set()
         left = {}
         for _ in attempts(HELPER_TIMEOUT, OBJECT_POLL_INTERVAL):
-            left = {n: p for n, p in self.helpers().items() if name in ("", n)}
+            left = {name: pod for name, pod in self.helpers().items() if is_selected(pod)}
             for helper, pod in left.items():
                 if helper not in requested:
                     uid = pod["metadata"]["uid"]

@@ -47,6 +47,7 @@ from etcdtui.providers.kube.statefulset.settings.node_config import read_config
 from etcdtui.providers.offline.archive import RestoreTool
 from etcdtui.providers.offline.fence import FENCE, IS_FENCE, operator
 from etcdtui.providers.offline.sole_member import READY, SHUTTING_DOWN
+from etcdtui.providers.process_identity import current
 from etcdtui.providers.progress import report_progress
 from etcdtui.providers.script import Script, script
 from etcdtui.providers.settings.node_config import settings_or_unknown
@@ -60,6 +61,8 @@ No selector of the etcd objects matches these labels.
 """
 SPEC_HASH_ANNOTATION = "etcdtui/made-for"
 """Annotation that holds a hash of the pod spec. An existing helper pod is reused only if the hash matches."""
+CREATOR_ANNOTATION = "etcdtui/creator"
+"""Annotation that identifies the process that has created a helper pod, as JSON."""
 ETCD, TOOLS = "etcd", "tools"
 """Container names. The tools container exists only if `helper_image` is set."""
 SCRATCH = "/etcdtui"
@@ -148,7 +151,10 @@ def helper_pod(
             "name": name_of(node),
             "namespace": meta["namespace"],
             "labels": {HELPER_POD_LABEL: meta["name"], NODE_LABEL: node},
-            "annotations": {SPEC_HASH_ANNOTATION: digest},
+            "annotations": {
+                SPEC_HASH_ANNOTATION: digest,
+                CREATOR_ANNOTATION: json.dumps(current().to_json()),
+            },
             # Kubernetes deletes the helper with the StatefulSet, but does not count it as a replica.
             "ownerReferences": [owner],
         },

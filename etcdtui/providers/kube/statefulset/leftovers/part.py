@@ -78,8 +78,7 @@ class SetLeftovers:
                 if leftover.id in ids and remove is not None:
                     remove()
         elif any(leftover.kind is VOLUME for leftover in leftovers):
-            # The other leftovers are on that volume. A helper pod would keep its PVC from being deleted.
-            self._client.delete_helpers()
+            # The other leftovers are on that volume.
             Scaling(self._client, self._lifecycle).plan_discard(node).perform()
         elif node in self._pods_with_volumes():
             with self._shell(node, is_writable=True) as helper:

@@ -8,6 +8,7 @@ from etcdtui.model.leftovers import VOLUME, Leftover
 from etcdtui.model.text import name_list
 from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.providers.kube.statefulset.leftovers.objects import age_of
+from etcdtui.providers.kube.statefulset.observe.resources import mounts_any
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.script import Script, script
 
@@ -61,10 +62,6 @@ def _reason_to_keep(client: KubeProviderBase, pod: str) -> str:
 def _pods_that_mount(client: KubeProviderBase, claims: Sequence[str]) -> list[str]:
     """Search the whole namespace. etcdtui's helper pods do not count."""
     reader = client.reader()
-    users = {
-        pod["metadata"]["name"]
-        for pod in reader.api.get(f"{reader.core}/pods")["items"]
-        for volume in pod["spec"].get("volumes") or ()
-        if (volume.get("persistentVolumeClaim") or {}).get("claimName") in claims
-    }
+    pods = reader.api.get(f"{reader.core}/pods")["items"]
+    users = {pod["metadata"]["name"] for pod in pods if mounts_any(pod, claims)}
     return sorted(users - client.helpers().keys())

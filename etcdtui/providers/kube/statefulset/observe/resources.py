@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import posixpath
 import re
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Collection, Mapping
 from dataclasses import dataclass
 from decimal import Decimal
 from pathlib import PurePosixPath
@@ -320,3 +320,9 @@ def quantity(text: str) -> Decimal:
     """Parse a quantity such as ``250m`` or ``1Gi``. Raises ArithmeticError."""
     suffix = next(filter(text.endswith, _SUFFIXES), "")  # text of Kubernetes
     return Decimal(text.removesuffix(suffix)) * _SUFFIXES.get(suffix, 1)  # text of Kubernetes
+
+
+def mounts_any(pod: Json, pvcs: Collection[str]) -> bool:
+    """Return whether a pod has one of these PVCs among its volumes."""
+    volumes = pod["spec"].get("volumes") or ()
+    return any((volume.get("persistentVolumeClaim") or {}).get("claimName") in pvcs for volume in volumes)

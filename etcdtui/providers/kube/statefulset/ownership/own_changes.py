@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import threading
 from functools import partial
 
 from etcdtui.model.unknown import Unknown, attempt
@@ -19,10 +20,12 @@ def _fields(data: Json) -> dict[str, object]:
 class OwnChanges:
     def __init__(self) -> None:
         self._written: dict[str, dict[str, object]] = {}
+        self._lock = threading.Lock()
 
     def record(self, path: str, patch: Json, result: Json) -> None:
         if patched := {name: _fields(result).get(name) for name in _fields(patch)}:
-            self._written = {**self._written, path: {**self._written.get(path, {}), **patched}}
+            with self._lock:
+                self._written = {**self._written, path: {**self._written.get(path, {}), **patched}}
 
     def clear(self) -> None:
         self._written = {}

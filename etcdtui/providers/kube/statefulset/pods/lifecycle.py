@@ -25,6 +25,7 @@ from etcdtui.providers.kube.statefulset.bitnami.image_scripts import ImageScript
 from etcdtui.providers.kube.statefulset.bitnami.pre_stop import PreStop
 from etcdtui.providers.kube.statefulset.data.data_dir_search import with_data_dir
 from etcdtui.providers.kube.statefulset.data.fence import plan_fence
+from etcdtui.providers.kube.statefulset.data.helper_owners import clear_for_start
 from etcdtui.providers.kube.statefulset.observe.resources import Json, mentions_etcd
 from etcdtui.providers.kube.statefulset.observe.spec import (
     DATA_DIR,
@@ -558,9 +559,10 @@ class Lifecycle:
         """
         reader = self._client.reader()
         replicas = request.body["spec"]["replicas"]
+        wanted = [decided.pod(decided.start + offset) for offset in range(replicas)]
         if replicas:
-            # A new pod could not mount a volume that a helper pod is still using.
-            self._client.delete_helpers()
+            starting = (pod for pod in wanted if pod not in decided.wanted)
+            clear_for_start(self._client, [pvc for pod in starting for pvc in decided.pvc_names(pod)])
             decided = self._without_stale_hold(decided)
 
         is_stopped = stopped_from > replicas
@@ -595,7 +597,6 @@ class Lifecycle:
                 version = current["resourceVersion"]
 
         reader.scaled_away.own_replicas = replicas
-        wanted = [decided.pod(decided.start + offset) for offset in range(replicas)]
         self._client.remember(wanted, decided.wanted)
         reader.invalidate()
 

@@ -24,6 +24,7 @@ from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.connection.api import ApiRequest, api_errors, lines_of
 from etcdtui.providers.kube.siblings import concat_unique, on_all_sets
 from etcdtui.providers.kube.statefulset.bitnami.join_command import bypass_blocked_reason
+from etcdtui.providers.kube.statefulset.data.helper_owners import release_pvcs
 from etcdtui.providers.kube.statefulset.observe.resources import POD, options
 from etcdtui.providers.kube.statefulset.observe.spec import EtcdSet, host_of
 from etcdtui.providers.kube.statefulset.observe.state import MEMBERS, StatefulSetState
@@ -392,6 +393,7 @@ class Scaling:
         state = self._client.refresh_all()
         self._require_discardable(node)
         pvcs = _remaining_pvcs(state, node)
+        release_pvcs(self._client, node, pvcs)
         self._delete_pvcs(node, deletions, {pvc: state.known_pvcs()[pvc]["metadata"]["uid"] for pvc in pvcs})
         self._wait_for_pvc_deletion(node, pvcs)
         return f"{node}: deleted PVC {', '.join(pvcs)}" if pvcs else f"{node}: no PVC to delete"
@@ -462,7 +464,7 @@ class Scaling:
         existing = self._client.pvc_uids()
         old = {name: uid for name, uid in uids.items() if existing.get(name) == uid}
         if node not in etcd.wanted:
-            self._client.delete_helpers()
+            release_pvcs(self._client, node, old)
             self._delete_pvcs(node, deletions, old)
             self._wait_for_pvc_deletion(node, list(old))
             return self._lifecycle.plan_start(node).perform()

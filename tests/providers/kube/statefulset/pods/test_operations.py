@@ -55,7 +55,7 @@ def test_reviewed_requests_are_sent(
     offline: Any, monkeypatch: pytest.MonkeyPatch, stopped: int, plan: Planner
 ) -> None:
     provider = offline(api := Recorder(stopped))
-    for name in ("wait_until_gone", "wait_for_scale_down", "delete_helpers"):
+    for name in ("wait_until_gone", "wait_for_scale_down", "delete_helpers_if"):
         monkeypatch.setattr(provider, name, lambda *_: None)
     operation = checked(plan(provider))
     assert api.sent == []
