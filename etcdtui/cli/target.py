@@ -244,8 +244,10 @@ def _as_user(profile: Profile, given: str, environ: Mapping[str, str]) -> Profil
             raise UsageError(
                 "--user with hosts must not contain a password", "use ETCDCTL_PASSWORD or the prompt"
             )
-        own = dataclasses.replace(profile, etcd_user=user, etcd_password_file=None, etcd_password_command=())
-        return profile if user == profile.etcd_user else own
+        without_password = dataclasses.replace(
+            profile, etcd_user=user, etcd_password_file=None, etcd_password_command=()
+        )
+        return profile if user == profile.etcd_user else without_password
     if not isinstance(profile, EndpointsProfile | KubeProfile):
         raise UsageError(
             f"--user cannot be combined with the default profile {profile.name}", "add --endpoints"

@@ -184,16 +184,16 @@ class Draft:
     def mapping(self) -> dict[str, Any]:
         """Return the profile as a config mapping, omitting most default values."""
         plan = self.plan()
-        own = {about.key: self._value(about) for about in _PROFILE if self.shows(about)}
+        profile_keys = {about.key: self._value(about) for about in _PROFILE if self.shows(about)}
         if isinstance(plan, HostsBootstrap):
             start = {"kind": "ssh", "hosts": [member.host for member in plan.members]}
-            own |= {"tls.ca": plan.provided.ca, "etcd_user": "root" if plan.auth else ""}
+            profile_keys |= {"tls.ca": plan.provided.ca, "etcd_user": "root" if plan.auth else ""}
         else:
             start = {"kind": "kube"}
-            own["user"] = "root" if plan.auth else ""
+            profile_keys["user"] = "root" if plan.auth else ""
 
         kept = self.origin.keys if self.origin is not None and self.origin.kind is self.kind else {}
-        return {**start, **kept, **nested(without_empty(own)), "bootstrap": section_of(plan)}
+        return {**start, **kept, **nested(without_empty(profile_keys)), "bootstrap": section_of(plan)}
 
     def profile(self) -> Profile:
         """Return the profile, which may still be incomplete. Raises ConfigError."""
@@ -274,8 +274,8 @@ def draft_of(profile: SshProfile | KubeProfile, saved: Mapping[str, Any] | None,
     if isinstance(profile, SshProfile):
         draft.rows = []
         for host in profile.hosts:
-            own = profile.host_settings.get(bare_host(host))
-            draft.rows.append({"host": host, "address": own.address if own else ""})
+            settings = profile.host_settings.get(bare_host(host))
+            draft.rows.append({"host": host, "address": settings.address if settings else ""})
         key_file = str(profile.identity_file or "")
         draft.values = {"jump": ",".join(profile.jump), "user": profile.user, "identity_file": key_file}
     else:

@@ -156,16 +156,18 @@ def _keymap(tree: Tree, known: Mapping[str, str] | None) -> dict[str, str]:
     return bindings
 
 
-def _without_own_keys(tree: Tree, defaults: Mapping[str, str], own: Mapping[str, str]) -> dict[str, str]:
+def _without_own_keys(
+    tree: Tree, defaults: Mapping[str, str], user_keys: Mapping[str, str]
+) -> dict[str, str]:
     """Return the remaining keys of the actions whose default keys the user has bound to something else.
 
     New releases add default keys, and these must not invalidate an existing configuration.
     """
-    users = {key: name for name, keys in own.items() for key in keys.split(",") if key}
+    users = {key: name for name, keys in user_keys.items() for key in keys.split(",") if key}
     remaining = {}
     for name, keys in defaults.items():
         taken = [key for key in keys.split(",") if key in users]
-        if taken and name not in own:
+        if taken and name not in user_keys:
             remaining[name] = ",".join(key for key in keys.split(",") if key not in users) or UNBOUND
             reason = ", ".join(f"you bound {key} to {sanitize(users[key])}" for key in taken)
             tree.notes.append(f"{name} is on {remaining[name]}: {reason}" if remaining[name] != UNBOUND else

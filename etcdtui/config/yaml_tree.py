@@ -72,7 +72,7 @@ class Tree:
         self.items = self._items(node, frozenset())
 
     def _items(self, node: yaml.MappingNode, seen: frozenset[int]) -> dict[str, tuple[yaml.Node, yaml.Node]]:
-        own: dict[str, tuple[yaml.Node, yaml.Node]] = {}
+        entries: dict[str, tuple[yaml.Node, yaml.Node]] = {}
         merged: list[yaml.Node] = []
         for name, value in node.value:
             if name.tag == _MERGE:
@@ -80,19 +80,19 @@ class Tree:
                 continue
             if not isinstance(name, yaml.ScalarNode):
                 self.fail("expected a plain key", name)
-            if name.value in own:
-                first = own[name.value][0].start_mark.line + 1
+            if name.value in entries:
+                first = entries[name.value][0].start_mark.line + 1
                 error = self._error(name, name.value, f"duplicate key, first defined on line {first}")
                 if self._duplicates is None:
                     raise error
                 self._duplicates[name.value] = error
-            own[name.value] = (name, value)
+            entries[name.value] = (name, value)
         for other in merged:
             if not isinstance(other, yaml.MappingNode) or id(other) in seen or other is node:
                 self.fail("<< expects another mapping", other, got=True)
             for name, pair in self._items(other, seen | {id(node)}).items():
-                own.setdefault(name, pair)
-        return own
+                entries.setdefault(name, pair)
+        return entries
 
     def dotted(self, name: str) -> str:
         """Return the full path of a key."""

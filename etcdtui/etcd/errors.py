@@ -555,6 +555,6 @@ def _rank(line: str) -> tuple[int, str]:
         if match.group(2).startswith(_REMOVED):
             return _SERVER_RANK, match.group(2)
         return {"C": _FATAL_RANK, "E": 3}.get(match.group(1), 1), match.group(2)
-    if own := read_logrus(line):
-        return (_GO_RANK, own.message) if own.level in _FATAL_LEVELS else (0, "")
+    if parsed := read_logrus(line):
+        return (_GO_RANK, parsed.message) if parsed.level in _FATAL_LEVELS else (0, "")
     return (_GO_RANK, line) if _GO.match(line) or line == _SCRIPT_REMOVED else (0, "")

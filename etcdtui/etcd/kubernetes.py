@@ -16,7 +16,9 @@ _MAX_SERVERS = 100
 def holds_kubernetes(api: EtcdReader, timeout: float) -> bool:
     """Return whether Kubernetes stores its objects in a cluster. Needs no quorum. Raises EtcdError."""
     ranges = [(COMPACTION_KEY, b""), *(prefix_range(root + name) for root in ROOTS for name in _RESOURCES)]
-    return any(api.read_range(*own, timeout, serializable=True, count_only=True).count for own in ranges)
+    return any(
+        api.read_range(*key_range, timeout, serializable=True, count_only=True).count for key_range in ranges
+    )
 
 
 def has_live_api_server(api: EtcdReader, timeout: float) -> bool:

@@ -100,7 +100,7 @@ class UseFinder:
         if prefix not in self._crowded and key not in self._queues.get(prefix, ()):
             self._pace()
             # Service registries name their keys in the same way, but store an address.
-            if (own := api.get(key, self._timeout, serializable=True)) is None or own.value:
+            if (entry := api.get(key, self._timeout, serializable=True)) is None or entry.value:
                 return None
             self._queues[prefix] = self._read_queue(api, prefix)
         return self._queues.get(prefix, {}).get(key)

@@ -51,11 +51,11 @@ def _container_entry(line: str) -> tuple[str, str, bool]:
 def k0s_lines(lines: Iterable[str]) -> Iterator[str]:
     """Yield etcd's lines unwrapped, what k0s reports about etcd, and the errors of k0s itself."""
     for line in lines:
-        if (own := read_logrus(line)) is None:
+        if (entry := read_logrus(line)) is None:
             yield line
-        elif "component=etcd" in (fields := own.fields.split()):
-            yield own.message if any(field.startswith("stream=") for field in fields) else line
-        elif own.level in ("fatal", "panic"):
+        elif "component=etcd" in (fields := entry.fields.split()):
+            yield entry.message if any(field.startswith("stream=") for field in fields) else line
+        elif entry.level in ("fatal", "panic"):
             yield line
 
 
@@ -66,9 +66,9 @@ def k3s_lines(lines: Iterable[str]) -> Iterator[str]:
     """
     is_temporary = False
     for line in lines:
-        if own := read_logrus(line):
-            is_temporary &= not own.message.startswith("Starting k3s v")  # text of k3s
-            if own.level in ("fatal", "panic") or _K3S_TOPICS.search(own.message):  # text of k3s
+        if entry := read_logrus(line):
+            is_temporary &= not entry.message.startswith("Starting k3s v")  # text of k3s
+            if entry.level in ("fatal", "panic") or _K3S_TOPICS.search(entry.message):  # text of k3s
                 yield line
         elif line.startswith("{"):
             is_named = bool(_TEMPORARY.search(line))

@@ -28,10 +28,10 @@ Found = tuple[tuple[Profile, ...], str]
 
 def with_this_host(known: Sequence[Profile], *, is_first: bool) -> Sequence[Profile]:
     """Add a profile for the etcd that is installed on this host, unless there is one already."""
-    own = SshProfile(name=this_host_name(), this_host=True)
-    if _this_host_in(known) or any(profile.name == own.name for profile in known) or not has_etcd():
+    this_host = SshProfile(name=this_host_name(), this_host=True)
+    if _this_host_in(known) or any(profile.name == this_host.name for profile in known) or not has_etcd():
         return known
-    return (own, *known) if is_first else (*known, own)
+    return (this_host, *known) if is_first else (*known, this_host)
 
 
 def _this_host_in(profiles: Iterable[Profile]) -> str:
@@ -63,8 +63,8 @@ def search(
 
     names = contexts(environ)
     places: list[Callable[[], Found]] = []
-    if own := _this_host_in(known):
-        on_result((), f"this machine: etcd is installed, listed as {own}")
+    if listed_name := _this_host_in(known):
+        on_result((), f"this machine: etcd is installed, listed as {listed_name}")
     else:
         places.append(on_this_machine)
     for name, plugin in names.items():

@@ -253,7 +253,9 @@ def _ssh_for_console(profile: SshProfile, provider: Provider, chooser: Chooser |
         try:
             return provider.observer.connect(ALL_HOSTS_CONNECT_TIMEOUT)
         except SeveralClusters as error:
-            options = [(sanitize(", ".join(own.names)), own.summary) for own in error.candidates]
+            options = [
+                (sanitize(", ".join(candidate.names)), candidate.summary) for candidate in error.candidates
+            ]
             if chooser is None or not options or (at := chooser.choose(error.question, options)) is None:
                 raise
             other.append(profile.with_container(error.candidates[at].label))

@@ -20,8 +20,8 @@ class SharedCalls(Generic[T]):
         self._calls: dict[Hashable, Future[T]] = {}
 
     def get(self, key: Hashable, read: Callable[[], T]) -> T:
-        own = Future[T]()
-        while (call := self._calls.setdefault(key, own)) is not own:
+        new_call = Future[T]()
+        while (call := self._calls.setdefault(key, new_call)) is not new_call:
             with contextlib.suppress(CancelledError):
                 return call.result()
         try:
@@ -29,10 +29,10 @@ class SharedCalls(Generic[T]):
         except BaseException as error:
             del self._calls[key]
             if isinstance(error, Exception):
-                own.set_exception(error)
+                new_call.set_exception(error)
             else:
                 # Ctrl+C concerns only this thread, so another one repeats the call.
-                own.cancel()
+                new_call.cancel()
             raise
-        own.set_result(result)
+        new_call.set_result(result)
         return result

@@ -439,10 +439,10 @@ class ActionService:
         failed_wait = any(step.is_a(WaitForDependents) for step in steps[result.steps_done :][:1])
         has_broken = bool(result.broken) or (failed_wait and result.outcome is Outcome.FAILED)
         with suppress(EtcdtuiError, StopIteration):
-            own = next(own for own in self.interrupted() if own.id == result.plan.id)
+            interrupted = next(stored for stored in self.interrupted() if stored.id == result.plan.id)
             wants_undo = has_broken or result.goes_back or result.is_too_late
-            offers_undo = wants_undo and not result.plan.undoes and resume.can_undo(own, state)
-            return replace(result, can_resume=resume.can_finish(own, state), offers_undo=offers_undo)
+            offers_undo = wants_undo and not result.plan.undoes and resume.can_undo(interrupted, state)
+            return replace(result, can_resume=resume.can_finish(interrupted, state), offers_undo=offers_undo)
         return result
 
     def _gives_up_data(self, plan: Plan, *, accepted: bool) -> bool:
@@ -544,7 +544,7 @@ class ActionService:
     ) -> Result:
         """Remove the learner that a failed plan has added, because it would block the next attempt."""
         with suppress(StopIteration, UsageError):
-            undo = self.undo(next(own for own in self.interrupted() if own.id == plan.id))
+            undo = self.undo(next(stored for stored in self.interrupted() if stored.id == plan.id))
             if removal := learner_removal(undo, self._session.fresh()):
                 # The task is part of the plan, so that it is also shown after a `resume` of the removal.
                 again = task("fix the cause, then try again", Command("add-member"))

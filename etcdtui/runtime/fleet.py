@@ -276,7 +276,7 @@ class Fleet:
         if cluster.session is not None:
             cluster.session.close()
         if isinstance(profile, SshProfile):
-            self.add(profile.with_container(own.label) for own in candidates)
+            self.add(profile.with_container(candidate.label) for candidate in candidates)
             return
         self.add(
             replace(candidate.applied_to(profile), name=f"{profile.name}/{candidate.label}")

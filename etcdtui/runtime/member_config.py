@@ -72,7 +72,7 @@ class SettingsReport:
 
     @property
     def names(self) -> list[str]:
-        return sorted({name for own in self.members.values() for name in own})
+        return sorted({name for settings in self.members.values() for name in settings})
 
     @property
     def differences(self) -> list[str]:
@@ -80,7 +80,7 @@ class SettingsReport:
         return [name for name in self.names if not is_per_member(name) and self._differs(name)]
 
     def _differs(self, name: str) -> bool:
-        first, *others = (own.get(name, _DEFAULT) for own in self.members.values())
+        first, *others = (settings.get(name, _DEFAULT) for settings in self.members.values())
         return any(
             not is_same(name, first["value"], other["value"])
             or not is_same(name, first.get("running", first["value"]), other.get("running", other["value"]))
@@ -95,8 +95,8 @@ class SettingsReport:
     def rows_of(self, name: str, *, with_defaults: bool = False) -> Iterator[SettingRow]:
         """Yield a row for each value and source of one setting."""
         groups: dict[tuple[str, str, str], list[str]] = {}
-        for member, own in self.members.items():
-            setting = own.get(name, _DEFAULT)
+        for member, settings in self.members.items():
+            setting = settings.get(name, _DEFAULT)
             default = self.defaults.get(member, {}).get(name, "") if with_defaults else ""
             key = (setting["value"] or default, setting.get("running", ""), setting["source"])
             groups.setdefault(key, []).append(member)
@@ -140,20 +140,20 @@ def _settings_of(session: Session, row: EndpointRow) -> tuple[dict[str, dict[str
         if quota is None:
             raise EtcdtuiError(row.reading.reason or "it does not report its settings")
         return {QUOTA: {"value": str(quota), "source": "running process"}}, {}
-    own = read_settings(provider, row.node.name)
-    for name, setting in own.values.items():
+    member_settings = read_settings(provider, row.node.name)
+    for name, setting in member_settings.values.items():
         settings[name] = {
             "value": public_value(name, setting.value, "(hidden)"),
             "source": setting.where,
         }
     running = provider.inspector.running_settings(row.node.name) or {}
-    for name in {*own.values, *running} if running and own.is_complete else ():
-        if name in TYPES and not is_same(name, own.get(name) or None, running.get(name) or None):
+    for name in {*member_settings.values, *running} if running and member_settings.is_complete else ():
+        if name in TYPES and not is_same(name, member_settings.get(name) or None, running.get(name) or None):
             settings[name] = {**settings.get(name, _DEFAULT), "running": running.get(name) or "(default)"}
-    configured = own.get(QUOTA, "0")
+    configured = member_settings.get(QUOTA, "0")
     if quota is not None and str(quota) != (str(DEFAULT_QUOTA) if configured == "0" else configured):
         settings[QUOTA] = {**settings.get(QUOTA, _DEFAULT), "running": str(quota)}
-    return settings, _defaults(row) if own.is_complete else {}
+    return settings, _defaults(row) if member_settings.is_complete else {}
 
 
 def certificate_facts(provider: Provider, state: ClusterState) -> ClusterFacts:

@@ -151,9 +151,9 @@ class EtcdtuiApp(AppActions):
         for action in actions:
             if key := self._key_of(action):
                 self.bind(key, f"perform('{action.id}')", description=action.title, show=False)
-        for number, own in enumerate(self.settings.commands):
-            if own.key:
-                self.bind(own.key, f"own({number})", description=own.name, show=False)
+        for number, command in enumerate(self.settings.commands):
+            if command.key:
+                self.bind(command.key, f"own({number})", description=command.name, show=False)
 
     # -- opening and closing ---------------------------------------------------------------
 

@@ -282,7 +282,7 @@ class AppActions(Console):
 
     def on_row(self, key: str, row: str) -> Callable[[], object] | None:
         keys = {f"perform('{action_id}')": bound for action_id, bound in self.bound.items()}
-        keys |= {f"own({number})": own.key for number, own in enumerate(self.settings.commands)}
+        keys |= {f"own({number})": command.key for number, command in enumerate(self.settings.commands)}
         keys |= {view: self.keys[view] for view in ("details", "log", "metrics")}
         name = next((name for name, bound in keys.items() if key in bound.split(",")), None)
         if name is None:
@@ -360,9 +360,11 @@ class AppActions(Console):
     def action_help(self) -> None:
         from etcdtui.ui.screens.help import HelpScreen, help_lines
 
-        own = self.settings.commands
+        user_commands = self.settings.commands
         read_only = self.session.read_only
-        self.push_screen(HelpScreen(help_lines(self.keys, self.actions, self.bound, read_only, own)))
+        self.push_screen(
+            HelpScreen(help_lines(self.keys, self.actions, self.bound, read_only, user_commands))
+        )
 
     def commands(self) -> list[Command]:
         """Return all entries of the command palette."""
@@ -375,9 +377,13 @@ class AppActions(Console):
         ]
         entries += [
             Command(
-                sanitize(own.name), partial(self.action_own, number), " ".join(own.run), own.key, on_row=True
+                sanitize(command.name),
+                partial(self.action_own, number),
+                " ".join(command.run),
+                command.key,
+                on_row=True,
             )
-            for number, own in enumerate(self.settings.commands)
+            for number, command in enumerate(self.settings.commands)
         ]
         if self.fleet is not None:
             entries += [

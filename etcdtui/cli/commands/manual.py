@@ -43,9 +43,13 @@ def page(parser: Parser) -> Iterator[str]:
     yield ".SH COMMANDS"
     for name, command in commands.items():
         usage = " ".join(command.format_usage().removeprefix("usage: ").split())
-        own = [action for action in command._actions if not shared & set(action.option_strings)]
+        specific_arguments = [
+            action for action in command._actions if not shared & set(action.option_strings)
+        ]
         positional = " ".join(
-            a.metavar or a.dest for a in own if not a.option_strings and isinstance(a.metavar, str)
+            a.metavar or a.dest
+            for a in specific_arguments
+            if not a.option_strings and isinstance(a.metavar, str)
         )
         words = (
             usage.removeprefix("etcdtui ").removesuffix(" [options]")
@@ -53,7 +57,7 @@ def page(parser: Parser) -> Iterator[str]:
             else f"{name} {positional}"
         )
         yield from (".TP", rf"\fB{_text(words.strip())}\fR", _text(command.description or ""))
-        if flags := [action for action in own if action.option_strings]:
+        if flags := [action for action in specific_arguments if action.option_strings]:
             yield from (".RS", *_options(flags), ".RE")
     yield from (".SH OPTIONS OF MOST COMMANDS", *_options(commands["status"]._actions))
     yield from (".SH EXAMPLES", ".nf", *map(_text, examples(parser)), ".fi")

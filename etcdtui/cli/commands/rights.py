@@ -70,8 +70,11 @@ def sudoers(profile: SshProfile) -> str:
     """Return a sudoers file for the accounts that a profile logs in with. Raises ConfigError."""
     route = Route(profile)
     accounts = dict[str, list[str]]()
-    if profile.this_host and (own := caller.pw_name if (caller := sudo_caller()) else account()[0]) != "root":
-        accounts[own] = [this_host_name()]
+    if (
+        profile.this_host
+        and (local_user := caller.pw_name if (caller := sudo_caller()) else account()[0]) != "root"
+    ):
+        accounts[local_user] = [this_host_name()]
     for text in profile.hosts:
         last = route.hops(text)[-1]
         if last.user != "root":

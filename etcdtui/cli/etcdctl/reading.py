@@ -222,8 +222,10 @@ def _snapshot(build: Build, parsed: argparse.Namespace) -> argparse.Namespace:
     """
     _, files = pick({"save": None, "status": None, "restore": None}, "snapshot", parsed.words)
     expect(files, 1, "snapshot save expects one argument <filename>")
-    own = build("snapshot").parse_args(["snapshot", "save", "--file", files[0]])
+    native_args = build("snapshot").parse_args(["snapshot", "save", "--file", files[0]])
     # Saving a snapshot has no time limit unless the command line sets one.
     parsed.deadline = parsed.timeout
     parsed.timeout = None
-    return argparse.Namespace(**{**vars(own), **vars(parsed), "command": "snapshot save", "file": files[0]})
+    return argparse.Namespace(
+        **{**vars(native_args), **vars(parsed), "command": "snapshot save", "file": files[0]}
+    )

@@ -107,8 +107,8 @@ def _check_range_end(
         return
 
     end = line.index("--") if "--" in line else len(line)
-    own = line[:end] if args.command == "watch" else line
-    at = max(index for index, typed in enumerate(own) if typed == word)
+    etcdctl_words = line[:end] if args.command == "watch" else line
+    at = max(index for index, typed in enumerate(etcdctl_words) if typed == word)
     on_profile = [*line[:at], *line[at + 1 :]]
     on_profile[min(at, end) : min(at, end)] = ["--profile", name]
     as_range = [*line[:end], "--range", *line[end:]] if args.command == "del" else ["ctl", *line]

@@ -91,8 +91,8 @@ def _scope(report: HealthReport, has_logs: bool) -> tuple[str, ...]:
     passed = dict.fromkeys(finding.check for finding in report.findings if finding.severity is Severity.OK)
     lines = [f"checked: {sanitize(', '.join(passed))}" + "; the last hour of the logs" * has_logs]
     unseen = ["requests that do not reach etcd or use a disabled v2 API", "hashes of the data (--data)"]
-    if periods := [own.traffic for own in report.measures if len(own.traffic) > 1]:
-        watched, longest, uptime = (min(own[n].seconds for own in periods) for n in (0, -2, -1))
+    if periods := [measures.traffic for measures in report.measures if len(measures.traffic) > 1]:
+        watched, longest, uptime = (min(traffic[n].seconds for traffic in periods) for n in (0, -2, -1))
         earlier = f", compared with {duration(longest)} ago" if longest > watched + 1 else ""
         lines.append(
             f"requests: watched for {duration(max(1.0, watched))}{earlier}, "

@@ -118,8 +118,8 @@ def options(args: argparse.Namespace) -> dict[str, Any]:
 
 def _without_profile(args: argparse.Namespace, words: list[str]) -> str:
     """Join a list of words. argparse has added the optional PROFILE to it, so move that to `args`."""
-    own, before = (list(split_assignments("\n".join(part))) for part in (words, words[:-1]))
-    is_value = args.action == "settings-set" and own[: len(before)] != before
+    assignments, before = (list(split_assignments("\n".join(part))) for part in (words, words[:-1]))
+    is_value = args.action == "settings-set" and assignments[: len(before)] != before
     if (
         len(words) > 1
         and not is_value

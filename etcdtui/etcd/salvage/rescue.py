@@ -211,8 +211,8 @@ class _Rescue:
             # It gets the new member only with the first transaction, which may be the damaged one.
             is_as_restored = self.damage.is_earlier and self.applied == raft_snapshot.raft_index
             voters = current if wal.member_id in (current if is_as_restored else current & voters) else voters
-        own = f"{wal.member_id:x}".encode()
-        is_listed = store.get(b"members", own) or store.get(b"members_removed", own)
+        member_key = f"{wal.member_id:x}".encode()
+        is_listed = store.get(b"members", member_key) or store.get(b"members_removed", member_key)
         if is_known and wal.member_id and not is_listed and wal.member_id not in voters:
             self.losses.append(
                 f"the WAL was not used: the database does not know its member, {wal.member_id:x}"

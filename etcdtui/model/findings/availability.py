@@ -293,9 +293,11 @@ def with_slow_members(
     """Add the members that were examined with a longer timeout, each after its cause."""
     slow = []
     for row in rows:
-        own = [finding for finding in ranked(findings) if row.name in finding.members]
-        if all(finding.code is not Code.MEMBER_SLOW for finding in own):
-            roots = (root.check for root in own if has_trait(root, Trait.SLOWS) and not root.follows)
+        member_findings = [finding for finding in ranked(findings) if row.name in finding.members]
+        if all(finding.code is not Code.MEMBER_SLOW for finding in member_findings):
+            roots = (
+                root.check for root in member_findings if has_trait(root, Trait.SLOWS) and not root.follows
+            )
             finding = slow_member(row, timeout)
             cause = next(roots, "")
             slow.append(finding.caused_by(cause) if cause else finding)
@@ -320,10 +322,10 @@ def learners(state: ClusterState) -> Iterator[Finding]:
         text = f"{names([row])} is a learner that was not promoted"
         report = partial(warning, Code.LEARNER_NOT_PROMOTED, row=row)
         if (server := state.server) is not None and server.distribution.is_rancher:
-            own = (
+            automatic_handling = (
                 f"{server.distribution} promotes it when it is in sync, or removes it after 5 stalled minutes"
             )
-            yield report(text, manual=f"wait: {own}")
+            yield report(text, manual=f"wait: {automatic_handling}")
         elif row.reading.route is Route.HIDDEN:
             yield report(text, manual=f"etcdctl member promote {member.hex_id}")
         elif not row.reading.answered:

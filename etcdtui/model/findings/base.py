@@ -61,7 +61,7 @@ def problem(
     return Finding(
         check, severity, message, best.action, row or best.row, cause, follows,
         candidates=candidates, manual=tuple(filter(None, steps)), details=tuple(details), code=code,
-        members=tuple(own if isinstance(own, str) else own.name for own in about),
+        members=tuple(member if isinstance(member, str) else member.name for member in about),
         terms=tuple(terms), defects=tuple(defects), repair=repair,
     )  # fmt: skip
 

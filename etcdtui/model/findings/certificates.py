@@ -43,7 +43,7 @@ def certificates(state: ClusterState) -> Iterator[Finding]:
 def invalid_on(state: ClusterState, row: EndpointRow) -> list[CertificateFact]:
     """Return the certificates on a member's node that have a fatal problem."""
     facts = (fact for fact in (state.facts.certificates if state.facts else ()) if fact.member == row.name)
-    return [fact for fact in facts if any(own.is_fatal for own in fact.problems_at(state.wall_time))]
+    return [fact for fact in facts if any(flaw.is_fatal for flaw in fact.problems_at(state.wall_time))]
 
 
 def reaches(state: ClusterState, cause: Finding, finding: Finding) -> bool:

@@ -73,9 +73,9 @@ def _mismatches(host: HostFacts, state: ClusterState) -> Iterator[Finding]:
 
 def _without_etcd(hosts: Sequence[HostFacts], state: ClusterState) -> Iterator[Finding]:
     """Yield the members that are down and whose host has no etcd service."""
-    for own in () if state.rows else hosts:
-        if own.unmounted:
-            yield hides_etcd(own.name, own.unmounted, "")
+    for node in () if state.rows else hosts:
+        if node.unmounted:
+            yield hides_etcd(node.name, node.unmounted, "")
     for path in () if state.rows else sorted({host.lost_file for host in hosts if not host.unmounted} - {""}):
         yield _lost_file([host.name for host in hosts if host.lost_file == path], path)
     for row in state.rows:
@@ -83,7 +83,7 @@ def _without_etcd(hosts: Sequence[HostFacts], state: ClusterState) -> Iterator[F
             continue
         names = {urlsplit(url).hostname for url in (*row.member.peer_urls, *row.member.client_urls)}
         host = next((host for host in hosts if {host.address.lower(), host.name.lower()} & names), None)
-        named = host or next((own for own in hosts if own.name == row.name), None)
+        named = host or next((node for node in hosts if node.name == row.name), None)
         if named and named.unmounted:
             yield hides_etcd(named.name, named.unmounted, row.key)
         elif named and named.lost_file:

@@ -136,14 +136,14 @@ def _refused_handshakes(state: ClusterState, row: EndpointRow, log: Log) -> Iter
     """Report clients that keep failing at TLS, which no metric counts, while the members work together."""
     now = state.wall_time
     certificates = state.facts.certificates if state.facts else ()
-    if not all(own.reading.answer and own.reading.answer.leader for own in state.rows) or any(
+    if not all(other.reading.answer and other.reading.answer.leader for other in state.rows) or any(
         defect.is_fatal for fact in certificates for defect in fact.problems_at(now)
     ):
         return
     if not (refusals := _ongoing(log, _REFUSED_HANDSHAKE, now)):
         return
     (first, _), (_, line) = refusals[0], refusals[-1]
-    hosts = dict.fromkeys(host for _, own in refusals for host in _REMOTE_ADDRESS.findall(own))
+    hosts = dict.fromkeys(host for _, message in refusals for host in _REMOTE_ADDRESS.findall(message))
     error = re.findall(r'(?:tls|x509): [^"]*', line)[-1:]
     finding = warning(
         Code.HANDSHAKES_REFUSED,

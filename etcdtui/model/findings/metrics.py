@@ -169,15 +169,18 @@ def _links(state: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[F
             # The other member reports the same link.
             continue
         listed = other.member.peer_urls if other.member else ()
-        own = other.node.peer_urls if other.node else ()
+        configured = other.node.peer_urls if other.node else ()
         urls = sanitize(", ".join(listed), 120)
-        if own and not set(own) & set(listed):
+        if configured and not set(configured) & set(listed):
             text = (
-                f"{_name(other)} has moved to {sanitize(', '.join(own), 120)}, and the member list has {urls}"
+                f"{_name(other)} has moved to {sanitize(', '.join(configured), 120)}, "
+                f"and the member list has {urls}"
             )
-            update = Remedy("update-peer-urls", other.key, (("peer_urls", ",".join(own)),))
-            manual = f"etcdctl member update {other.key} --peer-urls={sanitize(','.join(own), 120)}"
-            yield critical(Code.PEER_URL_MISMATCH, text, update, row=other, manual=manual, terms=(*own, urls))
+            update = Remedy("update-peer-urls", other.key, (("peer_urls", ",".join(configured)),))
+            manual = f"etcdctl member update {other.key} --peer-urls={sanitize(','.join(configured), 120)}"
+            yield critical(
+                Code.PEER_URL_MISMATCH, text, update, row=other, manual=manual, terms=(*configured, urls)
+            )
         elif row.key in (other_peers or ()) and _hears_all_peers(state, row, stats):
             text = (
                 f"{_name(row)} still marks {_name(other)} as inactive, although their link works: "

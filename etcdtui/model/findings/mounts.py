@@ -81,7 +81,7 @@ def _broken(state: ClusterState, rows: Sequence[EndpointRow]) -> Finding:
         groups.setdefault(missing_on(state, row), []).append(row)
     return critical(
         Code.DISK_NOT_MOUNTED,
-        "; ".join(describe_missing(names(own), missing) for missing, own in groups.items()),
+        "; ".join(describe_missing(names(members), missing) for missing, members in groups.items()),
         row=rows[0].key if len(rows) == 1 else "",
         cause=_KEEP,
         about=rows,

@@ -78,8 +78,12 @@ class _Member:
         )
 
     def setting(self, name: str, default: int) -> int:
-        own = self.state.facts.settings.get(self.row.name) if self.state.facts else None
-        return int(own.get(name)) if own and own.get(name).isdecimal() and int(own.get(name)) else default
+        settings = self.state.facts.settings.get(self.row.name) if self.state.facts else None
+        return (
+            int(settings.get(name))
+            if settings and settings.get(name).isdecimal() and int(settings.get(name))
+            else default
+        )
 
     def facts(self, size: float) -> grpc_causes.Facts:
         """Return the facts about failed calls that had at most `size` bytes each."""
@@ -134,9 +138,9 @@ def merge_members(findings: Iterable[Finding]) -> Iterator[Finding]:
         groups.setdefault((finding.code, finding.terms) if is_shared else finding, []).append(finding)
     for group in groups.values():
         first, *others = sorted(dict.fromkeys(group), key=lambda finding: bool(finding.verify))
-        more = tuple(name for own in others for name in own.members)
+        more = tuple(name for other in others for name in other.members)
         message = first.message + (f"; likewise {sanitize(', '.join(more), 200)}" if more else "")
-        details = (*first.details, *(own.message for own in others))
+        details = (*first.details, *(other.message for other in others))
         yield replace(first, message=message, members=(*first.members, *more), details=details)
 
 
@@ -157,7 +161,9 @@ def _errors(member: _Member, method: str, code: str) -> Iterator[Finding]:
     period, recent = member.evidence(is_enough), member.recent
     if period is None and code in _MISTAKES and recent.rate(failed(recent)) >= MIN_MISTAKE_RATE:
         # On a member that has run for long, earlier successes outnumber a new problem.
-        period = member.evidence(lambda own: failed(own) >= needed and failed(recent) >= MIN_RECENT_CALLS)
+        period = member.evidence(
+            lambda period: failed(period) >= needed and failed(recent) >= MIN_RECENT_CALLS
+        )
     if period is None or (code not in _LASTING and failed(recent) < MIN_RECENT_CALLS):
         return
     count = failed(period)
@@ -165,7 +171,7 @@ def _errors(member: _Member, method: str, code: str) -> Iterator[Finding]:
     is_refusal = code not in SERVER_FAILURES and code != "Canceled"
     text = f"{'refused' if is_refusal else 'failed'} {count:,} of {calls:,} {method} calls"
     text += f" {member.during(period)} ({sanitize(code, 30)})"
-    quiet = next((own for own in reversed(member.stats.traffic) if not failed(own)), None)
+    quiet = next((traffic for traffic in reversed(member.stats.traffic) if not failed(traffic)), None)
     if quiet is not None:
         expected = max(period.rate(count) * quiet.seconds, count / calls * quiet.calls(method).count)
         if expected >= EXPECTED_IF_ONGOING or quiet.seconds >= TREND_WINDOW - 2 * RATE_WINDOW:
@@ -227,7 +233,9 @@ def _logins(member: _Member) -> Iterator[Finding]:
 
     waiting = member.recent.calls("Authenticate").open
     rate = LOGIN_RATE if waiting < LOGIN_QUEUE else 0
-    period = member.evidence(lambda own: logins(own) >= MIN_CALLS and own.rate(logins(own)) >= rate)
+    period = member.evidence(
+        lambda period: logins(period) >= MIN_CALLS and period.rate(logins(period)) >= rate
+    )
     # Each diagnosis logs in once itself.
     if period is not None and logins(member.recent) + waiting > MIN_RECENT_CALLS:
         others = sum(period.calls(method).count for method in DATA_METHODS - {"Authenticate"})
@@ -294,9 +302,10 @@ def _slow_methods(member: _Member) -> Iterator[Finding]:
             )
 
         if (calls.latency or 0) >= SLOW_LATENCY and (period := member.evidence(is_slow)):
-            own = period.calls(method)
+            method_calls = period.calls(method)
             text = (
-                f"took {own.latency:.1f} s for each of {own.timed:,} {method} calls {member.during(period)}"
+                f"took {method_calls.latency:.1f} s for each of {method_calls.timed:,} {method} calls "
+                f"{member.during(period)}"
             )
         elif calls.open >= max(MIN_QUEUE, recent.rate(calls.count) * SLOW_LATENCY):
             # A call waits for as long as the member needs for the calls before it.

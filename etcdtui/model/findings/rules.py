@@ -494,13 +494,17 @@ def ranked(findings: Iterable[Finding]) -> tuple[Finding, ...]:
     roots = [finding for finding in wrong if not finding.follows]
     causes = list[Finding]()
     while roots:
-        awaited = (n for n, own in enumerate(roots) if own.check == roots[0].waits_for and not own.waits_for)
+        awaited = (
+            n for n, root in enumerate(roots) if root.check == roots[0].waits_for and not root.waits_for
+        )
         causes.append(roots.pop(next(awaited, 0)))
     for finding in wrong:
         if finding.follows:
             same = [n for n, cause in enumerate(causes) if finding.follows in (cause.check, cause.follows)]
-            own = [n for n in same if finding.root and finding.root in (causes[n].identity, causes[n].root)]
-            causes.insert(max(own or same, default=len(causes) - 1) + 1, finding)
+            same_root = [
+                n for n in same if finding.root and finding.root in (causes[n].identity, causes[n].root)
+            ]
+            causes.insert(max(same_root or same, default=len(causes) - 1) + 1, finding)
     return tuple(causes)
 
 
@@ -511,7 +515,7 @@ def condensed(findings: Iterable[Finding]) -> Iterator[Finding]:
         kind = (finding.root, finding.check, finding.code, finding.terms)
         groups.setdefault(kind if finding.root else finding, []).append(finding)
     for first, *others in groups.values():
-        more = dict.fromkeys(name for own in others for name in own.members if name not in first.members)
+        more = dict.fromkeys(name for other in others for name in other.members if name not in first.members)
         rest = f"likewise {sanitize(', '.join(more), 200)}" if more else f"and {len(others)} more"
         message = sanitize(first.message, 160) + (f" ({rest})" if others else "")
         yield replace(first, message=message) if first.root else first

@@ -57,8 +57,8 @@ def settings(state: ClusterState) -> Iterator[Finding]:
 def permissions(state: ClusterState) -> Iterator[Finding]:
     """Report configuration files and keys that other accounts on a host can write."""
     members: dict[tuple[str, str], list[str]] = {}
-    for name, own in (state.facts or ClusterFacts()).settings.items():
-        for file in own.writable.items():
+    for name, member_settings in (state.facts or ClusterFacts()).settings.items():
+        for file in member_settings.writable.items():
             members.setdefault(file, []).append(name)
     for (path, mode), affected in members.items():
         shown = sanitize(path, 300)
@@ -74,9 +74,9 @@ def permissions(state: ClusterState) -> Iterator[Finding]:
 def _fatal_settings(state: ClusterState, facts: ClusterFacts) -> Iterator[Finding]:
     latent: dict[tuple[Code, str, str], list[EndpointRow]] = {}
     for row in (row for row in state.rows if row.name in facts.settings):
-        own = facts.settings[row.name]
+        member_settings = facts.settings[row.name]
         runs = row.node is None or row.node.run_state in (RunState.RUNNING, RunState.FROZEN)
-        for problem in own.problems:
+        for problem in member_settings.problems:
             text = problem.text
             flaw = problem.flaw
             terms = problem.terms
@@ -171,7 +171,9 @@ def _quotas(state: ClusterState) -> Iterator[Finding]:
 
 def _timeouts(members: Mapping[str, MemberSettings]) -> Iterator[Finding]:
     # A value that prevents the start has its own finding.
-    valid = {name: own for name, own in members.items() if not own.problems}
+    valid = {
+        name: member_settings for name, member_settings in members.items() if not member_settings.problems
+    }
     for name, default in COMPARED_SETTINGS.items():
         if len(by_value := differences(valid, name, default)) > 1:
             yield warning(
@@ -183,9 +185,9 @@ def _timeouts(members: Mapping[str, MemberSettings]) -> Iterator[Finding]:
                 cause="Different timeouts cause needless elections.",
                 manual=f"set the same {name} on all members, and restart them one at a time",
                 details=(
-                    f"{sanitize(member, 60)}: {describe(own.values[name])}"
-                    for member, own in valid.items()
-                    if name in own.values
+                    f"{sanitize(member, 60)}: {describe(member_settings.values[name])}"
+                    for member, member_settings in valid.items()
+                    if name in member_settings.values
                 ),
             )
 
@@ -217,7 +219,11 @@ def compaction(state: ClusterState) -> Iterator[Finding]:
     leader = state.leader_row
     if facts is None or facts.kubernetes_compacts:
         return
-    flaws = {name: flaw for name, own in facts.settings.items() if (flaw := compaction_flaw(own)) is not None}
+    flaws = {
+        name: flaw
+        for name, member_settings in facts.settings.items()
+        if (flaw := compaction_flaw(member_settings)) is not None
+    }
     working = [facts.settings[name] for name, flaw in flaws.items() if not flaw]
     retention, mode = (working[0].get(_RETENTION), working[0].get(_MODE)) if working else ("1h", "")
     values = sanitize(f"{_RETENTION}={retention}", 100), sanitize(f"{_MODE}={mode or 'periodic'}", 100)
@@ -232,8 +238,8 @@ def compaction(state: ClusterState) -> Iterator[Finding]:
     report = partial(warning, manual=manual, terms=values)
     # With a duration, the mode `revision` never compacts.
     has_wrong_mode = any(
-        name in broken and own.get(_MODE) == "revision" and _retention_hours(own)
-        for name, own in facts.settings.items()
+        name in broken and member_settings.get(_MODE) == "revision" and _retention_hours(member_settings)
+        for name, member_settings in facts.settings.items()
     )
     if old and reason and facts.kubernetes_compacts is None:
         yield not_checked(COMPACTION, "it is not known whether Kubernetes compacts the store")
@@ -251,28 +257,36 @@ def compaction(state: ClusterState) -> Iterator[Finding]:
         text = f"auto-compaction never runs{when}: {'; '.join(dict.fromkeys(broken.values()))}"
         named = broken if working else ()
         yield report(Code.COMPACTION_NEVER_RUNS, text, enable, about=named, cause=_LEADER_ONLY)
-    elif len({(own.get(_MODE) or "periodic", _retention_hours(own)) for own in working}) > 1:
+    elif (
+        len(
+            {
+                (member_settings.get(_MODE) or "periodic", _retention_hours(member_settings))
+                for member_settings in working
+            }
+        )
+        > 1
+    ):
         listed = _by_value(differences(facts.settings, _RETENTION, "0"))
         text = f"the members have different values of {_RETENTION} or {_MODE}: {listed}"
         yield report(Code.COMPACTION_DIFFERS, text, enable, about=facts.settings, cause=_LEADER_ONLY)
 
 
-def compaction_flaw(own: MemberSettings) -> str | None:
+def compaction_flaw(member_settings: MemberSettings) -> str | None:
     """Return the reason that a member does not compact as the leader; empty if it does, None if unknown."""
-    retention = own.values.get(_RETENTION)
-    hours = _retention_hours(own)
-    if hours is None or (retention is None and not own.is_complete):
+    retention = member_settings.values.get(_RETENTION)
+    hours = _retention_hours(member_settings)
+    if hours is None or (retention is None and not member_settings.is_complete):
         return None
     if retention is None or not hours:
         return "auto-compaction is off"
     is_number = retention.value.isdecimal()
-    if own.get(_MODE) == "revision":
+    if member_settings.get(_MODE) == "revision":
         return "" if is_number else f"{describe(retention)} is a duration, but {_MODE} is revision"
     is_long = is_number and hours >= USELESS_RETENTION_HOURS
     return f"{describe(retention)} means {retention.value} hours, not revisions" if is_long else ""
 
 
-def _retention_hours(own: MemberSettings) -> float | None:
-    text = own.get(_RETENTION) or "0"
+def _retention_hours(member_settings: MemberSettings) -> float | None:
+    text = member_settings.get(_RETENTION) or "0"
     number = parse_duration(text)
     return number if number is None or text.isdecimal() else number / 3600

@@ -29,8 +29,8 @@ def versions(state: ClusterState) -> Iterator[Finding]:
             rows_by_version.setdefault(version, []).append(row)
     if not rows_by_version:
         return
-    listed = ", ".join(f"{version} ({names(own)})" for version, own in sorted(rows_by_version.items()))
-    rows = [row for own in rows_by_version.values() for row in own]
+    listed = ", ".join(f"{version} ({names(group)})" for version, group in sorted(rows_by_version.items()))
+    rows = [row for group in rows_by_version.values() for row in group]
     oldest = min(rows_by_version)
     newest = max(rows_by_version)
     downgrade = downgrade_target(state)

@@ -189,17 +189,22 @@ class Pod:
 
     @property
     def is_healthy(self) -> bool:
-        return self.is_ready and not any(own.restarts for own in self.containers)
+        return self.is_ready and not any(container.restarts for container in self.containers)
 
     @property
     def etcd(self) -> Container | None:
-        return next((own for own in self.containers if own.name == self.manifest.container), None)
+        return next(
+            (container for container in self.containers if container.name == self.manifest.container), None
+        )
 
     @property
     def blocker(self) -> Container | None:
         """The init container that has not finished, or else etcd's container."""
-        return next((own for own in self.containers if own.is_init and not own.is_ready), self.etcd)
+        return next(
+            (container for container in self.containers if container.is_init and not container.is_ready),
+            self.etcd,
+        )
 
     def last_event(self, *reasons: str, having: str = "") -> PodEvent | None:
-        events = (own for own in reversed(self.events) if own.reason in reasons)
-        return next((own for own in events if having in own.message), None)  # text of Kubernetes
+        events = (event for event in reversed(self.events) if event.reason in reasons)
+        return next((event for event in events if having in event.message), None)  # text of Kubernetes

@@ -80,8 +80,10 @@ def read_line(raw: str) -> LogLine:
         return LogLine(_clock(match[1]), _CAPNS.get(match[2], ""), match[3])
     if match := _RAFT.match(raw):
         return LogLine(match[1], match[2].lower(), f"raft: {match[3]}")
-    if own := read_logrus(raw):
-        return LogLine(_clock(own.time), own.level.replace("warning", "warn"), own.message + own.fields)
+    if parsed := read_logrus(raw):
+        return LogLine(
+            _clock(parsed.time), parsed.level.replace("warning", "warn"), parsed.message + parsed.fields
+        )
     return LogLine("", "", raw)
 
 

@@ -239,8 +239,8 @@ def _traffic(scrape: Scrape) -> Traffic:
     for family, (position, is_apply_time) in _LATENCIES.items():
         sums: dict[str, dict[str, float]] = {}
         for key, amount in scrape.families.get(family, {}).items():
-            own = sums.setdefault("".join(key[position : position + 1]) if position else "Range", {})
-            own[key[0]] = own.get(key[0], 0.0) + amount
+            method_sums = sums.setdefault("".join(key[position : position + 1]) if position else "Range", {})
+            method_sums[key[0]] = method_sums.get(key[0], 0.0) + amount
         for method in sums.keys() & methods.keys() - STREAMS:
             timed = round(sums[method].get("_count", 0))
             spent = sums[method].get("_sum", 0.0)

@@ -158,7 +158,11 @@ class CertificateFact:
     def problems_at(self, now: float) -> tuple[Problem, ...]:
         """Return all problems at a Unix time, including the validity period."""
         problems = (*self._date_problems(now), *self.problems)
-        return tuple(replace(own, is_fatal=False) for own in problems) if self.role.is_discovery else problems
+        return (
+            tuple(replace(problem, is_fatal=False) for problem in problems)
+            if self.role.is_discovery
+            else problems
+        )
 
     def _date_problems(self, now: float) -> Iterator[Problem]:
         certificate = self.certificate
@@ -236,7 +240,9 @@ class SettingProblem:
     @property
     def terms(self) -> str:
         """The names and values that take part in it, separated by spaces."""
-        return " ".join((*(f"{own.name} {own.value}" for own in self.settings), *self.other_terms))
+        return " ".join(
+            (*(f"{setting.name} {setting.value}" for setting in self.settings), *self.other_terms)
+        )
 
 
 @dataclass(frozen=True, slots=True)
@@ -304,8 +310,13 @@ class ClusterFacts:
         )
         settings = {
             name: replace(
-                own, values={key: own.values[key] for key in _WATCHED_SETTINGS if key in own.values}
+                member_settings,
+                values={
+                    key: member_settings.values[key]
+                    for key in _WATCHED_SETTINGS
+                    if key in member_settings.values
+                },
             )
-            for name, own in self.settings.items()
+            for name, member_settings in self.settings.items()
         }
         return replace(self, certificates=certificates, settings=settings)

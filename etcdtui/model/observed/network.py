@@ -76,8 +76,8 @@ def matrix(links: Sequence[Link]) -> list[list[tuple[str, Link | None]]]:
         labels = [f"{title} {label}" for title, label in zip(titles, labels, strict=True)]
     rows: list[list[tuple[str, Link | None]]] = [[(title, None) for title in ("from \\ to", *titles)]]
     for source, label in zip(members, labels, strict=True):
-        own = [by_pair[source, target] for target in members]
-        rows.append([(label, None), *((link.cell, link) for link in own)])
+        outgoing = [by_pair[source, target] for target in members]
+        rows.append([(label, None), *((link.cell, link) for link in outgoing)])
     widths = [max(len(text) for text, _ in column) + 2 for column in zip(*rows, strict=True)]
     return [[(text.ljust(widths[at]), link) for at, (text, link) in enumerate(row)] for row in rows]
 

@@ -133,7 +133,8 @@ def public_variables(variables: Mapping[str, str]) -> dict[str, str]:
 def proxy_variable(variables: Mapping[str, str], scheme: str, host: str, port: int) -> str:
     """Return the variable that makes Go connect to a URL through a proxy; empty for a direct connection."""
     name, exempt = (
-        next(filter(variables.get, (own.upper(), own)), "") for own in (f"{scheme}_proxy", "no_proxy")
+        next(filter(variables.get, (variable.upper(), variable)), "")
+        for variable in (f"{scheme}_proxy", "no_proxy")
     )
     address = parse_ip(host)
     if host == "localhost" or (address is not None and address.is_loopback):

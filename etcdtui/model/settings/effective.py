@@ -52,9 +52,9 @@ class Launch:
 
     def has_values(self, values: Mapping[str, str]) -> bool:
         """Return whether the flags and variables are these, except for the ones of the first start."""
-        own = {setting.name: setting.value for setting in self.given}
+        given = {setting.name: setting.value for setting in self.given}
         return all(
-            not value or name.startswith("initial-cluster") for name, value in own.items() ^ values.items()
+            not value or name.startswith("initial-cluster") for name, value in given.items() ^ values.items()
         )
 
     def effective(self) -> MemberSettings:

@@ -105,12 +105,15 @@ def _certificate_obstacles(client: ApiClient, settings: MemberSettings) -> Itera
         if not client.certificate:
             yield Obstacle("etcd requires a client certificate, and it has no --etcd-certfile")
         return
-    for name, own in (("cn", None if client.user is None else [client.user]), ("hostname", client.names)):
+    for name, presented in (
+        ("cn", None if client.user is None else [client.user]),
+        ("hostname", client.names),
+    ):
         allowed = settings.get(setting := f"client-cert-allowed-{name}")
         # A wildcard or another spelling of a name may match, which only etcd can decide.
-        if allowed and own is not None and set(own).isdisjoint((allowed, *allowed.split(","))):
-            text = f"{setting} is {allowed}, but its certificate has {', '.join(own) or 'no such name'}"
-            yield Obstacle(sanitize(text, 400), {setting: None}, not any("*" in word for word in own))
+        if allowed and presented is not None and set(presented).isdisjoint((allowed, *allowed.split(","))):
+            text = f"{setting} is {allowed}, but its certificate has {', '.join(presented) or 'no such name'}"
+            yield Obstacle(sanitize(text, 400), {setting: None}, not any("*" in word for word in presented))
 
 
 def _sockets(urls: Iterable[str]) -> Iterator[tuple[str, int | None]]:

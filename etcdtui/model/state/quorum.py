@@ -158,9 +158,9 @@ TRANSFER_LAG = 1000
 
 def raft_lag(row: EndpointRow, leader: EndpointRow | None) -> int:
     """Return the number of raft entries that a member is behind the leader; 0 unless both have responded."""
-    own = row.reading.status
+    status = row.reading.status
     leading = leader.reading.status if leader is not None else None
-    return max(0, leading.raft_index - own.raft_index) if own is not None and leading is not None else 0
+    return max(0, leading.raft_index - status.raft_index) if status is not None and leading is not None else 0
 
 
 def transferee(state: ClusterState, prefer: Collection[int | None] = ()) -> EndpointRow | None:

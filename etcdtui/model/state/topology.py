@@ -80,9 +80,9 @@ def _urls_of(
         status = readings[url].status
         return status.member_id if status is not None else None
 
-    own = {c.rstrip("/") for c in member.client_urls}
+    client_urls = {c.rstrip("/") for c in member.client_urls}
     others = listed - {member.id}
-    advertised = [u for u in readings if u.rstrip("/") in own]
+    advertised = [u for u in readings if u.rstrip("/") in client_urls]
     urls = [u for u in advertised if answers_as(u) not in others]
     urls += [u for u in readings if answers_as(u) == member.id and u not in urls]
     if not urls and node is not None:

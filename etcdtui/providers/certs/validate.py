@@ -40,9 +40,9 @@ def inspect(members: Members) -> tuple[CertificateFact, ...]:
     peers = [_chain(member, name) for member in members for name in KEY_OF if name.startswith("peer")]
     facts: list[CertificateFact] = []
     for member in members:
-        own = [_chain(member, name) for name in KEY_OF if not name.startswith("peer")]
+        client_chains = [_chain(member, name) for name in KEY_OF if not name.startswith("peer")]
         if (client := member.client) and (chain := load(client.cert)):
-            own.append(chain)
+            client_chains.append(chain)
             fact = CertificateFact(Role.CLIENT, "", None, client.cert_file)
             facts += _Check(member, Role.CLIENT, chain, [member]).facts(fact)
         if client and client.ca and client.verify:
@@ -54,7 +54,7 @@ def inspect(members: Members) -> tuple[CertificateFact, ...]:
         for role, setting in CA_SETTINGS.items():
             if (file := member.file(setting)) is not None:
                 fact = CertificateFact(role, member.name, None, member.settings.get(setting))
-                facts += _ca_facts(fact, file, peers if role.is_peer else own)
+                facts += _ca_facts(fact, file, peers if role.is_peer else client_chains)
         facts += _crl_facts(member, Role.CRL, "client")
         facts += _crl_facts(member, Role.PEER_CRL, "peer") if member.peer_hosts and members[1:] else ()
         facts += kubernetes_facts(member)
@@ -216,7 +216,9 @@ class _Check:
             if not member.settings.get("client-cert-file"):
                 # A broken chain is reported once, not for the gateway again.
                 is_broken = any(not problem.is_renewable for problem in problems)
-                yield from (own for own in self._as_gateway() if own.is_renewable or not is_broken)
+                yield from (
+                    problem for problem in self._as_gateway() if problem.is_renewable or not is_broken
+                )
         elif role.is_peer and member.peer_hosts and others:
             if role is Role.PEER:
                 yield from self._serves(member.peer_hosts, others)
@@ -293,11 +295,13 @@ class _Check:
             yield from self._trust(trusted, path, usage, tuple(sorted(filter(None, names))))
 
     def _allowed_by(self, verifier: MemberTls, side: str) -> Iterator[Problem]:
-        own = common_name_of(self.leaf)
+        common_name = common_name_of(self.leaf)
         allowed = verifier.settings.get(setting := f"{side}-cert-allowed-cn")
-        if allowed and own not in (allowed, *allowed.split(",")):
+        if allowed and common_name not in (allowed, *allowed.split(",")):
             rule = f"{setting} is {sanitize(allowed, 80)}"
-            yield Problem(f"has the common name {sanitize(own, 80)!r}, but {rule}", terms=(setting, allowed))
+            yield Problem(
+                f"has the common name {sanitize(common_name, 80)!r}, but {rule}", terms=(setting, allowed)
+            )
         hosts = verifier.settings.get(setting := f"{side}-cert-allowed-hostname").split(",")
         if any(hosts) and not any(is_named(self.leaf, host) for host in hosts):
             text = f"is not valid for {sanitize(' or '.join(hosts), 120)}, which {setting} requires"

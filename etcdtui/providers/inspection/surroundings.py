@@ -45,64 +45,72 @@ _FLAGS = re.MULTILINE | re.ASCII
 
 def parse_surroundings(output: str, access: NodeAccess, now: float) -> Surroundings:
     """Parse the output of `SURROUNDINGS`. `now` is the time on the node."""
-    own = Surroundings(defined_in=dict(re.findall(r"^defines (\w+) (.+)", output, _FLAGS)))
-    own.variables = public_variables(
+    surroundings = Surroundings(defined_in=dict(re.findall(r"^defines (\w+) (.+)", output, _FLAGS)))
+    surroundings.variables = public_variables(
         dict(re.findall(r"^variable (\w+)=(.*)", output, _FLAGS)) or access.variables
     )
-    for name in own.variables.keys() & {word.partition("=")[0] for word in access.command}:
-        own.defined_in[name] = "its start command"
+    for name in surroundings.variables.keys() & {word.partition("=")[0] for word in access.command}:
+        surroundings.defined_in[name] = "its start command"
     numbers = re.findall(r"^(open|threads|Vm\w+):?\s+(\d{1,15})\b", output, _FLAGS)
     used = {name: int(value) << 10 * name.startswith("Vm") for name, value in numbers}
-    own.resident = used.get("VmRSS", 0)
+    surroundings.resident = used.get("VmRSS", 0)
     unit = dict(re.findall(r"^unit (\w+)=(.*)", output, _FLAGS))
-    _add_rlimits(own, output, access, used, unit)
+    _add_rlimits(surroundings, output, access, used, unit)
     groups: dict[str, dict[str, list[str]]] = {}
     for group, file, line in re.findall(r"^cgroup (/.*?)/(\w+\.[\w.]+):(.*)", output, _FLAGS):
         groups.setdefault(group, {}).setdefault(file, []).extend(line.split())
     for group, files in groups.items():
-        limits = [_placed(own, limit) for limit in _cgroup_limits(group, files)]
-        own.limits += limits
+        limits = [_placed(surroundings, limit) for limit in _cgroup_limits(group, files)]
+        surroundings.limits += limits
         events = " ".join(files.get("memory.events") or files.get("memory.oom_control", ()))
-        if re.search(r"oom_kill [1-9]", events) and not own.has_killed:
-            own.has_killed = next((limit for limit in limits if limit.resource is Resource.MEMORY), None)
+        if re.search(r"oom_kill [1-9]", events) and not surroundings.has_killed:
+            surroundings.has_killed = next(
+                (limit for limit in limits if limit.resource is Resource.MEMORY), None
+            )
         for file in ("cgroup.freeze", "freezer.state"):
             if files.get(file) in (["1"], ["FROZEN"], ["FREEZING"]):
-                own.frozen_by = f"{group}/{file}"
-    own.limits += _host_limits(output)
+                surroundings.frozen_by = f"{group}/{file}"
+    surroundings.limits += _host_limits(output)
     pattern = r"^filesystem (\S+) (\S+)" + r" (\d{1,20})" * 5 + " (.+)"
     for point, options, *texts, path in re.findall(pattern, output, _FLAGS):
         free, size, block, free_inodes, inodes = map(int, texts)
-        own.file_systems[path] = FileSystem(
+        surroundings.file_systems[path] = FileSystem(
             point, frozenset(options.split(",")), free * block, size * block, free_inodes, inodes
         )
-    own.broken_links = dict(re.findall(r"^dangling (.+)\t(.+)", output, _FLAGS))
-    own.mtu = {name: int(size) for name, size in re.findall(r"^mtu (\S+) (\d{1,6})$", output, _FLAGS)}
+    surroundings.broken_links = dict(re.findall(r"^dangling (.+)\t(.+)", output, _FLAGS))
+    surroundings.mtu = {
+        name: int(size) for name, size in re.findall(r"^mtu (\S+) (\d{1,6})$", output, _FLAGS)
+    }
     for port, name, pid in re.findall(
         r'^listener .*?:(\d{1,5}) .*?\(\("(.*?)",(?:pid=)?(\d+)', output, _FLAGS
     ):
-        own.listeners[int(port)] = f"{name} (pid {pid})"
-    _add_kernel(own, output, access, now)
-    if unit.get("Result") == "oom-kill" and not any(kill.is_own for kill in own.oom_kills):
-        limit = next((limit for limit in own.limits if limit.resource is Resource.MEMORY), None)
-        own.oom_kills.append(OomKill(now, True, 0, limit))
-    return own
+        surroundings.listeners[int(port)] = f"{name} (pid {pid})"
+    _add_kernel(surroundings, output, access, now)
+    if unit.get("Result") == "oom-kill" and not any(kill.is_own for kill in surroundings.oom_kills):
+        limit = next((limit for limit in surroundings.limits if limit.resource is Resource.MEMORY), None)
+        surroundings.oom_kills.append(OomKill(now, True, 0, limit))
+    return surroundings
 
 
 def _number(text: str) -> int | None:
     return int(text) if re.fullmatch(r"\d{1,20}", text, re.ASCII) and int(text) < _NO_LIMIT else None
 
 
-def _placed(own: Surroundings, limit: Limit) -> Limit:
+def _placed(surroundings: Surroundings, limit: Limit) -> Limit:
     """Name the unit's directive instead of the cgroup or the process, if a file has one."""
     is_soft = limit.where.endswith("/memory.high")  # text of the kernel
     for name in ("MemoryHigh",) if is_soft else _DIRECTIVES[limit.resource]:
-        if name in own.defined_in:
-            return limit._replace(where=f"{name} in {own.defined_in[name]}")
+        if name in surroundings.defined_in:
+            return limit._replace(where=f"{name} in {surroundings.defined_in[name]}")
     return limit
 
 
 def _add_rlimits(
-    own: Surroundings, output: str, access: NodeAccess, used: Mapping[str, int], unit: Mapping[str, str]
+    surroundings: Surroundings,
+    output: str,
+    access: NodeAccess,
+    used: Mapping[str, int],
+    unit: Mapping[str, str],
 ) -> None:
     actual = dict(re.findall(r"^Max (\w+(?: \w+)*)  +(\w+) ", output, _FLAGS))
     keys = {"nofile": "open", "nproc": "threads", "as": "VmSize", "data": "VmData"}
@@ -117,9 +125,11 @@ def _add_rlimits(
         if actual:
             text = actual.get(resource, "") if name else ""
         if (value := _number(text)) is not None:
-            own.limits.append(_placed(own, Limit(resource, value, used.get(keys.get(name, "")), where)))
+            surroundings.limits.append(
+                _placed(surroundings, Limit(resource, value, used.get(keys.get(name, "")), where))
+            )
         elif text:
-            own.unlimited.add(resource)
+            surroundings.unlimited.add(resource)
 
 
 def _in_command(command: Sequence[str], resource: Resource) -> tuple[str, str] | None:
@@ -167,7 +177,7 @@ def _host_limits(output: str) -> Iterator[Limit]:
         yield Limit(Resource.CONNECTIONS, limit, int(values.get("count", 0)), where)
 
 
-def _add_kernel(own: Surroundings, output: str, access: NodeAccess, now: float) -> None:
+def _add_kernel(surroundings: Surroundings, output: str, access: NodeAccess, now: float) -> None:
     uptime = re.search(r"^uptime (\d{1,11})", output, _FLAGS)
     # In a container, the kernel logs the PID that the process has outside.
     can_compare = access.last_pid and f"namespace {_INITIAL_PID_NAMESPACE}" in output
@@ -180,14 +190,14 @@ def _add_kernel(own: Surroundings, output: str, access: NodeAccess, now: float) 
         if usage := re.match(r"memory: usage (\d{1,16})kB, limit (\d{1,16})kB", text):
             limit = Limit(Resource.MEMORY, int(usage[2]) << 10, int(usage[1]) << 10)
         elif limit and (group := re.search(r"oom_memcg=([^,]*)", text)):
-            limit = _placed(own, limit._replace(where=f"the cgroup {group[1]}"))
+            limit = _placed(surroundings, limit._replace(where=f"the cgroup {group[1]}"))
             is_in_group = group[1] in groups
         elif killed := re.search(r"Killed process (\d+) \((.*?)\).*?anon-rss:(\d{1,16})kB", text):
             is_own = bool(can_compare) and killed[1] == str(access.last_pid)
             is_own |= is_in_group and killed[2] == "etcd"
             if is_own or (killed[2] == "etcd" and not (can_compare and access.pid is None)):
-                own.oom_kills.append(OomKill(time, is_own, int(killed[3]) << 10, limit))
+                surroundings.oom_kills.append(OomKill(time, is_own, int(killed[3]) << 10, limit))
             limit = None
             is_in_group = False
         elif "oom-kill:" not in text:
-            own.kernel.append((time, text))
+            surroundings.kernel.append((time, text))

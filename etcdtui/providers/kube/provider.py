@@ -115,7 +115,7 @@ class PodLogs(KubeProviderBase):
         etcd = owner.state().etcd
         logs = etcd.command("logs", "--tail=100", node, "-c", container.name)
         given = etcd.template.get("env") or ()
-        variables = public_variables({own["name"]: own.get("value", "") for own in given})
+        variables = public_variables({variable["name"]: variable.get("value", "") for variable in given})
         return NodeAccess(run, read_log, is_pod=True, variables=variables, log_command=logs)
 
     def log_from(self, node: str, moment: str, lines: int) -> tuple[str, ...]:

@@ -34,8 +34,10 @@ def _with_common_name(pod: Json) -> Json:
     name = container_of({"spec": {"template": pod}})["name"]
 
     def renamed(entries: list[Json]) -> list[Json]:
-        own = [{**entry, "name": _CONTAINER, _REAL_NAME: name} for entry in entries if entry["name"] == name]
-        return [*own, *(entry for entry in entries if entry["name"] not in (name, _CONTAINER))]
+        etcd_entries = [
+            {**entry, "name": _CONTAINER, _REAL_NAME: name} for entry in entries if entry["name"] == name
+        ]
+        return [*etcd_entries, *(entry for entry in entries if entry["name"] not in (name, _CONTAINER))]
 
     status = pod.get("status") or {}
     return {
@@ -58,10 +60,10 @@ def _client_urls(pods: Mapping[str, Json], *, has_certificate: bool) -> dict[str
             continue
 
         # The pods of a Deployment all advertise its Service.
-        own = read_set({"metadata": pod["metadata"], "spec": {"template": pod}})
+        etcd = read_set({"metadata": pod["metadata"], "spec": {"template": pod}})
         host = (pod.get("status") or {}).get("podIP") or name
         host = f"[{host}]" if ":" in host else host
-        urls[name] = f"{'https' if own.tls or has_certificate else 'http'}://{host}:{own.client_port}"
+        urls[name] = f"{'https' if etcd.tls or has_certificate else 'http'}://{host}:{etcd.client_port}"
     return urls
 
 

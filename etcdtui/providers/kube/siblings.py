@@ -46,10 +46,10 @@ class _Routed(Generic[OfSet]):
         self._part_of = part_of
 
     def __getattr__(self, name: str) -> Any:
-        own = getattr(self._part_of(self._siblings.all()[0]), name)
-        if not self._siblings.found or not callable(own):
-            return own
-        return partial(self._call, name, getattr(own, "merge", None))
+        attribute = getattr(self._part_of(self._siblings.all()[0]), name)
+        if not self._siblings.found or not callable(attribute):
+            return attribute
+        return partial(self._call, name, getattr(attribute, "merge", None))
 
     def _call(self, name: str, merge: Merge | None, /, *args: Any, **options: Any) -> Any:
         node = args[0].name if args and isinstance(args[0], NewNode) else args[0] if args else ""

@@ -169,9 +169,9 @@ class LocalData(RecoverableData):
             path.rename(f"{target}.{self.now()}" if target.exists() else target)
             result = replace(result, archive=str(archive))
         spec = self._cluster.spec
-        own = self._cluster.node(self.node).spec
-        if own.etcd_version:
-            self._cluster.save(spec.changed(spec.emptied(own)))
+        node_spec = self._cluster.node(self.node).spec
+        if node_spec.etcd_version:
+            self._cluster.save(spec.changed(spec.emptied(node_spec)))
         return result
 
     def plan_unarchive(self, archive_id: str) -> Operation:

@@ -131,9 +131,9 @@ class LocalProvider(Provider, Observer):
         """
         from etcdtui.etcd.rpc import dial
 
-        own = next((node for node in self._cluster.nodes.values() if node.spec.client_url == url), None)
-        if own is not None and _port_used_by_other_process(own):
-            text = f"{url}: the process listening there does not use the data in {own.data_dir}"
+        listener = next((node for node in self._cluster.nodes.values() if node.spec.client_url == url), None)
+        if listener is not None and _port_used_by_other_process(listener):
+            text = f"{url}: the process listening there does not use the data in {listener.data_dir}"
             raise ProviderError(text, "open the directory from which this one was copied")
         return dial(target(url))
 
@@ -145,7 +145,7 @@ class LocalProvider(Provider, Observer):
                 raise NodeError(f"{node}: its probes timed out") from None
             return result.stdout + result.stderr
 
-        pid = next((own.pid for own in self.nodes() if own.name == node), None)
+        pid = next((candidate.pid for candidate in self.nodes() if candidate.name == node), None)
         log = shlex.join(["tail", "-n", "100", str(self._cluster.nodes[node].log)])
         return NodeAccess(run, partial(self.log_tail, node), pid, str(self.directory), log_command=log)
 

@@ -458,8 +458,8 @@ class NodeData(ABC):
                     return f"{self.node}: was already restored"
                 # List only this member, so that it cannot start without its data. Set the token before the
                 # move: data together with this token then proves that the restore has completed.
-                own = initial_cluster_flag({self.member_name: restore.members[self.member_name]})
-                self.configure_restored(own, restore.token)
+                initial_cluster = initial_cluster_flag({self.member_name: restore.members[self.member_name]})
+                self.configure_restored(initial_cluster, restore.token)
                 if (moved := self.run(move, OCCUPIED, NOTHING)).code == NOTHING:
                     _, stage, _ = staging or self._staging(restore)
                     stage()

@@ -184,7 +184,7 @@ def find_gap(held: Mapping[str, StoredData], quorum: int) -> Gap | None:
 
 def is_outvoted(data: StoredData, others: Iterable[StoredData], quorum: int) -> bool:
     """Return whether a quorum of nodes has founded an empty cluster that lacks the writes in `data`."""
-    urls = {url for _, own in data.peers for url in own}
+    urls = {url for _, peer_urls in data.peers for url in peer_urls}
 
     def lacks(other: StoredData) -> bool:
         if other.cluster_id != data.cluster_id:

@@ -91,15 +91,15 @@ def choose(
     sound = release is not None and force_new_cluster_is_safe(release) and not held.ahead
     founders = _original_members(name, held, token)
     if means.tool and means.copies > (1 if sound else 0) and (founders or not sound):
-        own = next((",".join(urls) for member, urls in held.peers if member == held.member_id), "")
-        if not own:
+        peer_urls = next((",".join(urls) for member, urls in held.peers if member == held.member_id), "")
+        if not peer_urls:
             raise NodeError(f"{node}: its peer URLs were not found in its data", "restore a snapshot instead")
         kept = token
         founds = None
         if not founders:
             kept = new_token
-            founds = cluster_id([member_id(own.split(","), new_token)])
-        flags = restore_flags(name, founders or {name: own}, kept)
+            founds = cluster_id([member_id(peer_urls.split(","), new_token)])
+        flags = restore_flags(name, founders or {name: peer_urls}, kept)
         undoable = means.copies > 1
         applies = held.replayed > 0
         return SoleMember(means.tool, tuple(flags), kept, founds, undoable, applies, held.commit, held.size)

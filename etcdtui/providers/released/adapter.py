@@ -77,8 +77,8 @@ class _Part:
         return (lambda *_, **__: _OPTIONAL[name]) if name in _OPTIONAL else partial(self._refuse, name)
 
     def halt_doubt(self, node: str) -> str:
-        if own := self.find("halt_doubt"):
-            return str(own(node))
+        if method := self.find("halt_doubt"):
+            return str(method(node))
         return "" if self.find("plan_halt") else f"{self._flat.kind} providers cannot halt nodes"
 
     def plan_hold_all(self) -> Operation:

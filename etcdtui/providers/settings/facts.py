@@ -46,7 +46,11 @@ def read_facts(provider: Provider, state: ClusterState, timeout: float) -> Clust
     certificates = _certificates([member.tls for member in members])
     return ClusterFacts(
         certificates,
-        {own.row.name: _settings(own.tls.config, own.row, state) for own in members if own.tls.config},
+        {
+            member.row.name: _settings(member.tls.config, member.row, state)
+            for member in members
+            if member.tls.config
+        },
         tuple(unchecked for member in members for unchecked in _unchecked(member)),
         len({fact.certificate.fingerprint for fact in certificates if fact.certificate}),
     )
@@ -73,7 +77,10 @@ def _read_members(provider: Provider, configs: _Configs, timeout: float, handsha
         tasks += [partial(_attempt, member, source, read) for source, read in readers.items()]
     run_all(tasks, "facts", timeout)
     # Threads that are overdue must not change the results any more.
-    return [_Member(own.row, replace(own.tls, served={**own.tls.served}), {**own.errors}) for own in members]
+    return [
+        _Member(member.row, replace(member.tls, served={**member.tls.served}), {**member.errors})
+        for member in members
+    ]
 
 
 def _member_tls(row: EndpointRow, config: NodeConfig | None) -> MemberTls:
@@ -98,7 +105,8 @@ def tls_urls(row: EndpointRow) -> dict[Role, list[str]]:
         Role.PEER: source.peer_urls if source else (),
     }
     return {
-        role: [url for url in dict.fromkeys(own) if url.startswith("https://")] for role, own in urls.items()
+        role: [url for url in dict.fromkeys(role_urls) if url.startswith("https://")]
+        for role, role_urls in urls.items()
     }
 
 

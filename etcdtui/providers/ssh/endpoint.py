@@ -245,7 +245,11 @@ class TunneledEndpoint:
 
     def _set_trouble(self, host: EtcdHost, trouble: str = "") -> None:
         """Record the result of a request, unless the host only passed it on to another member."""
-        if not (own := host.own_urls()) or self.target.url in own or not host.connection.is_local:
+        if (
+            not (member_urls := host.own_urls())
+            or self.target.url in member_urls
+            or not host.connection.is_local
+        ):
             host.set_trouble(trouble)
 
     def _reason(self, host: EtcdHost, error: Unreachable | DeadlineExceeded, reading: bool) -> EtcdtuiError:
@@ -502,8 +506,8 @@ def etcdctl_endpoint(
         return EtcdctlResult(done.code, "", done.err)
 
     def published(timeout: float) -> str:
-        own = next((ours for ours, served in host.own_urls().items() if served == url), "")
-        listener = host.metrics_url(own) or url
+        dialed_url = next((ours for ours, served in host.own_urls().items() if served == url), "")
+        listener = host.metrics_url(dialed_url) or url
         checked = ["--insecure"] if flags else []
         secured = [word for flag, path in tls for word in (f"--{flag}", path)]
         argv = script(_METRICS, f"{timeout:g}", *checked, *secured, f"{listener}/metrics")

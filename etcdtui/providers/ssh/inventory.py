@@ -35,7 +35,7 @@ class Logins(Protocol):
 
     def require_open(self) -> None: ...
     def connection(self, hops: tuple[Hop, ...]) -> Connection: ...
-    def service_settings(self, name: str, own: SshHost) -> ServiceSettings: ...
+    def service_settings(self, name: str, host_entry: SshHost) -> ServiceSettings: ...
     def add_note(self, note: str, *, is_warning: bool = False) -> None: ...
 
 
@@ -236,7 +236,12 @@ class Inventory:
         if members == self._discovered_from or not (probed and all(probed)):
             return False
         self._discovered_from = members
-        if any(own.is_private(url) for h in hosts if (own := h.etcd.container) for url in h.etcd.peer_urls):
+        if any(
+            container.is_private(url)
+            for h in hosts
+            if (container := h.etcd.container)
+            for url in h.etcd.peer_urls
+        ):
             # The members' names belong to a network of containers. A host with such a name is a stranger.
             return False
         for member in members:

@@ -86,8 +86,8 @@ def shared_api_endpoint(host: EtcdHost) -> str:
     with suppress(ProviderError, ValueError):
         server = host.files.run(script(_API_ENDPOINT)).text
         if host.service.is_static_pod and (name := urlsplit(server.strip()).hostname):
-            own = {urlsplit(url).hostname for url in host.etcd.peer_urls} | {"127.0.0.1", "::1"}
-            return "" if own & {name, *resolve(name)} else name
+            local_addresses = {urlsplit(url).hostname for url in host.etcd.peer_urls} | {"127.0.0.1", "::1"}
+            return "" if local_addresses & {name, *resolve(name)} else name
     return ""
 
 
@@ -95,8 +95,10 @@ def guess_client_urls(host: EtcdHost, *, has_password: bool) -> tuple[str, ...]:
     """Return the likely client URLs of the other members: their addresses with this host's port."""
     peers, is_exact = stored_peers(host)
     # In damaged data, a client's value can look like a member. Only TLS keeps the password from it.
-    own = [url for url in host.etcd.client_urls if is_exact or not has_password or url.startswith("https:")]
-    return tuple(with_host(url, peer.address) for peer in peers for url in own[:1])
+    local_urls = [
+        url for url in host.etcd.client_urls if is_exact or not has_password or url.startswith("https:")
+    ]
+    return tuple(with_host(url, peer.address) for peer in peers for url in local_urls[:1])
 
 
 def require_hosts(
@@ -110,8 +112,10 @@ def require_hosts(
 ) -> None:
     """See `HostAccess`."""
     if state.members_known:
-        own = state.row_of_node(local.name)
-        members = [member for member in state.members if own is None or member.id != own.member_id]
+        local_row = state.row_of_node(local.name)
+        members = [
+            member for member in state.members if local_row is None or member.id != local_row.member_id
+        ]
         peers = [Peer(m.label, m.peer_urls) for m in members if m.peer_urls]
         is_exact = True
     else:

@@ -147,11 +147,18 @@ class SshProvider(Provider, LoggedIn):
     def local_host(self) -> EtcdHost | None:
         return self._inventory.local
 
-    def service_settings(self, name: str, own: SshHost) -> ServiceSettings:
+    def service_settings(self, name: str, host_entry: SshHost) -> ServiceSettings:
         """Return a host's service settings from its `host_settings`, or else from the profile."""
         del name
-        keys = own.unit, own.manifest, own.pid_file, own.command, own.log_file, own.container
-        return own if any(keys) else self.profile
+        keys = (
+            host_entry.unit,
+            host_entry.manifest,
+            host_entry.pid_file,
+            host_entry.command,
+            host_entry.log_file,
+            host_entry.container,
+        )
+        return host_entry if any(keys) else self.profile
 
     def connection(self, hops: tuple[Hop, ...]) -> Connection:
         from etcdtui.providers.ssh.connection.connection import Connection
@@ -428,10 +435,10 @@ class SshProvider(Provider, LoggedIn):
 
     def _urls(self, host: EtcdHost) -> tuple[str, ...]:
         """Return the client URLs of a host's etcd; see `EtcdHost.own_urls`."""
-        own = tuple(host.own_urls())
+        host_urls = tuple(host.own_urls())
         # A loopback URL beside another one is the same on every host, so it names none of them.
-        distinct = tuple(url for url in own if not is_loopback(url))
-        return distinct or own or self._inventory.member_urls.get(host.id) or (self._default_url(host),)
+        distinct = tuple(url for url in host_urls if not is_loopback(url))
+        return distinct or host_urls or self._inventory.member_urls.get(host.id) or (self._default_url(host),)
 
     def host_for(self, url: str) -> EtcdHost:
         """Return the host for a URL: the host named in it, else a host that advertises it, else any host."""

@@ -43,27 +43,30 @@ def with_earlier_traffic(state: ClusterState, profile: str) -> ClusterState:
     samples = [*_recorded(name, state.wall_time), *([] if isinstance(stored, Unknown) else stored)]
     paths.save_record(file, msgspec.json.encode(current).decode())
 
-    def extend(own: Measures) -> Measures:
-        if len(own.traffic) < 2:
-            return own
-        *periods, total = own.traffic
-        now = state.wall_time - (state.taken_at - own.at)
+    def extend(measures: Measures) -> Measures:
+        if len(measures.traffic) < 2:
+            return measures
+        *periods, total = measures.traffic
+        now = state.wall_time - (state.taken_at - measures.at)
         periods += (
             total.since(sample.total, now - sample.wall_time)
             for sample in samples
-            if (sample.member, sample.started) == (own.member, own.started)
+            if (sample.member, sample.started) == (measures.member, measures.started)
             if periods[0].seconds < now - sample.wall_time < total.seconds
         )
-        return replace(own, traffic=(*sorted(periods, key=lambda period: period.seconds), total))
+        return replace(measures, traffic=(*sorted(periods, key=lambda period: period.seconds), total))
 
-    return replace(state, measures={url: extend(own) for url, own in state.measures.items()})
+    return replace(state, measures={url: extend(measures) for url, measures in state.measures.items()})
 
 
 def _samples(state: ClusterState) -> Iterator[_Sample]:
-    for own in state.measures.values():
-        if own.traffic:
+    for measures in state.measures.values():
+        if measures.traffic:
             yield _Sample(
-                own.member, own.started, state.wall_time - (state.taken_at - own.at), own.traffic[-1]
+                measures.member,
+                measures.started,
+                state.wall_time - (state.taken_at - measures.at),
+                measures.traffic[-1],
             )
 
 

@@ -112,7 +112,10 @@ class FactsWatcher:
             or _state_of(state) != self._read_state
             or _has_invalid_certificate(facts, time.time())
             or any(settings.problems for settings in facts.settings.values())
-            or any(own.missing() or own.unchecked or own.data is ABSENT for own in facts.storage.values())
+            or any(
+                storage.missing() or storage.unchecked or storage.data is ABSENT
+                for storage in facts.storage.values()
+            )
             or self._credential_stamp() != self._credential_files
             or self._serves_another_certificate(state)
         ):
@@ -147,8 +150,10 @@ class FactsWatcher:
 
         stamp = self._credential_stamp()
         now = time.time()
-        own = (fact for fact in self._facts.certificates if fact.role in (Role.CLIENT, Role.CLIENT_CA))
-        is_outdated = stamp != self._credential_files or any(fact.problems_at(now) for fact in own)
+        client_facts = (
+            fact for fact in self._facts.certificates if fact.role in (Role.CLIENT, Role.CLIENT_CA)
+        )
+        is_outdated = stamp != self._credential_files or any(fact.problems_at(now) for fact in client_facts)
         if force or is_outdated:
             self._credential_files = stamp
             with suppress(EtcdtuiError):

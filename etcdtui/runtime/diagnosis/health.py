@@ -119,10 +119,10 @@ def add_provider_findings(
 ) -> tuple[Finding, ...]:
     """Return the polled findings plus the provider's findings. Known issues are merged into one finding."""
     try:
-        own = provider.observer.findings(state)
+        provider_findings = provider.observer.findings(state)
     except EtcdtuiError as error:
-        own = (not_checked("nodes", str(error)),)
-    return merge_known_issues((*polled, *own))
+        provider_findings = (not_checked("nodes", str(error)),)
+    return merge_known_issues((*polled, *provider_findings))
 
 
 def _check_row(
@@ -189,8 +189,8 @@ def _with_retries(
 
 def _lists_alarms(row: EndpointRow, state: ClusterState) -> bool:
     """Return whether the server is 3.5.0 or newer, or its version unknown."""
-    own = [row.reading.status] if row.reading.status is not None else list(state.answers)
-    versions = [v for v in (parse_version(status.version) for status in own) if v is not None]
+    statuses = [row.reading.status] if row.reading.status is not None else list(state.answers)
+    versions = [v for v in (parse_version(status.version) for status in statuses) if v is not None]
     return not versions or max(versions) >= (3, 5, 0)
 
 

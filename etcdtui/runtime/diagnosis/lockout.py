@@ -70,7 +70,7 @@ def find_lockout(session: OpenCluster, state: ClusterState) -> Iterable[Finding]
         settings = lockout.settings_for(session.provider, state, client)
         denial = client_access.auth_obstacle(client, settings, lockout.read_users(api))
         nodes = [node.name for node in state.nodes if not node.unreachable]
-        has_server = any(not own.is_pod for own in read_dependents(session.provider, nodes).known)
+        has_server = any(not dependent.is_pod for dependent in read_dependents(session.provider, nodes).known)
         if denial and denial.is_certain and not has_server:
             return (api_servers.rejected_by_auth("", client, denial, can_log_in=False),)
     return ()

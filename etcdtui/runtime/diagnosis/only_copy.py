@@ -213,12 +213,12 @@ class Evidence:
 
     def _shares_history_with_quorum(self, name: str) -> bool:
         """Return whether a quorum of disks has the same raft log as a node, and not a later, empty one."""
-        if (own := self.disks.get(name)) is None:
+        if (node_data := self.disks.get(name)) is None:
             return False
-        starts = [data.start for data in self.disks.values() if data.cluster_id == own.cluster_id]
-        if own.start.is_purged:
+        starts = [data.start for data in self.disks.values() if data.cluster_id == node_data.cluster_id]
+        if node_data.start.is_purged:
             return sum(start.is_purged for start in starts) >= self._quorum
-        return sum(0 < start.founded == own.start.founded for start in starts) >= self._quorum
+        return sum(0 < start.founded == node_data.start.founded for start in starts) >= self._quorum
 
     def likely_keepers(self) -> dict[str, int]:
         """Return the nodes that had the data and are not known to have lost it, with their revision."""

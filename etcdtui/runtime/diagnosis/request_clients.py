@@ -82,9 +82,11 @@ def logged_refusal(lines: Iterable[str]) -> str:
         read_line(line).text for line in lines if any(words in line for words in _REFUSALS)
     )  # text of etcd
     refusals = [dict(fields(text[:2000])) for text in texts]
-    kinds = Counter((own.get("user"), own.get("error")) for own in refusals)
+    kinds = Counter((refusal.get("user"), refusal.get("error")) for refusal in refusals)
     for kind, count in kinds.most_common(1):
-        last = next(own for own in reversed(refusals) if (own.get("user"), own.get("error")) == kind)
+        last = next(
+            refusal for refusal in reversed(refusals) if (refusal.get("user"), refusal.get("error")) == kind
+        )
         listed = ", ".join(f"{label} {value}" for label, value in last.items())
         return f"Its log has {plural(count, 'refusal')} like this: {listed}."
     return ""

@@ -122,7 +122,9 @@ class DiagnosisService:
             report = examine(None)
         finally:
             self._poller.configure(timeout=timeout)
-        late = {row.endpoint for row in slow} & {own.endpoint for own in report.endpoints if own.health}
+        late = {row.endpoint for row in slow} & {
+            endpoint.endpoint for endpoint in report.endpoints if endpoint.health
+        }
         rows = [row for row in self._session.state().rows if row.endpoint in late]
         return replace(report, findings=with_slow_members(report.findings, rows, timeout))
 

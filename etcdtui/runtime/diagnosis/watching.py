@@ -75,7 +75,7 @@ def slow_members(session: OpenCluster) -> list[EndpointRow]:
     while True:
         state = session.settled()
         scraped = (state.measures.get(row.endpoint) for row in state.rows if row.reading.timed_out)
-        is_known = all(own is None or own.seconds for own in scraped)
+        is_known = all(measures is None or measures.seconds for measures in scraped)
         if is_known or time.monotonic() > deadline or session.tasks.closed.wait(0.1):
             return [row for row in state.rows if row.reading.is_slow or _waits_for_token(state, row)]
 

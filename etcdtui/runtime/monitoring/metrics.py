@@ -66,7 +66,7 @@ class MetricsReader:
         clock = _clock(published.date, asked, answered, before.clock if before is not None else None)
         uptime = asked + clock[0] - measures.started if clock and measures.started else None
         *periods, total = measures.traffic
-        age = max(uptime or asked - (measures.started or asked), *(own.seconds for own in periods), 1.0)
+        age = max(uptime or asked - (measures.started or asked), *(period.seconds for period in periods), 1.0)
         traffic = (*periods, replace(total, seconds=age))
         self._measures[url] = replace(measures, clock=clock, uptime=uptime, traffic=traffic)
 

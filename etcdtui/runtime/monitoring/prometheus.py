@@ -33,13 +33,13 @@ def _queries(labels: str, member: int | None, window: int) -> dict[str, str]:
     the member's ``etcd_server_id`` series.
     """
     ours = labels if member is None else f'{labels}, server_id="{member:x}"'
-    own = f"and on (job, instance, pod, namespace) etcd_server_id{{{ours}}}"
+    cluster_filter = f"and on (job, instance, pod, namespace) etcd_server_id{{{ours}}}"
 
     def now(metric: str) -> str:
-        return f"({metric}{{{labels}}} {own})"
+        return f"({metric}{{{labels}}} {cluster_filter})"
 
     def rate(metric: str) -> str:
-        return f"(rate({metric}{{{labels}}}[{window}s]) {own})"
+        return f"(rate({metric}{{{labels}}}[{window}s]) {cluster_filter})"
 
     def p99(metric: str) -> str:
         return f"histogram_quantile(0.99, sum by (le) ({rate(f'{metric}_duration_seconds_bucket')}))"

@@ -62,8 +62,10 @@ def view(
         provider_error=known.provider_error or (NODES_TIMEOUT if Topic.NODES in late else ""),
         seq=state.seq + 1,
         history=with_revision(state.revisions, *current) if current else state.revisions,
-        measures={url: own.measures for url, own in known.metrics.items() if own.measures is not None},
-        metrics_errors={url: own.error for url, own in known.metrics.items() if own.error},
+        measures={
+            url: scrape.measures for url, scrape in known.metrics.items() if scrape.measures is not None
+        },
+        metrics_errors={url: scrape.error for url, scrape in known.metrics.items() if scrape.error},
         quorum_confirmed=confirmed,
         revision_gaps=known.cross.gaps,
         refresh=settings.refresh,

@@ -444,7 +444,7 @@ class ChartsScreen(Panel[None], AboutMember):
 
         def read(period: float, buckets: int) -> dict[str, Values]:
             charts = ((n, self._session.charts(row, until, period, buckets)) for n, row in enumerate(rows))
-            return {f"{n} {key}": values for n, own in charts for key, values in own.items()}
+            return {f"{n} {key}": values for n, series in charts for key, values in series.items()}
 
         def show(data: tuple[Mapping[str, Values], float]) -> None:
             if not self._shows_all:

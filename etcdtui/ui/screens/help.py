@@ -28,7 +28,7 @@ def help_lines(
     actions: Sequence[Action],
     bound: Mapping[str, str],
     read_only: bool,
-    own: Sequence[OwnCommand] = (),
+    user_commands: Sequence[OwnCommand] = (),
 ) -> list[Line]:
     """Return all key bindings by group, followed by a legend of the symbols.
 
@@ -36,7 +36,7 @@ def help_lines(
         keys: current keys by keymap ID.
         actions: the available actions.
         bound: keys by action ID.
-        own: the user-defined commands.
+        user_commands: the user-defined commands.
     """
 
     def entry(key: str, text: str, more: str = "", width: int = KEY_WIDTH) -> Line:
@@ -65,10 +65,10 @@ def help_lines(
                     (Span("  Read-only mode: actions that change the cluster are disabled", "warn"),)
                 )
             lines += entries([(bound.get(a.id, ""), a.id, a.title, a.help) for a in actions])
-    if own:
+    if user_commands:
         lines.append((Span("Own commands", "title"),))
         lines += entries(
-            [(command.key, command.name, command.name, " ".join(command.run)) for command in own]
+            [(command.key, command.name, command.name, " ".join(command.run)) for command in user_commands]
         )
     lines.append((Span("Symbols", "title"),))
     lines += [entry(glyph, state.value) for state, glyph in GLYPHS.items()]

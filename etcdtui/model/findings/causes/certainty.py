@@ -20,12 +20,19 @@ _UNEXPLAINED = (Code.MEMBER_DOWN, Code.NOT_SERVING, Code.CLIENT_URL_SILENT, Code
 
 
 def with_certainty(incident: Incident, findings: Sequence[Finding]) -> tuple[Finding, ...]:
-    judged = [_judge(incident, own) if own.is_problem and not own.follows else own for own in findings]
+    judged = [
+        _judge(incident, finding) if finding.is_problem and not finding.follows else finding
+        for finding in findings
+    ]
     # The recovery of a quorum assumes that the data of the other members is gone.
-    doubts = [own for own in judged if own.verify and own.code not in _UNEXPLAINED and not own.follows]
+    doubts = [
+        finding
+        for finding in judged
+        if finding.verify and finding.code not in _UNEXPLAINED and not finding.follows
+    ]
 
     def gate(finding: Finding) -> Finding:
-        safe = [own for own in finding.remedies if own.action not in PRECONDITIONS]
+        safe = [remedy for remedy in finding.remedies if remedy.action not in PRECONDITIONS]
         is_doubted = finding.certainty == "likely" or (doubts and has_trait(finding, Trait.OF_CLUSTER))
         if not is_doubted or len(safe) == len(finding.remedies):
             return finding
@@ -42,7 +49,7 @@ def _judge(incident: Incident, finding: Finding) -> Finding:
     if finding.verify or not rows:
         return finding
     row = rows[0]
-    replaces_data = any(own.action in PRECONDITIONS for own in finding.remedies)
+    replaces_data = any(remedy.action in PRECONDITIONS for remedy in finding.remedies)
     is_unread = not row.reading.answered and (incident.node(row).unread or read_error(incident.state, row))
     if is_unread and (has_trait(finding, Trait.DATA_GONE) or (replaces_data and finding.row == row.key)):
         # A failed disk, a limit or a moved directory causes the same errors as lost or damaged data.
@@ -61,7 +68,7 @@ def _judge(incident: Incident, finding: Finding) -> Finding:
         return replace(finding, verify=on_node(row.name, f"run `{command}`"))
     if command and not row.reading.answered:
         return replace(finding, verify=f"run `{command}` against each member that runs")
-    is_inferred = all(finding.identity is not own.identity for own in incident.findings)
+    is_inferred = all(finding.identity is not original.identity for original in incident.findings)
     if finding.code is Code.MEMBER_DATA_LOST and not finding.is_observed and incident.node(row).data is None:
         return replace(finding, verify=incident.read_log(row))
     if finding.is_observed or is_inferred:

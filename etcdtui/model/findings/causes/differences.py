@@ -40,10 +40,18 @@ def differences(incident: Incident, row: EndpointRow) -> dict[str, Difference]:
     good = incident.good_start(row)
     starts = incident.node(row).starts
     proven = good.settings.keys() - changed.keys() if good and good is not starts[-1] else ()
-    odd = {own.name: own for own in from_references(incident, row) if own.name not in proven}
+    odd = {
+        difference.name: difference
+        for difference in from_references(incident, row)
+        if difference.name not in proven
+    }
     if not incident.has_changed(row, *incident.node(row).sources):
         # Hosts may have different layouts, and every error about a file has its path.
-        odd = {name: own for name, own in odd.items() if not (name.endswith("-file") and own.value)}
+        odd = {
+            name: difference
+            for name, difference in odd.items()
+            if not (name.endswith("-file") and difference.value)
+        }
     if incident.settings(row).get("initial-cluster-state") == "existing":
         # Every member that was added has it. With ``new``, it could found a second cluster.
         odd.pop("initial-cluster-state", None)
@@ -51,7 +59,7 @@ def differences(incident: Incident, row: EndpointRow) -> dict[str, Difference]:
         odd.pop(name, None)
         changed.pop(name, None)
     # The node's own earlier path or URL is more certain than one derived from other members.
-    return changed | odd | {name: own for name, own in changed.items() if is_per_member(name)}
+    return changed | odd | {name: difference for name, difference in changed.items() if is_per_member(name)}
 
 
 def since_good_start(incident: Incident, row: EndpointRow) -> Iterator[Difference]:
@@ -79,18 +87,18 @@ def since_good_start(incident: Incident, row: EndpointRow) -> Iterator[Differenc
 
 def from_references(incident: Incident, row: EndpointRow) -> Iterator[Difference]:
     """Yield the settings on which all references agree, apart from their own names and addresses."""
-    own = incident.settings(row)
+    member_settings = incident.settings(row)
     others = [other for other in incident.references(row) if incident.settings(other).is_complete]
-    if not others or not own.values or (len(others) < 2 and incident.serves(row)):
+    if not others or not member_settings.values or (len(others) < 2 and incident.serves(row)):
         return
-    for name in sorted({*own.values, *incident.settings(others[0]).values}):
+    for name in sorted({*member_settings.values, *incident.settings(others[0]).values}):
         values = [_value(incident, other, name) for other in others]
         if len(set(values)) > 1:
             values = [_translated(incident, _value(incident, other, name), other, row) for other in others]
         value = _value(incident, row, name)
         expected = values[0]
         is_agreed = len(set(values)) == 1 and (len(others) > 1 or not is_per_member(name))
-        is_known = (value is not None or own.is_complete) and "password" not in name
+        is_known = (value is not None or member_settings.is_complete) and "password" not in name
         can_be_shown = expected is None or is_harmless(name)
         if is_agreed and is_known and can_be_shown and not _are_equal(name, value, expected):
             source = f"it is not set on {names(others)}"
@@ -119,13 +127,13 @@ def _identity(incident: Incident, row: EndpointRow) -> tuple[str, str, str]:
 
 def peer_ip(incident: Incident, row: EndpointRow) -> str:
     """Return the node's own address to which its peer URL leads; empty if that is unknown."""
-    own = incident.node(row).addresses
+    node_addresses = incident.node(row).addresses
     for url in peer_urls(row, incident.members):
         probes = filter(None, (node.probes.get(url) for node in incident.evidence.values()))
         known = {address for probe in probes for address in probe.addresses}
-        if (address := parse_address(url)) and (common := set(own) & {address.host, *known}):
+        if (address := parse_address(url)) and (common := set(node_addresses) & {address.host, *known}):
             return min(common)
-    return own[0] if len(own) == 1 else ""
+    return node_addresses[0] if len(node_addresses) == 1 else ""
 
 
 def _are_equal(name: str, first: str | None, second: str | None) -> bool:

@@ -50,7 +50,7 @@ def failed_file_system(incident: Incident, row: EndpointRow) -> Cause | None:
 
 def slow_disk(incident: Incident, row: EndpointRow) -> Cause | None:
     """Blame the disk if a member has logged slow writes, and nothing else explains its silence."""
-    slow = [own for own in incident.with_code(Code.SLOW_DISK) if row.name in own.members]
+    slow = [finding for finding in incident.with_code(Code.SLOW_DISK) if row.name in finding.members]
     if row.reading.answered or not slow:
         return None
     return Cause(
@@ -68,11 +68,11 @@ def slow_disk(incident: Incident, row: EndpointRow) -> Cause | None:
 def unusable_disk(incident: Incident, row: EndpointRow) -> Cause | None:
     node = incident.node(row)
     error = incident.exit_error(row)
-    own = node.surroundings
+    surroundings = node.surroundings
     quoted = error and f": {error[:240]}"
     related = tuple(each for each in incident.problems("disk space") if row.name in each.members)
     cause = partial(Cause, rows=(row,), needs_restart=not is_running(row), explains=related, proof=_PROOF)
-    binary = own.file_systems.get(node.binary)
+    binary = surroundings.file_systems.get(node.binary)
     if binary and "noexec" in binary.options and not is_running(row):
         text = (
             f"{row.name} does not start: {binary.point} is mounted noexec, and has the binary {node.binary}"
@@ -81,12 +81,12 @@ def unusable_disk(incident: Incident, row: EndpointRow) -> Cause | None:
         return cause(Code.BINARY_BROKEN, "noexec", message=text, steps=(step,))
     for setting in DATA_SETTINGS:
         path = incident.settings(row).get(setting)
-        if (link := own.broken_links.get(path)) and not is_running(row):
+        if (link := surroundings.broken_links.get(path)) and not is_running(row):
             text = f"{row.name}: its {setting} is behind the symlink {link}, whose target does not exist"
             step = on_node(row.name, "mount or restore the target, or correct the symlink")
             reason = "The data may be intact on a disk that is not mounted, or in a directory that was moved."
             return cause(Code.DISK_NOT_MOUNTED, "symlink", message=text, reason=reason, steps=(step,))
-        if (disk := own.file_systems.get(path)) is None:
+        if (disk := surroundings.file_systems.get(path)) is None:
             continue
         if disk.point == path.rstrip("/") and _CANNOT_RENAME.search(error) and mentions(error, disk.point):
             text = f"{row.name} does not start: {setting}={path} is a mount point{quoted}"
@@ -113,23 +113,29 @@ def unusable_disk(incident: Incident, row: EndpointRow) -> Cause | None:
             and "read-only file system" in error
         ):
             # Linux 6.12 to 6.14 have no option for that state, so only the kernel's log can show it.
-            logged = [text for _, text in own.kernel if re.search("(?i)remounting.* read-only", text)]
-            if logged or not any(map(own.defined_in.get, _SANDBOX)):
+            logged = [
+                text for _, text in surroundings.kernel if re.search("(?i)remounting.* read-only", text)
+            ]
+            if logged or not any(map(surroundings.defined_in.get, _SANDBOX)):
                 return _stopped_by_kernel(incident, row, disk.point, quoted, "")
         is_sandboxed = "ro" not in disk.options and "read-only file system" in error
-        if is_sandboxed and (name := next(filter(own.defined_in.get, _SANDBOX), "")):
-            text = f"{row.name}: {name} in {own.defined_in[name]} makes {path} read-only for etcd{quoted}"
+        if is_sandboxed and (name := next(filter(surroundings.defined_in.get, _SANDBOX), "")):
+            where = surroundings.defined_in[name]
+            text = f"{row.name}: {name} in {where} makes {path} read-only for etcd{quoted}"
             step = on_node(
                 row.name, f"add `ReadWritePaths={path}` to the unit, and run `systemctl daemon-reload`"
             )
             sandbox = cause(Code.DISK_FAILING, "sandbox", message=text, steps=(step,))
-            if any(_DISK_ERROR.search(text) for _, text in own.kernel) or "errors=remount-ro" in disk.options:
+            if (
+                any(_DISK_ERROR.search(text) for _, text in surroundings.kernel)
+                or "errors=remount-ro" in disk.options
+            ):
                 reason = "If the kernel has logged an error of this file system, that is the cause instead."
                 return replace(sandbox, reason=reason, verify=on_node(row.name, "run `dmesg -T`"))
             return replace(sandbox, proof="the file system is mounted writable outside of the unit")
         # The data directory of a process that serves may be a path in a container, or hidden by a mount.
         if "ro" in disk.options and not incident.serves(row):
-            logged = [text for _, text in own.kernel if _DISK_ERROR.search(text)][-1:]
+            logged = [text for _, text in surroundings.kernel if _DISK_ERROR.search(text)][-1:]
             remount = f"run `mount -o remount,rw {shlex.quote(disk.point)}`"
             step = on_node(row.name, f"repair the disk if `dmesg` shows errors, then {remount}")
             return cause(
@@ -163,7 +169,7 @@ def _stopped_by_kernel(incident: Incident, row: EndpointRow, point: str, quoted:
         "The mount keeps the option rw, and a remount does not help. Its data may be intact.",
         (on_node(row.name, f"stop etcd, {step}" if is_running(row) else step),),
         needs_restart=True,
-        explains=tuple(own for own in incident.problems("disk space") if row.name in own.members),
+        explains=tuple(finding for finding in incident.problems("disk space") if row.name in finding.members),
         proof=proof,
         verify="" if proof else on_node(row.name, "run `dmesg -T`"),
     )

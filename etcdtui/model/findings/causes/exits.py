@@ -48,7 +48,9 @@ def refuted(incident: Incident, row: EndpointRow) -> Cause | None:
     error = incident.exit_error(row)
     data = incident.node(row).data
     failure = startup.recognize(error)
-    if failure is None or not (own := [x for x in incident.with_code(failure.code) if x.row == row.key]):
+    if failure is None or not (
+        start_failures := [x for x in incident.with_code(failure.code) if x.row == row.key]
+    ):
         return None
     fact = ""
     has_data = data is not None and bool(data.member_id)
@@ -69,24 +71,26 @@ def refuted(incident: Incident, row: EndpointRow) -> Cause | None:
     if not fact:
         return None
     cause = _exited(incident, row, error, may_start=True)
-    return replace(cause, reason=f"This error may no longer apply: {fact}.", explains=tuple(own), proof="")
+    return replace(
+        cause, reason=f"This error may no longer apply: {fact}.", explains=tuple(start_failures), proof=""
+    )
 
 
 def shortened_wal(incident: Incident, row: EndpointRow) -> Cause | None:
     """Report a WAL that ends before its own database. etcd logs the same error after a rollback."""
     error = incident.exit_error(row)
     data = incident.node(row).data
-    own = [finding for finding in incident.with_code(Code.MEMBER_DATA_LOST) if finding.row == row.key]
-    if not own or data is None or not data.is_ahead:
+    data_losses = [finding for finding in incident.with_code(Code.MEMBER_DATA_LOST) if finding.row == row.key]
+    if not data_losses or data is None or not data.is_ahead:
         return None
     return Cause(
         Code.WAL_DAMAGED,
         row.name,
         (row,),
         f"{row.name}: its write-ahead log is damaged, or older than its database ({error[:240]})",
-        steps=own[0].manual,
-        remedies=own[0].remedies,
-        explains=tuple(own),
+        steps=data_losses[0].manual,
+        remedies=data_losses[0].remedies,
+        explains=tuple(data_losses),
         proof=f"its WAL ends at raft index {data.raft_index}, and its database has applied later entries",
     )
 
@@ -128,14 +132,18 @@ def missing_address(incident: Incident, row: EndpointRow) -> Cause | None:
     # Without `ip`, the loopback addresses are unknown.
     if not match or not node.loopbacks or match[2] in (*node.addresses, *node.loopbacks):
         return None
-    for own in incident.settings(row).values.values():
-        if own.name.startswith("listen-") and f"//{match[1]}:" in own.value:
-            step = f"give the host the address {match[2]} again, or remove it from {own.name} in {own.where}"
+    for setting in incident.settings(row).values.values():
+        if setting.name.startswith("listen-") and f"//{match[1]}:" in setting.value:
+            step = (
+                f"give the host the address {match[2]} again, "
+                f"or remove it from {setting.name} in {setting.where}"
+            )
             return Cause(
                 Code.ADDRESS_UNAVAILABLE,
-                own.name,
+                setting.name,
                 (row,),
-                f"{row.name} does not start: {own.name} has {match[2]}, which its host lacks: {error[:240]}",
+                f"{row.name} does not start: {setting.name} has {match[2]}, "
+                f"which its host lacks: {error[:240]}",
                 steps=(on_node(row.name, step),),
                 needs_restart=True,
                 proof=f"the host has only {', '.join((*node.addresses, *node.loopbacks))}",
@@ -146,10 +154,12 @@ def missing_address(incident: Incident, row: EndpointRow) -> Cause | None:
 def nothing_to_join(incident: Incident, row: EndpointRow) -> Cause | None:
     """Report members that have all tried to join. etcd asks its peers only if it has no WAL."""
     members = list(filter(incident.is_member, incident.rows))
-    if row not in members or not all(_NO_CLUSTER in incident.exit_error(own) for own in members):
+    if row not in members or not all(_NO_CLUSTER in incident.exit_error(member) for member in members):
         return None
     listed = split_urls(incident.settings(row).get("initial-cluster"))
-    if len(listed) != len(members) or PRESENT in (storage_of(incident.state, own).data for own in members):
+    if len(listed) != len(members) or PRESENT in (
+        storage_of(incident.state, member).data for member in members
+    ):
         return None
     step = "find or mount the data directories, or restore a snapshot"
     if not any(map(incident.good_start, members)):
@@ -170,7 +180,9 @@ def _failing_probe(incident: Incident, row: EndpointRow) -> str:
     running = (other for other in incident.rows if other is not row and is_running(other))
     urls = (url for other in running for url in peer_urls(other, incident.members))
     probes = list(filter(None, map(incident.node(row).probes.get, urls)))
-    return f"{probes[0].failed}: {probes[0].error}" if probes and all(own.failed for own in probes) else ""
+    return (
+        f"{probes[0].failed}: {probes[0].error}" if probes and all(probe.failed for probe in probes) else ""
+    )
 
 
 def exited(incident: Incident, row: EndpointRow) -> Cause | None:
@@ -180,10 +192,10 @@ def exited(incident: Incident, row: EndpointRow) -> Cause | None:
     if not error or row.node is None or not row.node.run_state.has_ended:
         return None
     if not incident.is_member(row) and all(
-        own.row != row.key for own in incident.with_code(Code.START_FAILED)
+        finding.row != row.key for finding in incident.with_code(Code.START_FAILED)
     ):
         return None
-    if any(own.remedies and own.row in (row.key, row.name) for own in incident.problems("drift")):
+    if any(finding.remedies and finding.row in (row.key, row.name) for finding in incident.problems("drift")):
         # The StatefulSet's checks also know the errors of a chart's start script.
         return None
     if node.trial:

@@ -44,8 +44,8 @@ def broken_configuration(incident: Incident, row: EndpointRow) -> Cause | None:
         defect = "is missing or empty"
         related = incident.with_code(Code.SETTINGS_FILE_EMPTY)
     for other in incident.rows:
-        own = incident.settings(other)
-        is_copy = all(settings.get(name) == own.get(name) != "" for name in identity)
+        other_settings = incident.settings(other)
+        is_copy = all(settings.get(name) == other_settings.get(name) != "" for name in identity)
         if is_copy and other is not row and is_running(other) and not is_running(row):
             defect = f"has the name and the URLs of {other.name}"
             related = []
@@ -74,7 +74,7 @@ def denied_file(incident: Incident, row: EndpointRow) -> Cause | None:
     settings = incident.settings(row)
     account = account_of(incident, row)
     denials = incident.with_code(Code.CERTIFICATE_UNREADABLE)
-    errors = [file for own in denials if row.name in own.members for file in own.terms]
+    errors = [file for denial in denials if row.name in denial.members for file in denial.terms]
     errors += (line for line in (node.exit_error, *node.log[-20:]) if _DENIED.search(line))
     data = [settings.get(name).rstrip("/") for name in ("data-dir", "wal-dir") if settings.get(name)]
     for path, file in sorted(node.files.items()) if errors and account else ():
@@ -93,7 +93,7 @@ def denied_file(incident: Incident, row: EndpointRow) -> Cause | None:
             "The owner or the mode is wrong.",
             (on_node(row.name, f"run `{_grant(incident, row, path, account, needed)}`"),),
             needs_restart=not is_running(row),
-            explains=tuple(own for own in denials if any(path in file for file in own.terms)),
+            explains=tuple(denial for denial in denials if any(path in file for file in denial.terms)),
         )
     return None
 
@@ -107,7 +107,7 @@ def _has_data(incident: Incident, row: EndpointRow) -> bool:
 
 def account_of(incident: Incident, row: EndpointRow) -> str:
     """Return etcd's account. A stopped process had the account of its peers, or of its data."""
-    accounts = [incident.node(own).account for own in (row, *incident.references(row))]
+    accounts = [incident.node(member).account for member in (row, *incident.references(row))]
     owners = (file.owner for path, file in incident.node(row).files.items() if file and "/member" in path)
     return next(filter(None, (*accounts, *(owner for owner in owners if owner != "root"))), "")
 
@@ -147,10 +147,12 @@ def lost_wal(incident: Incident, row: EndpointRow) -> Cause | None:
     members = list(filter(incident.is_member, incident.rows))
     if not all(map(incident.started_empty, members)) or incident.has_changed(row, *node.sources) is not False:
         return None
-    for own in incident.with_code(Code.RUNNING_WITHOUT_MOUNT):
-        if own.row == row.key:
-            text = f"{own.message}, so it has started without its data"
-            return Cause(Code.DISK_NOT_MOUNTED, "", (row,), text, own.cause, own.manual, explains=(own,))
+    for finding in incident.with_code(Code.RUNNING_WITHOUT_MOUNT):
+        if finding.row == row.key:
+            text = f"{finding.message}, so it has started without its data"
+            return Cause(
+                Code.DISK_NOT_MOUNTED, "", (row,), text, finding.cause, finding.manual, explains=(finding,)
+            )
     data = incident.settings(row).get("data-dir")
     return _kept_database(incident, row) or Cause(
         Code.STARTED_WITHOUT_WAL,

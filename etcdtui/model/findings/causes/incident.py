@@ -89,7 +89,7 @@ def peer_urls(row: EndpointRow, members: Iterable[Member]) -> list[str]:
 def without_row(state: ClusterState, members: Sequence[Member]) -> list[Member]:
     """Return the members that only a peer port has listed, as with ``--this-host`` during an outage."""
     known = {url for row in state.rows for url in peer_urls(row, members)}
-    return [] if state.members_known else [own for own in members if known.isdisjoint(own.peer_urls)]
+    return [] if state.members_known else [member for member in members if known.isdisjoint(member.peer_urls)]
 
 
 def client_urls(row: EndpointRow) -> list[str]:

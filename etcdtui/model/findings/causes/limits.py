@@ -52,8 +52,8 @@ def reached_limit(incident: Incident, row: EndpointRow) -> Cause | None:
     node = incident.node(row)
     runs = is_running(row)
     error = frequent_error(incident, row) if runs else node.exit_error
-    suspects = next((own for pattern, own in _ERRORS.items() if re.search(pattern, error)), ())
-    for limit in sorted(_with_use(incident, row), key=lambda own: own.value):
+    suspects = next((resources for pattern, resources in _ERRORS.items() if re.search(pattern, error)), ())
+    for limit in sorted(_with_use(incident, row), key=lambda limit: limit.value):
         is_small = limit.value <= _MOST_NEEDED.get(limit.resource, limit.value)
         is_named = limit.resource in suspects and (limit.used is None or not runs) and is_small
         if _is_full(incident, row, limit):
@@ -64,7 +64,7 @@ def reached_limit(incident: Incident, row: EndpointRow) -> Cause | None:
     if runs or not suspects or row.node is None:
         return None
     lack = "memory" if suspects[0] is Resource.ADDRESS_SPACE else "threads" if suspects[1:] else suspects[0]
-    unread = [own for own in suspects if own not in node.surroundings.unlimited]
+    unread = [resource for resource in suspects if resource not in node.surroundings.unlimited]
     return Cause(
         _CODES.get(suspects[0], Code.RESOURCE_LIMIT),
         lack,
@@ -103,7 +103,7 @@ def _is_full(incident: Incident, row: EndpointRow, limit: Limit) -> bool:
 
 def _related(incident: Incident, row: EndpointRow) -> tuple[Finding, ...]:
     findings = incident.problems("open files", "memory", *_SLOWNESS)
-    return tuple(own for own in findings if row.name in own.members)
+    return tuple(finding for finding in findings if row.name in finding.members)
 
 
 def _amount(resource: Resource, value: int) -> str:
@@ -155,14 +155,16 @@ def oom_killed(incident: Incident, row: EndpointRow) -> Cause | None:
         now = incident.state.wall_time + (node.clock or (0, 0))[0]
         # A kill just before a restart by the service manager has probably caused that restart.
         kills = [
-            own
-            for own in kills
-            if now - own.time < TREND_WINDOW
-            if own.is_own or (row.node.restarts and -_CLOCK_MARGIN < node.started - own.time < 60)
+            event
+            for event in kills
+            if now - event.time < TREND_WINDOW
+            if event.is_own or (row.node.restarts and -_CLOCK_MARGIN < node.started - event.time < 60)
         ]
     else:
-        kills = [own for own in kills if own.is_own or own.time > node.last_logged - _CLOCK_MARGIN > 0]
-    kill = max(kills, key=lambda own: own.is_own, default=None)
+        kills = [
+            event for event in kills if event.is_own or event.time > node.last_logged - _CLOCK_MARGIN > 0
+        ]
+    kill = max(kills, key=lambda event: event.is_own, default=None)
     if kill is None and not runs and row.node.was_oom_killed:
         size = row.node.memory_limit
         where = "resources.limits.memory of its pod"
@@ -189,7 +191,7 @@ def oom_killed(incident: Incident, row: EndpointRow) -> Cause | None:
         "" if limit else "etcd has no memory limit of its own that it has reached.",
         (on_node(row.name, step),),
         needs_restart=not runs and not row.node.is_restarting,
-        explains=tuple(own for own in incident.problems("memory") if row.name in own.members),
+        explains=tuple(finding for finding in incident.problems("memory") if row.name in finding.members),
         is_warning=incident.serves(row),
         proof=proof,
     )
@@ -214,7 +216,7 @@ def frozen(incident: Incident, row: EndpointRow) -> Cause | None:
 
 def throttled(incident: Incident, row: EndpointRow) -> Cause | None:
     """Report a CPU quota that is used up, or a limit of disk I/O on a member that is slow."""
-    slow = [own for own in incident.problems(*_SLOWNESS, "network") if row.name in own.members]
+    slow = [finding for finding in incident.problems(*_SLOWNESS, "network") if row.name in finding.members]
     has_symptoms = bool(slow) or not incident.serves(row)
     for limit in incident.node(row).surroundings.limits if is_running(row) else ():
         cause = Cause(
@@ -234,7 +236,7 @@ def throttled(incident: Incident, row: EndpointRow) -> Cause | None:
                 # The counters are as old as the cgroup, so the throttling may be over.
                 return replace(cause, verify=on_node(row.name, "run `top -b -n 2`"))
             return replace(cause, proof="cpu.stat of its cgroup counts the periods")
-        if limit.resource is Resource.DISK_IO and any(own.check != "network" for own in slow):
+        if limit.resource is Resource.DISK_IO and any(finding.check != "network" for finding in slow):
             text = f"{row.name} is slow, and its disk writes are throttled to {limit.value} per second"
             verify = on_node(row.name, "run `iostat -x 1 5`")
             return replace(cause, message=f"{text} (set by {limit.where})", verify=verify)

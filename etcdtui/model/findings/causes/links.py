@@ -79,7 +79,7 @@ def listens(incident: Incident, row: EndpointRow, url: str) -> bool | None:
     return any(covers(socket, address, node.addresses) for socket in node.sockets)
 
 
-def covers(listener: Address, address: Address, own: Iterable[str]) -> bool:
+def covers(listener: Address, address: Address, node_addresses: Iterable[str]) -> bool:
     """Return whether a listener may get the connections to an address. It may be a name, or behind NAT."""
     bound = parse_ip(listener.host)
     if listener.port != address.port:
@@ -87,19 +87,21 @@ def covers(listener: Address, address: Address, own: Iterable[str]) -> bool:
     if listener.host == address.host or (bound is not None and bound.is_unspecified):
         return True
     is_local = bound is None or bound.is_loopback
-    return is_local == is_loopback(address.url) and address.host not in own
+    return is_local == is_loopback(address.url) and address.host not in node_addresses
 
 
 def are_connected(incident: Incident, source: EndpointRow, target: EndpointRow) -> bool | None:
     """Return whether etcd's metrics show the link as connected; None if unknown."""
     state = incident.state
     ends = (source, target)
-    own, other = (state.measures.get(row.endpoint) if row.reading.answered else None for row in ends)
-    if own is None or own.active_peers is None:
+    source_measures, other = (
+        state.measures.get(row.endpoint) if row.reading.answered else None for row in ends
+    )
+    if source_measures is None or source_measures.active_peers is None:
         return None
-    started = max(measures.started or state.wall_time for measures in (own, other) if measures)
+    started = max(measures.started or state.wall_time for measures in (source_measures, other) if measures)
     is_settled = state.wall_time - started > metrics.PEER_CONNECT_GRACE
-    return target.key in own.active_peers or (False if is_settled else None)
+    return target.key in source_measures.active_peers or (False if is_settled else None)
 
 
 def identity_of(incident: Incident, row: EndpointRow) -> Probe:
@@ -195,9 +197,9 @@ def _probed(incident: Incident, source: EndpointRow, target: EndpointRow, url: s
 
 def _is_misdirected(incident: Incident, target: EndpointRow, url: str, probe: Probe) -> bool:
     """Return whether a name leads away from its member. An address that works may be NAT or a Service."""
-    own = set(incident.node(target).addresses)
+    target_addresses = set(incident.node(target).addresses)
     resolved = set(probe.addresses)
-    if not own or not resolved or resolved & own:
+    if not target_addresses or not resolved or resolved & target_addresses:
         return False
     nodes = incident.evidence.values()
     others = [other for node in nodes if (other := node.probes.get(url)) and not other.failed]

@@ -124,5 +124,5 @@ def not_added(incident: Incident, row: EndpointRow) -> Cause | None:
         "`member add` was run with another URL.",
         (f"run `etcdctl member update {waiting[0].hex_id} --peer-urls={','.join(urls)}`",),
         needs_restart=True,
-        explains=tuple(own for own in related if own.row in (row.key, waiting[0].hex_id)),
+        explains=tuple(finding for finding in related if finding.row in (row.key, waiting[0].hex_id)),
     )

@@ -70,15 +70,15 @@ def tls_causes(search: Search) -> Iterator[Cause]:
 def blocked_join(incident: Incident, row: EndpointRow) -> Cause | None:
     """Report the failing links of a member that has exited because it reached no peer."""
     running = {other.name for other in incident.rows if other is not row and is_running(other)}
-    own = [
+    joiner_links = [
         link
         for link in incident.links
         if link.source == row.name and link.target in running and link.is_checked
     ]
-    layer = own[0].failed if own and all(link.failed for link in own) else None
+    layer = joiner_links[0].failed if joiner_links and all(link.failed for link in joiner_links) else None
     if not incident.lacked_peers(row) or layer not in (Layer.DNS, Layer.TCP, Layer.MTU):
         return None
-    group = [link for link in own if link.failed is layer]
+    group = [link for link in joiner_links if link.failed is layer]
     cause = _cause(
         incident, "peer", layer, f"{row.name} reaches no peer, so it cannot start", group, [row.name]
     )
@@ -135,7 +135,7 @@ def shapes(links: Sequence[Link], layer: Layer) -> Iterator[tuple[str, list[Link
         return
     for name in members:
         row, column = ([link for link in links if link[end] == name] for end in (0, 1))
-        row, column = (own if len(own) > 1 and set(own) <= set(left) else [] for own in (row, column))
+        row, column = (group if len(group) > 1 and set(group) <= set(left) else [] for group in (row, column))
         if row and column:
             yield f"{name} is cut off in both directions", row + column, [name]
         elif row or column:
@@ -199,8 +199,8 @@ def _cause(
             steps = list(dict.fromkeys(name.step for name in missing))
     affected = tuple(row for name, row in rows.items() if name in blamed and is_running(row))
     # A member can still have a leader although its reads already fail.
-    failures = (own for own in incident.problems("members") if own.severity is Severity.CRITICAL)
-    failing = {name for own in failures for name in own.members}
+    failures = (finding for finding in incident.problems("members") if finding.severity is Severity.CRITICAL)
+    failing = {name for failure in failures for name in failure.members}
     is_latent = all(incident.serves(row) and row.name not in failing for row in affected)
     is_latent &= not any(incident.lacked_peers(rows[name]) for name in blamed)
     is_latent &= not any(
@@ -262,9 +262,9 @@ def _lost_packets(incident: Incident, where: str, links: Sequence[Link], blamed:
     ends = [row for row in incident.rows if any(row.name in link[:2] for link in links)]
     sizes = {row.name: incident.node(row).surroundings.mtu for row in ends}
     listed = [
-        f"{name} has " + ", ".join(f"{size} on {device}" for device, size in _devices(own))
-        for name, own in sizes.items()
-        if own
+        f"{name} has " + ", ".join(f"{size} on {device}" for device, size in _devices(mtus))
+        for name, mtus in sizes.items()
+        if mtus
     ]
     mtu = f"MTU: {'; '.join(listed)}." if listed else ""
     host = address.host if (address := parse_address(links[0].url)) else links[0].target
@@ -325,9 +325,15 @@ def _covers(rule: str, word: str) -> bool:
 
 
 def _address_of(incident: Incident, row: EndpointRow) -> str:
-    own = incident.node(row).addresses
-    listened = [address for address in own if address in incident.settings(row).get("listen-peer-urls")]
-    return (listened or own)[0] if len(listened or own) == 1 else f"the address of {row.name}"
+    node_addresses = incident.node(row).addresses
+    listened = [
+        address for address in node_addresses if address in incident.settings(row).get("listen-peer-urls")
+    ]
+    return (
+        (listened or node_addresses)[0]
+        if len(listened or node_addresses) == 1
+        else f"the address of {row.name}"
+    )
 
 
 def _join(words: Iterable[str]) -> str:

@@ -70,33 +70,39 @@ def _has_writes(incident: Incident, row: EndpointRow) -> bool:
 def other_ca(incident: Incident, row: EndpointRow) -> Cause | None:
     """Report a node that does not trust the cluster's CA. Both sides then reject each other."""
     related = tuple(
-        own
-        for own in incident.problems("certificates")
-        if row.name in own.members and any(defect.kind is Defect.UNTRUSTED for defect in own.defects)
+        finding
+        for finding in incident.problems("certificates")
+        if row.name in finding.members and any(defect.kind is Defect.UNTRUSTED for defect in finding.defects)
     )
     texts = {}
     steps = dict[str, Step]()
     for role in _CAS:
-        if (own := _ca(incident, row, role)) is None:
+        if (member_ca := _ca(incident, row, role)) is None:
             continue
         reference, odd = sides(incident, lambda other, role=role: _fingerprint(incident, other, role))  # type: ignore[misc]
-        if own.certificate is None and not is_running(row):
+        if member_ca.certificate is None and not is_running(row):
             reference = incident.references(row)
-        elif not any(own.file in finding.terms for finding in related):
+        elif not any(member_ca.file in finding.terms for finding in related):
             continue
         elif row not in odd:
-            if not odd and _only_ca_has_changed(incident, row, own):
-                texts[own.file] = f"the CA in {own.file} has changed, and did not issue the certificates"
-                steps[own.file] = on_node(row.name, f"restore the cluster's CA certificate in {own.file}")
+            if not odd and _only_ca_has_changed(incident, row, member_ca):
+                texts[member_ca.file] = (
+                    f"the CA in {member_ca.file} has changed, and did not issue the certificates"
+                )
+                steps[member_ca.file] = on_node(
+                    row.name, f"restore the cluster's CA certificate in {member_ca.file}"
+                )
             continue
         if reference and (right := _ca(incident, reference[0], role)) and right.certificate:
-            texts[own.file] = (
-                f"it trusts another CA than {names(reference)}: {own.file} has the fingerprint "
-                f"{own.certificate.fingerprint[:12]} instead of {right.certificate.fingerprint[:12]}"
-                if own.certificate
-                else f"its CA file {own.file} {own.problems[0].text}"
+            texts[member_ca.file] = (
+                f"it trusts another CA than {names(reference)}: {member_ca.file} has the fingerprint "
+                f"{member_ca.certificate.fingerprint[:12]} instead of {right.certificate.fingerprint[:12]}"
+                if member_ca.certificate
+                else f"its CA file {member_ca.file} {member_ca.problems[0].text}"
             )
-            steps[own.file] = f"copy {right.file} from {reference[0].name} to {own.file} on {row.name}"
+            steps[member_ca.file] = (
+                f"copy {right.file} from {reference[0].name} to {member_ca.file} on {row.name}"
+            )
     if not texts:
         return None
     foreign = [fact.file for fact in _own(incident, row) if fact.file and _is_foreign(incident, row, fact)]
@@ -125,7 +131,7 @@ def outdated_ca(incident: Incident, row: EndpointRow) -> Cause | None:
         return None
     if not any(probe and probe.failed is Layer.TLS for probe in probes):
         return None
-    is_valid = not any(own.is_fatal for fact in _own(incident, row) for own in fact.problems)
+    is_valid = not any(problem.is_fatal for fact in _own(incident, row) for problem in fact.problems)
     if not is_valid or not any("unknown authority" in line for line in node.log):
         return None
     return Cause(
@@ -160,7 +166,7 @@ def _only_ca_has_changed(incident: Incident, row: EndpointRow, ca: CertificateFa
 
 def _is_foreign(incident: Incident, row: EndpointRow, fact: CertificateFact) -> bool:
     """Return whether others reject a certificate too, so that the right CA file alone does not help."""
-    is_rejected = any(own.is_fatal and own.kind is Defect.UNTRUSTED for own in fact.problems)
+    is_rejected = any(problem.is_fatal and problem.kind is Defect.UNTRUSTED for problem in fact.problems)
     return is_rejected and incident.has_changed(row, fact.file) is not False
 
 
@@ -222,9 +228,11 @@ def default_identity(incident: Incident, row: EndpointRow) -> Cause | None:
         # A cluster that has grown from a single member keeps that ID.
         return None
     others = [
-        own for own in incident.references(row) if cluster_id(incident, own) != cluster_id(incident, row)
+        other
+        for other in incident.references(row)
+        if cluster_id(incident, other) != cluster_id(incident, row)
     ]
-    has_quorum = len(others) >= quorum_of(wanted) and any(_has_writes(incident, own) for own in others)
+    has_quorum = len(others) >= quorum_of(wanted) and any(_has_writes(incident, other) for other in others)
     steps: Manual = (
         "save a snapshot from each node, and decide which has the data to keep",
         "restore that snapshot on all nodes, each with its own --name and --initial-advertise-peer-urls and "
@@ -246,7 +254,7 @@ def default_identity(incident: Incident, row: EndpointRow) -> Cause | None:
 
 def never_formed(incident: Incident, row: EndpointRow) -> Cause | None:
     """Report members with different cluster IDs if no side is clearly right."""
-    ids = {other.name: own for other in incident.rows if (own := cluster_id(incident, other))}
+    ids = {other.name: other_id for other in incident.rows if (other_id := cluster_id(incident, other))}
     reference, _ = sides(incident, lambda other: ids.get(other.name))
     if len(set(ids.values())) < 2 or row.name not in ids or reference or incident.state.answers:
         return None
@@ -301,12 +309,16 @@ def other_member(incident: Incident, row: EndpointRow) -> Cause | None:
 def loopback_peer_url(incident: Incident, row: EndpointRow) -> Cause | None:
     """Report a member that is listed with a loopback address, although its peers are on other machines."""
     listed = peer_urls(row, incident.members)
-    own = set(incident.node(row).addresses)
+    node_addresses = set(incident.node(row).addresses)
     others = (incident.node(other).addresses for other in incident.rows if other is not row)
     if row.member is None or not listed or not all(map(is_loopback, listed)):
         return None
     is_remote = any(not is_loopback(url) for member in incident.members for url in member.peer_urls)
-    if not is_remote or not own or not any(addresses and own.isdisjoint(addresses) for addresses in others):
+    if (
+        not is_remote
+        or not node_addresses
+        or not any(addresses and node_addresses.isdisjoint(addresses) for addresses in others)
+    ):
         return None
     wanted = incident.settings(row).get("initial-advertise-peer-urls")
     is_set = bool(parse_address(wanted)) and not is_loopback(wanted)
@@ -331,7 +343,9 @@ def loopback_peer_url(incident: Incident, row: EndpointRow) -> Cause | None:
         "That is etcd's default at a first start or a restore. Later settings do not change the member list.",
         tuple(steps),
         needs_restart=not is_set or not is_running(row),
-        explains=tuple(own for own in incident.problems("peer URLs") if affected & {*own.members}),
+        explains=tuple(
+            finding for finding in incident.problems("peer URLs") if affected & {*finding.members}
+        ),
         held_back=joining,
     )
 
@@ -341,14 +355,20 @@ def other_version(incident: Incident, row: EndpointRow) -> Cause | None:
     node = incident.node(row)
     good = incident.good_start(row)
     error = incident.exit_error(row)
-    own = node.starts[-1].settings.get("etcd-version") if node.starts else ""
-    own = (row.node.etcd_version if row.node else "") or own
+    member_version = node.starts[-1].settings.get("etcd-version") if node.starts else ""
+    member_version = (row.node.etcd_version if row.node else "") or member_version
     versions = {status.version for status in incident.state.answers}
     right = min(versions, default=good.settings.get("etcd-version", "") if good else "")
-    if not error or not own or not right or len(versions) > 1 or own.split(".")[:2] == right.split(".")[:2]:
+    if (
+        not error
+        or not member_version
+        or not right
+        or len(versions) > 1
+        or member_version.split(".")[:2] == right.split(".")[:2]
+    ):
         return None
     old = parse_version(right)
-    new = parse_version(own)
+    new = parse_version(member_version)
     failure = startup.recognize(error)
     if (
         old
@@ -360,7 +380,9 @@ def other_version(incident: Incident, row: EndpointRow) -> Cause | None:
     ):
         # One step up is a regular upgrade, so the error says more than the version does.
         return None
-    text = f"{row.name} does not start: it has etcd {own}, but the cluster has {right}: {error[:240]}"
+    text = (
+        f"{row.name} does not start: it has etcd {member_version}, but the cluster has {right}: {error[:240]}"
+    )
     step = on_node(row.name, f"install etcd {right}{node.binary and f' as {node.binary}'}")
     reason = "Another minor version can reject the settings or the data. No upgrade may skip a minor version."
     return Cause(Code.BINARY_VERSION_WRONG, "", (row,), text, reason, (step,), needs_restart=True)

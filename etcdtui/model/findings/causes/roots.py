@@ -172,7 +172,7 @@ def _finding(incident: Incident, group: Sequence[Cause]) -> Finding:
     steps += _restart(incident, [row for cause in group if cause.needs_restart for row in cause.rows])
     others = names(row for cause in group if cause.message != first.message for row in cause.rows)
     severity = Severity.WARNING if all(cause.is_warning for cause in group) else Severity.CRITICAL
-    details = (*first.facts, *first.details, *(own.message for own in group[1:]))
+    details = (*first.facts, *first.details, *(other.message for other in group[1:]))
     finding = problem(
         Severity.ADVICE if first.is_advice else severity,
         first.code,
@@ -194,9 +194,9 @@ def _finding(incident: Incident, group: Sequence[Cause]) -> Finding:
 def _merged(steps: Iterable[Step]) -> Iterator[Step]:
     """Join the steps that differ only in their node."""
     nodes: dict[Instruction, list[str]] = {}
-    for step in (Instruction(own) if isinstance(own, str) else own for own in steps):
+    for step in (Instruction(item) if isinstance(item, str) else item for item in steps):
         nodes.setdefault(step._replace(nodes=()), []).extend(step.nodes)
-    return (step._replace(nodes=tuple(own)) for step, own in nodes.items())
+    return (step._replace(nodes=tuple(step_nodes)) for step, step_nodes in nodes.items())
 
 
 def _restart(incident: Incident, rows: Sequence[EndpointRow]) -> list[Step]:
@@ -242,10 +242,14 @@ def without_conflicts(findings: Sequence[Finding]) -> tuple[Finding, ...]:
 
     A fix that contradicts a more urgent one is withdrawn, such as a start beside a recovery.
     """
-    if any(own.code is Code.QUORUM_LOST and own.remedy for own in findings):
+    if any(finding.code is Code.QUORUM_LOST and finding.remedy for finding in findings):
         # Nearly all actions are refused without a quorum.
-        findings = [replace(own, waits_for="quorum") if own.refused else own for own in findings]
-    first = next((own for own in ranked(findings) if own.remedy in _REBUILDS | _KEEPS_CLUSTER), None)
+        findings = [
+            replace(finding, waits_for="quorum") if finding.refused else finding for finding in findings
+        ]
+    first = next(
+        (finding for finding in ranked(findings) if finding.remedy in _REBUILDS | _KEEPS_CLUSTER), None
+    )
     if first is None:
         return tuple(findings)
     conflicting = _REBUILDS | _KEEPS_CLUSTER if first.remedy in _REBUILDS else _REBUILDS

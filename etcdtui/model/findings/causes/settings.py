@@ -52,7 +52,7 @@ def moved_data(incident: Incident, row: EndpointRow) -> Cause | None:
     if incident.serves(row) and (others_have_data or not is_empty):
         return None
     old = [good.settings.get(name, "") for name in DATA_SETTINGS]
-    moved = [own for own in since_good_start(incident, row) if own.name in DATA_SETTINGS]
+    moved = [difference for difference in since_good_start(incident, row) if difference.name in DATA_SETTINGS]
     new = [incident.settings(row).get(name) for name in DATA_SETTINGS]
     # A WAL directory that has stayed says nothing about the database.
     has_database = incident.node(row).files.get(f"{new[0].rstrip('/')}/member/snap/db", True) is not None
@@ -96,7 +96,7 @@ def _data_left_behind(
 
 def set_twice(incident: Incident, row: EndpointRow) -> Cause | None:
     """Report a setting that is both a flag and a variable. Its value is not at fault."""
-    twice = [own.text for own in incident.settings(row).problems if own.flaw is Flaw.SET_TWICE]
+    twice = [problem.text for problem in incident.settings(row).problems if problem.flaw is Flaw.SET_TWICE]
     if not twice or is_running(row):
         return None
     text = f"{row.name} does not start: {'; '.join(twice)}"
@@ -112,13 +112,21 @@ def rejected_setting(incident: Incident, row: EndpointRow) -> Cause | None:
     unusual = differences(incident, row)
     # Each error to show comes with the text that may name a setting.
     errors = {} if is_running(row) else _errors(incident, row)
-    invalid = (own for own in incident.problems("certificates") if own.code is not Code.CERTIFICATE_EXPIRING)
+    invalid = (
+        finding
+        for finding in incident.problems("certificates")
+        if finding.code is not Code.CERTIFICATE_EXPIRING
+    )
     errors |= {finding.message: _terms(finding) for finding in invalid}
     causes: list[Cause] = []
     for error, terms in errors.items():
-        if named := [own for own in unusual.values() if _is_named(terms, own.name, own.value)]:
+        if named := [
+            difference
+            for difference in unusual.values()
+            if _is_named(terms, difference.name, difference.value)
+        ]:
             causes.append(_cause(incident, row, named, "" if causes else _failure(row), error))
-            unusual = {name: own for name, own in unusual.items() if own not in named}
+            unusual = {name: difference for name, difference in unusual.items() if difference not in named}
     if causes:
         # etcd exits at the first wrong setting, but all of them have to be corrected.
         return replace(
@@ -150,8 +158,8 @@ def wrong_listener(incident: Incident, row: EndpointRow) -> Cause | None:
         default = f"http://localhost:{2380 if side == 'peer' else 2379}"
         listeners = list(filter(None, map(parse_address, split_urls(settings.get(name, default)))))
         if not wanted or any(
-            own.scheme == address.scheme and covers(own, address, node.addresses)
-            for own in listeners
+            listener.scheme == address.scheme and covers(listener, address, node.addresses)
+            for listener in listeners
             for address in wanted
         ):
             continue
@@ -160,27 +168,27 @@ def wrong_listener(incident: Incident, row: EndpointRow) -> Cause | None:
         address, host = wanted[0], peer_ip(incident, row) or "0.0.0.0"  # noqa: S104
         expected = address.url if is_loopback(address.url) else address._replace(host=host).url
         derived = Difference(name, settings.get(name) or None, expected, f"needs {expected}")
-        own = unusual.get(name) or unusual.get(f"advertise-{side}-urls") or derived
-        return _cause(incident, row, [own], f"does not listen at its {side} URL {address.url}")
+        suspect = unusual.get(name) or unusual.get(f"advertise-{side}-urls") or derived
+        return _cause(incident, row, [suspect], f"does not listen at its {side} URL {address.url}")
     return None
 
 
 def wrong_advertised_url(incident: Incident, row: EndpointRow) -> Cause | None:
     """Report an unusual client URL that does not lead to the member."""
-    own = differences(incident, row).get("advertise-client-urls")
-    urls = list(filter(parse_address, split_urls(own.value or ""))) if own else []
-    if own is None or not urls or not is_running(row):
+    difference = differences(incident, row).get("advertise-client-urls")
+    urls = list(filter(parse_address, split_urls(difference.value or ""))) if difference else []
+    if difference is None or not urls or not is_running(row):
         return None
-    others = [incident.settings(other).get(own.name) for other in incident.rows if other is not row]
+    others = [incident.settings(other).get(difference.name) for other in incident.rows if other is not row]
     schemes = {url.partition(":")[0] for url in split_urls(incident.settings(row).get("listen-client-urls"))}
     probes = list(filter(None, (node.probes.get(urls[0]) for node in incident.evidence.values())))
     if (
         (probes and all(probe.failed for probe in probes))
-        or own.value in others
+        or difference.value in others
         or (schemes and urls[0].partition(":")[0] not in schemes)
         or (all(map(is_loopback, urls)) and not all(map(is_loopback, peer_urls(row, incident.members))))
     ):
-        return _cause(incident, row, [own], "advertises a client URL that does not lead to it")
+        return _cause(incident, row, [difference], "advertises a client URL that does not lead to it")
     return None
 
 
@@ -206,7 +214,7 @@ def wrong_initial_cluster(incident: Incident, row: EndpointRow) -> Cause | None:
     """Report a member that was added, and whose initial-cluster differs from the member list."""
     settings = incident.settings(row)
     error = incident.exit_error(row)
-    others = {url for own in incident.members if own != row.member for url in own.peer_urls}
+    others = {url for member in incident.members if member != row.member for url in member.peer_urls}
     listed = {entry.partition("=")[2] for entry in split_urls(settings.get("initial-cluster"))}
     has_no_peer = bool(others) and others.isdisjoint(listed)
     symptom = re.search(
@@ -216,7 +224,7 @@ def wrong_initial_cluster(incident: Incident, row: EndpointRow) -> Cause | None:
         return None
     if set(split_urls(settings.get("initial-advertise-peer-urls"))) != set(row.member.peer_urls):
         return None
-    names = {own: own.label for own in incident.members if own != row.member}
+    names = {member: member.label for member in incident.members if member != row.member}
     name = settings.get("name")
     suspects = []
     if name in names.values():
@@ -267,19 +275,21 @@ def low_limit(incident: Incident, row: EndpointRow) -> Cause | None:
     alarms = incident.with_code(Code.ALARM_NOSPACE)
     for name in (*_REQUEST_LIMITS, *[QUOTA] * bool(alarms)) if is_running(row) else ():
         value = incident.settings(row).get(name)
-        own = unusual.get(name)
-        if not value.isdecimal() or (name == QUOTA and own is None and not _is_edited(incident, row)):
+        difference = unusual.get(name)
+        if not value.isdecimal() or (name == QUOTA and difference is None and not _is_edited(incident, row)):
             continue
         lowest, if_lower, *_ = WORKING_RANGES[name]
         is_low = 0 < int(value) < int(parse_value(name, lowest))
         status = row.reading.answer
-        if is_low or (name == QUOTA and own and status and 0 < int(value) < status.db_size * 1.1):
-            own = own or Difference(name, value, None, f"it needs at least {lowest}" if alarms else if_lower)
-            cause = _cause(incident, row, [own], "has a limit that is too low")
+        if is_low or (name == QUOTA and difference and status and 0 < int(value) < status.db_size * 1.1):
+            difference = difference or Difference(
+                name, value, None, f"it needs at least {lowest}" if alarms else if_lower
+            )
+            cause = _cause(incident, row, [difference], "has a limit that is too low")
             return replace(
                 cause,
                 code=Code.LIMIT_TOO_LOW,
-                remedies=(_remedy(own, override=len(incident.members) == 1),),
+                remedies=(_remedy(difference, override=len(incident.members) == 1),),
                 explains=(*cause.explains, *alarms, *incident.problems("database size") * bool(alarms)),
                 is_warning=incident.serves(row) and not alarms,
             )
@@ -312,12 +322,12 @@ def unusual_setting(incident: Incident, row: EndpointRow) -> Cause | None:
     # The URLs for clients play no part in a handshake between peers.
     fails_handshake = any(link.failed is Layer.TLS and row.name in link[:2] for link in incident.links)
     suspects = [
-        own
-        for own in differences(incident, row).values()
-        if not (is_running(row) and _HARMLESS_WHILE_RUNNING.fullmatch(own.name))
-        if not (fails_handshake and is_running(row) and own.name.endswith("-client-urls"))
-        if has_changed or not is_per_member(own.name)
-        if not (is_accepted and not is_per_member(own.name))
+        difference
+        for difference in differences(incident, row).values()
+        if not (is_running(row) and _HARMLESS_WHILE_RUNNING.fullmatch(difference.name))
+        if not (fails_handshake and is_running(row) and difference.name.endswith("-client-urls"))
+        if has_changed or not is_per_member(difference.name)
+        if not (is_accepted and not is_per_member(difference.name))
     ]
     if not suspects:
         return None
@@ -332,14 +342,16 @@ def named_setting(incident: Incident, row: EndpointRow) -> Cause | None:
     if not _is_edited(incident, row) or _has_clearer_error(incident, row):
         return None
     for text, terms in _errors(incident, row).items():
-        named = [own for own in settings.values.values() if _is_named(terms, own.name, own.value)]
-        optional = [own for own in named if not _REQUIRED.fullmatch(own.name)]
+        named = [
+            setting for setting in settings.values.values() if _is_named(terms, setting.name, setting.value)
+        ]
+        optional = [setting for setting in named if not _REQUIRED.fullmatch(setting.name)]
         if chosen := optional or named:
-            suspects = [Difference(own.name, own.value, None, "") for own in chosen]
+            suspects = [Difference(setting.name, setting.value, None, "") for setting in chosen]
             cause = _cause(incident, row, suspects, _failure(row), text)
-            if optional and not any(_SECURITY.fullmatch(own.name) for own in optional):
+            if optional and not any(_SECURITY.fullmatch(setting.name) for setting in optional):
                 return cause
-            step = f"correct {' or '.join(own.name for own in chosen)} in {chosen[0].where}"
+            step = f"correct {' or '.join(setting.name for setting in chosen)} in {chosen[0].where}"
             return replace(cause, steps=(on_node(row.name, step),))
     topics = set(re.findall(r"[a-z]+", error.lower())) - {"listen", "peer", "client", "enable", "max"}
     related = [name for name in settings.values if name in TYPES and name.partition("-")[0] in topics]
@@ -370,8 +382,10 @@ def _is_broken(incident: Incident, row: EndpointRow, url: str) -> bool:
     probes = list(filter(None, (node.probes.get(url) for node in incident.evidence.values())))
     if not is_running(row):
         error = incident.exit_error(row)
-        own = incident.node(row).addresses
-        has_moved = "cannot assign" in error and not any(mentions(url.partition("//")[2], ip) for ip in own)
+        node_addresses = incident.node(row).addresses
+        has_moved = "cannot assign" in error and not any(
+            mentions(url.partition("//")[2], ip) for ip in node_addresses
+        )
         return "listen tcp" in error and not has_moved
     is_silent = url.rstrip("/") == row.endpoint.rstrip("/") and not row.reading.answered
     return is_silent or (bool(probes) and all(probe.failed for probe in probes))
@@ -384,7 +398,7 @@ def _is_edited(incident: Incident, row: EndpointRow) -> bool | None:
 def _errors(incident: Incident, row: EndpointRow) -> dict[str, str]:
     """Return the reasons why a member does not start, each with the terms that may name a setting."""
     error = incident.exit_error(row)
-    return {own.text: own.terms for own in incident.settings(row).problems} | {error: error}
+    return {problem.text: problem.terms for problem in incident.settings(row).problems} | {error: error}
 
 
 def _terms(finding: Finding) -> str:
@@ -405,11 +419,13 @@ def _failure(row: EndpointRow) -> str:
     return "does not serve" if is_running(row) else "does not start"
 
 
-def _remedy(own: Difference, *, override: bool) -> Remedy:
+def _remedy(difference: Difference, *, override: bool) -> Remedy:
     """Return the change of a setting. The only member can restart only with an override."""
-    if own.expected is None or own.name not in TYPES:
-        return Remedy("settings-unset", options=(("names", own.name),), override=override)
-    return Remedy("settings-set", options=(("settings", f"{own.name}={own.expected}"),), override=override)
+    if difference.expected is None or difference.name not in TYPES:
+        return Remedy("settings-unset", options=(("names", difference.name),), override=override)
+    return Remedy(
+        "settings-set", options=(("settings", f"{difference.name}={difference.expected}"),), override=override
+    )
 
 
 def _cause(
@@ -441,8 +457,8 @@ def _cause(
         explains=tuple(
             finding
             for finding in related
-            for own in suspects
-            if _is_named(_terms(finding), own.name, own.value)
-            or (finding.check == "peer URLs" and own.name.endswith("-urls"))
+            for suspect in suspects
+            if _is_named(_terms(finding), suspect.name, suspect.value)
+            or (finding.check == "peer URLs" and suspect.name.endswith("-urls"))
         ),
     )

@@ -48,13 +48,13 @@ def hanging(incident: Incident, row: EndpointRow) -> Cause | None:
 def unknown(incident: Incident, row: EndpointRow) -> Cause | None:
     """Report a member that runs without serving, or that has exited with an error."""
     node = incident.node(row)
-    own = own_link(incident, row)
+    client_link = own_link(incident, row)
     if incident.serves(row) or row.state is State.NOT_PERMITTED or not incident.is_member(row):
         return None
     if (status := row.reading.answer) and not incident.state.is_ours(status):
         # The check "cluster ID" reports it.
         return None
-    if own.failed is Layer.GRPC and (
+    if client_link.failed is Layer.GRPC and (
         row.reading.hint or (row.node is None and peers_see(incident.state, row))
     ):
         # The check "members" has advice for the connection from here.
@@ -65,13 +65,13 @@ def unknown(incident: Incident, row: EndpointRow) -> Cause | None:
             f"connect with --ssh or --context, or check the log of {row.name} and the path to {row.endpoint}"
         )
         return Cause(Code.CLIENT_URL_SILENT, row.name, (row,), text, steps=(step,), is_warning=True)
-    if row.node is None or not is_running(row) or own.failed is None:
+    if row.node is None or not is_running(row) or client_link.failed is None:
         return None
     paths = [link for link in incident.links if link.source != link.target and row.name in link[:2]]
     paths = [link for link in paths if link.failed not in (Layer.HOST, Layer.PROCESS)]
     order = list(Layer)
     first = min(
-        (own, *(link for link in paths if link.failed)),
+        (client_link, *(link for link in paths if link.failed)),
         key=lambda link: order.index(link.failed or Layer.HOST),
     )
     before = order[: order.index(first.failed or Layer.HOST)]
@@ -89,7 +89,7 @@ def unknown(incident: Incident, row: EndpointRow) -> Cause | None:
     logged = f"; the most frequent error in its log is {error}" if error else ""
     text = f"{row.name} runs, but fails at the {first.failed} layer: {first.detail}{logged}"
     read_log = on_node(row.name, "read etcd's log before you restart or replace anything")
-    may_serve_others = own.failed is Layer.GRPC
+    may_serve_others = client_link.failed is Layer.GRPC
     return Cause(
         Code.NOT_SERVING, str(first.failed), (row,), text, reason, (read_log,), is_warning=may_serve_others
     )

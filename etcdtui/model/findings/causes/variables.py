@@ -28,7 +28,7 @@ def _proxied(incident: Incident, row: EndpointRow, urls: Sequence[str]) -> dict[
     """Return the variable for each host that the member reaches through a proxy."""
     variables = incident.node(row).surroundings.variables
     addresses = filter(None, map(parse_address, urls))
-    return {own.host: name for own in addresses if (name := proxy_variable(variables, *own))}
+    return {address.host: name for address in addresses if (name := proxy_variable(variables, *address))}
 
 
 def proxy(incident: Incident, row: EndpointRow) -> Cause | None:
@@ -45,7 +45,7 @@ def proxy(incident: Incident, row: EndpointRow) -> Cause | None:
     direct = [link for link in incident.links if link.source == row.name != link.target]
     direct = [link for link in direct if link.is_checked and link.failed in (None, Layer.RAFT)]
     logged = next((match[0] for line in node.log if (match := _ERROR_OF_PROXY.search(line))), "")
-    symptoms = [own for own in incident.problems("network") if row.name in own.members]
+    symptoms = [finding for finding in incident.problems("network") if row.name in finding.members]
     is_cut_off = not incident.serves(row) or bool(symptoms) or any(link.failed for link in direct)
     if not (
         breaks_gateway or (is_cut_off and (direct or logged))
@@ -66,7 +66,7 @@ def proxy(incident: Incident, row: EndpointRow) -> Cause | None:
         "etcd obeys the proxy variables. Its data is not affected.",
         (on_node(row.name, step),),
         needs_restart=True,
-        explains=tuple(own for own in incident.problems("removed member") if own.row == row.key),
+        explains=tuple(finding for finding in incident.problems("removed member") if finding.row == row.key),
         is_warning=incident.serves(row) and not symptoms,
     )
     if logged or (direct and (symptoms or any(link.failed for link in direct))):
@@ -86,14 +86,16 @@ def _all_hosts(incident: Incident) -> list[str]:
 
 def unusual_variable(incident: Incident, row: EndpointRow) -> Cause | None:
     """Report a variable of the runtime that only a failing member has."""
-    own = incident.node(row).surroundings
+    surroundings = incident.node(row).surroundings
     others = [other for other in incident.references(row) if incident.node(other).surroundings.variables]
     theirs = {item for other in others for item in incident.node(other).surroundings.variables.items()}
-    odd = [item for item in own.variables.items() if _TUNING.fullmatch(item[0]) and item not in theirs]
+    odd = [
+        item for item in surroundings.variables.items() if _TUNING.fullmatch(item[0]) and item not in theirs
+    ]
     if incident.serves(row) or incident.lacks_client_certificate(row) or not others or not odd:
         return None
     name, value = odd[0]
-    where = own.defined_in.get(name, "its environment")
+    where = surroundings.defined_in.get(name, "its environment")
     return Cause(
         Code.SETTING_BREAKS_MEMBER,
         name,

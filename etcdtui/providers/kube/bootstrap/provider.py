@@ -281,12 +281,12 @@ class _ProfileParts(SetParts):
     _client: KubeBootstrapProvider
 
     def resize_notes(self, members: int) -> tuple[Note, ...]:
-        own = (
+        profile_reminder = (
             f"profile {self._client.name} has {plural(self._client.boot.members, 'member')}: set "
             f"`members: {members}` in its `bootstrap`, so that render and bootstrap match the cluster"
         )
         return (
-            *([] if members == self._client.boot.members else [effect(own)]),
+            *([] if members == self._client.boot.members else [effect(profile_reminder)]),
             *super().resize_notes(members),
         )
 

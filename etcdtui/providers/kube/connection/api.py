@@ -378,11 +378,15 @@ class Api:
         server = shown.configuration.host
         url = f"{server}{path}" + (f"?{urlencode(query)}" if query else "")
         # http.client encodes headers as Latin-1, kubectl as UTF-8.
-        own = [(name, value.encode().decode("latin-1")) for name, value in shown.headers]
+        base_headers = [(name, value.encode().decode("latin-1")) for name, value in shown.headers]
         # Set Host explicitly: behind a proxy, http.client in some Python versions mangles the brackets of an
         # IPv6 address.
-        own += [("Host", _address_of(server)), ("Accept", "application/json"), ("User-Agent", "etcdtui")]
-        headers = urllib3.HTTPHeaderDict(own)
+        base_headers += [
+            ("Host", _address_of(server)),
+            ("Accept", "application/json"),
+            ("User-Agent", "etcdtui"),
+        ]
+        headers = urllib3.HTTPHeaderDict(base_headers)
         if body is not None:
             headers["Content-Type"] = kind or "application/json"
         # A DELETE has its options in the body.

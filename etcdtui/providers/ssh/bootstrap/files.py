@@ -115,8 +115,8 @@ def host_profile(plan: HostsBootstrap, member: MemberPlan) -> SshHost:
 
 def unit_text(plan: HostsBootstrap, member: MemberPlan, cluster: str) -> str:
     """Return a hardened systemd unit with a dedicated account and readiness notification."""
-    own = _writable_dir(etcd_config.data_dir(plan, member))
-    home = "false" if own.startswith(("/home/", "/root/", "/run/user/")) else "true"
+    writable = _writable_dir(etcd_config.data_dir(plan, member))
+    home = "false" if writable.startswith(("/home/", "/root/", "/run/user/")) else "true"
     low = min(member.client_port, member.peer_port) < 1024
     capability = "CAP_NET_BIND_SERVICE" if low else ""
     limits = [
@@ -128,7 +128,7 @@ def unit_text(plan: HostsBootstrap, member: MemberPlan, cluster: str) -> str:
         f"CapabilityBoundingSet={capability}",
         *([f"AmbientCapabilities={capability}"] if low else []),
         "ProtectSystem=strict",
-        f"ReadWritePaths={own}",
+        f"ReadWritePaths={writable}",
         f"ProtectHome={home}",
         "PrivateTmp=true",
         "PrivateDevices=true",
@@ -400,15 +400,15 @@ class MemberInstall:
         if self.run(["ls", "--", *texts]).code:
             return False
         for path in (path for path in texts if not path.endswith(("-key.pem", "-ca.pem"))):
-            own = load(self.run(["cat", "--", path]).out)
+            installed = load(self.run(["cat", "--", path]).out)
             new = load(texts[path])
-            if not own or not new:
+            if not installed or not new:
                 return False
             if self.boot.tls is Tls.GENERATED:
-                is_trusted = trust_anchor(own, load(texts[path.removesuffix(".pem") + "-ca.pem"]))
-                if not is_trusted or describe(own[0]).needs_renewal(time.time()):
+                is_trusted = trust_anchor(installed, load(texts[path.removesuffix(".pem") + "-ca.pem"]))
+                if not is_trusted or describe(installed[0]).needs_renewal(time.time()):
                     return False
-            elif own[0].not_valid_after_utc <= new[0].not_valid_after_utc:
+            elif installed[0].not_valid_after_utc <= new[0].not_valid_after_utc:
                 return False
         return True
 

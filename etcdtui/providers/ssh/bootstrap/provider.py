@@ -91,9 +91,9 @@ class SshBootstrapProvider(SshProvider):
         self.replan(profile.bootstrap)
         self.provisioning, self.host_access, self.bootstrap = _Provisioning(self), _HostAccess(self), self
 
-    def service_settings(self, name: str, own: SshHost) -> ServiceSettings:
+    def service_settings(self, name: str, host_entry: SshHost) -> ServiceSettings:
         """Return the service settings from the profile, or else the settings that the bootstrap creates."""
-        configured = super().service_settings(name, own)
+        configured = super().service_settings(name, host_entry)
         member = self._members.get(name)
         if member is None or is_configured(configured):
             return configured
@@ -216,13 +216,13 @@ class SshBootstrapProvider(SshProvider):
 
     def _additional_hosts(self) -> tuple[EtcdHost, ...]:
         hosts = {host.name: host for host in self._inventory.by_id.values()}
-        own = {url.rstrip("/") for url in self.peer_urls()}
+        profile_urls = {url.rstrip("/") for url in self.peer_urls()}
         tokens = {files.token_in(hosts[name].etcd.settings) for name in self._members if name in hosts} - {""}
         others = [host for name, host in hosts.items() if name not in self._members and not host.available]
         return tuple(
             host
             for host in others
-            if own & steps.initial_peer_urls(host) or files.token_in(host.etcd.settings) in tokens
+            if profile_urls & steps.initial_peer_urls(host) or files.token_in(host.etcd.settings) in tokens
         )
 
     def advice(self) -> tuple[str, ...]:
@@ -368,8 +368,10 @@ class SshBootstrapProvider(SshProvider):
     def _require_own(self, additional: Sequence[EtcdHost]) -> None:
         """Raise NodeError if an additional host has joined another cluster since the plan was created."""
         steps.run_on_all(partial(host.probe, BOOTSTRAP_PROBE_TIMEOUT, full=True) for host in additional)
-        own = self._additional_hosts()
-        if strangers := [host.name for host in additional if host not in own and not host.available]:
+        cluster_hosts = self._additional_hosts()
+        if strangers := [
+            host.name for host in additional if host not in cluster_hosts and not host.available
+        ]:
             text = f"{', '.join(strangers)}: etcd now belongs to another cluster"
             raise NodeError(text, "nothing of that cluster was removed; create a new plan", final=True)
 

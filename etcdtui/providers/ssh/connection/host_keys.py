@@ -87,23 +87,23 @@ def verify(hop: Hop, key: Any, secrets: Secrets) -> None:
     Raises ProviderError if the key is revoked, has changed, or is unknown and not accepted.
     """
     kind = key.get_name()
-    own = base64.b64encode(key.asbytes()).decode()
+    presented = base64.b64encode(key.asbytes()).decode()
     shown = fingerprint(kind, key.asbytes())
     signer, invalid = _certificate(hop, key.public_blob) if key.public_blob is not None else ("", "")
     lines = _all_entries(hop, hop.key_name, key)
-    if line := _revocation_entry(lines, own, signer):
+    if line := _revocation_entry(lines, presented, signer):
         subject = "the CA that signed its host certificate" if line.key == signer else f"its host key {shown}"
         raise ProviderError(f"{hop.label}: {subject} is revoked: {line.file}:{line.number}")
     # If ssh finds no entry for `[host]:port`, it falls back to the entries for the plain host name.
     portless = _all_entries(hop, hop.host, key) if hop.host != hop.key_name and not hop.key_alias else []
-    portless = [] if _revocation_entry(portless, own, signer) else portless
+    portless = [] if _revocation_entry(portless, presented, signer) else portless
     trusted = any(line.marker == AUTHORITY and line.key == signer for line in (*lines, *portless))
     if trusted and not invalid:
         return
     plain = [line for line in lines if not line.marker]
     # For a certificate from an unknown CA, ssh uses that fallback even if `[host]:port` has a plain key.
     elsewhere = portless if signer or not plain else []
-    if any(line.key == own for line in (*plain, *elsewhere) if not line.marker):
+    if any(line.key == presented for line in (*plain, *elsewhere) if not line.marker):
         return
     if plain:
         line = next((entry for entry in plain if entry.kind == kind), plain[0])
@@ -113,7 +113,7 @@ def verify(hop: Hop, key: Any, secrets: Secrets) -> None:
             f"if you expected that: ssh-keygen -R {sanitize(hop.key_name)} -f {line.file}",
         )
     confirm_unknown(hop, shown, secrets, f"; its host certificate {invalid}" if trusted else "")
-    _add_known_host(hop, kind, own)
+    _add_known_host(hop, kind, presented)
 
 
 def confirm_unknown(hop: Hop, shown: str, secrets: Secrets, detail: str = "") -> None:
@@ -196,8 +196,10 @@ def _keygen(stdin: bytes, *options: str) -> str:
     return result.stdout.decode("utf-8", "replace").strip()
 
 
-def _revocation_entry(lines: list[Line], own: str, signer: str) -> Line | None:
-    return next((line for line in lines if line.marker == "@revoked" and line.key in (own, signer)), None)
+def _revocation_entry(lines: list[Line], presented: str, signer: str) -> Line | None:
+    return next(
+        (line for line in lines if line.marker == "@revoked" and line.key in (presented, signer)), None
+    )
 
 
 def _certificate(hop: Hop, blob: Any) -> tuple[str, str]:

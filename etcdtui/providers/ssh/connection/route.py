@@ -78,7 +78,7 @@ class Route:
             for text in texts:
                 self._options(parse_host(text), host_settings(profile, text), shared)
 
-    def hops(self, text: str, own: SshHost | None = None) -> tuple[Hop, ...]:
+    def hops(self, text: str, host_entry: SshHost | None = None) -> tuple[Hop, ...]:
         """Return the hops to a host: its jump hosts, outermost first, and then the host itself.
 
         The host's `jump` setting overrides the profile's, which overrides ssh_config. An empty `jump` means a
@@ -86,18 +86,18 @@ class Route:
 
         Args:
             text: ``[user@]host[:port]``.
-            own: the host's settings; by default, its `host_settings` in the profile.
+            host_entry: the host's settings; by default, its `host_settings` in the profile.
 
         Raises:
             UsageError: the text is not a valid host, or its jump hosts form a loop.
             ConfigError: ssh rejects its configuration.
         """
         last = parse_host(text)
-        own = own or host_settings(self._profile, text)
-        if own.like:
-            return self._hops_like(last, own)
-        jump = own.jump if own.jump is not None else self._profile.jump or None
-        hops = self._hops(last, own, jump, (), is_jump=False)
+        host_entry = host_entry or host_settings(self._profile, text)
+        if host_entry.like:
+            return self._hops_like(last, host_entry)
+        jump = host_entry.jump if host_entry.jump is not None else self._profile.jump or None
+        hops = self._hops(last, host_entry, jump, (), is_jump=False)
         if len(hops) > MAX_HOPS:
             raise UsageError(f"{sanitize(text)}: more than {MAX_HOPS} hops")
         return hops
@@ -106,34 +106,40 @@ class Route:
         """Return whether ssh_config maps a name to an address. Raises like `hops`."""
         return self.config.ask(name).result().text("hostname").lower() == address.lower()
 
-    def _hops_like(self, spec: HostSpec, own: SshHost) -> tuple[Hop, ...]:
+    def _hops_like(self, spec: HostSpec, host_entry: SshHost) -> tuple[Hop, ...]:
         """Return the hops to a host that takes its defaults from the seed, the host named in `like`."""
-        seed_spec = parse_host(own.like)
-        seed_settings = replace(host_settings(self._profile, own.like), like="")
-        *jumps, seed = self.hops(own.like, seed_settings)
-        address = own.address.replace("%h", spec.host) or spec.host
-        user = spec.user or own.user
-        port = spec.port or own.port
+        seed_spec = parse_host(host_entry.like)
+        seed_settings = replace(host_settings(self._profile, host_entry.like), like="")
+        *jumps, seed = self.hops(host_entry.like, seed_settings)
+        address = host_entry.address.replace("%h", spec.host) or spec.host
+        user = spec.user or host_entry.user
+        port = spec.port or host_entry.port
         # The lookup uses the address: an ssh_config entry with a member's name may belong to another cluster.
-        settings = replace(own, like="", address="", user=user or seed_spec.user, port=port or seed_spec.port)
+        settings = replace(
+            host_entry, like="", address="", user=user or seed_spec.user, port=port or seed_spec.port
+        )
         *own_jumps, hop = self.hops(f"[{address}]" if ":" in address else address, settings)
         if self._has_own_entry(address, seed.host):
             return (*own_jumps, replace(hop, name=spec.host))
         login = replace(
             seed, name=spec.host, host=hop.host, user=user or seed.user, port=port or seed.port,
-            identity_files=hop.identity_files if own.identity_file else seed.identity_files,
-            certificate_files=hop.certificate_files if own.certificate_file else seed.certificate_files,
+            identity_files=hop.identity_files if host_entry.identity_file else seed.identity_files,
+            certificate_files=(hop if host_entry.certificate_file else seed).certificate_files,
             key_alias="", proxy_command="", control_path="",
             revoked_keys=tuple(dict.fromkeys((*seed.revoked_keys, *hop.revoked_keys))),
         )  # fmt: skip
         if seed.ssh:
             # ssh gets the seed's name, so that the same entries of its configuration apply.
             options = self.config.ask(seed.name, login.user, login.port, login.host).result()
-            key = own.identity_file or seed_settings.identity_file or self._profile.identity_file
-            signed = own.certificate_file or seed_settings.certificate_file or self._profile.certificate_file
+            key = host_entry.identity_file or seed_settings.identity_file or self._profile.identity_file
+            signed = (
+                host_entry.certificate_file
+                or seed_settings.certificate_file
+                or self._profile.certificate_file
+            )
             alias = [f"-oHostKeyAlias={login.key_name}"] if options.is_set("hostkeyalias") else []
             login = replace(login, ssh=(*alias, *self._ssh_arguments(options, key, signed)))
-        if own.jump is not None or own.proxy_command:
+        if host_entry.jump is not None or host_entry.proxy_command:
             return (*own_jumps, replace(login, proxy_command=hop.proxy_command, passes_socket=False))
         if not seed.proxy_command:
             return (*jumps, login)
@@ -159,15 +165,17 @@ class Route:
         gets too, come from a wildcard.
         """
         lookups = [self.config.ask(host) for host in (address, seed_address, "unmatched.invalid")]
-        own, *others = (lookup.result() for lookup in lookups)
-        if own.text("hostname").lower() not in ("", address.lower()):
+        address_options, *others = (lookup.result() for lookup in lookups)
+        if address_options.text("hostname").lower() not in ("", address.lower()):
             return True
-        return all(any(own.all(key) != other.all(key) for key in _LOGIN_OPTIONS) for other in others)
+        return all(
+            any(address_options.all(key) != other.all(key) for key in _LOGIN_OPTIONS) for other in others
+        )
 
     def _hops(
         self,
         last: HostSpec,
-        own: SshHost,
+        host_entry: SshHost,
         jump: tuple[str, ...] | None,
         seen: tuple[str, ...],
         *,
@@ -188,10 +196,10 @@ class Route:
         # Jump hosts use the profile's keys, known_hosts and timeouts, but not its user, port or proxy
         # command.
         shared = SshHost() if is_jump else self._profile
-        options = self._options(last, own, shared).result()
-        hop, tokens = self._hop(last, own, shared, options)
+        options = self._options(last, host_entry, shared).result()
+        hop, tokens = self._hop(last, host_entry, shared, options)
         from_profile = jump is not None
-        command = own.proxy_command or shared.proxy_command
+        command = host_entry.proxy_command or shared.proxy_command
         if jump or command or is_inner:
             # ControlPath ignores the route, and the same address can be another host on another route.
             hop = replace(hop, control_path="")
@@ -224,23 +232,23 @@ class Route:
             )
         return (*before, hop)
 
-    def _options(self, last: HostSpec, own: SshHost, shared: SshHost | SshProfile) -> Future[Options]:
+    def _options(self, last: HostSpec, host_entry: SshHost, shared: SshHost | SshProfile) -> Future[Options]:
         """Start looking up a host's ssh options.
 
         Profile settings are passed as ssh command-line arguments.
         """
-        user = last.user or own.user or shared.user
-        port = last.port or own.port or shared.port
-        return self.config.ask(last.host, user, port, own.address.replace("%h", last.host))
+        user = last.user or host_entry.user or shared.user
+        port = last.port or host_entry.port or shared.port
+        return self.config.ask(last.host, user, port, host_entry.address.replace("%h", last.host))
 
     def _hop(
-        self, last: HostSpec, own: SshHost, shared: SshHost | SshProfile, options: Options
+        self, last: HostSpec, host_entry: SshHost, shared: SshHost | SshProfile, options: Options
     ) -> tuple[Hop, dict[str, str]]:
         """Return the hop and the values of ssh's %-tokens for it."""
         profile = self._profile
-        user = last.user or own.user or shared.user or options.text("user") or self._account[0]
-        port = last.port or own.port or shared.port or options.number("port") or 22
-        host = options.text("hostname") or own.address.replace("%h", last.host) or last.host.lower()
+        user = last.user or host_entry.user or shared.user or options.text("user") or self._account[0]
+        port = last.port or host_entry.port or shared.port or options.number("port") or 22
+        host = options.text("hostname") or host_entry.address.replace("%h", last.host) or last.host.lower()
         alias = options.text("hostkeyalias").lower()
         tokens = tokens_for(last.host, host, port, user) | {
             "k": alias or last.host, "C": options.text("%C"), "j": options.text("proxyjump"),
@@ -250,8 +258,8 @@ class Route:
         def paths(texts: Iterable[str | Path]) -> tuple[str, ...]:
             return tuple(expand(str(text), tokens) for text in texts if str(text).lower() != "none")
 
-        key = own.identity_file or profile.identity_file
-        certificate = own.certificate_file or profile.certificate_file
+        key = host_entry.identity_file or profile.identity_file
+        certificate = host_entry.certificate_file or profile.certificate_file
         keys = [key] if key else options.all("identityfile") or [f"~/.ssh/{name}" for name in DEFAULT_KEYS]
         known: list[str | Path] = [profile.known_hosts] if profile.known_hosts else [
             # New host keys are added to the first file.
@@ -283,7 +291,7 @@ class Route:
             ssh_only=next((name for name in _SSH_ONLY if options.is_set(name.lower())), ""),
             uses_kerberos=options.is_on("gssapiauthentication"),
             # The same socket may belong to another host, or to one whose key the profile does not trust.
-            control_path="" if own.address or profile.known_hosts or master_asks
+            control_path="" if host_entry.address or profile.known_hosts or master_asks
             else options.text("controlpath"),
             identities_only=profile.identities_only or options.is_on("identitiesonly"),
             agent=_agent(options, tokens),

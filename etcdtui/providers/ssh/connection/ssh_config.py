@@ -226,11 +226,11 @@ def tokens_for(name: str, host: str, port: int, user: str) -> dict[str, str]:
         name: the hostname as the user wrote it.
         host: the address to connect to.
     """
-    own, home = account()
+    local_user, home = account()
     node = os.uname().nodename
     return {
         "%": "%", "d": home, "h": host, "i": str(os.getuid()), "l": node, "L": node.partition(".")[0],
-        "n": name, "p": str(port), "r": user, "u": own,
+        "n": name, "p": str(port), "r": user, "u": local_user,
     }  # fmt: skip
 
 

@@ -273,8 +273,12 @@ class EtcdHost(Host):
             raise Unreachable(f"etcd is not running in the container {sanitize(detected.container.name)}")
         default = "http://localhost:2379" if detected.settings else ""
         listeners = split_urls(detected.settings.get("listen-client-urls") or default)
-        usable = [own for own in listeners if urlsplit(own).scheme == parts.scheme] or [parts.geturl()]
-        best = min(usable, key=lambda own: (is_loopback(own), urlsplit(own).port != parts.port))
+        usable = [listener for listener in listeners if urlsplit(listener).scheme == parts.scheme] or [
+            parts.geturl()
+        ]
+        best = min(
+            usable, key=lambda listener: (is_loopback(listener), urlsplit(listener).port != parts.port)
+        )
         return detected.container.address_of(best)
 
     def metrics_url(self, url: str) -> str:

@@ -78,11 +78,11 @@ def _exclude(probe: ProbeResult, pids: Container[int]) -> None:
 def _belongs_to_other_cluster(
     process: Process, probe: ProbeResult, known: DetectedService, read: ReadFile
 ) -> bool:
-    own = find_manifest(probe.pods, process.argv, read, process.pod)
+    process_manifest = find_manifest(probe.pods, process.argv, read, process.pod)
     data = read_settings(process.argv, process.env, read).get("data-dir", "")
     elsewhere = "" not in (data, known.data_dir) and data != known.settings["data-dir"]
     if known.manager is ServiceManager.STATIC_POD:
-        return own != known.manifest and elsewhere
+        return process_manifest != known.manifest and elsewhere
     if known.manager is ServiceManager.SYSTEMD:
         return elsewhere and probe.unit.get("LoadState") != "not-found"
     if known.manager is not ServiceManager.UNKNOWN or USUAL_PORT in (served_by(process, read) or USUAL_PORT):
@@ -90,7 +90,7 @@ def _belongs_to_other_cluster(
     # The profile does not name the member. Prefer the pod on the default port, or a unit enabled at boot.
     preferred = find_manifest(probe.pods, (), read)
     on_default_port = USUAL_PORT in client_urls(settings_in(read_pod(preferred, read), read))
-    return (on_default_port and preferred != own) or any(probe.candidates.values())
+    return (on_default_port and preferred != process_manifest) or any(probe.candidates.values())
 
 
 FULL_PROBE_INTERVAL = 120.0
@@ -400,8 +400,10 @@ class Host:
     def etcdctl_variables(self) -> dict[str, str]:
         """Return the ``ETCDCTL_*`` variables in the unit's environment, or else in kubespray's file."""
         if (container := self.etcd.container) is not None:
-            own = {name: value for name, value in container.env.items() if name.startswith("ETCDCTL_")}
-            return {name: self.etcd.file_on_host(value) for name, value in own.items()}
+            container_variables = {
+                name: value for name, value in container.env.items() if name.startswith("ETCDCTL_")
+            }
+            return {name: self.etcd.file_on_host(value) for name, value in container_variables.items()}
         unit = probe.unit if (probe := self._detection.probe) else {}
         variables = unit_variables(unit)
         for path in environment_files(unit):

@@ -271,9 +271,9 @@ class ListScreen(ListSheet[R], Generic[T, R]):
         lines = [fitted((Span(name.ljust(indent), "dim"), Span(text)), width) for name, text in pairs[:room]]
         self._details.styles.height = room + 1 if pairs else 0
         self._details.show([rule((Span(more, "dim"),), width), *lines])
-        own = [(_key_name(key), action.label) for key, action in self._offered().items()]
+        list_keys = [(_key_name(key), action.label) for key, action in self._offered().items()]
         shared = (("/", "filter"), ("o", "sort"), ("y", "copy"), ("O", "reverse"), ("i", "details"))
-        self.hint(*own, *shared, ("Y", "copy all rows"), (":", "commands"), *self.last_keys())
+        self.hint(*list_keys, *shared, ("Y", "copy all rows"), (":", "commands"), *self.last_keys())
 
     def on_grid_highlighted(self, event: Grid.Highlighted) -> None:
         event.stop()

@@ -160,7 +160,7 @@ class ClustersScreen(ListScreen[Summary, None]):
             self._opened(name)
 
     def action_number(self, number: int) -> None:
-        self.open(next((name for name, own in self._numbers.items() if own == number), ""))
+        self.open(next((name for name, assigned in self._numbers.items() if assigned == number), ""))
 
     def action_last(self) -> None:
         self.open(self._last)

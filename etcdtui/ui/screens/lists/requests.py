@@ -24,14 +24,18 @@ class Method(NamedTuple):
     our_rate: float
 
     def errors(self, period: int = 0) -> Counter[str]:
-        return sum((Counter(own[period].errors(self.name)) for own in self.periods.values()), Counter())
+        return sum(
+            (Counter(traffic[period].errors(self.name)) for traffic in self.periods.values()), Counter()
+        )
 
     def calls(self, period: int = 0) -> int:
-        return sum(own[period].calls(self.name).count for own in self.periods.values())
+        return sum(traffic[period].calls(self.name).count for traffic in self.periods.values())
 
     @property
     def rates(self) -> dict[str, float]:
-        return {name: own[0].rate(own[0].calls(self.name).count) for name, own in self.periods.items()}
+        return {
+            name: traffic[0].rate(traffic[0].calls(self.name).count) for name, traffic in self.periods.items()
+        }
 
     @property
     def rate(self) -> float:
@@ -43,13 +47,16 @@ class Method(NamedTuple):
 
     @property
     def open(self) -> int:
-        return sum(own[0].calls(self.name).open for own in self.periods.values())
+        return sum(traffic[0].calls(self.name).open for traffic in self.periods.values())
 
     @property
     def latency(self) -> tuple[float, bool]:
         """The mean latency of the slowest member, or 0, and `Calls.is_apply_time`."""
-        calls = (own[0].calls(self.name) for own in self.periods.values())
-        return max(((own.latency or 0.0, own.is_apply_time) for own in calls), default=(0.0, False))
+        calls = (traffic[0].calls(self.name) for traffic in self.periods.values())
+        return max(
+            ((method_calls.latency or 0.0, method_calls.is_apply_time) for method_calls in calls),
+            default=(0.0, False),
+        )
 
 
 def _rate(value: float) -> str:
@@ -106,18 +113,19 @@ class RequestsScreen(ListScreen[Method, None]):
 
     def _show(self, state: ClusterState) -> None:
         periods = {
-            row.name: own.traffic
+            row.name: measures.traffic
             for row in state.rows
             if (row.reading.answered or row.reading.is_slow) and row.endpoint not in state.metrics_errors
-            if (own := state.measures.get(row.endpoint)) and len(own.traffic) > 1
+            if (measures := state.measures.get(row.endpoint)) and len(measures.traffic) > 1
         }
         notes: list[Line] = []
         if periods:
-            length = duration(max(1.0, *(own[0].seconds for own in periods.values())))
-            held = {kind: [own[-1].held.get(kind, 0) for own in periods.values()] for kind in Held}
+            length = duration(max(1.0, *(traffic[0].seconds for traffic in periods.values())))
+            held = {kind: [traffic[-1].held.get(kind, 0) for traffic in periods.values()] for kind in Held}
             # Every member has all leases.
             counts = (
-                _count(kind, max(0, *own) if kind is Held.LEASES else sum(own)) for kind, own in held.items()
+                _count(kind, max(0, *per_member) if kind is Held.LEASES else sum(per_member))
+                for kind, per_member in held.items()
             )
             notes.append((Span(f"Last {length}. Open: {', '.join(counts)} and files", "dim"),))
             notes.append((Span("The calls of this console count only in the column etcdtui.", "dim"),))
@@ -134,7 +142,7 @@ class RequestsScreen(ListScreen[Method, None]):
 
         methods = [
             Method(name, others, our_rate(name))
-            for name in {name for own in periods.values() for name in own[-1].methods}
+            for name in {name for traffic in periods.values() for name in traffic[-1].methods}
         ]
         self.notes = notes
         self.show_items(sorted(methods, key=lambda method: (not method.errors(), -method.rate, method.name)))

@@ -56,7 +56,7 @@ def _repair(incident: Incident, row: EndpointRow, pod: Pod, failure: startup.Fai
     path = match[1] if (match := _PATH.search(error)) else data_dir
     mount = _mount_of(pod, path)
     kind = pod.mounts.get(mount, "")
-    volume = next((at for at, own in pod.mounts.items() if own == _CLAIM), "")
+    volume = next((at for at, mounted in pod.mounts.items() if mounted == _CLAIM), "")
     is_denied = code is Code.PERMISSION_DENIED
     if code is Code.DISK_FULL and (kind == _CLAIM or (volume and not path)):
         return _expand([pod])
@@ -97,7 +97,7 @@ def rejected_setting(incident: Incident, row: EndpointRow, pod: Pod) -> Cause | 
         failure.code,
         edit,
         (row,),
-        f"{row.name} does not start: {'; '.join(own.text for own in settings.problems) or error[:300]}",
+        f"{row.name} does not start: {'; '.join(flaw.text for flaw in settings.problems) or error[:300]}",
         steps=(pod.manifest.change(edit, "extraEnvVars"),),
         needs_restart=True,
         proof=f"etcd has exited with this error: {error[:240]}",
@@ -140,7 +140,9 @@ def exiting_container(incident: Incident, row: EndpointRow, pod: Pod) -> Cause |
     node = incident.node(row)
     if container is None or is_running(row) or container.exit_code is None or not container.restarts:
         return None
-    has_remedy = any(own.remedies and own.row in (row.key, row.name) for own in incident.problems("drift"))
+    has_remedy = any(
+        finding.remedies and finding.row in (row.key, row.name) for finding in incident.problems("drift")
+    )
     if has_remedy or incident.killing_probe(row) or (node.starts and node.starts[-1].ready_at is not None):
         return None
     if container.exit_code and (node.starts or node.exit_error):

@@ -29,7 +29,7 @@ def of_pod(
         pod = incident.node(row).pod
         if pod is None or row.node is None or row.node.run_state is RunState.UNKNOWN:
             return None
-        if any(pod.name in own.members for own in incident.with_code(*_OWN_REMEDY)):
+        if any(pod.name in finding.members for finding in incident.with_code(*_OWN_REMEDY)):
             return None
         return check(incident, row, pod)
 

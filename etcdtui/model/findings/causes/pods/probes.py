@@ -31,9 +31,13 @@ _METRICS_PORT = 2381
 def _error(pod: Pod, kind: str) -> str:
     """Return the most telling failure. A probe also fails while etcd starts or shuts down."""
     prefix = f"{kind.capitalize()} probe "
-    errors = [own.message for own in pod.events]
-    errors = [own.partition(": ")[2] for own in errors if own.startswith(prefix)]  # text of Kubernetes
-    ranking = sorted(errors, key=lambda own: (_LOGIN_REJECTED in own, "connection refused" not in own))
+    errors = [event.message for event in pod.events]
+    errors = [
+        message.partition(": ")[2] for message in errors if message.startswith(prefix)
+    ]  # text of Kubernetes
+    ranking = sorted(
+        errors, key=lambda message: (_LOGIN_REJECTED in message, "connection refused" not in message)
+    )
     return ranking[-1] if ranking else ""
 
 

@@ -58,7 +58,7 @@ def unresolved_peers(incident: Incident, row: EndpointRow, pod: Pod) -> Cause | 
     listed = (entry.partition("=")[2] for entry in split_urls(incident.settings(row).get("initial-cluster")))
     urls = (*listed, *(url for other in incident.rows for url in peer_urls(other, incident.members)))
     hosts = {address.host for address in map(parse_address, urls) if address}
-    placed = {own.name for own in pods_of(incident) if own.address and own.manifest == pod.manifest}
+    placed = {other.name for other in pods_of(incident) if other.address and other.manifest == pod.manifest}
     # A start script may wait for the names without logging them.
     is_silent = not incident.serves(row) and not incident.node(row).starts
     for host in sorted(failed) + sorted(hosts - failed) * is_silent:
@@ -71,7 +71,11 @@ def unresolved_peers(incident: Incident, row: EndpointRow, pod: Pod) -> Cause | 
 def _flaws(incident: Incident, row: EndpointRow, pod: Pod, host: str, *, has_failed: bool) -> Iterator[Cause]:
     workload = pod.workload
     manifest = pod.manifest
-    services = {} if isinstance(workload.services, Unknown) else {own.name: own for own in workload.services}
+    services = (
+        {}
+        if isinstance(workload.services, Unknown)
+        else {listed.name: listed for listed in workload.services}
+    )
     service, (name, *labels) = services.get(workload.service), host.split(".")
 
     def cause(flaw: str, *steps: str, edits: bool = False) -> Cause:
@@ -123,7 +127,7 @@ def _flaws(incident: Incident, row: EndpointRow, pod: Pod, host: str, *, has_fai
     if service.selector and not service.selects_pods:
         flaw = f"Service {service.name} selects {service.selector}, which the pods do not have"
         yield cause(flaw, f"{edit} `selector` to `{workload.selector}`")
-    is_ready = any(own.is_ready for own in pods_of(incident) if own.name == name)
+    is_ready = any(peer.is_ready for peer in pods_of(incident) if peer.name == name)
     is_needed = not quorum_status(incident.state).has_quorum or not is_running(row)
     if not service.publishes_unready and not is_ready and is_needed:
         flaw = f"Service {service.name} publishes only ready pods, and a pod is not ready without its peers"
@@ -149,8 +153,8 @@ def _rename(incident: Incident, pod: Pod, host: str, right: str, *, is_domain: b
     has_writes = any(status.revision > 1 for status in incident.state.answers)
     if has_writes or any(map(incident.good_start, incident.rows)):
         return
-    delete = manifest.kubectl("delete", "pod", *(own.name for own in pods))
-    if claims := [claim for own in pods for claim in own.claims]:
+    delete = manifest.kubectl("delete", "pod", *(peer.name for peer in pods))
+    if claims := [claim for peer in pods for claim in peer.claims]:
         delete = f"{manifest.kubectl('delete', 'pvc', *claims, '--wait=false')} and {delete}"
     yield f"or, only if you know that the cluster has never stored data: {edit}"
     yield f"then run {delete}, because the volumes have recorded the old URLs"
@@ -159,14 +163,16 @@ def _rename(incident: Incident, pod: Pod, host: str, right: str, *, is_domain: b
 @of_pod
 def earlier_address(incident: Incident, row: EndpointRow, pod: Pod) -> Cause | None:
     """Report a member that is listed with the IP address of an earlier pod."""
-    member = row.member or next((own for own in incident.members if own.name == pod.name), None)
+    member = row.member or next(
+        (listed_member for listed_member in incident.members if listed_member.name == pod.name), None
+    )
     listed = parse_address(member.peer_urls[0]) if member and len(member.peer_urls) == 1 else None
     old = parse_ip(listed.host) if listed else None
-    own = parse_ip(pod.address)
-    if not member or not listed or not old or not own or old == own or pod.uses_host_network:
+    current = parse_ip(pod.address)
+    if not member or not listed or not old or not current or old == current or pod.uses_host_network:
         return None
     # The address of a Service is in another network, and does not change.
-    is_of_pod = old in ip_network(f"{own}/{own.max_prefixlen // 2}", strict=False)
+    is_of_pod = old in ip_network(f"{current}/{current.max_prefixlen // 2}", strict=False)
     probes = list(filter(None, (node.probes.get(listed.url) for node in incident.evidence.values())))
     if not is_of_pod or (probes and not any(probe.failed for probe in probes)):
         return None

@@ -69,7 +69,11 @@ def not_created(incident: Incident, row: EndpointRow, pod: Pod) -> Cause | None:
     text = f"Kubernetes cannot create pod {pod.name}: {error[:500]}"
     cause = _cause(Code.POD_REJECTED, "rejected", row, text, step, edits=False)
     # The controller gives up at the first pod that it cannot create.
-    absent = (own for own in incident.rows if (other := incident.node(own).pod) and other.created_at is None)
+    absent = (
+        other_row
+        for other_row in incident.rows
+        if (other := incident.node(other_row).pod) and other.created_at is None
+    )
     return replace(cause, rows=tuple(absent))
 
 
@@ -139,11 +143,11 @@ def unbound_claim(incident: Incident, row: EndpointRow, pod: Pod) -> Cause | Non
     others = [name for name in classes if name != claim.storage_class]
     choice = " or ".join(others) or f"a class that {manifest.kubectl('get', 'sc', namespace='')} lists"
     edit = f"set `volumeClaimTemplates[].spec.storageClassName` to {choice}"
-    stuck = [own for own in pods_of(incident) if own.pending_claims]
+    stuck = [other for other in pods_of(incident) if other.pending_claims]
     claims = manifest.kubectl(
-        "delete", "pvc", *(x.name for own in stuck for x in own.pending_claims), "--wait=false"
+        "delete", "pvc", *(x.name for stuck_pod in stuck for x in stuck_pod.pending_claims), "--wait=false"
     )
-    pods = manifest.kubectl("delete", "pod", *(own.name for own in stuck))
+    pods = manifest.kubectl("delete", "pod", *(stuck_pod.name for stuck_pod in stuck))
     provide = "create a PersistentVolume for each PVC, or a default StorageClass"
     if has_class:
         provide = (
@@ -287,7 +291,9 @@ def _container_fault(row: EndpointRow, pod: Pod, container: Container, age: floa
 def failing_sidecar(incident: Incident, row: EndpointRow, pod: Pod) -> Cause | None:
     """Report another container that keeps the pod of a working member out of its Services."""
     age = incident.state.wall_time - (pod.created_at or 0)
-    others = [own for own in pod.containers if not own.is_ready and own is not pod.etcd]
+    others = [
+        container for container in pod.containers if not container.is_ready and container is not pod.etcd
+    ]
     if not others or not incident.serves(row) or (age < SETTLING_TIME and not others[0].restarts):
         return None
     reason = "etcd serves, but Services send no clients to a pod that is not ready."

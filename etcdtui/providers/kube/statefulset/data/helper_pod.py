@@ -176,8 +176,10 @@ def _affinity(data: JsonView) -> Json:
         for rule in rules or ():
             term = rule.get("podAffinityTerm", rule)
             if matches(term.get("labelSelector"), labels):
-                own = {"labelSelector": helpers, "topologyKey": term["topologyKey"]}
-                spread.setdefault(kind, []).append(own if term is rule else {**rule, "podAffinityTerm": own})
+                helper_term = {"labelSelector": helpers, "topologyKey": term["topologyKey"]}
+                spread.setdefault(kind, []).append(
+                    helper_term if term is rule else {**rule, "podAffinityTerm": helper_term}
+                )
     parts = {"nodeAffinity": given.get("nodeAffinity"), "podAntiAffinity": spread}
     return {key: value for key, value in parts.items() if value}
 
@@ -194,15 +196,20 @@ def _containers(etcd: JsonView, place: DataPlace, image: str) -> list[Json]:
         "volumeMounts": [*place.mounts, {"name": "etcdtui", "mountPath": SCRATCH}],
         **{key: etcd[key] for key in ("imagePullPolicy", "securityContext") if etcd.get(key)},
     }
-    own = {"name": ETCD, "image": etcd["image"], "resources": etcd.get("resources") or {}, **common}
+    etcd_container = {
+        "name": ETCD,
+        "image": etcd["image"],
+        "resources": etcd.get("resources") or {},
+        **common,
+    }
     if not image:
-        return [{**own, "command": list(IDLE_COMMAND)}]
+        return [{**etcd_container, "command": list(IDLE_COMMAND)}]
     small: Json = {
         "requests": TOOLS_REQUESTS,
-        **({"limits": TOOLS_LIMITS} if own["resources"].get("limits") else {}),
+        **({"limits": TOOLS_LIMITS} if etcd_container["resources"].get("limits") else {}),
     }
     tools = {**common, "name": TOOLS, "image": image, "resources": small, "command": list(IDLE_COMMAND)}
-    return [{**own, "command": _idle_etcd(etcd)}, tools]
+    return [{**etcd_container, "command": _idle_etcd(etcd)}, tools]
 
 
 def _idle_etcd(container: JsonView) -> list[str]:

@@ -46,7 +46,7 @@ def read_pods(provider: KubeProviderBase) -> dict[str, Pod]:
     listed = attempt(lambda: list(list_events(reader.api, f"{reader.core}/events")))
     events = [] if isinstance(listed, Unknown) else listed
     services = attempt(lambda: tuple(_services(provider, state)))
-    unread = "; ".join(own.reason for own in (listed, services) if isinstance(own, Unknown))
+    unread = "; ".join(answer.reason for answer in (listed, services) if isinstance(answer, Unknown))
     workload = replace(describe_workload(state, data), services=services, unread=unread)
     pods = describe_pods(state, data, workload, events)
     if all(pod.is_healthy for pod in pods.values()):
@@ -118,11 +118,11 @@ def _creation_error(pod: str, events: Sequence[PodEvent]) -> str:
 
 def _with_spec(bare: Pod, state: StatefulSetState, spec: Json) -> Pod:
     etcd = state.etcd
-    container: Json = next((own for own in spec["containers"] if own["name"] == etcd.container), {})
+    container: Json = next((entry for entry in spec["containers"] if entry["name"] == etcd.container), {})
     security = {**(spec.get("securityContext") or {}), **(container.get("securityContext") or {})}
     policy = spec.get("dnsPolicy", "ClusterFirst")
     on_host = bool(spec.get("hostNetwork"))
-    has_hook = any((own.get("lifecycle") or {}).get("preStop") for own in spec["containers"])
+    has_hook = any((entry.get("lifecycle") or {}).get("preStop") for entry in spec["containers"])
     return replace(
         bare,
         claims=etcd.pvc_names(bare.name),
@@ -140,7 +140,7 @@ def _with_spec(bare: Pod, state: StatefulSetState, spec: Json) -> Pod:
 
 def _with_status(bare: Pod, state: StatefulSetState, pod: Json, events: Sequence[Json]) -> Pod:
     status = pod.get("status") or {}
-    conditions = {own.get("type"): own for own in status.get("conditions") or ()}
+    conditions = {condition.get("type"): condition for condition in status.get("conditions") or ()}
     scheduled = conditions.get("PodScheduled", {})
     pvcs = {} if isinstance(state.pvcs, Unknown) else state.pvcs
     pending = (pvcs[name] for name in bare.claims if name in pvcs)
@@ -157,7 +157,7 @@ def _with_status(bare: Pod, state: StatefulSetState, pod: Json, events: Sequence
             PendingClaim(
                 pvc["metadata"]["name"],
                 (pvc.get("spec") or {}).get("storageClassName") or "",
-                next((own.message for own in reversed(_events(events, pvc))), ""),
+                next((event.message for event in reversed(_events(events, pvc))), ""),
             )
             for pvc in pending
             if (pvc.get("status") or {}).get("phase") == "Pending"
@@ -168,7 +168,7 @@ def _with_status(bare: Pod, state: StatefulSetState, pod: Json, events: Sequence
 def _events(events: Sequence[Json], subject: Json) -> tuple[PodEvent, ...]:
     """Return the events of an object, oldest first. An evicted pod has been replaced by another object."""
     meta = subject["metadata"]
-    own = []
+    matching = []
     for event in events:
         about = event.get("involvedObject") or {}
         is_eviction = event.get("reason") == "Evicted" and about.get("name") == meta["name"]
@@ -176,13 +176,15 @@ def _events(events: Sequence[Json], subject: Json) -> tuple[PodEvent, ...]:
             series = (event.get("series") or {}).get("lastObservedTime")
             at = timestamp_of(series or event.get("lastTimestamp") or event.get("eventTime")) or 0.0
             message = without_secrets(" ".join(str(event.get("message", "")).split()))
-            own.append(PodEvent(event.get("reason", ""), message, at))
-    return tuple(sorted(own, key=lambda event: event.at))
+            matching.append(PodEvent(event.get("reason", ""), message, at))
+    return tuple(sorted(matching, key=lambda event: event.at))
 
 
 def _containers(pod: Json) -> Iterator[Container]:
     for key, is_init in (("initContainer", True), ("container", False)):
-        statuses = {own["name"]: own for own in (pod.get("status") or {}).get(f"{key}Statuses") or ()}
+        statuses = {
+            reported["name"]: reported for reported in (pod.get("status") or {}).get(f"{key}Statuses") or ()
+        }
         for spec in pod["spec"].get(f"{key}s") or ():
             status = statuses.get(spec["name"], {})
             current = status.get("state") or {}
@@ -207,7 +209,9 @@ def _containers(pod: Json) -> Iterator[Container]:
 
 def _port(port: int | str, container: Json) -> int | str:
     """Return the number of a named port, or the name if the container has no such port."""
-    numbers = {own.get("name"): own.get("containerPort") for own in container.get("ports") or ()}
+    numbers = {
+        declared.get("name"): declared.get("containerPort") for declared in container.get("ports") or ()
+    }
     return numbers.get(port) or port
 
 
@@ -231,9 +235,9 @@ def _services(provider: KubeProviderBase, state: StatefulSetState) -> Iterator[S
         name = service["metadata"]["name"]
         spec = service["spec"]
         selector = {"matchLabels": spec["selector"]} if spec.get("selector") else None
-        selects = any(matches(selector, own) for own in labels)
-        ports = (own for own in spec.get("ports") or () if own.get("port") == etcd.client_port)
-        target = next((_port(own.get("targetPort", own["port"]), etcd.template) for own in ports), None)
+        selects = any(matches(selector, pod_labels) for pod_labels in labels)
+        ports = (port for port in spec.get("ports") or () if port.get("port") == etcd.client_port)
+        target = next((_port(port.get("targetPort", port["port"]), etcd.template) for port in ports), None)
         is_empty = False
         if selector and target and not selects and name.startswith(etcd.name):
             query: dict[str, str | int] = {"labelSelector": selector_text(selector)}
@@ -253,7 +257,7 @@ def _with_surroundings(
     def names(path: str, applies: Callable[[Json], bool]) -> tuple[str, ...]:
         listed = attempt(lambda: reader.api.get(path).get("items") or ())
         items = () if isinstance(listed, Unknown) else listed
-        return tuple(own["metadata"]["name"] for own in items if applies(own))
+        return tuple(item["metadata"]["name"] for item in items if applies(item))
 
     if manifest.chart_prefix is not None and (release := read_release(reader.api, data["metadata"])):
         workload = replace(workload, manifest=manifest._replace(chart_prefix=release.prefix))

@@ -50,8 +50,8 @@ def command_settings(container: Json, where: str = "") -> tuple[Setting, ...]:
 def options(container: Json, name: str) -> list[str]:
     """Return the values of a flag, or else of its variable. A script can have several."""
     given = (*of_environment(environment(container), ""), *command_settings(container))
-    own = [setting for setting in given if setting.name == name and setting.value]
-    return [setting.value for setting in own if setting.is_flag] or [setting.value for setting in own]
+    named = [setting for setting in given if setting.name == name and setting.value]
+    return [setting.value for setting in named if setting.is_flag] or [setting.value for setting in named]
 
 
 def startup_signature(container: Json, *, joining: bool) -> tuple[str, ...]:

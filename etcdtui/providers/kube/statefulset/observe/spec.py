@@ -216,7 +216,7 @@ class EtcdSet:
         """Return the pod with this full or shortened DNS name; empty for any other host."""
         name, *domain = host.split(".")
         full = (self.service, self.namespace, "svc")
-        ours = all(given == own for given, own in zip(domain, full, strict=False))
+        ours = all(given == expected for given, expected in zip(domain, full, strict=False))
         return name if ours and self.ordinal(name) is not None else ""
 
     def count_with(self, pod: str) -> int:

@@ -253,7 +253,9 @@ class StatefulSetState:
 
     def pods_with_pvcs(self) -> list[str]:
         """Return the names of the present and former pods that have a PVC, sorted by ordinal."""
-        named = {name.removeprefix(f"{own}-") for own in self.etcd.pvcs for name in self.known_pvcs()}
+        named = {
+            name.removeprefix(f"{template}-") for template in self.etcd.pvcs for name in self.known_pvcs()
+        }
         pods = (pod for pod in named if self.etcd.ordinal(pod) is not None and self.existing_pvcs(pod))
         return sorted(pods, key=self.etcd.count_with)
 

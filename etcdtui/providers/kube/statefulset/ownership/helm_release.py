@@ -85,14 +85,14 @@ def parse_release(secret: Json, statefulset: str) -> HelmRelease | None:
             data = yaml.safe_load(body)
             name = f"{data['kind'].lower()}s/{data['metadata']['name']}"
             objects[name], sources[name] = data, source
-        own = f"statefulsets/{statefulset}"
+        set_key = f"statefulsets/{statefulset}"
         # The source is CHART/charts/SUBCHART/templates/FILE, with the subchart's alias if it has one.
-        subcharts = sources[own].partition("/templates/")[0].split("/")[2::2]
+        subcharts = sources[set_key].partition("/templates/")[0].split("/")[2::2]
         defaults, given = release["chart"].get("values") or {}, release.get("config") or {}
         for key in subcharts:
             defaults, given = defaults.get(key) or {}, given.get(key) or {}
-        replicas = objects[own]["spec"].get("replicas")
-        container = container_of(objects[own])
+        replicas = objects[set_key]["spec"].get("replicas")
+        container = container_of(objects[set_key])
         env = [
             {"name": str(entry["name"]), "value": entry.get("value")} for entry in container.get("env") or ()
         ]

@@ -181,8 +181,8 @@ class Machines:
             selector = term.get("labelSelector") or {}
             stays = {"key": _POD_NAME, "operator": "NotIn", "values": list(leaving)}
             selector = {**selector, "matchExpressions": [*(selector.get("matchExpressions") or ()), stays]}
-            own = pod["spec"].setdefault("affinity", {}).setdefault("podAntiAffinity", {})
-            own.setdefault(_REQUIRED, []).append({**term, "labelSelector": selector})
+            anti_affinity = pod["spec"].setdefault("affinity", {}).setdefault("podAntiAffinity", {})
+            anti_affinity.setdefault(_REQUIRED, []).append({**term, "labelSelector": selector})
         return pod
 
     def _wait_for_scheduler(self, node: str, name: str) -> str:

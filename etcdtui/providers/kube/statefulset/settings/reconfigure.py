@@ -184,12 +184,12 @@ class Reconfiguration:
             path = next(iter(old))
             fields = json.loads(old[path] or "")
             # Other mounted ConfigMaps may configure a sidecar, with settings of the same names.
-            own = {
+            source_texts = {
                 key: text for key, text in old.items() if key.split("/")[1] in (*sources, *etcd.script_maps)
             }
             for name, value in changes.items():
-                _change(fields, own, name, value, is_direct=command_name_of(container) == "etcd")
-            new |= {**own, path: json.dumps(fields)}
+                _change(fields, source_texts, name, value, is_direct=command_name_of(container) == "etcd")
+            new |= {**source_texts, path: json.dumps(fields)}
         return {path: (old[path], text) for path, text in new.items() if text != old[path]}
 
 
@@ -266,8 +266,11 @@ def _body(kind: str, data: Json, new: Contents, backup: Contents, backup_id: str
     if kind != _SET:
         return {**body, "data": dict(new)}
     if text := new.get("container"):
-        own = container_of(data)
+        etcd_container = container_of(data)
         pod = data["spec"]["template"]["spec"]
-        containers = [{**own, **json.loads(text)} if entry == own else entry for entry in pod["containers"]]
+        containers = [
+            {**etcd_container, **json.loads(text)} if entry == etcd_container else entry
+            for entry in pod["containers"]
+        ]
         return with_on_delete(data, {**body, "spec": {"template": {"spec": {"containers": containers}}}})
     return body

@@ -31,8 +31,8 @@ def tls_in_secret(data: Mapping[str, str], what: str) -> ClientTls:
     ca = b"".join(dict.fromkeys(map(clean_pem, map(certificates.__getitem__, authorities))))
     cert, key = (next((decoded[name] for name in names if name in decoded), b"") for names in (_CERT, _KEY))
     if not cert and not key:
-        own = (name for name in certificates if name not in authorities)
-        cert, key = _best_client_pair({name: certificates[name] for name in own}, keys.values())
+        leaf_names = (name for name in certificates if name not in authorities)
+        cert, key = _best_client_pair({name: certificates[name] for name in leaf_names}, keys.values())
     if not ca and not cert:
         key_names = ", ".join(sanitize(name) for name in sorted(data)) or "nothing"
         raise ProviderError(f"{what} holds {key_names}", f"expected ca.crt, {_CERT[0]} and {_KEY[0]}")

@@ -61,12 +61,14 @@ def read_layout(provider: KubeProviderBase, node: str, client_secret: str) -> Tl
         for key in data_of(source):
             data = content_of(source, key)
             files[f"{source}/{key}"] = PublicFile(pem(*load(data)), public_key_of(data).pem)
-    own = {path: file for path, file in files.items() if path.startswith(f"secret/{client_secret}/")}
+    client_files = {path: file for path, file in files.items() if path.startswith(f"secret/{client_secret}/")}
     chain = load(tls_in_secret(client_data, f"Secret {client_secret}").cert) if client_data else []
-    certs = [path for path, file in own.items() if chain and load(file.certificates) == chain]
-    keys = [path for path, file in own.items() if chain and file.public_key == public_pem(chain[0])]
+    certs = [path for path, file in client_files.items() if chain and load(file.certificates) == chain]
+    keys = [path for path, file in client_files.items() if chain and file.public_key == public_pem(chain[0])]
     cas = [
-        path for path, file in own.items() if any(describe(ca).is_ca for ca in load(file.certificates)[:1])
+        path
+        for path, file in client_files.items()
+        if any(describe(ca).is_ca for ca in load(file.certificates)[:1])
     ]
     mounted = dict(config.files)
     for setting, path in tls_paths(config.settings).items():

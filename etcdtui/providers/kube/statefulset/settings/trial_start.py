@@ -28,7 +28,7 @@ class _LowMemory(NodeError):
 
 def try_settings(provider: KubeProviderBase, node: str, changes: Changes) -> str:
     """See `Inspector.try_settings`."""
-    launch, running = (read_launch(provider, node, is_static=own) for own in (False, True))
+    launch, running = (read_launch(provider, node, is_static=is_static) for is_static in (False, True))
     if launch.config_path and not launch.is_complete:
         raise NodeError("a script may rewrite its configuration file")
     # A pod's spec does not show whether a ConfigMap has changed since etcd started.

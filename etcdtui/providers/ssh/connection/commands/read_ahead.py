@@ -63,12 +63,12 @@ class UsualFiles:
         self._contents: dict[str, bytes | None] = {}
 
     def run_both(
-        self, own: Sequence[str], privileged: Sequence[str], timeout: float
+        self, unprivileged: Sequence[str], privileged: Sequence[str], timeout: float
     ) -> tuple[str, CommandResult]:
         """Like `Shell.run_both`. The first call also reads the hinted files."""
         command = ReadAhead(self._hinted, privileged)
         contents = self._contents
-        output, result = self._shell.run_both(own, command.argv, timeout)
+        output, result = self._shell.run_both(unprivileged, command.argv, timeout)
         files, result = command.split(result)
         contents |= files
         if self._hinted:

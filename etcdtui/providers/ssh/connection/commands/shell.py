@@ -372,14 +372,14 @@ class Shell:
         return self.run(argv, stdin=stdin, timeout=timeout)
 
     def run_both(
-        self, own: Sequence[str], privileged: Sequence[str], timeout: float
+        self, unprivileged: Sequence[str], privileged: Sequence[str], timeout: float
     ) -> tuple[str, CommandResult]:
         """Return the output of a command of the login user, and the result of `run_privileged` for another.
 
         On a new connection, both share one session with the detection of sudo.
         """
-        return self._sudo.detect_between(own, privileged, timeout + TIMEOUT) or (
-            self.run(own).text,
+        return self._sudo.detect_between(unprivileged, privileged, timeout + TIMEOUT) or (
+            self.run(unprivileged).text,
             self.run_privileged(privileged, timeout=timeout),
         )
 

@@ -194,7 +194,7 @@ class Sudo:
             self._detection = SharedCalls()
 
     def detect_between(
-        self, own: Sequence[str], privileged: Sequence[str], timeout: float
+        self, unprivileged: Sequence[str], privileged: Sequence[str], timeout: float
     ) -> tuple[str, CommandResult] | None:
         """Detect the method in one session with two commands; see `Shell.run_both`.
 
@@ -202,7 +202,7 @@ class Sudo:
         """
         if self.root is not Root.UNKNOWN or self._password_accepted:
             return None
-        return self._run_first(own, privileged, timeout=timeout)
+        return self._run_first(unprivileged, privileged, timeout=timeout)
 
     def _detect(self) -> Root:
         while (root := self.root) is Root.UNKNOWN:
@@ -210,9 +210,9 @@ class Sudo:
         return root
 
     def _run_first(
-        self, own: Sequence[str], privileged: Sequence[str], **limits: float
+        self, unprivileged: Sequence[str], privileged: Sequence[str], **limits: float
     ) -> tuple[str, CommandResult]:
-        argv = script(_FIRST, "yes" if self.allowed else "", RUN, shlex.join(own), *privileged)
+        argv = script(_FIRST, "yes" if self.allowed else "", RUN, shlex.join(unprivileged), *privileged)
         result = self._run(argv, **limits)
         *texts, out = result.out.split(_END.encode(), 4)
         if len(texts) < 4:

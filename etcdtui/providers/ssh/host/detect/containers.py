@@ -142,7 +142,9 @@ def parse_container(tool: str, text: str, plain_volumes: Collection[str]) -> Con
         # Podman repeats a command that has no arguments.
         arguments = [] if arguments == [path] else arguments
         addresses = (
-            str(own.get(key)) for key in ("IPAddress", "GlobalIPv6Address") for own in networks.values()
+            str(attachment.get(key))
+            for key in ("IPAddress", "GlobalIPv6Address")
+            for attachment in networks.values()
         )
         return Container(
             tool=tool, id=str(found["Id"]), name=str(found["Name"]).lstrip("/"),
@@ -154,7 +156,7 @@ def parse_container(tool: str, text: str, plain_volumes: Collection[str]) -> Con
             argv=(path, *arguments),
             env={name: value for name, _, value in variables if name.startswith(("ETCD_", "ETCDCTL_"))},
             cwd=str(config.get("WorkingDir") or "/"), user=str(config.get("User") or ""),
-            mounts={str(own["Destination"]): _source(own, plain_volumes) for own in mounts},
+            mounts={str(mount["Destination"]): _source(mount, plain_volumes) for mount in mounts},
             volumes={
                 str(mount["Destination"]): str(mount.get("Name") or mount.get("Source"))
                 for mount in mounts if mount.get("Type") != "tmpfs"
@@ -162,7 +164,8 @@ def parse_container(tool: str, text: str, plain_volumes: Collection[str]) -> Con
             labels={key: str(value) for key, value in labels.items() if ".compose." in key},
             has_own_network=host.get("NetworkMode") not in ("host", "", None), networks=frozenset(networks),
             addresses=tuple(filter(parse_ip, addresses)),
-            aliases=frozenset(str(name) for own in networks.values() for name in own.get("Aliases") or ()),
+            aliases=frozenset(str(name) for attachment in networks.values()
+ for name in attachment.get("Aliases") or ()),
             published={
                 int(port.removesuffix("/tcp")): (str(bound[0].get("HostIp") or ""), int(bound[0]["HostPort"]))
                 for port, bound in (network.get("Ports") or {}).items()
@@ -238,10 +241,14 @@ def group(members: Sequence[tuple[Container, Mapping[str, str]]]) -> tuple[Conta
     clusters: list[list[tuple[Container, Mapping[str, str]]]] = []
     for member in members:
         if member[0].is_up or member[1].get("data-dir") not in in_use:
-            linked = [own for own in clusters if any(_are_peers(*member, *other) for other in own)]
-            clusters = [own for own in clusters if own not in linked]
-            clusters.append([member, *(other for own in linked for other in own)])
-    return tuple(sorted((ContainerCluster(tuple(own)) for own in clusters), key=lambda own: own.names))
+            linked = [
+                cluster for cluster in clusters if any(_are_peers(*member, *other) for other in cluster)
+            ]
+            clusters = [cluster for cluster in clusters if cluster not in linked]
+            clusters.append([member, *(other for cluster in linked for other in cluster)])
+    return tuple(
+        sorted((ContainerCluster(tuple(cluster)) for cluster in clusters), key=lambda cluster: cluster.names)
+    )
 
 
 def _are_peers(one: Container, ours: Mapping[str, str], other: Container, theirs: Mapping[str, str]) -> bool:

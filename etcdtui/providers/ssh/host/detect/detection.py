@@ -283,7 +283,9 @@ def detect(
     if server is None and known.server is not None and known.server.service in probe.services:
         server = known.server
     if server is not None and _is_chosen(server, configured, known, probe, has_files):
-        probe.processes += [own for own in _embedding(probe, server) if own not in probe.processes]
+        probe.processes += [
+            process for process in _embedding(probe, server) if process not in probe.processes
+        ]
         return _served(server, configured, known, probe, read)
     detected = _detect(probe, configured, known, read)
     if detected.manifest and has_annotation(read_pod(detected.manifest, read), RKE2_ANNOTATION):
@@ -416,7 +418,9 @@ def _process_in(container: Container, probe: ProbeResult) -> Process | None:
 
 
 def _etcd_containers(probe: ProbeResult) -> list[Container]:
-    return [own for own in probe.containers if own.starts_etcd or _process_in(own, probe)]
+    return [
+        container for container in probe.containers if container.starts_etcd or _process_in(container, probe)
+    ]
 
 
 def _one_container(names: Sequence[str], probe: ProbeResult, read: ReadFile) -> DetectedService:
@@ -425,12 +429,17 @@ def _one_container(names: Sequence[str], probe: ProbeResult, read: ReadFile) -> 
     Args:
         names: the containers and Compose projects whose clusters count. All do without names.
     """
-    services = {own.id: _in_container(own, probe, DetectedService(), read) for own in _etcd_containers(probe)}
-    found = group([(own.container, own.settings) for own in services.values() if own.container])
-    clusters = tuple(own for own in found if not names or own.is_named(names))
+    services = {
+        container.id: _in_container(container, probe, DetectedService(), read)
+        for container in _etcd_containers(probe)
+    }
+    found = group(
+        [(service.container, service.settings) for service in services.values() if service.container]
+    )
+    clusters = tuple(cluster for cluster in found if not names or cluster.is_named(names))
     if len(clusters) == 1 and len(clusters[0].members) == 1:
         return services[clusters[0].members[0][0].id]
-    listed = "; ".join(f"{', '.join(own.names)} ({own.summary})" for own in clusters or found)
+    listed = "; ".join(f"{', '.join(cluster.names)} ({cluster.summary})" for cluster in clusters or found)
     if len(clusters) == 1:
         why = f"inspecting the containers {listed}"
     elif clusters:
@@ -446,7 +455,7 @@ def _named_container(
     name: str, probe: ProbeResult, known: DetectedService, read: ReadFile
 ) -> DetectedService:
     """A node keeps its container for good. Otherwise another project's etcd would replace a removed one."""
-    if container := next((own for own in probe.containers if own.name == name), None):
+    if container := next((container for container in probe.containers if container.name == name), None):
         return _in_container(container, probe, known, read)
     if known.container is None:
         return DetectedService(why=f"the container {name} was not found", clusters=(), contained=True)

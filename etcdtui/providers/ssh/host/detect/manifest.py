@@ -83,7 +83,7 @@ def pod_in(text: str, others: Iterable[str] = ()) -> PodName | None:
         pod = _load(text)
         about, container = pod["metadata"], str(etcd_container(pod)["name"])
         namespace, uid = str(about.get("namespace") or "default"), str(about.get("uid") or "")
-        siblings = (own.name for own in map(pod_in, others) if own and own.namespace == namespace)
+        siblings = (other.name for other in map(pod_in, others) if other and other.namespace == namespace)
         return PodName(str(about["name"]), container, namespace, uid, tuple(siblings))
     except (ValueError, KeyError, TypeError, AttributeError):
         return None

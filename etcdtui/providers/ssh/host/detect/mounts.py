@@ -103,19 +103,21 @@ def read_storage(
         raise NodeError("the mount table cannot be read")
     declared = [*_units(lines, values("enabled")), *parse_fstab(values("fstab"))]
     # A path that is mounted needs no lookup, which could hang on a network file system.
-    suspects = [own for own in declared if own.bound_from or own.point not in mounted]
+    suspects = [mount for mount in declared if mount.bound_from or mount.point not in mounted]
     if not suspects:
         return storage
     needed = " ".join(values("needs")).split()
-    named = (path for own in suspects for path in (own.point, own.bound_from) if path)
+    named = (path for mount in suspects for path in (mount.point, mount.bound_from) if path)
     paths = list(dict.fromkeys((database, wal, *others, *named)))
     fields = run(script(_RESOLVE, *paths)).split("\0")[:-1]
     if len(fields) != 2 * len(paths):
         raise NodeError("unexpected output while reading the mounts")
     resolved = dict(zip(paths, map(_Path, fields[::2], fields[1::2]), strict=True))
     suspects = [
-        own._replace(is_automatic=own.is_automatic or any(_is_below(path, own.point) for path in needed))
-        for own in suspects
+        mount._replace(
+            is_automatic=mount.is_automatic or any(_is_below(path, mount.point) for path in needed)
+        )
+        for mount in suspects
     ]
     return storage._replace(mounts=tuple(_missing([database, wal, *others], suspects, mounted, resolved)))
 
@@ -125,24 +127,26 @@ def _missing(
 ) -> Iterator[MissingMount]:
     """Yield the missing mounts above the paths, each after the mounts that it depends on."""
     # Of several declarations for one directory, an automatic one counts, and otherwise the first.
-    ordered = sorted(declared, key=lambda own: not own.is_automatic)
-    by_point = {resolved[own.point].real: own for own in reversed(ordered)}
+    ordered = sorted(declared, key=lambda entry: not entry.is_automatic)
+    by_point = {resolved[entry.point].real: entry for entry in reversed(ordered)}
     for point in sorted(by_point):
         if not any(_is_below(resolved[path].real, point) or _is_below(path, point) for path in paths):
             continue
-        own, source = by_point[point], resolved.get(by_point[point].bound_from, _Path(""))
+        mount, source = by_point[point], resolved.get(by_point[point].bound_from, _Path(""))
         others = [other for other in declared if resolved[other.point].real != point]
-        before = list(_missing([own.bound_from], others, mounted, resolved)) if own.bound_from else []
-        inode = resolved[own.point].inode
+        before = list(_missing([mount.bound_from], others, mounted, resolved)) if mount.bound_from else []
+        inode = resolved[mount.point].inode
         if point not in mounted:
             create = "" if inode else f"mkdir -p {shlex.quote(point)} && "
             yield from before
-            yield MissingMount(own.point, own.file, create + own.command, own.is_automatic)
+            yield MissingMount(mount.point, mount.file, create + mount.command, mount.is_automatic)
         elif before or (source.inode and source.inode != inode):
             # A bind mount that was made before its source was mounted keeps showing the directory below.
             is_below = source.inode == inode
             yield from (mount._replace(is_required=mount.is_required and is_below) for mount in before)
-            yield MissingMount(own.point, own.file, f"umount {shlex.quote(point)} && {own.command}", False)
+            yield MissingMount(
+                mount.point, mount.file, f"umount {shlex.quote(point)} && {mount.command}", False
+            )
 
 
 def _is_below(path: str, directory: str) -> bool:

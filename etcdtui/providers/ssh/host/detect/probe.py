@@ -339,7 +339,9 @@ def parse_probe(text: str) -> ProbeResult:
     probe.processes = [entry for entry in probe.processes if _is_alive(entry)]
     probe.pids = frozenset(entry.pid for entry in probe.processes)
     for tool, value in engines["inspected"]:
-        container = parse_container(tool, value, [name for own, name in engines["volume"] if own == tool])
+        container = parse_container(
+            tool, value, [name for engine, name in engines["volume"] if engine == tool]
+        )
         # `docker` may be a wrapper for Podman.
         if container is not None and all(container.id != other.id for other in probe.containers):
             probe.containers.append(container)

@@ -55,9 +55,11 @@ def find_server(probe: ProbeResult, read: ReadFile, named: str = "") -> tuple[Se
     """
     lacks_files = None
     services = [
-        own for own in _services(probe, read) if named in ("", own.name, own.name.removesuffix(".service"))
+        service
+        for service in _services(probe, read)
+        if named in ("", service.name, service.name.removesuffix(".service"))
     ]
-    for service in sorted(services, key=lambda own: (not own.is_active, not own.is_enabled)):
+    for service in sorted(services, key=lambda service: (not service.is_active, not service.is_enabled)):
         if (distribution := _distribution_of(service)) is not None:
             server, wants_etcd = _server(distribution, service, probe, read)
             for candidate in (*_running_in(server, probe), server):
@@ -116,11 +118,11 @@ def _running_in(server: Server, probe: ProbeResult) -> Iterator[Server]:
 def _distribution_of(service: _Service) -> Distribution | None:
     program = posixpath.basename("".join(service.argv[:1]))
     words = service.argv[1:]
-    for own in Distribution:
+    for distribution in Distribution:
         # The unit may start it through a wrapper.
-        has_usual_name = service.name == f"{own.default_service}.service" and "agent" not in words
-        if has_usual_name or (program == own.program and own.subcommand in words):
-            return own
+        has_usual_name = service.name == f"{distribution.default_service}.service" and "agent" not in words
+        if has_usual_name or (program == distribution.program and distribution.subcommand in words):
+            return distribution
     return None
 
 
@@ -169,7 +171,7 @@ def _server(
         *((f"`server:` in {path}", _options_in(read(path))) for path in (config, *dropins)),
         (f"--server in {service.name}", flags),
     ]
-    values = {name: value for _, own in sources for name, value in own.items()}
+    values = {name: value for _, settings in sources for name, value in settings.items()}
     server = replace(
         usual,
         root=posixpath.normpath(posixpath.join("/", values.get("data-dir") or usual.root)),
@@ -180,7 +182,7 @@ def _server(
         log_file=service.log_file,
         options=tuple(_public_options(argv)),
         environment_files=tuple(service.environment_files),
-        join_sources=tuple(place for place, own in sources if own.get("server")),
+        join_sources=tuple(place for place, settings in sources if settings.get("server")),
         uses_s3=_is_on(values, "etcd-s3"),
     )
     if not distribution.is_rancher:

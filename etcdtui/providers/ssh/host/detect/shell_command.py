@@ -243,16 +243,16 @@ def _of_script(script: str, given: Sequence[str], env: dict[str, str], read: Rea
     variables |= {str(number): argument for number, argument in enumerate(given)}
     started: Started | None = None
     for words in _commands(script, variables, given[1:]):
-        own: dict[str, str] = {}
+        assignments: dict[str, str] = {}
         while words and (words[0] in _KEYWORDS or re.match(r"\w+=", words[0])):
             name, equals, value = words.pop(0).partition("=")
             if equals:
-                own[name] = value
+                assignments[name] = value
         program = words[0].rpartition("/")[2] if words else ""
         if program in ("", "export"):
             pairs = [word.partition("=") for word in words[1:]]
-            variables |= own | {name: value for name, equals, value in pairs if equals}
-            exported |= {name for name, _, _ in pairs} | (own.keys() if all_exported else set())
+            variables |= assignments | {name: value for name, equals, value in pairs if equals}
+            exported |= {name for name, _, _ in pairs} | (assignments.keys() if all_exported else set())
         elif program == "set":
             all_exported = "-a" in words or "allexport" in words
         elif program in (".", "source") and len(words) > 1:
@@ -261,7 +261,7 @@ def _of_script(script: str, given: Sequence[str], env: dict[str, str], read: Rea
             variables |= more
             exported |= more.keys() if all_exported or "export " in text else set()
         elif is_server(program) or program in SHELLS | WRAPPERS | CONTAINER_TOOLS:
-            command_env = {name: value for name, value in variables.items() if name in exported} | own
+            command_env = {name: value for name, value in variables.items() if name in exported} | assignments
             resolved = {name: value for name, value in command_env.items() if _UNKNOWN not in value}
             started = Started(tuple(_drop_unknown(words)), resolved)
     return started

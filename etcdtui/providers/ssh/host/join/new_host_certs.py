@@ -220,9 +220,9 @@ class NewHostCerts:
         )
         names = list(_hosts(*urls))
         for name in alternative_names(old):
-            own = self.swaps.get(name, name) if parse_ip(name) else adapt_name(name, self.swaps)
-            is_shared = all(name in alternative_names(leaf) for leaf in others) if others else own == name
-            names += [name] * is_shared + [own] * (own != name)
+            adapted = self.swaps.get(name, name) if parse_ip(name) else adapt_name(name, self.swaps)
+            is_shared = all(name in alternative_names(leaf) for leaf in others) if others else adapted == name
+            names += [name] * is_shared + [adapted] * (adapted != name)
         subject = old.subject
         settings = self.siblings[0].layout.config.settings
         if not settings.get("peer-cert-allowed-cn") and all(leaf.subject != subject for leaf in others):

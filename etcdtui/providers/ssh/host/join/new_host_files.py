@@ -109,9 +109,11 @@ def files_like(
         out[pattern.config_file] = regenerate_config(pattern.config_text, {**changes, "log-outputs": None})
     if unit:
         # Ignore the unit's environment files, because they are about to be rewritten.
-        own = start_of(unit, lambda _: "").argv
-        _require(own and _is_etcd(own[0]), name, f"{pattern.unit} runs something other than etcd there")
-        variables = {key: value for key, value in flags.items() if key not in parse_flags(own)}
+        unit_argv = start_of(unit, lambda _: "").argv
+        _require(
+            unit_argv and _is_etcd(unit_argv[0]), name, f"{pattern.unit} runs something other than etcd there"
+        )
+        variables = {key: value for key, value in flags.items() if key not in parse_flags(unit_argv)}
         path = next(iter(environment_files(unit)), "")
         if path and not pattern.config_file:
             return {path: _environment(pattern, variables, swaps or {})}
@@ -145,8 +147,8 @@ def _environment(pattern: Source, settings: Mapping[str, str], swaps: Mapping[st
     is_plain = bool(theirs.strip()) and '"' not in theirs
     lines = [assignment(key, value, plain=is_plain) for key, value in settings.items()]
     for key, value in read_environment_file(theirs).items():
-        own = adapt_path(value, swaps) if value.startswith("/") else value
-        if _ETCDCTL_VARIABLE.fullmatch(line := f"{key}={own}"):
+        adapted = adapt_path(value, swaps) if value.startswith("/") else value
+        if _ETCDCTL_VARIABLE.fullmatch(line := f"{key}={adapted}"):
             lines.append(line)
     return "\n".join(["# Written by etcdtui.", *lines, ""])
 

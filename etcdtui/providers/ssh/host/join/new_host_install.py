@@ -65,9 +65,9 @@ def permissions_like(host: EtcdHost, sibling: EtcdHost, path: str) -> tuple[int,
 def file_like(host: EtcdHost, path: str, sibling: EtcdHost, theirs: str) -> Iterator[Item]:
     """Yield a file and its missing directories, with the owners and modes of the sibling's."""
     folders = zip(PurePosixPath(path).parents, PurePosixPath(theirs).parents, strict=False)
-    for own, model in reversed(list(takewhile(lambda pair: not exists(host, str(pair[0])), folders))):
+    for folder, model in reversed(list(takewhile(lambda pair: not exists(host, str(pair[0])), folders))):
         mode, owner = _permissions(sibling, str(model))
-        yield from (installer.account(owner), installer.directory(str(own), mode, owner))
+        yield from (installer.account(owner), installer.directory(str(folder), mode, owner))
     mode, owner = _permissions(sibling, theirs)
     yield from (installer.account(owner), installer.file(path, mode & 0o644, owner))
 

@@ -263,18 +263,18 @@ class Provisioning:
             and theirs == hostname(sibling)
         ):
             # Debian's unit names the member after its host.
-            name = own if (own := hostname(host)) not in ("", "localhost", *others) else name
+            name = adapted if (adapted := hostname(host)) not in ("", "localhost", *others) else name
         swaps = substitutions(host, sibling, name, node)
         swaps |= _other_addresses(host, sibling, swaps)
         changes = {
-            key: own
+            key: adapted
             for key, value in pattern.settings.items()
-            if not key.startswith("initial-cluster") and (own := adapt_to_host(value, swaps)) != value
+            if not key.startswith("initial-cluster") and (adapted := adapt_to_host(value, swaps)) != value
         }
         changes |= {
-            key: own
+            key: adapted
             for key, path in tls_settings(pattern.settings).items()
-            if (own := adapt_path(path, swaps)) != path
+            if (adapted := adapt_path(path, swaps)) != path
         }
         joining = _join_settings(node, name, initial_cluster, {**pattern.settings, **changes})
         changes |= {key: value for key, value in joining.items() if value}
@@ -368,8 +368,11 @@ def substitutions(host: EtcdHost, sibling: EtcdHost, name: str, node: NewNode) -
     if not sibling.address and not parse_ip(sibling.given_name):
         swaps[sibling.given_name] = label
     swaps.setdefault(kubespray_host(settings), label)
-    for urls, own in ((sibling.etcd.client_urls, node.client_url), (sibling.etcd.peer_urls, node.peer_url)):
-        swaps |= {urlsplit(url).hostname or "": urlsplit(own).hostname or "" for url in urls[:1]}
+    for urls, new_url in (
+        (sibling.etcd.client_urls, node.client_url),
+        (sibling.etcd.peer_urls, node.peer_url),
+    ):
+        swaps |= {urlsplit(url).hostname or "": urlsplit(new_url).hostname or "" for url in urls[:1]}
     # A host or member named "etcd" must not rename /etc/etcd.
     return {old: new for old, new in swaps.items() if old not in ("", "etcd", "default", *_THIS_MACHINE)}
 

@@ -94,8 +94,8 @@ class KubeadmCerts:
         copies = [path for path in before.admin_copies if path in paths]
         self._run("cannot back up", _BACK_UP, backup_id, *paths)
         try:
-            own = " ".join(name for name in names if name != KUBELET)
-            self._run("kubeadm certs renew", _RENEW, before.directory, own, *copies)
+            kubeadm_names = " ".join(name for name in names if name != KUBELET)
+            self._run("kubeadm certs renew", _RENEW, before.directory, kubeadm_names, *copies)
             if KUBELET in names and (file := before.files.get(KUBELET)):
                 self._run("kubeadm kubeconfig user", _RENEW_KUBELET, before.directory, file.path, _user(file))
             # kubeadm skips a certificate without an error, for example if it considers the CA external.

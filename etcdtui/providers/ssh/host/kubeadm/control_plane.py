@@ -218,11 +218,12 @@ class ControlPlane:
             if self._is_trusted(p)
         ]
         for text in manifests:
-            for own in _servers_in(text):
+            for found_server in _servers_in(text):
                 servers = [
-                    replace(s, probed_address=own.probed_address) if s.is_static_pod else s for s in servers
+                    replace(s, probed_address=found_server.probed_address) if s.is_static_pod else s
+                    for s in servers
                 ]
-                servers.append(replace(own, last_error=last_error.strip()))
+                servers.append(replace(found_server, last_error=last_error.strip()))
         servers += self._built_in()
         # A host without a member has no settings. Its next member listens on the default port.
         listen = host.etcd.settings.get("listen-client-urls") or f"//localhost:{CLIENT_PORT}"
@@ -290,8 +291,11 @@ class ControlPlane:
 
     def _request(self, server: _ApiServer, url: str) -> readyz.Response:
         # Every authenticated user may read /readyz and /version.
-        own = server.flags.get("kubelet-client-certificate", ""), server.flags.get("kubelet-client-key", "")
-        return readyz.request(self._host, url, filter(all, ((_KUBELET_CERT, _KUBELET_CERT), own)))
+        server_identity = (
+            server.flags.get("kubelet-client-certificate", ""),
+            server.flags.get("kubelet-client-key", ""),
+        )
+        return readyz.request(self._host, url, filter(all, ((_KUBELET_CERT, _KUBELET_CERT), server_identity)))
 
     def _has_lost_address(self, server: _ApiServer) -> bool:
         """After a change of the host's address, /readyz still passes on loopback, but kubectl fails."""

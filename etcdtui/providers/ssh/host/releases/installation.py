@@ -76,12 +76,15 @@ class HostInstallation:
         argv = script(_USERS, folder.program, folder.current, *units)
         output = checked(host.shell.run_privileged(argv, timeout=FIND_TIMEOUT), host.name).text
         users = [words for line in output.splitlines() if len(words := line.split(" ")) == 3]
-        own = {host.etcd.unit, *(unit or pid for pid, _, unit in users if pid in map(str, self._members))}
+        member_services = {
+            host.etcd.unit,
+            *(unit or pid for pid, _, unit in users if pid in map(str, self._members)),
+        }
         # A running unit is listed twice, first with its version.
         return {
             sanitize(unit or f"pid {pid}", 80): version
             for pid, version, unit in reversed(users)
-            if (unit or pid) not in own
+            if (unit or pid) not in member_services
         }
 
     def task_after_change(self, version: str) -> str:

@@ -187,7 +187,11 @@ class PodServer(_Server, StaticPod):
 
         def survivors() -> list[int]:
             kubelets = kubelet.list_processes(host, "kubelet")
-            return [own.pid for own in kubelets if own.uid == 0 and any(root in word for word in own.argv)]
+            return [
+                process.pid
+                for process in kubelets
+                if process.uid == 0 and any(root in word for word in process.argv)
+            ]
 
         if not wait_until(lambda: not survivors(), KUBELET_EXIT_TIMEOUT, POLL):
             raise NodeError(

@@ -73,16 +73,16 @@ def _edited(text: str, changes: Changes) -> str:
     lines = text.splitlines(keepends=True)
     for name, value in changes.items():
         flags = [at for at, line in enumerate(lines) if re.match(r"\s*- --[\w-]+", line)]
-        own = [at for at in flags if re.match(rf"\s*- --{re.escape(name)}(=|\s*$)", lines[at])]
+        flag_lines = [at for at in flags if re.match(rf"\s*- --{re.escape(name)}(=|\s*$)", lines[at])]
         if name == "advertise-client-urls" and value:
             head = rf"(?<={re.escape(ADVERTISED)}: ).*"
             lines = [re.sub(head, value.replace("\\", ""), line) for line in lines]
         if value is None:
-            lines = [line for at, line in enumerate(lines) if at not in own]
+            lines = [line for at, line in enumerate(lines) if at not in flag_lines]
         elif flags and value:
-            at = (own or flags)[-1]
+            at = (flag_lines or flags)[-1]
             line = f"{lines[at].partition('--')[0]}--{name}={value}\n"
-            lines[at : at + 1] = [line] if own else [lines[at], line]
+            lines[at : at + 1] = [line] if flag_lines else [lines[at], line]
     return "".join(lines)
 
 

@@ -65,7 +65,9 @@ def recreate_steps(
         yield from _keeping_data(detected, container)
     if config_file and changes:
         yield f"in {detected.file_on_host(config_file)}:"
-        yield from (f"  remove {key}" if own is None else f"  {key}: {own}" for key, own in changes.items())
+        yield from (
+            f"  remove {key}" if value is None else f"  {key}: {value}" for key, value in changes.items()
+        )
     if not is_recreated:
         yield f"run: {tool} restart {name}"
         return

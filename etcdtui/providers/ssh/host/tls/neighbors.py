@@ -27,22 +27,22 @@ def neighbor_host(host: EtcdHost, unit: str) -> EtcdHost:
 
 def find_neighbors(host: EtcdHost, probe: ProbeResult | None = None) -> Iterator[Neighbor]:
     """Without the result of a full probe, the host is probed."""
-    own = _tls_paths(host.etcd.settings, host.etcd.cwd)
-    for other in _other_members(host, probe or host.probe(full=True)) if own else ():
-        paths = [*own.values(), *other.paths.values()]
+    member_paths = _tls_paths(host.etcd.settings, host.etcd.cwd)
+    for other in _other_members(host, probe or host.probe(full=True)) if member_paths else ():
+        paths = [*member_paths.values(), *other.paths.values()]
         resolved = host.shell.run_privileged(script(_RESOLVE, *paths)).text.splitlines()
         real = dict(zip(paths, resolved, strict=False))
-        ours = {real.get(path, path): path for path in own.values()}
+        ours = {real.get(path, path): path for path in member_paths.values()}
         theirs = {name: ours.get(real.get(path, path), path) for name, path in other.paths.items()}
-        if set(theirs.values()) & set(own.values()):
+        if set(theirs.values()) & set(member_paths.values()):
             yield other._replace(paths=theirs)
 
 
 def _other_members(host: EtcdHost, probe: ProbeResult) -> Iterator[Neighbor]:
-    own = running_process(probe, host.configured, host.etcd)
+    member_process = running_process(probe, host.configured, host.etcd)
     # Any user can run a binary named etcd, and must not be able to block a rotation with it.
     processes = [*probe.processes, *(p for p in probe.strangers if p.in_pod or p.main == p.pid)]
-    processes = [process for process in processes if process is not own]
+    processes = [process for process in processes if process is not member_process]
     units = {name for name, at_boot in probe.candidates.items() if at_boot or name in probe.active}
     units |= host.other_units | {p.runner or p.unit for p in processes if p.runner or p.main == p.pid}
     for unit in sorted(units - {host.etcd.unit, ""}):
