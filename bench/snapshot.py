@@ -26,7 +26,7 @@ from bench.measure import (
     seconds,
 )
 from etcdtui.etcd.rpc import dial
-from etcdtui.ops.backups import snapshots
+from etcdtui.ops.shared.backups import snapshots
 from etcdtui.providers.endpoints import target
 from tests.support.etcd import EtcdCluster, free_ports, running
 from tests.support.keys import QUICK, fill

@@ -14,7 +14,7 @@ from pathlib import Path
 from bench.measure import Row, interleave, peak_memory
 from etcdtui.etcd.rpc import dial
 from etcdtui.etcd.values import KeyValue, prefix_range
-from etcdtui.ops.keys import deleted_keys
+from etcdtui.ops.shared.keys import deleted_keys
 from etcdtui.providers.endpoints import target
 from tests.support.etcd import running
 from tests.support.keys import QUICK

@@ -11,8 +11,9 @@ from pathlib import Path
 import pytest
 
 import etcdtui
+from etcdtui.ops.actions.undelete import risks
 from etcdtui.ops.registry import ACTIONS
-from etcdtui.ops.undelete import flags, risks
+from etcdtui.ops.shared.keys import undelete_flags as flags
 from etcdtui.suggestions import Option
 from etcdtui.ui.keymap import effective_keys
 from etcdtui.ui.suggested import Offers

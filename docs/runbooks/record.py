@@ -14,7 +14,7 @@ import subprocess
 import sys
 from pathlib import Path
 
-from etcdtui.ops.backups.snapshots import directory_for
+from etcdtui.ops.shared.backups.snapshots import directory_for
 from etcdtui.providers.local.demo import attach_demo
 from etcdtui.runtime.demo.drills import DRILLS, stage
 

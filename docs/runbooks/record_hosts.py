@@ -23,7 +23,7 @@ from tests.labs.hosts.clusters import LabCluster
 from tests.labs.hosts.lab import Lab, ready
 from tests.labs.hosts.scenes import second_network
 from tests.labs.hosts.tls_cluster import Application, TlsCluster
-from tests.ops.certs.support import DAY, Authority
+from tests.ops.actions.certs.support import DAY, Authority
 from tests.support.tools import release
 
 PAGES = Path(__file__).resolve().parent

@@ -1,3 +1,8 @@
-"""Cluster operations: the actions, their plans, and the engine that runs plans."""
+"""Cluster operations, on three floors. Imports point down, and `make lint` checks that.
 
-from __future__ import annotations
+- `actions`: what the operator can ask for, by subject.
+- `shared`: the steps, checks and comparisons that actions are made of.
+- `engine`: runs any plan, and knows no action. Below it, `arguments` has the types of steps and checks.
+
+The files in this folder list what the floors provide, and put it together.
+"""

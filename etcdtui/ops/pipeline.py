@@ -12,23 +12,23 @@ from typing import Literal, Protocol
 
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.unknown import Unknown
-from etcdtui.ops.cleanup.removal import with_hand_back
-from etcdtui.ops.clients.dependent_plans import with_dependents
-from etcdtui.ops.clients.patroni import with_patroni
-from etcdtui.ops.copies.reading import CopyReader
-from etcdtui.ops.copies.reviewed import with_data_seen
+from etcdtui.ops.actions.nodes.start_stop import stopped_first
 from etcdtui.ops.engine import guards
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import only_reads
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.preconditions import Facts, Moment, review
 from etcdtui.ops.engine.resume import InterruptedPlan
-from etcdtui.ops.engine.safety.data_checks import unread_warning
 from etcdtui.ops.engine.safety.expectations import with_expectations
-from etcdtui.ops.nodes.start_stop import stopped_first
 from etcdtui.ops.preconditions import PRECONDITIONS
 from etcdtui.ops.reach import adapt_to_nodes
-from etcdtui.ops.statefulset.owner_plans import with_owner_warnings
+from etcdtui.ops.shared.cleanup.removal import with_hand_back
+from etcdtui.ops.shared.clients.dependent_plans import with_dependents
+from etcdtui.ops.shared.clients.patroni import with_patroni
+from etcdtui.ops.shared.copies.reading import CopyReader
+from etcdtui.ops.shared.copies.reviewed import with_data_seen
+from etcdtui.ops.shared.nodes.data_checks import unread_warning
+from etcdtui.ops.shared.statefulset.owner_plans import with_owner_warnings
 from etcdtui.providers.base import Provider
 
 

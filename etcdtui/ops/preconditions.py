@@ -2,6 +2,16 @@
 
 from __future__ import annotations
 
+from etcdtui.ops.actions.cleanup.preconditions import (
+    check_archives,
+    check_not_needed,
+    check_staged_data,
+    check_volumes,
+)
+from etcdtui.ops.actions.members.pods import check_pods_join
+from etcdtui.ops.actions.recovery.actions import check_rebuilt_nodes
+from etcdtui.ops.actions.settings.preconditions import check_new_settings
+from etcdtui.ops.actions.settings.v2_default import check_v2_stays_on
 from etcdtui.ops.arguments.access import ClientsKeepAccess
 from etcdtui.ops.arguments.cleanup import RemoveLeftovers
 from etcdtui.ops.arguments.expectations import AsExpected, OwnerReverted, WritesKept
@@ -33,35 +43,25 @@ from etcdtui.ops.arguments.nodes import (
 from etcdtui.ops.arguments.recovery import ArchiveData, EndOperation, RestoreNode, StageRestore
 from etcdtui.ops.arguments.rolling import CanUpgrade, RestartWithVersion, SharesBinary, SwitchVersion
 from etcdtui.ops.arguments.settings import Reconfigure
-from etcdtui.ops.cleanup.preconditions import (
-    check_archives,
-    check_not_needed,
-    check_staged_data,
-    check_volumes,
-)
-from etcdtui.ops.copies.retirement import check_writes_kept
 from etcdtui.ops.engine.preconditions import Precondition, Repeat
-from etcdtui.ops.engine.safety.disk_space import check_database_space
-from etcdtui.ops.engine.safety.permissions import NEED_ROOT_ROLE, check_root_role
-from etcdtui.ops.engine.safety.tools import check_tools
-from etcdtui.ops.interrupted.reviewed_inputs import check_snapshot_unchanged
-from etcdtui.ops.nodes.preconditions import (
+from etcdtui.ops.shared.checks.disk_space import check_database_space
+from etcdtui.ops.shared.checks.permissions import NEED_ROOT_ROLE, check_root_role
+from etcdtui.ops.shared.checks.tools import check_tools
+from etcdtui.ops.shared.copies.retirement import check_writes_kept
+from etcdtui.ops.shared.interrupted.reviewed_inputs import check_snapshot_unchanged
+from etcdtui.ops.shared.nodes.preconditions import (
     check_election,
     check_expectations,
     check_quorum_returns,
     check_stops,
 )
-from etcdtui.ops.nodes.restart_check import check_restarts
-from etcdtui.ops.recovery.actions import check_rebuilt_nodes
-from etcdtui.ops.recovery.disk_space import check_restore_space
-from etcdtui.ops.rolling.installations import check_shared_binary
-from etcdtui.ops.rolling.preconditions import check_version_change
-from etcdtui.ops.rolling.removal_marks import check_removal_marks
-from etcdtui.ops.settings.preconditions import check_new_settings
-from etcdtui.ops.settings.v2_default import check_v2_stays_on
-from etcdtui.ops.statefulset.members import check_pods_join
-from etcdtui.ops.statefulset.owner_plans import check_not_reverted, check_owner_paused
-from etcdtui.ops.statefulset.startable import check_hold_can_end, check_pods_return
+from etcdtui.ops.shared.nodes.restart_check import check_restarts
+from etcdtui.ops.shared.recovery.disk_space import check_restore_space
+from etcdtui.ops.shared.rolling.installations import check_shared_binary
+from etcdtui.ops.shared.rolling.preconditions import check_version_change
+from etcdtui.ops.shared.rolling.removal_marks import check_removal_marks
+from etcdtui.ops.shared.statefulset.owner_plans import check_not_reverted, check_owner_paused
+from etcdtui.ops.shared.statefulset.startable import check_hold_can_end, check_pods_return
 from etcdtui.providers.base import Provider
 
 TAKE_DATA_OUT_OF_SERVICE = (

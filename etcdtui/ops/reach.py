@@ -13,9 +13,6 @@ from etcdtui.model.notes import unchecked, warning
 from etcdtui.model.text import name_list, sanitize
 from etcdtui.ops.arguments.cluster import OnlyControlPlane
 from etcdtui.ops.arguments.recovery import CheckSnapshot
-from etcdtui.ops.containers import require_same_members
-from etcdtui.ops.copies.reading import CopyReader
-from etcdtui.ops.distributions.review import with_distribution
 from etcdtui.ops.engine.action import Action, Request
 from etcdtui.ops.engine.executors import only_reads
 from etcdtui.ops.engine.guards import Answer, guard
@@ -23,7 +20,10 @@ from etcdtui.ops.engine.plan import Plan, all_args, with_guard
 from etcdtui.ops.engine.preconditions import Facts, review
 from etcdtui.ops.preconditions import PRECONDITIONS
 from etcdtui.ops.registry import ACTIONS
-from etcdtui.ops.statefulset.lost_pods import LostOption, with_lost_pods
+from etcdtui.ops.shared.containers import require_same_members
+from etcdtui.ops.shared.copies.reading import CopyReader
+from etcdtui.ops.shared.distributions.review import with_distribution
+from etcdtui.ops.shared.statefulset.lost_pods import LostOption, with_lost_pods
 from etcdtui.providers.base import Provider
 from etcdtui.providers.operation import for_review
 

@@ -3,28 +3,27 @@
 from __future__ import annotations
 
 from etcdtui.model.health import Remedy
-from etcdtui.ops import bootstrap
-from etcdtui.ops.access import api_servers as api_access
-from etcdtui.ops.access import auth
-from etcdtui.ops.backups import actions as backup_actions
-from etcdtui.ops.certs import actions as certs_actions
-from etcdtui.ops.cleanup.action import CLEANUP
+from etcdtui.ops.actions import addresses, bootstrap, keys
+from etcdtui.ops.actions import backups as backup_actions
+from etcdtui.ops.actions import rolling as rolling_actions
+from etcdtui.ops.actions.access import api_servers as api_access
+from etcdtui.ops.actions.access import auth
+from etcdtui.ops.actions.certs import actions as certs_actions
+from etcdtui.ops.actions.cleanup.action import CLEANUP
+from etcdtui.ops.actions.leases import revoke
+from etcdtui.ops.actions.maintenance import actions as maintenance_actions
+from etcdtui.ops.actions.members import add, peer_urls, remove, scale
+from etcdtui.ops.actions.nodes import start_all
+from etcdtui.ops.actions.nodes import start_stop as nodes
+from etcdtui.ops.actions.purge import actions as purge_actions
+from etcdtui.ops.actions.recovery import actions as recovery_actions
+from etcdtui.ops.actions.recovery import salvage, take_over
+from etcdtui.ops.actions.settings import harden
+from etcdtui.ops.actions.settings import set_unset as settings
+from etcdtui.ops.actions.undelete import plan as undelete
 from etcdtui.ops.engine.action import Action, Request, Scope
 from etcdtui.ops.engine.plan import Plan
-from etcdtui.ops.keys import changes as keys
-from etcdtui.ops.leases import revoke
-from etcdtui.ops.maintenance import actions as maintenance_actions
-from etcdtui.ops.members import add, peer_urls, remove, scale
-from etcdtui.ops.nodes import start_all
-from etcdtui.ops.nodes import start_stop as nodes
-from etcdtui.ops.purge import actions as purge_actions
-from etcdtui.ops.recovery import actions as recovery_actions
-from etcdtui.ops.recovery import salvage, take_over
-from etcdtui.ops.rolling import actions as rolling_actions
-from etcdtui.ops.settings import addresses, harden
-from etcdtui.ops.settings import set_unset as settings
 from etcdtui.ops.shortcuts import is_available
-from etcdtui.ops.undelete import plan as undelete
 from etcdtui.providers.base import Provider
 
 __all__ = ["ACTIONS", "Action", "Request", "Scope", "actions_for", "follow_up", "keys", "revoke", "undelete"]

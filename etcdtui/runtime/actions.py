@@ -26,13 +26,10 @@ from etcdtui.model.notes import Topic, task, warning
 from etcdtui.model.state.events import Severity
 from etcdtui.model.state.topology import moved
 from etcdtui.model.text import sanitize
+from etcdtui.ops.actions.members.host_setup import adds_on_hosts, learner_removal
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.cluster import WaitForDependents
 from etcdtui.ops.arguments.recovery import EndOperation
-from etcdtui.ops.backups import files as snapshot_copies
-from etcdtui.ops.copies.archiving import ArchiveJudge, record_consent
-from etcdtui.ops.copies.reading import CopyReader
-from etcdtui.ops.copies.successors import record_successor, was_replaced_by
 from etcdtui.ops.engine import action as engine_action
 from etcdtui.ops.engine import guards, resume, runner
 from etcdtui.ops.engine import lock as engine_lock
@@ -40,28 +37,35 @@ from etcdtui.ops.engine.action import Action, Request
 from etcdtui.ops.engine.consent import CHANGE_LOCK, NO_CONSENT, Consent
 from etcdtui.ops.engine.drafts import report_draft
 from etcdtui.ops.engine.executors import only_reads
+from etcdtui.ops.engine.node_names import find_target, with_current_node_names
 from etcdtui.ops.engine.plan import Check, Mode, Outcome, Plan, Result, Rollback, Step, all_args, check_plan
 from etcdtui.ops.engine.preconditions import Facts, RunningChecks
 from etcdtui.ops.engine.read_ahead import moment_of_review
-from etcdtui.ops.engine.records.node_names import find_target, with_current_node_names
-from etcdtui.ops.engine.records.saved_steps import has_same_steps
 from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.retry import retry_during_transition
 from etcdtui.ops.engine.safety import node_records
-from etcdtui.ops.interrupted.as_record import record_of
-from etcdtui.ops.interrupted.intent import closing_plan, current_target, reached_goal
-from etcdtui.ops.interrupted.reviewed_inputs import find_unreviewed, options_to_continue, reviewed_options
-from etcdtui.ops.interrupted.staleness import changes_since, foreign_nodes
-from etcdtui.ops.interrupted.stored_steps import adapt_stored
-from etcdtui.ops.members.host_setup import adds_on_hosts, learner_removal
 from etcdtui.ops.pipeline import Situation, make_safe
-from etcdtui.ops.planners.choice import planner_for
 from etcdtui.ops.preconditions import PRECONDITIONS
 from etcdtui.ops.reach import draft_plan, require_nodes, unlock_records
 from etcdtui.ops.registry import actions_for
-from etcdtui.ops.statefulset.nodes import has_member_scripts
-from etcdtui.ops.summary import summarize
+from etcdtui.ops.shared.backups import files as snapshot_copies
+from etcdtui.ops.shared.copies.archiving import ArchiveJudge, record_consent
+from etcdtui.ops.shared.copies.reading import CopyReader
+from etcdtui.ops.shared.copies.successors import record_successor, was_replaced_by
+from etcdtui.ops.shared.interrupted.as_record import record_of
+from etcdtui.ops.shared.interrupted.intent import closing_plan, current_target, reached_goal
+from etcdtui.ops.shared.interrupted.reviewed_inputs import (
+    find_unreviewed,
+    options_to_continue,
+    reviewed_options,
+)
+from etcdtui.ops.shared.interrupted.staleness import changes_since, foreign_nodes
+from etcdtui.ops.shared.interrupted.stored_steps import adapt_stored
+from etcdtui.ops.shared.nodes.pods import has_member_scripts
+from etcdtui.ops.shared.planners.choice import planner_for
+from etcdtui.ops.shared.saved_steps import has_same_steps
+from etcdtui.ops.shared.summary import summarize
 from etcdtui.runtime.diagnosis import held_before
 from etcdtui.runtime.open_cluster import OpenCluster
 from etcdtui.suggestions import Command

@@ -567,7 +567,7 @@ class Session:
     def _remember(state: ClusterState) -> None:
         """Store the latest state of the members' data, which is checked before they are started again."""
         if state.cluster_id is not None:
-            from etcdtui.ops.engine.safety.last_seen import remember
+            from etcdtui.ops.engine.records.last_seen import remember
 
             remember(state)
 

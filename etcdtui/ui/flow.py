@@ -289,7 +289,7 @@ class ActionFlow:
             self.busy = False
 
         def forget(plan: InterruptedPlan) -> list[str]:
-            from etcdtui.ops.cleanup.survey import describe_remaining
+            from etcdtui.ops.shared.cleanup.survey import describe_remaining
 
             self._session.dismiss(plan)
             return describe_remaining(self._session.provider, plan)

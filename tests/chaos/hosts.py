@@ -21,7 +21,7 @@ from tests.labs.hosts.clusters import OLDER, LabCluster
 from tests.labs.hosts.lab import Lab
 from tests.labs.hosts.tls_cluster import TlsCluster
 from tests.labs.hosts.wal_cluster import LAYOUTS, WalCluster
-from tests.ops.certs.support import Authority
+from tests.ops.actions.certs.support import Authority
 from tests.support.waiting import wait_until
 
 HOSTS = ("n1", "n2", "n3", "n4")

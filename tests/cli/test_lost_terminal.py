@@ -23,7 +23,7 @@ MISSED = "after the terminal was lost: restart n"
 HANG_UP_AT_EACH_RECORD = """
 import os, signal, sys
 from etcdtui.cli import main
-from etcdtui.ops.engine.records.plan_log import PlanLog
+from etcdtui.ops.engine.plan_log import PlanLog
 write = PlanLog.write
 PlanLog.write = lambda *args, **details: (os.kill(os.getpid(), signal.SIGHUP), write(*args, **details))
 sys.exit(main())

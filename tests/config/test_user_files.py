@@ -11,7 +11,7 @@ import pytest
 
 from etcdtui import user_files
 from etcdtui.cli import main
-from etcdtui.ops.backups.encryption import identities
+from etcdtui.ops.shared.backups.encryption import identities
 from etcdtui.providers.certs.client import load_tls
 from etcdtui.user_files import decode_text, first_line, read_user_file
 from tests.support.pki import make_pki

@@ -1,4 +1,4 @@
-"""The end of generated WALs. This does not prove that etcd agrees; tests/ops/recovery does."""
+"""The end of generated WALs. This does not prove that etcd agrees; tests/ops/actions/recovery does."""
 
 import random
 

@@ -7,8 +7,8 @@ import contextlib
 from etcdtui.etcd.access import Target
 from etcdtui.etcd.rpc import dial
 from etcdtui.model.unknown import attempt
-from etcdtui.ops.copies.comparison import compare
-from etcdtui.ops.copies.stores import Directory, Serving, Snapshot
+from etcdtui.ops.shared.copies.comparison import compare
+from etcdtui.ops.shared.copies.stores import Directory, Serving, Snapshot
 from etcdtui.providers.offline.data_dir import LocalFiles
 from etcdtui.providers.offline.recent_writes import read_copy
 

@@ -32,16 +32,18 @@ from _pytest.runner import runtestprotocol
 from tests.mutants.faults import Fault, faults
 
 MODULES = (
-    "model.state.quorum", "model.state.membership", "ops.members.checks", "ops.members.executors",
-    "ops.engine.guards", "ops.engine.safety.data_checks", "ops.engine.lock", "ops.engine.waiting",
-    "ops.engine.runner", "ops.engine.cancelling", "ops.engine.records.plan_log", "ops.engine.resume",
-    "ops.engine.safety.last_seen", "ops.nodes.start_all", "ops.rolling.checks",
-    "ops.rolling.executors", "ops.rolling.steps", "ops.recovery.checks", "ops.recovery.executors",
-    "ops.planners.hosts", "ops.planners.statefulsets",
-    "ops.recovery.steps", "ops.copies.reviewed", "ops.backups.lineage", "ops.recovery.disk_space",
-    "ops.backups.retention", "ops.maintenance.compare", "ops.undelete.plan",
-    "ops.copies.comparison", "ops.copies.logs", "ops.copies.records", "ops.copies.mark", "ops.copies.notes",
-    "ops.copies.given_up", "ops.copies.retirement", "ops.cleanup.preconditions", "ops.cleanup.survey",
+    "model.state.quorum", "model.state.membership", "ops.actions.members.checks",
+    "ops.actions.members.executors", "ops.engine.guards", "ops.shared.nodes.data_checks", "ops.engine.lock",
+    "ops.engine.waiting", "ops.engine.runner", "ops.engine.cancelling", "ops.engine.plan_log",
+    "ops.engine.resume", "ops.engine.records.last_seen", "ops.actions.nodes.start_all",
+    "ops.shared.rolling.checks", "ops.shared.rolling.executors", "ops.shared.rolling.steps",
+    "ops.shared.recovery.checks", "ops.shared.recovery.executors", "ops.shared.planners.hosts",
+    "ops.shared.planners.statefulsets", "ops.shared.recovery.steps", "ops.shared.copies.reviewed",
+    "ops.shared.backups.lineage", "ops.shared.recovery.disk_space", "ops.shared.backups.retention",
+    "ops.shared.maintenance.compare", "ops.actions.undelete.plan", "ops.shared.copies.comparison",
+    "ops.shared.copies.logs", "ops.shared.copies.records", "ops.shared.copies.mark",
+    "ops.shared.copies.notes", "ops.shared.copies.given_up", "ops.shared.copies.retirement",
+    "ops.actions.cleanup.preconditions", "ops.shared.cleanup.survey",
 )  # fmt: skip
 TESTS = ("tests/model", "tests/ops")
 """Only the tests in these folders that start no process are used."""
@@ -50,8 +52,8 @@ SLOW = (
     "tests/ops/engine/records/test_audit.py",
     "tests/ops/engine/test_guards.py::test_no_accepted_plan_breaks_quorum",
     "tests/ops/engine/test_guards.py::test_quorum_guard_is_exact_when_all_states_are_known",
-    "tests/ops/maintenance/test_plans.py::test_defrag_runs_one_at_a_time_with_the_leader_last",
-    "tests/ops/rolling/test_plans.py::test_no_planned_stop_breaks_the_quorum",
+    "tests/ops/actions/maintenance/test_plans.py::test_defrag_runs_one_at_a_time_with_the_leader_last",
+    "tests/ops/actions/rolling/test_plans.py::test_no_planned_stop_breaks_the_quorum",
 )  # fmt: skip
 """Tests that are too slow to run for each mutation. Most of them generate thousands of clusters."""
 ANNOTATIONS = importlib.import_module("__future__").annotations.compiler_flag

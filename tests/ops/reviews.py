@@ -2,9 +2,9 @@
 
 from dataclasses import replace
 
-from etcdtui.ops.copies.reading import CopyReader
 from etcdtui.ops.engine.preconditions import Facts, review
 from etcdtui.ops.preconditions import PRECONDITIONS
+from etcdtui.ops.shared.copies.reading import CopyReader
 
 
 def facts_of(plan, request, **fields):

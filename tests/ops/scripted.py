@@ -24,12 +24,11 @@ from etcdtui.errors import Refused, Unreachable
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.values import HashKv, KeyValue
 from etcdtui.model.cluster import ClusterState, Member, Node, Reading, RunState
-from etcdtui.ops.engine import link, lock, runner, waiting
+from etcdtui.ops.actions.members import executors as membership
+from etcdtui.ops.engine import link, lock, plan_log, runner, waiting
 from etcdtui.ops.engine.plan import Step
-from etcdtui.ops.engine.records import plan_log
 from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ops.engine.safety import closing
-from etcdtui.ops.members import executors as membership
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.providers.operation import Operation
 from tests.ops.random_worlds import GrowingProvider, Seat, World

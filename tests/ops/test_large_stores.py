@@ -7,11 +7,11 @@ from dataclasses import replace
 import pytest
 
 from etcdtui.errors import GuardRefused, NodeError, OutcomeUnknown, ProviderError
+from etcdtui.ops.actions.maintenance.actions import plan_defrag
+from etcdtui.ops.actions.members.remove import plan_replace_member
+from etcdtui.ops.actions.nodes import start_stop as nodes
+from etcdtui.ops.actions.recovery.salvage_choice import NodeCopies
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.maintenance.actions import plan_defrag
-from etcdtui.ops.members.remove import plan_replace_member
-from etcdtui.ops.nodes import start_stop as nodes
-from etcdtui.ops.recovery.salvage_choice import NodeCopies
 from etcdtui.providers.base import Timeouts
 from tests.ops.random_worlds import GrowingProvider
 from tests.ops.reviews import planned_by

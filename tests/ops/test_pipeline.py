@@ -16,20 +16,20 @@ from etcdtui.model.settings.effective import resolve
 from etcdtui.ops.arguments.members import DecommissionNode, PromoteMember
 from etcdtui.ops.arguments.rolling import SwitchVersion
 from etcdtui.ops.arguments.settings import Reconfigure, Restart
-from etcdtui.ops.copies.reading import CopyReader
 from etcdtui.ops.engine import guards, resume
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.plan import Mode, Plan, Step
 from etcdtui.ops.engine.safety.expectations import expect_members, with_expectations
-from etcdtui.ops.interrupted.stored_steps import adapt_stored
-from etcdtui.ops.nodes.preconditions import check_expectations
 from etcdtui.ops.pipeline import Situation, make_safe
 from etcdtui.ops.registry import ACTIONS
+from etcdtui.ops.shared.copies.reading import CopyReader
+from etcdtui.ops.shared.interrupted.stored_steps import adapt_stored
+from etcdtui.ops.shared.nodes.preconditions import check_expectations
+from tests.ops.actions.rolling.planning import says
 from tests.ops.engine.interrupted import START, STOP, left
-from tests.ops.engine.safety.disks import Disks, full
 from tests.ops.random_worlds import GrowingProvider
 from tests.ops.reviews import reviewed
-from tests.ops.rolling.planning import says
+from tests.ops.shared.nodes.disks import Disks, full
 from tests.ops.worlds import CLUSTER, simple
 
 UP = simple(3)

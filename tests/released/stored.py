@@ -6,9 +6,9 @@ import json
 import shutil
 import subprocess
 
-from tests.ops.certs.clusters import running as running_with_tls
-from tests.ops.certs.support import Authority
-from tests.ops.recovery.stores import swap, v2_cluster
+from tests.ops.actions.certs.clusters import running as running_with_tls
+from tests.ops.actions.certs.support import Authority
+from tests.ops.actions.recovery.stores import swap, v2_cluster
 from tests.support.consoles import cluster, console, ready
 from tests.support.etcd import etcdctl
 from tests.support.kube import lab_up, namespace

@@ -12,7 +12,7 @@ from etcdtui.config.profiles import UiSettings
 from etcdtui.errors import NodeError
 from etcdtui.model.cluster import BackupState
 from etcdtui.model.views.column_choice import ColumnChoice
-from etcdtui.ops.engine.safety import last_seen
+from etcdtui.ops.engine.records import last_seen
 from etcdtui.providers.capabilities import ManagesNodes
 from etcdtui.runtime.monitoring.backups import last_state, state_file
 from etcdtui.ui.widgets import column_store

@@ -13,8 +13,8 @@ from etcdtui.cli.parsing.parser import build_parser
 from etcdtui.cli.session import opened
 from etcdtui.errors import EtcdtuiError, PlanStale
 from etcdtui.model.views.tables import member_objects, status_objects
-from etcdtui.ops.backups import snapshots
 from etcdtui.ops.engine.plan import read_file
+from etcdtui.ops.shared.backups import snapshots
 from tests.cli.command import Cli, environment
 from tests.released.hosts import ADDRESSES, ALIASES, HOME, NAMESPACES, OUTPUTS, PROFILES, comparable, isolated
 from tests.released.records import RELEASES

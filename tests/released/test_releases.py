@@ -26,7 +26,7 @@ from etcdtui.model.location import Location
 from etcdtui.model.notes import task
 from etcdtui.model.state.events import Severity
 from etcdtui.model.views.tables import member_objects, printed_columns, status_objects
-from etcdtui.ops.backups.snapshots import Origin
+from etcdtui.ops.actions.members.steps import add_steps
 from etcdtui.ops.engine import plan as plans
 from etcdtui.ops.engine.guards import GuardResult
 from etcdtui.ops.engine.plan import Check, Expected, Outcome, Plan, Step, Summary, read_file
@@ -34,7 +34,7 @@ from etcdtui.ops.engine.records import store
 from etcdtui.ops.engine.records.audit import AuditLog, Phase, Record, members_of
 from etcdtui.ops.engine.records.store import PlanStore, StepState, StoredPlan
 from etcdtui.ops.engine.resume import InterruptedPlan, finish_plan, undo_plan
-from etcdtui.ops.members.steps import add_steps
+from etcdtui.ops.shared.backups.snapshots import Origin
 from etcdtui.providers.local.cluster_file import SpecFile
 from etcdtui.runtime.monitoring.history import History
 from etcdtui.suggestions import Command

@@ -15,10 +15,10 @@ import pytest
 from etcdtui import paths
 from etcdtui.errors import ProviderError
 from etcdtui.model.cluster import ClusterState
-from etcdtui.ops.certs.files import Rotation
-from etcdtui.ops.certs.inventory import store_directory
-from etcdtui.ops.copies.successors import record_successor, was_replaced_by
-from etcdtui.ops.keys.deleted_keys import DeletedKeysFile, is_deleted_keys_file
+from etcdtui.ops.actions.certs.files import Rotation
+from etcdtui.ops.actions.certs.inventory import store_directory
+from etcdtui.ops.shared.copies.successors import record_successor, was_replaced_by
+from etcdtui.ops.shared.keys.deleted_keys import DeletedKeysFile, is_deleted_keys_file
 from etcdtui.providers.kube.bootstrap.steps import _is_marked, _with_mark
 from etcdtui.providers.kube.connection.api import ApiRequest
 from etcdtui.providers.kube.statefulset.observe.spec import read_set
@@ -27,7 +27,7 @@ from etcdtui.providers.kube.statefulset.settings.reconfigure import _backup, _bo
 from etcdtui.providers.ssh.connection.hints import HintFile
 from etcdtui.providers.ssh.connection.hop import Hop
 from etcdtui.runtime.diagnosis import held_before
-from tests.ops.recovery.stores import v2_cluster
+from tests.ops.actions.recovery.stores import v2_cluster
 from tests.released.records import RELEASES, read
 from tests.support.consoles import done, prepare
 from tests.support.etcd import etcdctl

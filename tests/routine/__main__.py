@@ -12,7 +12,7 @@ from collections.abc import Iterator
 from pathlib import Path
 
 from tests.labs.hosts.lab import ready
-from tests.ops.certs.support import Authority
+from tests.ops.actions.certs.support import Authority
 from tests.routine.events import EVENTS, calendar
 from tests.routine.hosts import on_hosts
 from tests.routine.kube import on_kube

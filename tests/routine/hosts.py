@@ -12,7 +12,7 @@ from tests.labs.hosts.clusters import UNITS
 from tests.labs.hosts.lab import INNER, Lab
 from tests.labs.hosts.machines import Machine, sh
 from tests.labs.hosts.tls_cluster import TlsCluster
-from tests.ops.certs.support import DAY, Authority
+from tests.ops.actions.certs.support import DAY, Authority
 from tests.routine.world import World
 from tests.support.gate import Gate
 from tests.support.tools import release

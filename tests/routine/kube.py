@@ -13,7 +13,7 @@ from typing import Any
 import yaml
 
 from tests.chaos.kube import signal_etcd
-from tests.ops.certs.support import DAY, Authority
+from tests.ops.actions.certs.support import DAY, Authority
 from tests.routine.world import SIZE, World
 from tests.support.gate import gated
 from tests.support.kube import Kube, Place, image, namespace

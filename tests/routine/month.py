@@ -11,7 +11,7 @@ from random import Random
 from typing import Any
 
 from tests.cli.command import Cli
-from tests.ops.certs.support import Authority
+from tests.ops.actions.certs.support import Authority
 from tests.routine.recorder import Alert, Recorder
 from tests.routine.world import World
 from tests.support.timeouts import scaled_timeout

@@ -6,7 +6,7 @@ import pytest
 
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.engine.plan import Plan, Step
-from etcdtui.ops.engine.records import saved_steps
+from etcdtui.ops.shared import saved_steps
 from tests.ops.worlds import simple
 
 

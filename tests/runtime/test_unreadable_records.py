@@ -15,14 +15,14 @@ from etcdtui.config.profiles import OnFinding, Snapshots
 from etcdtui.errors import ProviderError, UsageError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.state.events import Severity
-from etcdtui.ops.backups.catalog import backups_in
-from etcdtui.ops.backups.lineage import lost_writes
-from etcdtui.ops.backups.snapshots import SnapshotError, SnapshotStatus
-from etcdtui.ops.backups.store import SnapshotStore
 from etcdtui.ops.engine import guards
 from etcdtui.ops.engine.plan import Outcome, Plan, Step
+from etcdtui.ops.engine.records import last_seen
 from etcdtui.ops.engine.records.store import PlanStore
-from etcdtui.ops.engine.safety import last_seen
+from etcdtui.ops.shared.backups.catalog import backups_in
+from etcdtui.ops.shared.backups.lineage import lost_writes
+from etcdtui.ops.shared.backups.snapshots import SnapshotError, SnapshotStatus
+from etcdtui.ops.shared.backups.store import SnapshotStore
 from etcdtui.runtime.diagnosis import held_before, sources
 from etcdtui.runtime.keys.revisions import revision_at
 from etcdtui.runtime.monitoring.history import History

@@ -20,8 +20,8 @@ from etcdtui.errors import EtcdtuiError, NodeError
 from etcdtui.etcd.salvage.read_wal import _records
 from etcdtui.etcd.salvage.rescue import rescue
 from etcdtui.etcd.storage.wal import crc32c, frame_of
-from etcdtui.ops.backups.snapshots import snapshot_status
-from etcdtui.ops.recovery.member_files import find_files
+from etcdtui.ops.shared.backups.snapshots import snapshot_status
+from etcdtui.ops.shared.recovery.member_files import find_files
 from etcdtui.providers.offline.data_dir import LocalFiles, inspect
 from tests.salvage.damage import PAGE
 from tests.salvage.samples import Writer

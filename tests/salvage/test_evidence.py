@@ -11,7 +11,7 @@ import pytest
 from etcdtui.errors import NodeError
 from etcdtui.etcd.salvage.rescue import Completeness, rescue
 from etcdtui.etcd.salvage.store import revision_key
-from etcdtui.ops.recovery.member_files import find_files
+from etcdtui.ops.shared.recovery.member_files import find_files
 from tests.salvage.damage import BRANCH, PAGE, STRUCTURE_KINDS, used_pages
 from tests.salvage.fuzz import no_etcd
 from tests.salvage.members import member

@@ -12,7 +12,7 @@ import tarfile
 import pytest
 
 from etcdtui.etcd.salvage.rescue import rescue
-from etcdtui.ops.recovery.member_files import find_files
+from etcdtui.ops.shared.recovery.member_files import find_files
 from etcdtui.providers.offline.scratch_etcd import on_this_machine
 from tests.cli.command import one_line
 from tests.salvage.damage import PAGE

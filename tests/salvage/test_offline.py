@@ -15,7 +15,7 @@ import pytest
 from etcdtui.etcd.salvage.pages import write_database
 from etcdtui.etcd.salvage.store import revision_key
 from etcdtui.model.wire import encode
-from etcdtui.ops.backups import snapshots
+from etcdtui.ops.shared.backups import snapshots
 from tests.cli.command import one_line
 from tests.salvage import fuzz
 from tests.salvage.damage import KINDS, PAGE

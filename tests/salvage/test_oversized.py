@@ -20,8 +20,8 @@ from etcdtui.etcd.storage import archive
 from etcdtui.etcd.storage.database import MAX_DATABASE_BYTES, read_file
 from etcdtui.etcd.storage.raft_snapshot import MAX_SNAPSHOT_BYTES
 from etcdtui.model.wire import encode
-from etcdtui.ops.recovery import member_files
-from etcdtui.ops.recovery.member_files import find_files, unpacked
+from etcdtui.ops.shared.recovery import member_files
+from etcdtui.ops.shared.recovery.member_files import find_files, unpacked
 from tests.salvage.damage import PAGE, used_pages
 from tests.salvage.fuzz import no_etcd
 from tests.salvage.trial import read_values

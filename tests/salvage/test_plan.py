@@ -11,7 +11,7 @@ from etcdtui.config.profiles import Snapshots
 from etcdtui.errors import GuardRefused
 from etcdtui.model.health import Remedy
 from etcdtui.ops.arguments.recovery import REVISION_BUMP
-from etcdtui.ops.recovery.member_files import current_fingerprint
+from etcdtui.ops.shared.recovery.member_files import current_fingerprint
 from etcdtui.providers.offline.data_dir import LocalFiles
 from etcdtui.runtime.diagnosis.remedies import RemedyPlanner
 from tests.providers.local.support import etcdctl

@@ -26,7 +26,7 @@ from typing import NamedTuple
 
 from etcdtui.errors import EtcdtuiError
 from etcdtui.etcd.storage.snapshot_file import SnapshotFile
-from etcdtui.ops.recovery.salvage_file import salvage_files, save_snapshot
+from etcdtui.ops.actions.recovery.salvage_file import salvage_files, save_snapshot
 from tests.aged.judge import DAMAGE, NOTHING, Judgment, damage_member, judge
 from tests.salvage.damage import KINDS, PAGE
 from tests.salvage.samples import copy_data

@@ -20,9 +20,9 @@ from etcdtui.cli.parsing.action_arguments import Parser
 from etcdtui.config.load import load
 from etcdtui.config.profiles import Snapshots, UiSettings
 from etcdtui.errors import EtcdtuiError
-from etcdtui.ops.backups.snapshots import origin_of
 from etcdtui.ops.engine.action import Kind, Options, Request, Scope, prompts, values
 from etcdtui.ops.registry import ACTIONS
+from etcdtui.ops.shared.backups.snapshots import origin_of
 from etcdtui.providers.factory import open_provider
 from etcdtui.runtime.session import Session
 from etcdtui.ui.app import EtcdtuiApp

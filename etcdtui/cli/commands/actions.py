@@ -31,7 +31,6 @@ from etcdtui.debug_log import suppress
 from etcdtui.errors import AlreadyDone, EtcdtuiError, GuardRefused, UsageError, os_errors
 from etcdtui.model.notes import NoteKind, Topic
 from etcdtui.model.text import sanitize
-from etcdtui.ops.cleanup.survey import describe_remaining
 from etcdtui.ops.engine.action import Kind
 from etcdtui.ops.engine.consent import NO_CONSENT, Consent, waivable
 from etcdtui.ops.engine.guards import GuardResult
@@ -40,7 +39,8 @@ from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.review import leading_warnings
 from etcdtui.ops.engine.runner import Progress
 from etcdtui.ops.registry import follow_up
-from etcdtui.ops.summary import next_steps
+from etcdtui.ops.shared.cleanup.survey import describe_remaining
+from etcdtui.ops.shared.summary import next_steps
 from etcdtui.runtime import lost_terminal
 from etcdtui.runtime.session import Session
 from etcdtui.suggestions import Command

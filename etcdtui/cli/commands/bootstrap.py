@@ -27,7 +27,7 @@ from etcdtui.model.bootstrap.plan import Discovery, HostsBootstrap, Tls, problem
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.settings import etcd_config
 from etcdtui.model.text import plural, sanitize
-from etcdtui.ops.access import auth
+from etcdtui.ops.actions.access import auth
 from etcdtui.providers.base import Prompter, Provider
 from etcdtui.providers.factory import DEFAULT_STATEFULSET_NAME, open_provider
 from etcdtui.providers.kube.connection.kubeconfig import namespace_of

@@ -12,7 +12,7 @@ from etcdtui.cli.parsing.action_arguments import options
 from etcdtui.cli.session import opened
 from etcdtui.cli.target import target_arguments
 from etcdtui.model.text import sanitize
-from etcdtui.ops.cleanup.survey import survey
+from etcdtui.ops.shared.cleanup.survey import survey
 
 
 def cleanup(args: argparse.Namespace) -> int:

@@ -18,7 +18,7 @@ from etcdtui.config.profiles import ClientProfile, Config, EndpointsProfile, Pro
 from etcdtui.config.remote import KubeProfile
 from etcdtui.config.writer import as_yaml
 from etcdtui.errors import UsageError
-from etcdtui.ops.backups.address import is_address
+from etcdtui.ops.shared.backups.address import is_address
 from etcdtui.providers.factory import open_provider
 from etcdtui.providers.kube.connection.kubeconfig import kubectl_for
 from etcdtui.providers.machine import MACHINE_ID_VARIABLE

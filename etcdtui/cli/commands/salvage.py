@@ -19,8 +19,8 @@ from etcdtui.cli.session import opened
 from etcdtui.errors import UsageError
 from etcdtui.model.notes import Note, NoteKind
 from etcdtui.model.text import sanitize
-from etcdtui.ops.recovery import salvage_file
-from etcdtui.ops.recovery.member_files import find_files, work_directory
+from etcdtui.ops.actions.recovery import salvage_file
+from etcdtui.ops.shared.recovery.member_files import find_files, work_directory
 from etcdtui.user_files import user_path
 
 

@@ -33,10 +33,10 @@ from etcdtui.model.cluster import ClusterState
 from etcdtui.model.releases.versions import minor_version
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import plural, sanitize, si_bytes
-from etcdtui.ops.backups import retention, save_snapshot
-from etcdtui.ops.backups.address import is_address
-from etcdtui.ops.backups.snapshots import default_location, origin_of, snapshot_status
-from etcdtui.ops.backups.store import SnapshotStore
+from etcdtui.ops.shared.backups import retention, save_snapshot
+from etcdtui.ops.shared.backups.address import is_address
+from etcdtui.ops.shared.backups.snapshots import default_location, origin_of, snapshot_status
+from etcdtui.ops.shared.backups.store import SnapshotStore
 from etcdtui.runtime.diagnosis import held_before
 from etcdtui.runtime.identify import note_process
 from etcdtui.runtime.session import Session
@@ -251,7 +251,7 @@ def _location(args: argparse.Namespace) -> str:
 
 
 def verify(args: argparse.Namespace) -> int:
-    from etcdtui.ops.backups.files import locate
+    from etcdtui.ops.shared.backups.files import locate
 
     store, name = locate(args.file)
     if is_address(args.file) or name.endswith(".age"):
@@ -289,7 +289,7 @@ def verify(args: argparse.Namespace) -> int:
 
 
 def delete(args: argparse.Namespace) -> int:
-    from etcdtui.ops.backups.files import locate
+    from etcdtui.ops.shared.backups.files import locate
 
     targets = [locate(word) for word in args.files]
     for store, name in targets:

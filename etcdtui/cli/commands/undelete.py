@@ -24,20 +24,20 @@ from etcdtui.etcd.storage.snapshot_file import SnapshotFile
 from etcdtui.etcd.values import KeyValue
 from etcdtui.model.kubernetes.keys import ROOTS, group_of
 from etcdtui.model.text import plural, sanitize, si_bytes
-from etcdtui.ops.backups.address import is_address
-from etcdtui.ops.backups.files import readable as readable_file
-from etcdtui.ops.backups.files import verified_keys
-from etcdtui.ops.backups.snapshots import directory_for, list_snapshots
-from etcdtui.ops.keys.changes import to_bytes, to_text
-from etcdtui.ops.keys.deleted_keys import DeletedKeysFile, is_deleted_keys_file
-from etcdtui.ops.undelete.compare import Moment, Source, TracksRecreation, differences
-from etcdtui.ops.undelete.deletions import Deletion, before_terminating, deletion_json, format_time
-from etcdtui.ops.undelete.files import write_files
-from etcdtui.ops.undelete.key_map import KeyMap
-from etcdtui.ops.undelete.plan import discard, prepare
-from etcdtui.ops.undelete.review import Review
-from etcdtui.ops.undelete.scope import Scope, UndeleteFilter
-from etcdtui.ops.undelete.selection import Selection
+from etcdtui.ops.actions.keys import to_bytes, to_text
+from etcdtui.ops.actions.undelete.deletions import Deletion, before_terminating, deletion_json, format_time
+from etcdtui.ops.actions.undelete.files import write_files
+from etcdtui.ops.actions.undelete.plan import discard, prepare
+from etcdtui.ops.actions.undelete.review import Review
+from etcdtui.ops.actions.undelete.scope import Scope, UndeleteFilter
+from etcdtui.ops.actions.undelete.selection import Selection
+from etcdtui.ops.shared.backups.address import is_address
+from etcdtui.ops.shared.backups.files import readable as readable_file
+from etcdtui.ops.shared.backups.files import verified_keys
+from etcdtui.ops.shared.backups.snapshots import directory_for, list_snapshots
+from etcdtui.ops.shared.keys.compare import Moment, Source, TracksRecreation, differences
+from etcdtui.ops.shared.keys.deleted_keys import DeletedKeysFile, is_deleted_keys_file
+from etcdtui.ops.shared.keys.key_map import KeyMap
 from etcdtui.runtime.keys import revisions
 from etcdtui.runtime.keys.browser import was_compacted
 from etcdtui.runtime.keys.revisions import MOMENT, ClusterMoment, find_revision, open_source
@@ -363,7 +363,7 @@ def opened_file(path: str, identity: str | None = None, prefix: bytes = b"") -> 
             with suppress(EtcdtuiError):
                 keys = stack.enter_context(contextlib.closing(verified_keys(file, prefix)))
         if keys is None:
-            from etcdtui.ops.recovery.salvage_file import readable_keys
+            from etcdtui.ops.actions.recovery.salvage_file import readable_keys
 
             keys = stack.enter_context(readable_keys(file))
         for warning in keys.warnings:

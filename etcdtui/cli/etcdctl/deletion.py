@@ -21,7 +21,7 @@ from etcdtui.etcd.errors import is_compacted, is_response_too_large
 from etcdtui.etcd.values import KeyPage, KeyValue, prefix_end
 from etcdtui.exit_codes import REFUSED
 from etcdtui.model.text import plural, sanitize
-from etcdtui.ops.keys import deleted_keys
+from etcdtui.ops.shared.keys import deleted_keys
 from etcdtui.runtime.keys.cursor import Cursor
 from etcdtui.suggestions import Command, Invocation
 

@@ -21,9 +21,9 @@ from etcdtui.errors import AlreadyDone
 from etcdtui.exit_codes import OF_OUTCOME, REFUSED
 from etcdtui.model.cluster import ClusterState, EndpointRow, State
 from etcdtui.model.text import sanitize
+from etcdtui.ops.actions.members.remove import plan_membership_only
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.plan import Outcome, Plan
-from etcdtui.ops.members.remove import plan_membership_only
 from etcdtui.runtime.session import Session
 
 

@@ -14,9 +14,9 @@ from etcdtui.cli.output.results import Output
 from etcdtui.cli.parsing.corrections import shown
 from etcdtui.config.etcdctl_environment import tool_environment
 from etcdtui.errors import UsageError
-from etcdtui.ops.backups.address import CLOUDS
-from etcdtui.ops.backups.files import readable
-from etcdtui.ops.backups.snapshots import find
+from etcdtui.ops.shared.backups.address import CLOUDS
+from etcdtui.ops.shared.backups.files import readable
+from etcdtui.ops.shared.backups.snapshots import find
 
 
 def delegate(args: argparse.Namespace) -> int:

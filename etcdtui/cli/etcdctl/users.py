@@ -19,7 +19,7 @@ from etcdtui.etcd.errors import lacks_root_role
 from etcdtui.etcd.values import Permission, prefix_end
 from etcdtui.exit_codes import REFUSED
 from etcdtui.model.kubernetes.keys import ROOTS
-from etcdtui.ops.access.permissions import AccessChange, client_at_risk
+from etcdtui.ops.actions.access.permissions import AccessChange, client_at_risk
 
 Verb = Callable[[Cluster, argparse.Namespace, list[str]], None]
 _ACCESS = {"read": 0, "write": 1, "readwrite": 2}

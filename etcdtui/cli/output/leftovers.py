@@ -10,7 +10,7 @@ from etcdtui.cli.output.table import Heading, print_table, print_text
 from etcdtui.model.copies import describe_fetching
 from etcdtui.model.leftovers import BOOKKEEPING, NOT_COMPARED, Leftover, Survey
 from etcdtui.model.text import sanitize, si_bytes
-from etcdtui.ops.cleanup.action import UNNEEDED, describe_amount, describe_unproven
+from etcdtui.ops.actions.cleanup.action import UNNEEDED, describe_amount, describe_unproven
 from etcdtui.suggestions import Command
 
 

@@ -50,7 +50,7 @@ def snapshot_correction(words: Sequence[str]) -> UsageError | None:
     missing = [name for name in names if not os.path.lexists(name)]
     if not missing or "save" in words[:2]:
         return None
-    from etcdtui.ops.backups.snapshots import default_location
+    from etcdtui.ops.shared.backups.snapshots import default_location
 
     config = _config(words)
     for profile in all_profiles(config):

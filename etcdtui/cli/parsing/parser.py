@@ -255,7 +255,7 @@ def _actions(commands: Subparsers, only: str | None = None) -> list[Parser]:
 
 def _certs(commands: Subparsers) -> None:
     from etcdtui.cli.parsing.action_arguments import add_action
-    from etcdtui.ops.certs.actions import RENEW, RENEW_KUBEADM, ROTATE_CA
+    from etcdtui.ops.actions.certs.actions import RENEW, RENEW_KUBEADM, ROTATE_CA
 
     certs = add_command(commands, "certs", "list or renew the certificates, or rotate their CA")
     certs.examples = ("certs prod",)
@@ -381,7 +381,7 @@ def _snapshots(commands: Subparsers) -> None:
 
 def _settings(commands: Subparsers) -> None:
     from etcdtui.cli.parsing.action_arguments import add_action
-    from etcdtui.ops.settings.set_unset import SET, UNSET
+    from etcdtui.ops.actions.settings.set_unset import SET, UNSET
 
     settings = add_command(commands, "settings", "show or change etcd's settings on all members")
     settings.examples = ("settings prod",)

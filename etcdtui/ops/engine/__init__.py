@@ -1,1 +1,1 @@
-"""The engine that checks, executes and records the plans of all actions."""
+"""The ground floor: checks, executes and records any plan. It knows no action and no subject."""

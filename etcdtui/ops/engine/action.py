@@ -20,7 +20,7 @@ from etcdtui.model.state.space import largest_database, time_for
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.executors import Scan
 from etcdtui.ops.engine.plan import Plan, Step
-from etcdtui.ops.engine.records.plan_migration import notes_of
+from etcdtui.ops.engine.plan_migration import notes_of
 from etcdtui.providers.base import Provider
 from etcdtui.providers.released.shapes import adapt
 from etcdtui.user_files import user_path

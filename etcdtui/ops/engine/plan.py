@@ -41,8 +41,8 @@ from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.base import CHECKS, VERBS, Arguments, CheckArgs, StepArgs, Trait
 from etcdtui.ops.arguments.base import Args as Args
 from etcdtui.ops.arguments.cluster import Wait
-from etcdtui.ops.engine.records.data_seen import DataSeen
-from etcdtui.ops.engine.records.plan_migration import notes_of, saved_plan
+from etcdtui.ops.engine.data_seen import DataSeen
+from etcdtui.ops.engine.plan_migration import notes_of, saved_plan
 from etcdtui.paths import read_private
 from etcdtui.providers.operation import Operation
 

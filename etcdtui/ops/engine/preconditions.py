@@ -18,12 +18,12 @@ from etcdtui.model.notes import Note, NoteKind, warning
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.base import StepArgs
-from etcdtui.ops.copies.reading import CopyReader
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.cancelling import down_after
 from etcdtui.ops.engine.guards import Answer
 from etcdtui.ops.engine.plan import Plan, Refusal, Step
 from etcdtui.ops.engine.resume import InterruptedPlan
+from etcdtui.ops.shared.copies.reading import CopyReader
 from etcdtui.providers.base import Provider
 
 REUSE_PERIOD = 10.0

@@ -34,6 +34,7 @@ from etcdtui.ops.arguments.recovery import (
 from etcdtui.ops.arguments.rolling import CheckV2Store, RestartWithVersion, SwitchVersion
 from etcdtui.ops.engine import executors, guards
 from etcdtui.ops.engine.action import member_ids
+from etcdtui.ops.engine.node_names import with_current_node_names
 from etcdtui.ops.engine.plan import (
     REBUILDS,
     WAIT_CALL,
@@ -46,7 +47,6 @@ from etcdtui.ops.engine.plan import (
     wait_step,
 )
 from etcdtui.ops.engine.records.lookup import belongs_to, is_same_place, moved_to
-from etcdtui.ops.engine.records.node_names import with_current_node_names
 from etcdtui.ops.engine.records.store import PlanStore, StepStatus, StoredPlan
 from etcdtui.ops.engine.safety.expectations import expect_members, replacement
 from etcdtui.ops.engine.verifications import run_check

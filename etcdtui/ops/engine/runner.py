@@ -34,7 +34,6 @@ from etcdtui.model.text import natural_order, sanitize
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.cluster import RepeatClosingCheck, WaitForDependents
-from etcdtui.ops.cleanup.removal import sweep_after
 from etcdtui.ops.engine import guards
 from etcdtui.ops.engine.cancelling import (
     FIRST,
@@ -68,16 +67,17 @@ from etcdtui.ops.engine.plan import (
     Waiver,
     bind_member,
 )
+from etcdtui.ops.engine.plan_log import PlanLog
 from etcdtui.ops.engine.preconditions import RunningChecks
 from etcdtui.ops.engine.records.audit import Phase
-from etcdtui.ops.engine.records.plan_log import PlanLog
 from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.engine.safety import node_records
 from etcdtui.ops.engine.safety.closing import Closing, ClosingCheck, check_step
-from etcdtui.ops.engine.safety.data_checks import foreign_data, unread_warning
 from etcdtui.ops.engine.safety.split_brain import stop_foreign_nodes
 from etcdtui.ops.engine.verifications import CheckResult, run_check
 from etcdtui.ops.engine.waiting import CHECK_INTERVAL, WaitEnd, wait_for
+from etcdtui.ops.shared.cleanup.removal import sweep_after
+from etcdtui.ops.shared.nodes.data_checks import foreign_data, unread_warning
 from etcdtui.providers.capabilities import has_hosts
 from etcdtui.providers.operation import Operation, observed_by
 from etcdtui.providers.timeouts import extended_timeouts

@@ -10,9 +10,9 @@ from collections.abc import Mapping
 from etcdtui.errors import EtcdError, EtcdtuiError, NotPermitted, Unreachable
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.state.events import Severity
-from etcdtui.ops.backups import save_snapshot as saving
-from etcdtui.ops.backups.snapshots import directory_for
-from etcdtui.ops.backups.store import SnapshotStore
+from etcdtui.ops.shared.backups import save_snapshot as saving
+from etcdtui.ops.shared.backups.snapshots import directory_for
+from etcdtui.ops.shared.backups.store import SnapshotStore
 from etcdtui.runtime.session import Session
 
 TIMEOUT = 10.0

@@ -148,7 +148,7 @@ class DataLossWatcher:
         names = evidence.emptied()
         if not (names or unread):
             return frozenset()
-        from etcdtui.ops.engine.safety.data_checks import unmounted
+        from etcdtui.ops.shared.nodes.data_checks import unmounted
 
         # No poll shows that the operator has put the data back.
         self._retry_soon()
@@ -186,8 +186,8 @@ class DataLossWatcher:
         suspects = evidence.suspects()
         if not suspects or self._provider.data is None or self._provider.inspector.needs_helper_pod:
             return {}
-        from etcdtui.ops.copies.comparison import Effort
-        from etcdtui.ops.copies.reading import CopyReader
+        from etcdtui.ops.shared.copies.comparison import Effort
+        from etcdtui.ops.shared.copies.reading import CopyReader
 
         compared: dict[str, Side] = {}
         reader = CopyReader(self._provider, evidence.state)
@@ -244,7 +244,7 @@ class DataLossWatcher:
     ) -> dict[str, StoredData | Unknown]:
         if not state.nodes:
             return {}
-        from etcdtui.ops.engine.safety.data_checks import stored_data
+        from etcdtui.ops.shared.nodes.data_checks import stored_data
 
         disks: dict[str, StoredData | Unknown] = {}
         names = []

@@ -70,7 +70,7 @@ def unreadable(state: ClusterState) -> list[str]:
     """Return a message for each record of the cluster's earlier data that cannot be read."""
     records = [_read(state), unreadable_owners(state.name), unreadable_owners(f"{state.cluster_id or 0:x}")]
     if paths.may_contain(paths.state_dir() / "members"):
-        from etcdtui.ops.engine.safety import last_seen
+        from etcdtui.ops.engine.records import last_seen
 
         records += last_seen.unreadable(state.cluster_id or load(state).cluster_id, state)
     return [f"the cluster's earlier data is unknown: {r.reason}" for r in records if isinstance(r, Unknown)]

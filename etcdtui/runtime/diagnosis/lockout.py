@@ -14,8 +14,8 @@ from etcdtui.model.state import client_access
 from etcdtui.model.state.client_access import ROOT, ApiClient, Obstacle
 from etcdtui.model.state.dependents import Dependent
 from etcdtui.model.text import sanitize
-from etcdtui.ops.access import lockout
 from etcdtui.ops.engine.safety.service import read_dependents
+from etcdtui.ops.shared.clients import lockout
 from etcdtui.runtime.open_cluster import OpenCluster
 
 TIMEOUT = 2.0

@@ -10,9 +10,9 @@ from etcdtui.model.findings.base import not_checked
 from etcdtui.model.findings.data_loss import newer_data
 from etcdtui.model.health import Finding
 from etcdtui.model.unknown import Unknown, split
-from etcdtui.ops.copies.given_up import is_given_up
-from etcdtui.ops.copies.reading import CopyReader
-from etcdtui.ops.copies.retirement import has_begun_empty, is_restored
+from etcdtui.ops.shared.copies.given_up import is_given_up
+from etcdtui.ops.shared.copies.reading import CopyReader
+from etcdtui.ops.shared.copies.retirement import has_begun_empty, is_restored
 from etcdtui.runtime.open_cluster import OpenCluster
 
 

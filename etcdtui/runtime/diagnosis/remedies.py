@@ -20,9 +20,9 @@ from etcdtui.ops.arguments.nodes import DataIsOlder, KeepsData
 from etcdtui.ops.engine import guards
 from etcdtui.ops.engine.action import Kind, Request, Scope, prompts, values
 from etcdtui.ops.engine.consent import waivable
-from etcdtui.ops.nodes.restart_check import without_trials
 from etcdtui.ops.reach import plan_within_reach
 from etcdtui.ops.registry import ACTIONS, actions_for
+from etcdtui.ops.shared.nodes.restart_check import without_trials
 from etcdtui.providers.base import Provider
 from etcdtui.runtime.diagnosis.failed_fixes import FailedFix
 from etcdtui.suggestions import Command

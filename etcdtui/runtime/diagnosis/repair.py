@@ -9,8 +9,8 @@ from etcdtui.model.copies import Outcome
 from etcdtui.model.state.repair import has_gone_on, is_whole, seems_to_have_data
 from etcdtui.model.state.unfinished import OperationRecord
 from etcdtui.model.unknown import attempt, split
-from etcdtui.ops.copies.logs import began_empty
-from etcdtui.ops.copies.reading import CopyReader
+from etcdtui.ops.shared.copies.logs import began_empty
+from etcdtui.ops.shared.copies.reading import CopyReader
 from etcdtui.providers.base import Provider
 from etcdtui.providers.offline.data_dir import StoredData
 

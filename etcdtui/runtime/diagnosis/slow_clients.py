@@ -15,7 +15,7 @@ from etcdtui.model.cluster import ClusterState
 from etcdtui.model.kubernetes.keys import ROOTS
 from etcdtui.model.text import plural, sanitize, si_bytes
 from etcdtui.model.untrusted import read_json
-from etcdtui.ops.undelete.objects import body_of, field, items
+from etcdtui.ops.shared.keys.objects import body_of, field, items
 from etcdtui.runtime.keys.browser import KeyReader
 from etcdtui.runtime.open_cluster import OpenCluster
 

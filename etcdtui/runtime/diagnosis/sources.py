@@ -41,8 +41,8 @@ from etcdtui.model.redaction import without_secrets
 from etcdtui.model.state.dependents import Readiness
 from etcdtui.model.state.quorum import cut_off
 from etcdtui.model.unknown import Unknown
-from etcdtui.ops.engine.safety.data_checks import check_start
-from etcdtui.ops.maintenance.compare import hash_data
+from etcdtui.ops.shared.maintenance.compare import hash_data
+from etcdtui.ops.shared.nodes.data_checks import check_start
 from etcdtui.providers.offline.data_dir import DataDamaged
 from etcdtui.runtime.diagnosis import held_before, slow_clients
 from etcdtui.runtime.diagnosis.evidence import collect

@@ -22,10 +22,10 @@ from etcdtui.etcd.values import KeyEvent, KeyValue, Watch, prefix_range
 from etcdtui.model.cluster import ClusterState, State
 from etcdtui.model.durations import parse_duration
 from etcdtui.model.text import sanitize
-from etcdtui.ops.keys.deleted_keys import DeletedKeysFile
-from etcdtui.ops.undelete import flags as undelete_flags
-from etcdtui.ops.undelete.compare import Moment, Source
-from etcdtui.ops.undelete.deletions import format_time
+from etcdtui.ops.actions.undelete.deletions import format_time
+from etcdtui.ops.shared.keys import undelete_flags
+from etcdtui.ops.shared.keys.compare import Moment, Source
+from etcdtui.ops.shared.keys.deleted_keys import DeletedKeysFile
 from etcdtui.runtime.keys.browser import KeyReader, was_compacted
 from etcdtui.runtime.monitoring.history import History, history_file
 from etcdtui.runtime.session import Session

@@ -22,10 +22,10 @@ from etcdtui.model.state.events import Severity
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown
-from etcdtui.ops.backups import save_snapshot
-from etcdtui.ops.backups.claims import Claim
-from etcdtui.ops.backups.snapshots import directory_for
-from etcdtui.ops.backups.store import SnapshotStore
+from etcdtui.ops.shared.backups import save_snapshot
+from etcdtui.ops.shared.backups.claims import Claim
+from etcdtui.ops.shared.backups.snapshots import directory_for
+from etcdtui.ops.shared.backups.store import SnapshotStore
 from etcdtui.runtime.diagnosis import held_before
 from etcdtui.runtime.open_cluster import OpenCluster
 from etcdtui.suggestions import Command

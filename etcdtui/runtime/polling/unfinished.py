@@ -143,7 +143,7 @@ def _operations(state: ClusterState, plans: Path) -> Iterator[_Operation]:
     recorded = {record.plan for record in on_nodes}
     for plan in sorted(interrupted.values(), key=lambda plan: (plan.is_mid_rebuild, plan.started)):
         if plan.id not in recorded:
-            from etcdtui.ops.interrupted.as_record import may_have_stopped_members, record_of
+            from etcdtui.ops.shared.interrupted.as_record import may_have_stopped_members, record_of
 
             record = record_of(plan)
             yield _Operation(record, may_have_stopped_members(plan, record, state))

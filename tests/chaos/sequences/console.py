@@ -17,8 +17,8 @@ from typing import Any
 
 from etcdtui.cli import main
 from etcdtui.ops.engine.executors import only_reads
+from etcdtui.ops.engine.plan_log import PlanLog
 from etcdtui.ops.engine.records.audit import Phase
-from etcdtui.ops.engine.records.plan_log import PlanLog
 
 TIMEOUT = 400.0
 MOMENTS = ("after", "at the end of", "in")

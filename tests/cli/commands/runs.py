@@ -44,7 +44,7 @@ def interrupt_after_one_batch(cli, prefix, signal="SIGINT"):
     script = f"""
 import signal, sys
 from etcdtui.cli import main
-from etcdtui.ops.purge.executors import _Deleter
+from etcdtui.ops.actions.purge.executors import _Deleter
 delete = _Deleter.delete_paced
 _Deleter.delete_paced = lambda *args: (delete(*args), signal.raise_signal(signal.{signal}))
 sys.exit(main())

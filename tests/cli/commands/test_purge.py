@@ -12,9 +12,9 @@ import pytest
 
 from etcdtui.errors import EtcdError
 from etcdtui.etcd.rpc import dial
+from etcdtui.ops.actions.purge import executors
 from etcdtui.ops.arguments.keys import DeletePurged, SavePurged
 from etcdtui.ops.engine import executors as engine
-from etcdtui.ops.purge import executors
 from etcdtui.providers.endpoints import target
 from tests.cli.command import one_line
 from tests.cli.commands.runs import interrupt_after_one_batch, put_all, saved_files, secret, stored

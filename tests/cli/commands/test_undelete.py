@@ -21,15 +21,15 @@ from etcdtui.errors import AlreadyDone, Unreachable, UsageError
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.rpc import client, dial
 from etcdtui.etcd.values import KeyEvent, KeyValue
-from etcdtui.ops.undelete.chosen import MAX_KEYS, ChosenKey
-from etcdtui.ops.undelete.writer import Writer
+from etcdtui.ops.actions.undelete.chosen import MAX_KEYS, ChosenKey
+from etcdtui.ops.actions.undelete.writer import Writer
 from etcdtui.paths import state_dir
 from etcdtui.providers.endpoints import target
 from etcdtui.runtime.keys import revisions as moments
 from etcdtui.runtime.keys.revisions import ClusterHistory, NothingAnswers, parse_time
 from etcdtui.runtime.monitoring.history import History, history_file
 from tests.cli.commands.runs import parsed, run
-from tests.ops.rolling.planning import says
+from tests.ops.actions.rolling.planning import says
 from tests.ops.worlds import simple
 from tests.support.etcd import EtcdCluster, free_ports, running
 

@@ -15,7 +15,7 @@ from etcdtui.cli.entrypoint import main
 from etcdtui.cli.etcdctl import deletion
 from etcdtui.etcd.access import Credentials
 from etcdtui.etcd.rpc import dial
-from etcdtui.ops.keys import deleted_keys
+from etcdtui.ops.shared.keys import deleted_keys
 from etcdtui.providers.endpoints import target
 from tests.cli.command import environment
 from tests.support.etcd import running

@@ -18,7 +18,7 @@ from tests.labs.hosts.lab import Lab
 from tests.labs.hosts.machines import Machine
 from tests.labs.hosts.packages import install
 from tests.labs.kube.images import name as image_name
-from tests.ops.certs.support import DAY, Authority
+from tests.ops.actions.certs.support import DAY, Authority
 from tests.support.tools import release
 
 TOKEN = "K10-the-secret-token"

@@ -1,7 +1,7 @@
 """Imitates the result of kubespray's etcd role. It does not prove that the role accepts our changes."""
 
 from tests.labs.hosts.tls_cluster import KUBESPRAY, TlsCluster
-from tests.ops.certs.support import DAY, Authority
+from tests.ops.actions.certs.support import DAY, Authority
 
 EVENTS_PORT = 2383
 UNIT = """\

@@ -15,7 +15,7 @@ from tests.cli.command import Cli
 from tests.labs.hosts.machines import Nic
 from tests.labs.hosts.opened import Seen
 from tests.labs.hosts.tls_cluster import TlsCluster
-from tests.ops.certs.support import Authority, run
+from tests.ops.actions.certs.support import Authority, run
 from tests.support.tools import release
 
 

@@ -6,13 +6,13 @@ from pathlib import Path
 
 import pytest
 
-from etcdtui.ops.backups.store import SnapshotStore
 from etcdtui.ops.engine.plan import Outcome
+from etcdtui.ops.shared.backups.store import SnapshotStore
 from tests.labs.hosts.clusters import DATA, LabCluster
 from tests.labs.hosts.lab import Lab
 from tests.labs.hosts.opened import opened
 from tests.labs.hosts.scenes import KINDS, NODES, colors, put
-from tests.ops.backups.conftest import server, storage
+from tests.ops.shared.backups.conftest import server, storage
 from tests.support.object_storage import BUCKET, ObjectStorage
 
 __all__ = ["server", "storage"]

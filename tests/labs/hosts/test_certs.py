@@ -8,7 +8,7 @@ import pytest
 
 from tests.labs.hosts.scenes import cluster_of
 from tests.labs.hosts.tls_cluster import KUBEADM, KUBESPRAY, Application
-from tests.ops.certs.support import DAY, Authority
+from tests.ops.actions.certs.support import DAY, Authority
 from tests.support.waiting import wait_until
 
 pytestmark = pytest.mark.timeout(480)

@@ -16,7 +16,7 @@ from tests.labs.hosts.distributions import K3S, running
 from tests.labs.hosts.scenes import RUN_LINKED_ETCD, cluster_of, second_network
 from tests.labs.hosts.tls_cluster import Application
 from tests.labs.kubeadm import on_node
-from tests.ops.certs.support import DAY
+from tests.ops.actions.certs.support import DAY
 from tests.support.releases import BUILT, DEBIAN
 
 __all__ = ["shell"]

@@ -7,7 +7,7 @@ import pytest
 from tests.cli.command import Cli
 from tests.labs.hosts.kubespray import EVENTS_PORT, KubesprayCluster
 from tests.labs.hosts.tls_cluster import KUBESPRAY, Application, TlsCluster
-from tests.ops.certs.support import Authority, run
+from tests.ops.actions.certs.support import Authority, run
 
 pytestmark = pytest.mark.timeout(600)
 

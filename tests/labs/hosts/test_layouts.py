@@ -12,7 +12,7 @@ import pytest
 
 from etcdtui.config.remote import SshHost
 from etcdtui.model.cluster import RunState
-from etcdtui.ops.settings.set_unset import running_quota
+from etcdtui.ops.actions.settings.set_unset import running_quota
 from etcdtui.runtime.member_config import settings_report
 from tests.labs.hosts.lab import Lab
 from tests.labs.hosts.layouts import Layout, LayoutCluster

@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 
 from tests.labs.hosts.lab import Lab
-from tests.ops.certs.support import Authority
+from tests.ops.actions.certs.support import Authority
 from tests.routine.hosts import on_hosts
 from tests.routine.month import Month
 from tests.routine.run import Run

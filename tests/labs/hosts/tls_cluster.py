@@ -5,7 +5,7 @@ import threading
 import yaml
 
 from tests.labs.hosts.clusters import UNIT, LabCluster
-from tests.ops.certs.support import DAY
+from tests.ops.actions.certs.support import DAY
 
 KUBESPRAY, KUBEADM = "/etc/ssl/etcd/ssl", "/etc/kubernetes/pki/etcd"
 CLIENT = "/root/client"

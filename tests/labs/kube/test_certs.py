@@ -7,7 +7,7 @@ import yaml
 
 from tests.cli.command import Cli
 from tests.labs.kube.support import provider_on
-from tests.ops.certs.support import DAY, Authority, run
+from tests.ops.actions.certs.support import DAY, Authority, run
 from tests.support.kube import image
 from tests.support.timeouts import scaled_timeout
 from tests.support.tools import release

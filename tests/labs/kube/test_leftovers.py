@@ -2,7 +2,7 @@
 
 import pytest
 
-from etcdtui.ops.cleanup.survey import survey
+from etcdtui.ops.shared.cleanup.survey import survey
 from etcdtui.providers.kube.statefulset.observe.spec import HOLD
 from tests.chaos.kube import kube_staging
 from tests.chaos.operations import OPERATIONS

@@ -21,7 +21,7 @@ pytestmark = [pytest.mark.kube, pytest.mark.timeout(1200), pytest.mark.usefixtur
 KILLED_AFTER_THE_FIRST_VOLUME = """
 import os, signal, sys
 from etcdtui.cli import main
-from etcdtui.ops.undelete import chosen, writer
+from etcdtui.ops.actions.undelete import chosen, writer
 chosen.MAX_KEYS = int(sys.argv[1])
 write = writer.Writer.write
 def write_and_die(self, batch):

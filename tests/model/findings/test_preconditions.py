@@ -41,7 +41,7 @@ DELETING_COMMAND = re.compile(
     r"-uninstall\.sh|(k0s|kubeadm) reset|delete (pvc|node)\b|etcdctl member remove|data director(y|ies) away"
 )
 REVIEWED = {
-    "ops/distributions/review.py",
+    "ops/shared/distributions/review.py",
     "etcd/errors.py", "model/findings/availability.py", "model/findings/consistency.py",
     "model/findings/causes/pods/advice.py", "model/findings/causes/pods/services.py",
     "model/findings/causes/pods/starting.py",

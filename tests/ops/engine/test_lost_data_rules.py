@@ -13,9 +13,9 @@ from etcdtui.ops.engine.plan import Check, Mode, Outcome, Plan, Step
 from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.engine.resume import can_undo, finish_plan, interrupted_plans
 from etcdtui.ops.engine.runner import run
+from tests.ops.actions.rolling.planning import says
 from tests.ops.engine.interrupted import DOWN, START, STOP, UP, left
 from tests.ops.engine.timing import planned
-from tests.ops.rolling.planning import says
 from tests.ops.scripted import clock, cluster
 from tests.ops.stored_args import stored_args
 from tests.ops.worlds import CLUSTER

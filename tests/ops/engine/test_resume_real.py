@@ -17,9 +17,9 @@ import pytest
 from etcdtui.errors import GuardRefused, PlanStale
 from etcdtui.model.cluster import RunState
 from etcdtui.ops.engine.plan import Outcome, Step
-from etcdtui.ops.engine.safety.data_checks import foreign_data
+from etcdtui.ops.shared.nodes.data_checks import foreign_data
 from etcdtui.runtime.session import Session
-from tests.ops.maintenance.filling import fill
+from tests.ops.actions.maintenance.filling import fill
 from tests.providers.local.support import node
 from tests.support.consoles import cluster, console, cut_off, do, done, members, prepare, ready
 from tests.support.etcd import etcdctl

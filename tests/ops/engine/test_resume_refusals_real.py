@@ -13,8 +13,8 @@ from etcdtui.ops.engine.plan import Outcome
 from etcdtui.ops.engine.records.store import StepStatus
 from etcdtui.ops.engine.verifications import run_check
 from etcdtui.providers.local.node import LocalNode
-from tests.ops.maintenance.filling import fill
-from tests.ops.recovery.stores import saved
+from tests.ops.actions.maintenance.filling import fill
+from tests.ops.actions.recovery.stores import saved
 from tests.support.consoles import cluster, console, prepare, ready
 from tests.support.waiting import wait_until
 

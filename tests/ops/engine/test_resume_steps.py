@@ -11,17 +11,17 @@ import pytest
 from etcdtui.errors import StoreError, UsageError
 from etcdtui.model.cluster import ClusterState, Node, RunState
 from etcdtui.model.notes import archived, task
-from etcdtui.ops.copies.reading import CopyReader
 from etcdtui.ops.engine import resume
 from etcdtui.ops.engine.plan import Check, Mode, Outcome, Step
 from etcdtui.ops.engine.records.store import PlanStore, StepStatus
 from etcdtui.ops.engine.resume import InterruptedPlan, interrupted_plans
 from etcdtui.ops.engine.verifications import run_check
-from etcdtui.ops.interrupted.staleness import changes_since
 from etcdtui.ops.registry import ACTIONS
+from etcdtui.ops.shared.copies.reading import CopyReader
+from etcdtui.ops.shared.interrupted.staleness import changes_since
 from tests.model.state.states import seen
+from tests.ops.actions.members.planning import with_node
 from tests.ops.engine.interrupted import DOWN, START, STOP, UP, left, node
-from tests.ops.members.planning import with_node
 from tests.ops.random_worlds import peer
 from tests.ops.stored_args import stored_args
 from tests.ops.worlds import CLUSTER, PlanningProvider

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 
 from etcdtui.model.cluster import ClusterState, Node, RunState, State
-from etcdtui.ops.bootstrap import NODE_FAILURE_GRACE
+from etcdtui.ops.actions.bootstrap import NODE_FAILURE_GRACE
 from etcdtui.ops.engine.plan import Check
 from etcdtui.ops.engine.verifications import CheckResult, run_check
 from tests.ops.worlds import answer, member, node, picture, silent, simple, url

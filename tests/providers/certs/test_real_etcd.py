@@ -23,7 +23,7 @@ from etcdtui.providers.certs.member import CA_SETTINGS, LEAF_SETTINGS, MemberTls
 from etcdtui.providers.certs.parse import public_key_of
 from etcdtui.providers.certs.validate import inspect
 from etcdtui.providers.settings.node_config import NodeConfig, TlsFile, tls_paths
-from tests.ops.certs.support import key_pem
+from tests.ops.actions.certs.support import key_pem
 from tests.providers.certs.support import crl, http_status
 from tests.support.authority import CLIENT, SERVER, Authority
 from tests.support.etcd import free_ports

@@ -10,7 +10,7 @@ from etcdtui.errors import NodeError
 from etcdtui.providers.local import cluster
 from etcdtui.providers.local.demo import open_demo
 from etcdtui.providers.offline.data_dir import StoredData
-from tests.ops.nodes.planning import disks
+from tests.ops.actions.nodes.planning import disks
 
 
 @pytest.mark.parametrize(

@@ -5,10 +5,10 @@ from datetime import UTC, datetime
 
 import pytest
 
+from etcdtui.ops.actions.nodes import start_stop  # noqa: F401  # registers the executor
 from etcdtui.ops.arguments.nodes import StartNode
 from etcdtui.ops.engine.plan import Outcome, Plan, Step
 from etcdtui.ops.engine.records.store import StoredPlan, current
-from etcdtui.ops.nodes import start_stop  # noqa: F401  # registers the executor
 from etcdtui.runtime.diagnosis.failed_fixes import FailedFix, failed_fixes
 from tests.model.findings.states import snapshot
 

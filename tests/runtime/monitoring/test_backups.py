@@ -17,16 +17,16 @@ from etcdtui.config.profiles import Snapshots
 from etcdtui.model.cluster import BackupState, ClusterState, DataLoss
 from etcdtui.model.findings import findings
 from etcdtui.model.state.events import Severity
-from etcdtui.ops.backups import claims
-from etcdtui.ops.backups.claims import Claim
-from etcdtui.ops.backups.store import SnapshotStore
+from etcdtui.ops.shared.backups import claims
+from etcdtui.ops.shared.backups.claims import Claim
+from etcdtui.ops.shared.backups.store import SnapshotStore
 from etcdtui.runtime.monitoring import backups
 from etcdtui.runtime.monitoring.backups import Backups, last_state
 from etcdtui.runtime.session import Session
 from etcdtui.tasks import Tasks
 from tests.model.build import down, snapshot, up
-from tests.ops.backups.conftest import SavedMember, fake_s3, names
-from tests.ops.maintenance.conftest import saved
+from tests.ops.actions.maintenance.conftest import saved
+from tests.ops.shared.backups.conftest import SavedMember, fake_s3, names
 from tests.support.fake_s3 import error
 from tests.support.timeouts import scaled_timeout
 from tests.support.waiting import wait_until
@@ -264,7 +264,7 @@ def test_unexpected_error_is_reported_and_retried(start, saved, tmp_path) -> Non
 
 _DIE_WHILE_SAVING = """
 import os, sys
-from etcdtui.ops.backups import claims, storage
+from etcdtui.ops.shared.backups import claims, storage
 claims._SETTLE_DELAY = 0
 with claims.Claim(storage.open_storage(sys.argv[1]), sys.argv[2]).held():
     os._exit(0)

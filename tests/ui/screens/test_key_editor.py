@@ -17,11 +17,11 @@ from textual.pilot import Pilot
 from etcdtui.errors import EtcdtuiError, UsageError
 from etcdtui.etcd.access import Target
 from etcdtui.etcd.rpc import dial
+from etcdtui.ops.actions.keys import parse_ttl, plan_delete, plan_put
 from etcdtui.ops.arguments.keys import PutKey
 from etcdtui.ops.engine.plan import Outcome, Plan
 from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ops.engine.records.store import PlanStore
-from etcdtui.ops.keys.changes import parse_ttl, plan_delete, plan_put
 from etcdtui.providers.endpoints import EndpointsProvider
 from etcdtui.runtime.keys.browser import KeyReader
 from etcdtui.runtime.session import Session

@@ -1,1 +1,1 @@
-"""The records of plans: the audit log, the plan store, and reading plans of earlier releases."""
+"""What is kept on disk: the audit log, the plan store, and the last seen state of the members."""

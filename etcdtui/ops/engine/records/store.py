@@ -25,10 +25,10 @@ from etcdtui.model.notes import Note
 from etcdtui.model.redaction import without_secrets
 from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.base import Trait
+from etcdtui.ops.engine.data_seen import DataSeen
 from etcdtui.ops.engine.plan import Outcome, Plan, Step, damaged, read_steps
+from etcdtui.ops.engine.plan_migration import interrupted_plan
 from etcdtui.ops.engine.records.audit import sync_directory, who
-from etcdtui.ops.engine.records.data_seen import DataSeen
-from etcdtui.ops.engine.records.plan_migration import interrupted_plan
 from etcdtui.ops.engine.records.reserve import Reserve
 from etcdtui.paths import read_private, replace_file
 from etcdtui.providers.process_identity import Owner as Owner

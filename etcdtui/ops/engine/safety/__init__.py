@@ -1,1 +1,1 @@
-"""The checks that the runner applies to every plan: data, disk space, split brain and the closing check."""
+"""What the runner does for every plan: expectations, node records, split brain and the closing check."""

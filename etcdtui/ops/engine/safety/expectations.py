@@ -21,7 +21,7 @@ from etcdtui.ops.arguments.rolling import RestartWithVersion, SwitchVersion
 from etcdtui.ops.arguments.settings import Reconfigure
 from etcdtui.ops.engine.guards import Answer
 from etcdtui.ops.engine.plan import Expected, Plan, Step, all_args
-from etcdtui.ops.statefulset.nodes import has_member_scripts
+from etcdtui.ops.shared.nodes.pods import has_member_scripts
 from etcdtui.providers.base import Provider
 
 _Settings = Mapping[str, str] | Unknown

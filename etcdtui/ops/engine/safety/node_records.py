@@ -17,10 +17,10 @@ from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.ops.arguments.base import Lock, Trait
 from etcdtui.ops.arguments.members import RemoveMember
 from etcdtui.ops.arguments.recovery import ArchiveData, RestoreNode, UnarchiveData
+from etcdtui.ops.engine.data_seen import DataSeen
 from etcdtui.ops.engine.executors import Context, only_reads, required_lock
 from etcdtui.ops.engine.plan import Plan, all_args
 from etcdtui.ops.engine.records.audit import who
-from etcdtui.ops.engine.records.data_seen import DataSeen
 from etcdtui.providers.capabilities import data_of
 from etcdtui.tasks import parallel
 

@@ -15,8 +15,8 @@ from etcdtui.errors import NotPermitted
 from etcdtui.etcd.lease_uses import Purpose, Use, UseFinder
 from etcdtui.model.key_names import key_name
 from etcdtui.model.text import duration, sanitize
-from etcdtui.ops.leases.attached import read_lease
-from etcdtui.ops.leases.revoke import plan_revoke
+from etcdtui.ops.actions.leases.attached import read_lease
+from etcdtui.ops.actions.leases.revoke import plan_revoke
 from etcdtui.runtime.keys.browser import KeyReader
 from etcdtui.runtime.lookups.leader import TIMEOUT, leader_api
 from etcdtui.runtime.lookups.leases import LeaseReader, LeaseStatus

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 
 from etcdtui.model.leftovers import BOOKKEEPING, NOT_COMPARED, Leftover
 from etcdtui.model.text import sanitize, si_bytes
-from etcdtui.ops.cleanup.survey import survey
+from etcdtui.ops.shared.cleanup.survey import survey
 from etcdtui.runtime.session import Session
 from etcdtui.ui.rendering.spans import Line, Span
 from etcdtui.ui.screens.lists.base import ListAction, ListColumn, ListScreen

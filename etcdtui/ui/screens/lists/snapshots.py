@@ -16,10 +16,10 @@ from etcdtui.etcd.storage.snapshot_file import SnapshotFile
 from etcdtui.model.health import Remedy
 from etcdtui.model.identity import Identity, Relation
 from etcdtui.model.text import duration, sanitize, si_bytes
-from etcdtui.ops.backups.address import is_address
-from etcdtui.ops.backups.catalog import Backup, backups_in
-from etcdtui.ops.backups.files import readable, verified_keys
-from etcdtui.ops.backups.snapshots import SnapshotStatus, directory_for
+from etcdtui.ops.shared.backups.address import is_address
+from etcdtui.ops.shared.backups.catalog import Backup, backups_in
+from etcdtui.ops.shared.backups.files import readable, verified_keys
+from etcdtui.ops.shared.backups.snapshots import SnapshotStatus, directory_for
 from etcdtui.providers.offline.snapshot_provider import SnapshotProvider
 from etcdtui.runtime.session import Session
 from etcdtui.ui.rendering.spans import Span

@@ -13,8 +13,8 @@ from pathlib import Path
 import pytest
 
 from etcdtui.ops.engine.plan import Mode, Plan
+from etcdtui.ops.engine.plan_migration import interrupted_plan
 from etcdtui.ops.engine.records import store
-from etcdtui.ops.engine.records.plan_migration import interrupted_plan
 from etcdtui.ops.engine.records.store import MAX_FINISHED, PlanStore
 
 

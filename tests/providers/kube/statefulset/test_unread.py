@@ -17,7 +17,7 @@ from etcdtui.model.state.topology import join_rows
 from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.guards import review
-from etcdtui.ops.statefulset.lost_pods import with_lost_pods
+from etcdtui.ops.shared.statefulset.lost_pods import with_lost_pods
 from etcdtui.providers.kube.connection.api import ApiError, ApiForbidden
 from etcdtui.providers.kube.statefulset.bitnami import image_scripts
 from etcdtui.providers.kube.statefulset.data.data_dir import DataDir

@@ -14,9 +14,9 @@ import pytest
 
 from etcdtui.errors import NodeError
 from etcdtui.ops.arguments.recovery import RestoreNode
-from etcdtui.ops.backups.snapshots import TRAILER, with_checksum
 from etcdtui.ops.engine.executors import EXECUTORS
 from etcdtui.ops.engine.plan import Outcome, Rollback, all_args
+from etcdtui.ops.shared.backups.snapshots import TRAILER, with_checksum
 from etcdtui.providers.script import Script
 from etcdtui.providers.ssh.connection.commands import compression, upload
 from etcdtui.providers.ssh.host.files import Files

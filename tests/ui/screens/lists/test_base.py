@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from etcdtui.errors import EtcdtuiError
-from etcdtui.ops.maintenance.actions import DISARM_ALARM, FREE_SPACE
+from etcdtui.ops.actions.maintenance.actions import DISARM_ALARM, FREE_SPACE
 from etcdtui.ui.screens.lists.base import ListAction, ListColumn, ListScreen
 from tests.ui import scripted
 from tests.ui.pilot import click, console, screen_text, shows, until

@@ -1,7 +1,7 @@
 """The list of leftovers. The scripted session reads no node and runs no plan."""
 
 from etcdtui.model.leftovers import ARCHIVE, FENCE, Leftover, Survey
-from etcdtui.ops.cleanup.action import CLEANUP
+from etcdtui.ops.actions.cleanup.action import CLEANUP
 from etcdtui.providers.endpoints import EndpointsProvider
 from etcdtui.ui.screens.lists import leftovers
 from tests.ui import scripted

@@ -5,9 +5,9 @@ import pytest
 from etcdtui.model.findings.base import warning
 from etcdtui.model.health import HealthReport, Remedy
 from etcdtui.model.observed.facts import Certificate, CertificateFact, ClusterFacts, Role
-from etcdtui.ops.certs.actions import RENEW
-from etcdtui.ops.settings.addresses import CHANGE_ADDRESS
-from etcdtui.ops.settings.set_unset import SET, UNSET
+from etcdtui.ops.actions.addresses import CHANGE_ADDRESS
+from etcdtui.ops.actions.certs.actions import RENEW
+from etcdtui.ops.actions.settings.set_unset import SET, UNSET
 from etcdtui.providers.endpoints import EndpointsProvider
 from etcdtui.runtime.member_config import TUNED, SettingsReport
 from etcdtui.ui.screens.lists import certificates, settings

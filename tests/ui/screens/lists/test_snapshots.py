@@ -11,10 +11,10 @@ import pytest
 
 from etcdtui import paths
 from etcdtui.config.profiles import Snapshots
-from etcdtui.ops.backups.snapshots import directory_for
-from etcdtui.ops.backups.store import SnapshotStore
+from etcdtui.ops.shared.backups.snapshots import directory_for
+from etcdtui.ops.shared.backups.store import SnapshotStore
 from etcdtui.ui.app import EtcdtuiApp
-from tests.ops.backups.conftest import fake_s3, save
+from tests.ops.shared.backups.conftest import fake_s3, save
 from tests.support import consoles
 from tests.support.object_storage import BUCKET
 from tests.support.timeouts import scaled_timeout

@@ -14,7 +14,11 @@ from etcdtui.ops.engine.action import Request, values
 from etcdtui.ops.engine.plan import Mode
 from etcdtui.ops.engine.preconditions import Moment
 from etcdtui.ops.engine.review import summary
-from etcdtui.ops.statefulset.owner_plans import check_not_reverted, check_owner_paused, with_owner_warnings
+from etcdtui.ops.shared.statefulset.owner_plans import (
+    check_not_reverted,
+    check_owner_paused,
+    with_owner_warnings,
+)
 from etcdtui.providers.kube.connection.api import ApiForbidden
 from etcdtui.providers.kube.statefulset.ownership.gitops import read_manager
 from etcdtui.providers.kube.statefulset.ownership.owners import owners_of

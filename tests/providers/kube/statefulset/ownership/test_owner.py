@@ -12,7 +12,7 @@ import yaml
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import Topic, effect, warning
 from etcdtui.ops.engine.plan import Plan, Step
-from etcdtui.ops.statefulset.owner_plans import with_owner_warnings
+from etcdtui.ops.shared.statefulset.owner_plans import with_owner_warnings
 from etcdtui.providers.kube.statefulset.ownership.gitops import describe
 from etcdtui.providers.kube.statefulset.ownership.helm_release import parse_release
 from etcdtui.providers.kube.statefulset.ownership.helm_values import values_to_keep

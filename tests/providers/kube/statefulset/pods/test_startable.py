@@ -15,7 +15,7 @@ from etcdtui.ops.arguments.members import PromoteMember
 from etcdtui.ops.arguments.nodes import PodReturns, RestartNode
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.plan import Plan, Step
-from etcdtui.ops.statefulset.startable import check_pods_return
+from etcdtui.ops.shared.statefulset.startable import check_pods_return
 from etcdtui.providers.kube.connection.api import ApiError
 from etcdtui.providers.kube.statefulset.observe.facts import collect_facts
 from etcdtui.providers.kube.statefulset.observe.resources import quantity

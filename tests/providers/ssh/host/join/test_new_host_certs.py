@@ -13,7 +13,7 @@ from etcdtui.providers.certs.parse import describe, load, public_key_of
 from etcdtui.providers.settings.node_config import NodeConfig, TlsFile
 from etcdtui.providers.ssh.host.join import new_host_certs
 from etcdtui.providers.ssh.host.join.new_host_files import adapt_path
-from tests.ops.certs.support import Authority
+from tests.ops.actions.certs.support import Authority
 
 CA = Authority()
 PATHS = {

@@ -8,7 +8,7 @@ import pytest
 
 from etcdtui.providers.ssh.host.kubeadm.files import KUBEADM_FILES, parse_pki
 from etcdtui.providers.ssh.host.tls.content import TLS_CONTENT
-from tests.ops.certs.support import Authority, has_private_key
+from tests.ops.actions.certs.support import Authority, has_private_key
 
 
 @pytest.fixture

@@ -1,1 +1,0 @@
-"""Users, roles and authentication, and the changes that would lock a client out."""

@@ -1,0 +1,1 @@
+"""Users, roles and authentication, and the access of Kubernetes' API servers."""

@@ -1,0 +1,291 @@
+"""Bootstraps a cluster from its profile, and tears it down."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from fnmatch import fnmatchcase
+
+from msgspec import UNSET
+
+from etcdtui.errors import GuardRefused, NotOffered, UsageError
+from etcdtui.model.bootstrap.plan import exposure
+from etcdtui.model.cluster import ClusterState, Member, Node, RunState
+from etcdtui.model.notes import StepResult, Topic, effect, suggestion, warning
+from etcdtui.model.state.quorum import is_unknown, quorum_status
+from etcdtui.model.text import name_list, plural, sanitize
+from etcdtui.ops.actions.access import auth
+from etcdtui.ops.arguments.base import CheckArgs
+from etcdtui.ops.arguments.bootstrap import (
+    Bootstrapped,
+    CheckForBootstrap,
+    NameTyped,
+    NoOtherCluster,
+    ProviderStep,
+    RunBootstrapStep,
+    ServesNobody,
+)
+from etcdtui.ops.arguments.cluster import ClusterHealthy
+from etcdtui.ops.arguments.nodes import NodesDown
+from etcdtui.ops.engine import executors
+from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, make_plan, option
+from etcdtui.ops.engine.executors import Context, executor
+from etcdtui.ops.engine.guards import Answer, evaluate, guard
+from etcdtui.ops.engine.plan import Plan, Step
+from etcdtui.ops.engine.verifications import CheckResult, run_check, verification
+from etcdtui.ops.shortcuts import can_bootstrap, shortcut
+from etcdtui.providers.base import Provider
+from etcdtui.providers.setup.bootstrap import Bootstrappable, BootstrapStep
+from etcdtui.suggestions import Command
+
+NODE_FAILURE_GRACE = 30.0
+"""Time in seconds that a node must stay down before the bootstrap stops waiting for it."""
+HEALTHY_TIMEOUT = 180.0
+"""Timeout in seconds for the cluster to become healthy after all members are started."""
+
+
+def bootstrappable(provider: Provider) -> Bootstrappable:
+    """Raises NotOffered if the provider lacks this part."""
+    if provider.bootstrap is None:
+        raise NotOffered(f"{provider.name}: the profile has no `bootstrap` section")
+    return provider.bootstrap
+
+
+def _bootstrap_step(provider: Bootstrappable, step: BootstrapStep) -> Step:
+    own = NoOtherCluster(provider.peer_urls())
+    return Step.of(
+        CheckForBootstrap(step.id) if step.read_only else RunBootstrapStep(step.id),
+        step.title,
+        step.operation,
+        guards=(own,),
+        verify=Bootstrapped(provider.member_names()) if step.starts else None,
+        verify_timeout=HEALTHY_TIMEOUT,
+        undo=_removal_step(step.undo, own, ServesNobody()) if step.undo is not None else None,
+        final=step.final,
+    )
+
+
+def _refuse_other_clusters(own: NoOtherCluster, state: ClusterState) -> None:
+    """Raise GuardRefused if another cluster or an unknown member is running on the planned nodes."""
+    if not (verdict := evaluate(own, state)).ok:
+        raise GuardRefused(verdict.reason)
+
+
+def _removal_step(step: BootstrapStep, own: NoOtherCluster, gate: CheckArgs) -> Step:
+    """Convert a teardown step or an undo step. `gate` guards the step that stops all members."""
+    return Step.of(
+        RunBootstrapStep(step.id),
+        step.title,
+        step.operation,
+        guards=(own, gate) if step.ends else (own,),
+        verify=NodesDown() if step.ends else None,
+        verify_timeout=HEALTHY_TIMEOUT,
+    )
+
+
+@guard(NameTyped)
+def _name_required(_args: NameTyped, state: ClusterState) -> Answer:
+    return Answer(False, f"cannot be undone: type the cluster name, {sanitize(state.name)}, to confirm", True)
+
+
+@guard(ServesNobody)
+def _serves_nobody(_args: ServesNobody, state: ClusterState) -> Answer:
+    status = quorum_status(state)
+    name = sanitize(state.name)
+    if state.members_known and status.has_quorum:
+        remedy = f"resume the bootstrap, or type {name} to remove it"
+        return Answer(False, f"{name} is already serving ({status.sentence()}): {remedy}", True)
+    # The cluster may still be serving if an election is in progress or this console lacks a permission.
+    answering = sum(row.reading.answered for row in state.voters)
+    unseen = not state.members_known and any(is_unknown(row) for row in state.rows)
+    if unseen or (status.voters and answering + status.unknown >= status.quorum):
+        report = f"cannot determine whether {name} is already serving ({status.sentence()})"
+        return Answer(False, f"{report}: try again, or type {name} to remove it", True)
+    return Answer(True, "no cluster is serving there yet")
+
+
+def _run_step(args: ProviderStep, context: Context) -> StepResult:
+    return bootstrappable(context.provider).plan_step(args.piece).run()
+
+
+executor(CheckForBootstrap)(_run_step)
+executor(RunBootstrapStep)(_run_step)
+
+
+@guard(NoOtherCluster)
+def _no_other_cluster(args: NoOtherCluster, state: ClusterState) -> Answer:
+    if not state.members_known:
+        return Answer(True, "no cluster is running there")
+    known = [*args.peers, *(args.grown or ())]
+    unknown = [m for m in state.members if not any(_matches_any(url, known) for url in m.peer_urls)]
+    if not unknown:
+        return Answer(True, "the running cluster belongs to this plan")
+    if args.grown is not UNSET and len(unknown) < len(state.members):
+        return Answer(False, "; ".join(_unmanaged(member, state) for member in unknown))
+    names = ", ".join(sanitize(m.name) or f"{m.id:x}" for m in unknown)
+    text = f"another cluster is already running there, with unknown members {names}"
+    if len(unknown) < len(state.members):
+        text += "; if they were added later, add them to `members` in the profile"
+    return Answer(False, text)
+
+
+def _unmanaged(member: Member, state: ClusterState) -> str:
+    """Explain why a member blocks the teardown: it would be left running without a quorum."""
+    name = sanitize(member.label)
+    urls = sanitize(", ".join(member.peer_urls))
+    row = state.row_of_member(member.id)
+    occupied = {other.node.name for other in state.rows if other.node and other.member and other is not row}
+    silent = [n.name for n in state.nodes if n.run_state is RunState.UNKNOWN and n.name not in occupied]
+    where = "its node is not managed by this profile"
+    remedy = "remove it first, or add its host to the profile"
+    if silent and (row is None or row.node is None or row.node.name in silent):
+        where = f"may run on {sanitize(', '.join(silent))}, whose state is unknown"
+        remedy = "make that host reachable, or remove the member first"
+    return f"{name} ({urls}) is also a member, and {where}: it would keep running without a quorum: {remedy}"
+
+
+def _matches_any(url: str, patterns: list[str]) -> bool:
+    # Only use fnmatch for wildcards, because it treats the brackets of an IPv6 address as a character class.
+    return any(url == pattern or ("*" in pattern and fnmatchcase(url, pattern)) for pattern in patterns)
+
+
+@verification(Bootstrapped)
+def _bootstrapped(args: Bootstrapped, state: ClusterState) -> CheckResult:
+    down = [n for n in state.nodes if n.run_state is RunState.FAILED or _is_stopped(n, args)]
+    if down:
+        # A member that exits because its peers are not up yet is restarted within the grace period.
+        return CheckResult(False, _reasons(down), lost=True, stable_for=NODE_FAILURE_GRACE)
+    starting = [n for n in state.nodes if n.run_state is RunState.STARTING and n.detail]
+    members = {member.name for member in state.members}
+    if state.members_known and (missing := [n for n in args.members if n not in members]):
+        return CheckResult(False, f"{', '.join(map(sanitize, missing))} has not joined yet")
+    result = run_check(ClusterHealthy(), state)
+    if result.done or not starting:
+        return result
+    return CheckResult(False, f"{result.text}; {_reasons(starting)}")
+
+
+def _is_stopped(node: Node, args: Bootstrapped) -> bool:
+    """Return whether a node is stopped and belongs to a planned member, as opposed to being a spare host."""
+    return node.run_state is RunState.STOPPED and node.member_name in args.members
+
+
+def _reasons(nodes: Sequence[Node]) -> str:
+    """Return the service manager's status for the nodes, grouping nodes that have the same status."""
+    alike: dict[str, list[Node]] = {}
+    for node in nodes:
+        # A pod's detail names the pod and its PVC, so pods are compared by their brief status.
+        alike.setdefault(node.brief or node.detail, []).append(node)
+    return "; ".join(
+        f"{name_list(node.name for node in same)}: {sanitize(same[0].detail, 300)}" for same in alike.values()
+    )
+
+
+def plan_bootstrap(request: Request) -> Plan:
+    """Plan the provider's bootstrap steps. They are idempotent: each skips work that is already done."""
+    provider = bootstrappable(request.provider)
+    steps = tuple(_bootstrap_step(provider, step) for step in provider.bootstrap_steps())
+    _refuse_other_clusters(NoOtherCluster(provider.peer_urls()), request.state)
+    if provider.wants_users():
+        steps += _users(request)
+    cluster = f"{sanitize(request.state.name)}: {plural(len(provider.member_names()), 'member')}"
+    boot = provider.profile.bootstrap
+    remedy = 'set "TLS" in the wizard, or `tls` in the profile, to generated'
+    notes = (
+        *(warning(f"{problem.text}: {remedy}") for problem in (exposure(boot) if boot else ())),
+        effect("existing files and data are never overwritten"),
+        *map(effect, provider.advice()),
+        suggestion("save a first snapshot", Command("snapshot save")),
+    )
+    title = f"bootstrap {cluster}"
+    closing = f"Bootstrapped {cluster}"
+    plan = make_plan(request, BOOTSTRAP.id, title, steps, notes, (), closing=closing)
+    # Clear the cluster identity. The snapshot may still hold the identity of a previous cluster.
+    return replace(plan, place="", location=replace(plan.location, uid=""), cluster_id=None)
+
+
+def _users(request: Request) -> tuple[Step, ...]:
+    """Return the steps that create root, with the password of the profile, and enable authentication."""
+    user = request.provider.observer.etcd_user()
+    if user is None or user.user != auth.ROOT:
+        who = f"the etcd user {sanitize(user.user)}" if user else "no etcd user"
+        text = f"auth: the bootstrap creates the user root, but the profile has {who}"
+        raise UsageError(text, "set the user to root in the profile; use auth-enable to create other users")
+    kept = executors.put_secret(user.password)
+    return auth.root_step(kept), auth.enable_step(kept)
+
+
+BOOTSTRAP = Action(
+    **shortcut("bootstrap"),
+    help="Bootstrap the cluster that the profile's `bootstrap` section describes",
+    examples=("bootstrap", "bootstrap prod --dry-run"),
+    scope=Scope.CLUSTER,
+    plan=plan_bootstrap,
+    group="bootstrap",
+    resumable=True,
+)
+
+
+KEEP = "keep"
+DELETE = "delete"
+
+
+def plan_destroy(request: Request) -> Plan:
+    """Plan the provider's teardown steps, which always require the cluster name."""
+    provider = bootstrappable(request.provider)
+    data = DestroyOptions.of(request).data
+    if data not in (KEEP, DELETE):
+        raise UsageError(f"data: expected {KEEP} or {DELETE}, got {sanitize(data, 40)!r}")
+    own = NoOtherCluster(provider.peer_urls(), provider.additional_peer_urls())
+    steps = tuple(
+        _removal_step(step, own, NameTyped()) for step in provider.teardown_steps(delete=data == DELETE)
+    )
+    _refuse_other_clusters(own, request.state)
+    name = sanitize(request.state.name)
+    fate = "delete" if data == DELETE else "archive"
+    later = provider.additional_nodes()
+    count = plural(len(provider.member_names()) + len(later), "member")
+    too = f"members added later are removed too, their nodes decommissioned: {sanitize(', '.join(later))}"
+    effects = (
+        effect(f"remove cluster {name} ({count}) and {fate} its data", topic=Topic.LOSS),
+        *((too,) if later else ()),
+        *_unknown_nodes(request.state),
+        effect("not possible: save a snapshot first if you may need the data", topic=Topic.UNDO),
+    )
+    title = f"tear down {name}"
+    closing = f"Tore down {name}"
+    return make_plan(request, DESTROY.id, title, steps, effects, (), dangerous=True, closing=closing)
+
+
+def _unknown_nodes(state: ClusterState) -> tuple[str, ...]:
+    """Return a warning about unreachable nodes, which may run additional members."""
+    silent = [node.name for node in state.nodes if node.run_state is RunState.UNKNOWN]
+    if state.members_known or not silent:
+        return ()
+    names = sanitize(", ".join(silent))
+    return (f"no member answers, and the state of {names} is unknown: other members there are not removed",)
+
+
+class DestroyOptions(Options):
+    data = option(
+        "Data",
+        Kind.CHOICE,
+        "keep: archive it, or keep the PVCs; delete: delete it",
+        default=KEEP,
+        choices=(KEEP, DELETE),
+        flag_help="`keep` archives the members' data, or keeps their PVCs. `delete` deletes it",
+    )
+
+
+DESTROY = Action(
+    id="destroy",
+    title="Tear down",
+    help="Stop all members and remove the files that the bootstrap installed; data is archived by default",
+    examples=("destroy prod --dry-run", "destroy prod --override prod"),
+    scope=Scope.CLUSTER,
+    offered=can_bootstrap,
+    plan=plan_destroy,
+    fields=DestroyOptions.fields,
+    group="bootstrap",
+    resumable=True,
+)

@@ -1,0 +1,68 @@
+"""Registers the steps. `files` implements them, and is imported late because cryptography loads slowly."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping
+
+from etcdtui.ops.actions.certs import neighbors
+from etcdtui.ops.arguments.certs import (
+    NewFiles,
+    RecordRound,
+    ReplaceLocalFiles,
+    RestartControlPlane,
+    RestartKubelet,
+    RestartNeighbor,
+    StartEtcdPod,
+    TryKubectl,
+)
+from etcdtui.ops.engine.executors import Context, executor
+from etcdtui.ops.engine.plan import Args
+from etcdtui.ops.shared.reconfigure import producer
+from etcdtui.providers.capabilities import control_planes
+from etcdtui.providers.operation import Operation
+
+
+@producer("certs.files")
+def _files(node: str, args: Args, context: Context) -> Mapping[str, bytes]:
+    from etcdtui.ops.actions.certs.files import new_files
+
+    return new_files(node, NewFiles.read(args), context)
+
+
+@executor(ReplaceLocalFiles)
+def _local(args: ReplaceLocalFiles, context: Context) -> str:
+    from etcdtui.ops.actions.certs.files import change_here
+
+    return change_here(args, context)
+
+
+@executor(RecordRound)
+def _round(args: RecordRound, context: Context) -> str:
+    from etcdtui.ops.actions.certs.files import record_round
+
+    return record_round(args, context)
+
+
+@executor(RestartKubelet)
+def _restart_kubelet(args: RestartKubelet, context: Context) -> str:
+    return control_planes(context.provider).kubeadm(args.node).restart_kubelet()
+
+
+@executor(StartEtcdPod)
+def _start_etcd(args: StartEtcdPod, context: Context) -> str:
+    return control_planes(context.provider).kubeadm(args.node).start_etcd()
+
+
+@executor(RestartControlPlane)
+def _restart_pods(args: RestartControlPlane, context: Context) -> Operation:
+    return control_planes(context.provider).kubeadm(args.node).plan_restart(args.pods)
+
+
+@executor(TryKubectl)
+def _kubectl(args: TryKubectl, context: Context) -> str:
+    return control_planes(context.provider).kubeadm(args.node).check_kubectl()
+
+
+@executor(RestartNeighbor)
+def _restart_neighbor(args: RestartNeighbor, context: Context) -> str:
+    return neighbors.restart(args, context)

@@ -1,0 +1,155 @@
+"""Matches the files in the operator's directory to the certificates that they replace, and checks them."""
+
+from __future__ import annotations
+
+import re
+import time
+from collections.abc import Iterator, Mapping, Sequence
+from itertools import islice
+from pathlib import Path, PurePath
+
+from cryptography import x509
+
+from etcdtui.errors import UsageError
+from etcdtui.model.notes import Note, effect, warning
+from etcdtui.model.observed.facts import Role
+from etcdtui.model.text import sanitize
+from etcdtui.ops.actions.certs.inventory import File, InputRefused, Inventory, Leaf, read_public
+from etcdtui.ops.actions.certs.options import RenewOptions
+from etcdtui.ops.arguments.certs import CertificateDiffers, NewLeaf
+from etcdtui.ops.engine.action import Request
+from etcdtui.ops.engine.plan import Check
+from etcdtui.providers.certs.parse import Chain, alternative_names, describe, is_named, load, public_pem
+from etcdtui.suggestions import Option
+
+MAX_FILES = 2000
+MAX_FILE_BYTES = 1 << 20
+_ROLE_WORDS = {
+    Role.SERVER: {"server", "member"},
+    Role.PEER: {"peer", "member"},
+    Role.PEER_CLIENT: {"peer"},
+    Role.GATEWAY: {"gateway", "client"},
+    Role.CLIENT: {"client", "admin"},
+}
+
+
+def supplied_files(
+    request: Request, inventory: Inventory, leaves: Sequence[Leaf]
+) -> tuple[dict[File, NewLeaf], tuple[Check, ...], list[Note]]:
+    """Return the source of each certificate, guards against risky differences, and notes for the review.
+
+    Raises InputRefused if a member's certificate has no replacement, or if a replacement would not work.
+    """
+    directory = Path(RenewOptions.of(request).from_).absolute()
+    if not directory.is_dir():
+        raise UsageError(f"{sanitize(str(directory), 300)}: not a directory")
+    paths = sorted(path for path in islice(directory.rglob("*"), MAX_FILES) if path.is_file())
+    files = {path: read_public(path) for path in paths if path.stat().st_size < MAX_FILE_BYTES}
+    chains = {path: load(file.certificates) for path, file in files.items()}
+    chains = {path: chain for path, chain in chains.items() if chain and not describe(chain[0]).is_ca}
+    sources = {}
+    guards = []
+    notes = []
+    keys = dict[File, bytes]()
+    for leaf in leaves:
+        path = _best_match(inventory, leaf, directory, chains)
+        if path is None and leaf.is_client:
+            continue
+        if path is None:
+            place = f"{leaf.uses[0][0]}/{PurePath(leaf.file.path).name}"
+            hint = f"put it there as {place}, or use {Option('only', placeholder='NODE')}"
+            raise InputRefused(
+                f"{sanitize(str(directory), 300)} has no new certificate for {leaf.file}", hint
+            )
+        chain = chains[path]
+        name = sanitize(str(path), 300)
+        public = keys.setdefault(leaf.key, public_pem(chain[0]))
+        key = next((other for other, file in files.items() if file.public_key == public_pem(chain[0])), None)
+        if key is None:
+            raise InputRefused(
+                f"{name} matches none of the unencrypted keys in {sanitize(str(directory), 300)}"
+            )
+        notes.append(effect(f"{leaf.file} is replaced by {name}"))
+        known = inventory.problems(leaf, leaf.chain, None) if leaf.chain else []
+        for problem in inventory.problems(leaf, chain, time.time()):
+            if problem.is_fatal:
+                raise InputRefused(f"{name} cannot replace {leaf.file}: it {problem.text}")
+            notes.append(warning(f"{name} {problem.text}"))
+        added = [problem.text for problem in inventory.problems(leaf, chain, None) if problem not in known]
+        if public != public_pem(chain[0]):
+            raise InputRefused(f"{name} has a key of its own, but {leaf.key} also serves another certificate")
+        reasons = list(_differences(leaf, chain[0])) or added
+        guards += [Check.of(CertificateDiffers(f"{name} {text}")) for text in reasons]
+        source = (str(path), str(key))
+        fingerprint = describe(chain[0]).fingerprint
+        sources[leaf.file] = NewLeaf(leaf.file.path, leaf.key.path, source=source, fingerprint=fingerprint)
+    for other in inventory.leaves.values():
+        if (
+            other.file not in sources
+            and other.chain
+            and keys.get(other.key) not in (None, public_pem(other.chain[0]))
+        ):
+            raise InputRefused(f"{other.file} needs a new certificate too, because its key is replaced")
+    return sources, tuple(guards), notes
+
+
+def _best_match(
+    inventory: Inventory, leaf: Leaf, directory: Path, chains: Mapping[Path, Chain]
+) -> Path | None:
+    """Return the file that is meant for a certificate, by its path first and then by its content."""
+    members = {
+        node: {node, row.name, (row.node and row.node.alias) or node} for node, row in inventory.rows.items()
+    }
+    own = {name for node, _ in leaf.uses for name in members.get(node, ())}
+    roles = {word for _, role in leaf.uses for word in _ROLE_WORDS[role]}
+    old = leaf.chain[0] if leaf.chain else None
+
+    def rank(path: Path) -> tuple[bool, ...]:
+        text = str(path.relative_to(directory))
+        new = chains[path][0]
+        named = {
+            n
+            for names in members.values()
+            for n in names
+            if re.search(rf"(?<![^\W_]){re.escape(n)}(?![^\W_])", text)
+        }
+        words = set(re.findall("[a-z]+", text))
+        same_file = path.name == PurePath(leaf.file.path).name
+        same_subject = old is not None and new.subject == old.subject
+        other_role = not words & roles and bool(words & set().union(*_ROLE_WORDS.values()))
+        problems = inventory.problems(leaf, chains[path], time.time())
+        is_mine = bool(named & own)
+        is_valid = not any(problem.is_fatal for problem in problems)
+        # kubespray keeps the client certificates of all hosts on every node.
+        is_mine |= same_file and any(name in path.name for name in named)
+        # A client's subject is its etcd user, so a client never gets a certificate only because it is valid.
+        is_related = same_file or same_subject or (not leaf.is_client and (is_mine or is_valid))
+        is_candidate = (
+            is_related and (is_mine or not named) and not (leaf.is_client and other_role and not same_file)
+        )
+        return (
+            is_candidate,
+            not other_role or same_file,
+            is_mine,
+            same_file,
+            is_valid,
+            same_subject,
+            bool(words & roles),
+        )
+
+    best = max(chains, key=rank, default=None)
+    return best if best is not None and rank(best)[0] else None
+
+
+def _differences(leaf: Leaf, new: x509.Certificate) -> Iterator[str]:
+    if not leaf.chain:
+        return
+    old = leaf.chain[0]
+    kept = alternative_names(new)
+    if lost := [name for name in alternative_names(old) if name not in kept and not is_named(new, name)]:
+        yield f"lacks {sanitize(', '.join(lost), 200)}, for which {leaf.file} is valid"
+    usages = describe(new).usages
+    if usages and (dropped := [usage for usage in describe(old).usages if usage not in usages]):
+        yield f"lacks the usage {sanitize(', '.join(dropped))}, which {leaf.file} has"
+    if leaf.is_client and new.subject != old.subject:
+        yield f"has another subject than {leaf.file}, and etcd may use the common name as the user"

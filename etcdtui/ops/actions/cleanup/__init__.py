@@ -1,0 +1,1 @@
+"""The action that removes leftovers, and its preconditions."""

@@ -1,0 +1,1 @@
+"""The actions that compact, defragment and disarm alarms."""

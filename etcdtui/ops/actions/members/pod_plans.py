@@ -1,0 +1,411 @@
+"""Scales a StatefulSet, and replaces the member and the volume of a pod.
+
+Pods are numbered, and only the last one can be removed. The scripts of some charts add and remove the pod's
+own member.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+
+from etcdtui.errors import AlreadyDone, GuardRefused
+from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState
+from etcdtui.model.notes import Note, Notes, warning
+from etcdtui.model.state.quorum import transferee
+from etcdtui.model.text import plural, sanitize
+from etcdtui.ops.actions.members import pods
+from etcdtui.ops.actions.members import steps as members_steps
+from etcdtui.ops.actions.members.steps import (
+    MEMBER_STABLE_PERIOD,
+    ScaleOptions,
+    Scaling,
+    join_names,
+    size_note,
+)
+from etcdtui.ops.arguments.bootstrap import ResizeSettings
+from etcdtui.ops.arguments.members import (
+    HaltNode,
+    HoldsNoVote,
+    JoinedByScript,
+    MemberGone,
+    NodeDecommissioned,
+    NoMember,
+    OfMember,
+    RemoveMember,
+    ReplaceVolume,
+    SetSize,
+    StaysHealthy,
+)
+from etcdtui.ops.arguments.nodes import DataIsOlder, NodeRunState
+from etcdtui.ops.arguments.rolling import OthersHealthy
+from etcdtui.ops.engine.action import Request
+from etcdtui.ops.engine.executors import Context, Done, executor
+from etcdtui.ops.engine.plan import AnyCheck, Check, Step, checks, wait_step
+from etcdtui.ops.shared.maintenance.compare import compare_step
+from etcdtui.ops.shared.nodes import steps as nodes
+from etcdtui.ops.shared.planners.choice import planner_for
+from etcdtui.ops.shared.rolling import steps as rolling_steps
+from etcdtui.ops.shared.rolling.checks import is_healthy
+from etcdtui.providers.base import Provider
+from etcdtui.providers.capabilities import NewNode
+from etcdtui.providers.orchestrated import orchestrated
+from etcdtui.suggestions import Command
+
+JOIN_TIMEOUT = 300.0
+"""Timeout in seconds for a new pod to join. Its script may fail and restart a few times."""
+REGISTRATION_TIMEOUT = 60.0
+"""Timeout in seconds for a new pod to exist, in any state."""
+LEAVE_TIMEOUT = 300.0
+"""Timeout in seconds for a pod to terminate. Its script may use the whole grace period, and a busy kubelet
+adds more delay.
+"""
+
+
+# -- scaling -------------------------------------------------------------------------------
+
+
+def scale(request: Request, wanted: int) -> Scaling:
+    """Plan to make the pods with the lowest ordinals the voters, and to remove all other pods and members.
+
+    That also finishes or reverts a ``kubectl scale``, which adds pods without members.
+    """
+    provider = request.provider
+    state = request.state
+    order = orchestrated(provider).replicas.removal_order()
+    without_node = [row for row in state.rows if row.member is not None and row.node is None]
+    if elsewhere := [row for row in without_node if is_healthy(state, row)]:
+        raise GuardRefused(
+            f"{join_names(row.name for row in elsewhere)} is healthy but has no node in this profile",
+            "change the membership with add-member and remove-member",
+        )
+
+    staying = order[-wanted:]
+    idle = [row for name in reversed(staying) if (row := state.row_of_node(name)) and row.member is None]
+    if without_node and (idle or wanted > len(order)):
+        names = join_names(row.name for row in without_node)
+        first = "remove its member first" if idle else f"scale to {len(order)} first, which removes it"
+        raise GuardRefused(f"{names} has no node", first)
+
+    budget = pods.DisruptionBudget(provider)
+    joins = _join_idle(request, idle, budget) if idle else Scaling((), ())
+    voters = len(state.voters) + len(idle)
+    if wanted > len(order):
+        rest = _grow(request, wanted, len(order), budget)
+    elif wanted < len(order) or without_node:
+        rest = _shrink(request, order[: len(order) - wanted], without_node, voters, budget)
+    elif idle:
+        rest = Scaling((*_resized_steps(provider, wanted), compare_step(joined=True)), ())
+    elif steps := budget.sized_for(wanted):
+        return Scaling(steps, (size_note(wanted),))
+    else:
+        raise AlreadyDone(f"{sanitize(state.name)} has {plural(wanted, 'node')} already")
+
+    return Scaling(
+        (*joins.steps, *rest.steps),
+        tuple(dict.fromkeys((size_note(wanted), *joins.notes, *rest.notes, *_size_remarks(budget, wanted)))),
+        added=(*joins.added, *rest.added),
+        removed=rest.removed,
+        dangerous=joins.dangerous or rest.dangerous,
+    )
+
+
+def _join_idle(request: Request, idle: Sequence[EndpointRow], budget: pods.DisruptionBudget) -> Scaling:
+    """Plan a member and an empty volume for each of these pods, which exist but have no member."""
+    state = request.state
+    members_steps.require_healthy(state)
+    planner_for(request.provider).require_joinable(state)
+
+    steps = list[Step]()
+    for voters, row in enumerate(idle, len(state.voters)):
+        node = row.node
+        # A review has the guards of only the first step, and stopped pods start only in order.
+        needs_own_plan = (
+            node is None
+            or not (node.peer_urls and node.client_urls)
+            or _volume_guards(request, row, node.name)
+            or (steps and node.run_state is RunState.STOPPED)
+        )
+        if node is None or needs_own_plan:
+            hint = f"run {Command.action('replace-member', sanitize(idle[0].name))} first"
+            raise GuardRefused(f"no member of this cluster runs on {join_names(r.name for r in idle)}", hint)
+        steps += budget.around_addition(voters, _replacement(request, row, new_member_on(state, node)))
+
+    names = [row.name for row in idle]
+    notes = (
+        f"no member runs on {join_names(names)}: each pod gets a new member and a new PVC",
+        members_steps.ONE_AT_A_TIME,
+        *members_steps.joining_notes(state, learner=members_steps.learners(state)),
+    )
+    return Scaling(steps, notes, added=names, dangerous=True)
+
+
+def new_member_on(state: ClusterState, node: Node) -> NewNode:
+    """Return the URLs for a new member in an existing pod."""
+    # A pod whose settings do not show the scheme has a URL for each.
+    schemes = tuple(url.partition("/")[0] for member in state.members for url in member.peer_urls)
+    url = next((url for url in node.peer_urls if url.startswith(schemes)), node.peer_urls[0])
+    return NewNode(node.name, url, node.client_urls[0])
+
+
+def _grow(request: Request, wanted: int, now: int, budget: pods.DisruptionBudget) -> Scaling:
+    provider = request.provider
+    numbered = orchestrated(request.provider)
+    state = request.state
+    members_steps.require_healthy(state)
+    planner_for(provider).require_joinable(state)
+    new_nodes = numbered.replicas.next_nodes(wanted - now)
+    scripted = [new_node for new_node in new_nodes if numbered.replicas.registers_itself(new_node.name)]
+    learner = members_steps.learners(state)
+    max_learners = members_steps.max_learners(request)
+    steps = list[Step]()
+    holds = members_steps.join_holds(now, wanted, learner=learner and not scripted)
+    for number, (new_node, hold) in enumerate(zip(new_nodes, holds, strict=True), now + 1):
+        if new_node in scripted:
+            joins = _scripted_join_steps(provider, new_node, number)
+        else:
+            joins = members_steps.join_steps(
+                provider, new_node, learner=learner, most=max_learners, hold=hold
+            )
+        steps += budget.around_addition(number - 1, joins)
+    notes = members_steps.join_notes(state, new_nodes, learner=learner, voters=wanted - len(state.voters))
+    if scripted:
+        notes = ("the pods add themselves as voters",)
+    steps += [*_resized_steps(provider, wanted), compare_step(joined=True)]
+    names = [new_node.name for new_node in new_nodes]
+    return Scaling(
+        steps, (*notes, members_steps.ONE_AT_A_TIME), added=names, dangerous=bool(scripted) or not learner
+    )
+
+
+def _shrink(
+    request: Request,
+    going: tuple[str, ...],
+    without_node: list[EndpointRow],
+    voters: int,
+    budget: pods.DisruptionBudget,
+) -> Scaling:
+    """Plan to remove these pods, and the members without a pod. `voters` is the count before that."""
+    provider = request.provider
+    numbered = orchestrated(request.provider)
+    state = request.state
+    rows = {row.node.name: row for row in state.rows if row.node is not None and row.node.name in going}
+    nodes_by_name = {node.name: node for node in state.nodes}
+    removed = {r.member_id for r in (*rows.values(), *without_node) if r.member_id is not None}
+    exclude = members_steps.require_healthy(state, removed)
+    steps: list[Step] = []
+    for orphan in without_node:
+        if orphan.member is not None:
+            steps += members_steps.remove_steps(state, orphan, orphan.member, exclude)
+            voters -= 1 if orphan.is_voter else 0
+
+    size = len(numbered.replicas.removal_order())
+    for name in going:
+        size -= 1
+        row = rows.get(name)
+        node = nodes_by_name[name]
+        if numbered.replicas.registers_itself(name) and not node.unreachable:
+            removal = _scripted_removal_steps(provider, state, row, node, size, exclude)
+        elif row is not None and row.member is not None:
+            removal = members_steps.removal_steps(provider, state, row, row.member, exclude)
+        else:
+            removal = [members_steps.decommission_step(provider, name, OfMember(None, node.peer_urls, name))]
+        if row is not None and row.is_voter:
+            removal = budget.around_removal(voters, removal)
+            voters -= 1
+        steps += removal
+        if ScaleOptions.of(request).delete_data:
+            steps.append(pods.discard_step(provider, name, node.peer_urls, sanitize(name)))
+
+    steps += [*budget.sized_for(size), *(_resized_steps(provider, size) if going else ())]
+    deleted = warning("the PVCs of removed nodes and their data will be deleted")
+    notes: Notes = (
+        "nodes are removed in reverse ordinal order, each after its member is gone from the member list",
+        *([deleted] if ScaleOptions.of(request).delete_data else numbered.pods.removal_notes()),
+    )
+    return Scaling(steps, notes, removed=(*(row.name for row in without_node), *going), dangerous=True)
+
+
+def _resized_steps(provider: Provider, members: int) -> list[Step]:
+    """Return the step that updates the member count in the node settings, if the profile defines them."""
+    call = orchestrated(provider).owner.plan_resize(members)
+    title = f"update the settings to {plural(members, 'member')}"
+    return [Step.of(ResizeSettings(members), title, call)] if call else []
+
+
+@executor(ResizeSettings)
+def _resize(args: ResizeSettings, context: Context) -> Done:
+    return (
+        orchestrated(context.provider).owner.plan_resize(args.members) or "the profile has no node settings"
+    )
+
+
+def _size_remarks(budget: pods.DisruptionBudget, voters: int) -> tuple[Note | str, ...]:
+    return *budget.remarks(voters), *orchestrated(budget.provider).owner.resize_notes(voters)
+
+
+# -- pods whose scripts add and remove their members ---------------------------------------
+
+
+def _scripted_join_steps(provider: Provider, new_node: NewNode, size: int) -> list[Step]:
+    """Return the steps that grow to `size` pods and wait until the new member is a healthy voter."""
+    node = new_node.name
+    urls = (new_node.peer_url,)
+    name = sanitize(new_node.name)
+    return [
+        *pods.discard_old_steps(provider, new_node),
+        _wait_healthy_step(f"wait until the cluster is healthy before {name} adds itself", ()),
+        Step.of(
+            SetSize(size, node),
+            f"scale to {plural(size, 'node')}: {name} adds its own member",
+            orchestrated(provider).replicas.plan_size(size),
+            guards=(OthersHealthy(), NoMember(node, urls)),
+            verify=NodeRunState(node, states=("running", "starting", "failed")),
+            verify_timeout=REGISTRATION_TIMEOUT,
+            # Undo runs in reverse order, so the node is removed before the member. Otherwise the pod's script
+            # would add the member again.
+            undo=members_steps.undo_add_step(urls, node),
+        ),
+        replace(_joined_step(node, urls), undo=_shrink_step(provider, size - 1, node, ())),
+    ]
+
+
+def _joined_step(node: str, peer_urls: tuple[str, ...]) -> Step:
+    """Return the step that waits until a pod has added its own member and is a healthy voter."""
+    joined = JoinedByScript(None, peer_urls, node, hold=MEMBER_STABLE_PERIOD)
+    return wait_step(f"wait until {sanitize(node)} is a healthy voter", joined, JOIN_TIMEOUT)
+
+
+def _scripted_removal_steps(
+    provider: Provider,
+    state: ClusterState,
+    row: EndpointRow | None,
+    node: Node,
+    size: int,
+    exclude: Sequence[int],
+) -> list[Step]:
+    """Return the steps that transfer leadership, remove a pod, and remove its member if still listed.
+
+    Args:
+        row: the row of the pod's member, if it has one.
+        size: number of pods afterwards.
+        exclude: IDs of members that do not have to be healthy.
+    """
+    member = row.member if row is not None else None
+    who = OfMember(None, member.peer_urls if member is not None else node.peer_urls, node.name)
+    steps: list[Step] = []
+    if row is not None and row.member_id is not None and row.member_id == state.leader_id:
+        target = transferee(state)
+        steps += [rolling_steps.move_step(row, target)] if target is not None else []
+    name = sanitize(node.name)
+    urls = sanitize(", ".join(who.peer_urls))
+    others = tuple(exclude)
+    allowed, quorum = members_steps.change_guards(who, "remove")
+    return [
+        *steps,
+        _wait_healthy_step(f"wait until the cluster is healthy before {name} is removed", others),
+        _shrink_step(provider, size, node.name, (OthersHealthy(apart=others), quorum)),
+        Step.of(
+            RemoveMember(**who.ref),
+            f"remove the member of {name} unless its script has done so",
+            f"Cluster.MemberRemove(ID of the member with {urls}), if there is one",
+            guards=(allowed,),
+            verify=MemberGone(**who.ref),
+            verify_timeout=members_steps.CHANGE_TIMEOUT,
+        ),
+    ]
+
+
+def _wait_healthy_step(title: str, exclude: tuple[int, ...]) -> Step:
+    return wait_step(title, StaysHealthy(MEMBER_STABLE_PERIOD, exclude), members_steps.WAIT_TIMEOUT * 2)
+
+
+def _shrink_step(provider: Provider, size: int, node: str, guards: tuple[AnyCheck, ...]) -> Step:
+    return Step.of(
+        SetSize(size, node),
+        f"scale to {plural(size, 'node')}: remove {sanitize(node)}",
+        orchestrated(provider).replicas.plan_size(size),
+        guards=guards,
+        verify=NodeDecommissioned(node),
+        verify_timeout=LEAVE_TIMEOUT,
+    )
+
+
+# -- replacing -----------------------------------------------------------------------------
+
+
+def replacement_steps(request: Request, row: EndpointRow, new_node: NewNode, voters: int) -> list[Step]:
+    """Return the steps that replace a pod's volume and its member, which may have been removed already.
+
+    Args:
+        voters: the number of voters without this pod's member.
+    """
+    members = len(request.state.members) + (0 if row.member else 1)
+    steps = [*_replacement(request, row, new_node), *_resized_steps(request.provider, members)]
+    return pods.DisruptionBudget(request.provider).around_addition(voters, steps)
+
+
+def _replacement(request: Request, row: EndpointRow, new_node: NewNode) -> list[Step]:
+    provider = request.provider
+    state = request.state
+    node = new_node.name
+    guards = checks(NoMember(node, (new_node.peer_url,)), OthersHealthy())
+    if row.member is not None:
+        # A pod in a crash loop could join as the new member just before its volume is deleted.
+        is_looping = row.node is not None and row.node.run_state is RunState.FAILED
+        steps = pods.with_halt(
+            provider, members_steps.remove_steps(state, row, row.member), is_preferred=is_looping
+        )
+        guards = ()
+    elif doubt := pods.halt_guard(provider, node):
+        steps = []
+        guards = checks(*guards, doubt)
+    else:
+        steps = [
+            Step.of(HaltNode(node), f"halt {sanitize(node)}", orchestrated(provider).pods.plan_halt(node))
+        ]
+    steps += _rejoin_steps(request, new_node)
+    steps[0] = replace(steps[0], guards=(*guards, *steps[0].guards, *_volume_guards(request, row, node)))
+    return steps
+
+
+def _volume_guards(request: Request, row: EndpointRow, node: str) -> tuple[Check, ...]:
+    """Return the guards against deleting data that the other members do not have."""
+    guards = nodes.kept_data(request.provider, row, row.node) if row.node and row.member else ()
+    reason = orchestrated(request.provider).replicas.foreign_data_reason(node)
+    if not reason and (status := row.reading.answer) is not None and not request.state.is_ours(status):
+        reason = f"{node} runs another cluster ({status.cluster_id:x}), which may have accepted writes"
+    return checks(*guards, *([DataIsOlder(node, sanitize(reason), loses_data=True)] if reason else []))
+
+
+def _rejoin_steps(request: Request, new_node: NewNode) -> list[Step]:
+    """Return the steps that give a pod a new volume and a new member.
+
+    The member is added first, because the pod starts automatically as soon as it has a new volume.
+    """
+    replicas = orchestrated(request.provider).replicas
+    node = new_node.name
+    urls = (new_node.peer_url,)
+    who = OfMember(None, urls, node)
+    registers_itself = replicas.registers_itself(node)
+    uids = replicas.volume_uids(node)
+    empty = Step.of(
+        ReplaceVolume(node, uids, urls, registers_itself),
+        f"replace the volume of {sanitize(node)} and delete its data",
+        replicas.plan_replace_volume(node, uids),
+        guards=(HoldsNoVote(**who.ref),),
+        verify=NodeRunState(node, states=("running", "starting")),
+        verify_timeout=members_steps.START_TIMEOUT,
+    )
+    if registers_itself:
+        return [empty, _joined_step(node, urls)]
+    learner = members_steps.learners(request.state)
+    undo = members_steps.undo_add_step(urls, node)
+    return [
+        *members_steps.add_steps(node, urls, learner=learner),
+        members_steps.prepare_step(request.provider, new_node, None),
+        empty,
+        *(members_steps.promote_steps(node, who, undo=undo) if learner else ()),
+        members_steps.joined_step(node, who),
+        *members_steps.require_data_steps(request.provider, node, who),
+    ]

@@ -1,0 +1,382 @@
+"""Actions that start, stop, restart or kill a node, and that stop all nodes."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from dataclasses import replace
+
+from etcdtui.errors import AlreadyDone, NodeError, UsageError
+from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState, State
+from etcdtui.model.notes import Note, Notes, Topic, effect, suggestion, warning
+from etcdtui.model.releases.versions import kill_defects, parse_version
+from etcdtui.model.state.quorum import after_losing, is_healthy_voter, quorum_of, quorum_status
+from etcdtui.model.text import name_list, sanitize
+from etcdtui.ops.arguments.nodes import (
+    KeepsData,
+    KillNode,
+    MemberDown,
+    NodeNotBack,
+    NodeRunning,
+    StopAll,
+)
+from etcdtui.ops.arguments.recovery import (
+    ArchiveData,
+    CopyData,
+    RestoreNode,
+    StageRestore,
+    UnarchiveData,
+)
+from etcdtui.ops.engine.action import Action, Request, Scope, make_plan, target
+from etcdtui.ops.engine.cancelling import stopped_nodes
+from etcdtui.ops.engine.guards import Answer, guard, is_down, lost_rows, node_detail
+from etcdtui.ops.engine.plan import Plan, Step, checks
+from etcdtui.ops.shared.nodes import pods
+from etcdtui.ops.shared.nodes.data_checks import awaits_kubelet, check_start, check_votes
+from etcdtui.ops.shared.nodes.steps import (
+    REPLACE,
+    Pair,
+    kept_data,
+    loss,
+    member_of,
+    restart_step,
+    start_step,
+    stop_step,
+    with_data,
+)
+from etcdtui.ops.shared.planners.choice import Planner, planner_for
+from etcdtui.ops.shared.statefulset.lost_pods import require_able_to_start
+from etcdtui.ops.shortcuts import can_start, shortcut
+from etcdtui.providers.base import Provider
+from etcdtui.providers.capabilities import lifecycle_of
+from etcdtui.providers.offline.data_dir import largest
+from etcdtui.suggestions import Command, is_plain_word
+
+
+@guard(KeepsData)
+def _keeps_data(args: KeepsData, state: ClusterState) -> Answer:
+    """Refuse to stop nodes that may lose their data. Can be overridden if the others form a quorum."""
+    after = after_losing(state, lost_rows(args, state))
+    if state.members_known and after.has_quorum:
+        return Answer(False, args.reason, True)
+    text = f"{args.reason}; {after.healthy} of {after.voters} voters would keep their data"
+    return Answer(False, f"{text}, quorum is {after.quorum}")
+
+
+def stopped_first(plan: Plan, state: ClusterState, provider: Provider) -> Plan:
+    """Prepend stop steps to a resumed plan or an undo for running nodes whose data the plan moves."""
+    planner = planner_for(provider)
+    running: list[Pair] = []
+    known: set[str] = set()
+    for step in plan.steps:
+        if step.is_a(StopAll):
+            break
+        moves_data = step.node not in known and step.is_a(ArchiveData, UnarchiveData, RestoreNode, CopyData)
+        node = state.node(step.node) if moves_data else None
+        # After a reboot, the service manager keeps restarting a node whose data is archived.
+        if node is not None and (
+            node.run_state.has_process or node.may_restart or _keeps_failing(planner, node)
+        ):
+            running.append((state.row_of_node(step.node), node))
+        if not step.is_a(StageRestore):
+            known.add(step.node)
+    return replace(plan, steps=(*planner.bare_stops(running), *plan.steps)) if running else plan
+
+
+def _keeps_failing(planner: Planner, node: Node) -> bool:
+    return node.run_state is RunState.FAILED and planner.is_controlled(node)
+
+
+def leadership_sentence(row: EndpointRow) -> str:
+    """Describe the effect on leadership of stopping this member gracefully."""
+    name = sanitize(row.name)
+    if row.state is State.LEADER:
+        return f"{name} is the leader: on SIGTERM it transfers leadership before it exits"
+    if row.state is State.LEARNER:
+        return f"{name} is a learner: quorum and leader do not change"
+    return f"{name} is not the leader: the leader does not change"
+
+
+def budget_note(state: ClusterState, row: EndpointRow, then: str = "then") -> Note:
+    """Describe the effect on the quorum of losing this member."""
+    if not state.members_known:
+        return effect("the member list is unknown, so the effect on quorum is unknown")
+    if not row.is_voter:
+        return effect(f"quorum does not change: {quorum_status(state).sentence()}")
+    after = after_losing(state, [row])
+    if is_down(state, row):
+        return effect(f"{sanitize(row.name)} is already down: {quorum_status(state).sentence()}")
+    text = f"{then} {after.healthy} of {after.voters} voters are healthy"
+    if not after.has_quorum:
+        return warning(f"{then} the cluster rejects writes")
+    return effect(f"{text}, failure tolerance {after.failure_tolerance}")
+
+
+def _start_again(state: ClusterState, stopping: Iterable[Node]) -> Note:
+    """Suggest the command that starts these nodes and any other stopped nodes."""
+    names = {*(node.name for node in stopping), *stopped_nodes(state)}
+    is_one = len(names) == 1 and is_plain_word(min(names))
+    command = Command.action("start", min(names)) if is_one else Command("start-all")
+    return suggestion("start it again" if is_one else "start them again", command, topic=Topic.START_AGAIN)
+
+
+def start_sentence(state: ClusterState, starting: list[Node]) -> str:
+    """Describe the effect on the quorum of starting these nodes."""
+    if not state.members_known:
+        return "the member list is unknown until enough members run for a quorum"
+    names = {node.name for node in starting}
+    voters = state.voters
+    running = sum(
+        is_healthy_voter(state, row)
+        or row.reading.answered
+        or (row.node is not None and (row.node.name in names or row.node.run_state is RunState.RUNNING))
+        for row in voters
+    )
+    quorum = quorum_of(len(voters))
+    text = f"then {running} of {len(voters)} voters run, quorum is {quorum}"
+    return text if running >= quorum else f"{text}: they wait for the others"
+
+
+def may_be_looping(state: ClusterState, node: Node) -> bool:
+    """Return whether a unit may have a process only because systemd keeps restarting it."""
+    if not node.respawns or node.run_state not in (RunState.STARTING, RunState.RUNNING):
+        return False
+    row = state.row_of_node(node.name)
+    return row is None or row.state in (State.DOWN, State.UNKNOWN, State.NO_LEADER)
+
+
+def plan_start_node(request: Request) -> Plan:
+    row, node = target(request, "start")
+    provider = request.provider
+    state = request.state
+
+    is_looping = may_be_looping(state, node)
+    is_half_started = is_looping or awaits_kubelet(provider, node) or node.has_outlived_server
+    if node.run_state.has_process and not is_half_started:
+        require_able_to_start(provider, state, [node])
+        raise AlreadyDone(f"{sanitize(node.name)} is already running{node_detail(node)}")
+    if _keeps_failing(planner_for(provider), node):
+        text = f"{sanitize(node.name)} fails whenever Kubernetes starts it{node_detail(node)}"
+        raise NodeError(text, "fix the cause and restart it, or replace the member")
+
+    check = check_start(provider, state, node.name)
+    check = check_votes(provider, state, check)
+    start = start_step(provider, row, node, guard=not is_half_started)
+    if node.is_restarting and not is_half_started:
+        # In a restart loop, processes come and go between the review and the step.
+        start = replace(start, guards=checks(NodeNotBack(node.name)))
+    steps = (with_data(start, check),)
+
+    consequences = [start_sentence(state, [node]), *check.notes()]
+    if is_looping:
+        text = f"{sanitize(node.name)} may be in a restart loop{node_detail(node)}"
+        consequences.append(warning(f"{text}; the plan waits until it stays up"))
+    name = sanitize(node.name)
+    size = largest([check.held])
+    return make_plan(
+        request,
+        START_NODE.id,
+        f"start {name}",
+        steps,
+        consequences,
+        (row,),
+        size=size,
+        closing=f"Started {name}",
+    )
+
+
+START_NODE = Action(
+    **shortcut("start-node"),
+    help="Start etcd on a node and wait until its member is healthy",
+    examples=("start n2 prod",),
+    scope=Scope.NODE,
+    plan=plan_start_node,
+)
+
+
+def plan_stop_node(request: Request) -> Plan:
+    """Plan to stop a node, unless that would break the quorum."""
+    row, node = target(request, "stop")
+    if node.run_state.has_ended and not node.may_restart:
+        raise AlreadyDone(f"{sanitize(node.name)} is not running{node_detail(node)}")
+
+    in_place = pods.stop_notes(request.provider, node.name)
+    guards = checks(
+        # In a restart loop, the state changes between the review and the step.
+        *([] if node.is_restarting or node.container else [NodeRunning(node.name)]),
+        loss([(row, node)], "stopping"),
+        *kept_data(request.provider, row, node, REPLACE),
+    )
+
+    consequences: Notes = (
+        budget_note(request.state, row),
+        leadership_sentence(row),
+        *(in_place or [f"{sanitize(node.name)} stays stopped until it is started"]),
+        _start_again(request.state, [node]),
+    )
+    steps = (stop_step(request.provider, row, node, guards),)
+    name = sanitize(node.name)
+    return make_plan(
+        request, STOP_NODE.id, f"stop {name}", steps, consequences, (row,), closing=f"Stopped {name}"
+    )
+
+
+STOP_NODE = Action(
+    **shortcut("stop-node"),
+    help="Stop etcd on a node gracefully (SIGTERM)",
+    examples=("stop n2 prod --dry-run", "stop n2 prod"),
+    scope=Scope.NODE,
+    plan=plan_stop_node,
+)
+
+
+def plan_restart_node(request: Request) -> Plan:
+    """Plan a restart: one step if the provider can restart nodes itself, otherwise a stop and a start."""
+    row, node = target(request, "restart")
+    provider = request.provider
+    name = sanitize(node.name)
+    planner = planner_for(provider)
+    if node.run_state.has_ended and not _keeps_failing(planner, node):
+        raise UsageError(f"{name} is not running{node_detail(node)}", "start it")
+    pods.require_restartable(provider, node.name)
+
+    quorum = loss([(row, node)], "restarting")
+    consequences: list[Note | str] = [budget_note(request.state, row, "in between"), leadership_sentence(row)]
+    if planner.restarts_in_place(node):
+        steps = [restart_step(provider, row, node, (quorum,))]
+    else:
+        guards = (NodeRunning(node.name), quorum)
+        steps = [stop_step(provider, row, node, guards), start_step(provider, row, node, guard=False)]
+        consequences.append(f"if the start fails, {name} stays stopped")
+    return make_plan(
+        request,
+        RESTART_NODE.id,
+        f"restart {name}",
+        tuple(steps),
+        consequences,
+        (row,),
+        closing=f"Restarted {name}",
+    )
+
+
+RESTART_NODE = Action(
+    **shortcut("restart-node"),
+    help="Stop etcd on a node gracefully, then start it and wait until its member is healthy",
+    examples=("restart n2 prod --yes",),
+    scope=Scope.NODE,
+    plan=plan_restart_node,
+)
+
+
+def _election_sentence(state: ClusterState, row: EndpointRow) -> str:
+    if row.state is State.LEADER and not after_losing(state, [row]).has_quorum:
+        return f"{sanitize(row.name)} is the leader, and too few voters remain to elect another"
+    if row.state is State.LEADER:
+        return (
+            f"{sanitize(row.name)} is the leader: writes stop for about a second until a new one is elected"
+        )
+    return f"{sanitize(row.name)} is not the leader: no election is needed"
+
+
+def _kill_risks(state: ClusterState, row: EndpointRow) -> list[Note]:
+    status = row.reading.status
+    if status is None or (version := parse_version(status.version)) is None:
+        return []
+
+    defects = kill_defects(version, is_alone=len(state.voters) == 1)
+    return [warning(f"possible: etcd {version} {' and '.join(defects)}", topic=Topic.LOSS)] if defects else []
+
+
+def _return_after_kill(node: Node) -> list[Note]:
+    name = sanitize(node.name)
+    if manager := node.restarted_by or ("Kubernetes" if node.describe_command else ""):
+        return [effect(f"not needed: {manager} starts {name} again", topic=Topic.UNDO)]
+    if node.container:
+        return [effect(f"the container's restart policy may start {name} again")]
+    return []
+
+
+def plan_kill_node(request: Request) -> Plan:
+    """Plan to kill a node, unless that would break the quorum."""
+    row, node = target(request, "kill")
+    provider = request.provider
+    if node.run_state.has_ended:
+        raise AlreadyDone(f"{sanitize(node.name)} is not running{node_detail(node)}")
+    pods.require_restartable(provider, node.name)
+    step = Step.of(
+        KillNode(node.name),
+        f"kill -9 {sanitize(node.name)}",
+        lifecycle_of(provider).plan_kill(node.name),
+        guards=(
+            NodeRunning(node.name),
+            loss([(row, node)], "killing"),
+            *kept_data(provider, row, node, REPLACE),
+        ),
+        verify=MemberDown(node.name, member_of(row), node.pid, node.run),
+        verify_timeout=provider.timeouts.kill,
+        undo=start_step(provider, row, node, is_undo=True) if can_start(provider) else None,
+    )
+    consequences: Notes = (
+        *_kill_risks(request.state, row),
+        budget_note(request.state, row),
+        *_return_after_kill(node),
+        _election_sentence(request.state, row),
+        "the process cannot shut down cleanly; it replays its write-ahead log at the next start",
+        _start_again(request.state, [node]),
+    )
+    closing = f"Killed {sanitize(node.name)}"
+    return make_plan(
+        request, KILL_NODE.id, step.title, (step,), consequences, (row,), dangerous=True, closing=closing
+    )
+
+
+KILL_NODE = Action(
+    **shortcut("kill-node"),
+    help="Kill etcd on a node (SIGKILL)",
+    examples=("kill n2 prod",),
+    scope=Scope.NODE,
+    plan=plan_kill_node,
+)
+
+
+def plan_stop_all(request: Request) -> Plan:
+    """Plan to stop all nodes. The first step carries the quorum guard for all of them."""
+    state = request.state
+    if not state.nodes:
+        raise UsageError(f"{sanitize(state.name)}: no nodes are known", sanitize(state.provider_error))
+    pairs = [
+        (state.row_of_node(n.name), n) for n in state.nodes if not n.run_state.has_ended or n.may_restart
+    ]
+    if not pairs:
+        raise AlreadyDone(f"{sanitize(state.name)}: no node runs")
+    planner = planner_for(request.provider)
+    steps = planner.stop_all(pairs)
+    steps[0] = replace(steps[0], guards=(loss(pairs, "stopping"),))
+    consequences: Notes = (
+        effect(
+            f"{sanitize(state.name)} rejects reads and writes until a quorum runs again", topic=Topic.OUTAGE
+        ),
+        planner.stop_order,
+        "data directories are not changed",
+        _start_again(state, state.nodes),
+    )
+    names = name_list(node.name for _, node in pairs)
+    known = tuple(row for row, _ in pairs if row is not None)
+    return make_plan(
+        request,
+        STOP_ALL.id,
+        f"stop {names}",
+        tuple(steps),
+        consequences,
+        known,
+        dangerous=True,
+        closing=f"Stopped {names}",
+    )
+
+
+STOP_ALL = Action(
+    **shortcut("stop-all"),
+    help="Stop all nodes gracefully, the leader last; requires the cluster name",
+    examples=("stop-all prod --waive quorum-after-loss",),
+    scope=Scope.CLUSTER,
+    plan=plan_stop_all,
+)

@@ -1,0 +1,91 @@
+"""The action `purge` and its guard."""
+
+from __future__ import annotations
+
+import time
+
+from etcdtui.errors import AlreadyDone, GuardRefused, UsageError
+from etcdtui.model.durations import spell_duration
+from etcdtui.model.health import Remedy
+from etcdtui.model.state.space import defrag_order
+from etcdtui.model.text import sanitize
+from etcdtui.ops.actions.purge.executors import BATCH_KEYS, count_keys, describe_risks
+from etcdtui.ops.actions.purge.filters import PurgeOptions
+from etcdtui.ops.actions.purge.review import review
+from etcdtui.ops.actions.purge.selection import Selection
+from etcdtui.ops.arguments.keys import DeletePurged, PurgeIsSafe, SavePurged, WritesAccepted
+from etcdtui.ops.engine.action import Action, Request, Scope, make_plan
+from etcdtui.ops.engine.plan import Plan, Step
+from etcdtui.ops.shared.keys import deleted_keys
+
+
+def plan_purge(request: Request) -> Plan:
+    """Return a plan that saves and deletes the selected keys. It stores the filters, not the keys."""
+    options = PurgeOptions.of(request)
+    stored = dict(request.options)
+    state = request.state
+    if request.reader is None or request.scan is None:
+        raise UsageError("purge needs to read the keys")
+    voters = defrag_order(state) or [row for row, _ in state.answering]
+    if not voters:
+        raise GuardRefused("no member answers")
+    if options.older_than is not None:
+        stored["created_before"] = time.time() - stored.pop("older_than")
+    selection = Selection(request.reader(voters[-1].endpoint), request.scan, stored)
+    for _ in selection.read():
+        pass
+    prefix = sanitize(options.prefix, 200)
+    total = selection.total
+    if not total.keys:
+        hint = f"the filters rule out {count_keys(selection.kept)}" if selection.kept else ""
+        raise AlreadyDone(f"nothing to purge below {prefix}", hint)
+    risks = describe_risks(selection.risks)
+    if options.prefix == "/" and not any(selection.filters.has_excluded.values()):
+        risks.append("this deletes every key below /")
+    guards = (WritesAccepted(grows=False), PurgeIsSafe(tuple(risks)))
+    file = str(deleted_keys.new_path(state.name))
+    risky_keys = {name: tally.keys for name, tally in selection.risks.items()}
+    reviewed = (file, stored, selection.revision, total.keys, risky_keys)
+    selected = count_keys(total.keys)
+    if options.older_than is not None:
+        selected += f" older than {spell_duration(options.older_than)}"
+    save = Step.of(
+        SavePurged(*reviewed),
+        f"save {selected} for undelete",
+        f"Range({prefix}) in pages; {selected} written to {file}",
+        guards=guards,
+    )
+    delete = Step.of(
+        DeletePurged(*reviewed),
+        "delete the saved keys",
+        f"Txn(if each key has its saved mod revision: DeleteRange of each), up to {BATCH_KEYS} at a time",
+        guards=guards,
+    )
+    what = f"{selected} below {prefix}"
+    notes = review(selection, prefix)
+    return make_plan(
+        request,
+        PURGE.id,
+        f"purge {what}",
+        (save, delete),
+        notes,
+        (),
+        dangerous=True,
+        closing=f"Purged {what}",
+    )
+
+
+PURGE = Action(
+    id="purge",
+    title="Purge keys",
+    help="Delete a flood of keys in batches, after saving them for undelete",
+    examples=(
+        "purge /registry/events/ prod --older-than 1h",
+        "purge /registry/secrets/ prod --in-namespace ci --label app=runner --dry-run",
+    ),
+    scope=Scope.CLUSTER,
+    plan=plan_purge,
+    follow_up=lambda _plan: Remedy("free-space", options=(("before_alarm", "yes"),)),
+    fields=PurgeOptions.fields,
+    group="maintenance",
+)

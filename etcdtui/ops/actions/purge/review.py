@@ -1,0 +1,71 @@
+"""Describes the selection of a purge. The signs of a mistake come first."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+
+from etcdtui.model.cluster import ClusterState
+from etcdtui.model.notes import Note, Topic, effect, warning
+from etcdtui.model.text import sanitize, si_bytes
+from etcdtui.ops.actions.purge.executors import count_keys
+from etcdtui.ops.actions.purge.selection import Selection
+from etcdtui.ops.actions.undelete.review import join_names
+from etcdtui.ops.arguments.keys import PurgeIsSafe
+from etcdtui.ops.engine.guards import Answer, guard
+from etcdtui.ops.shared.keys import undelete_flags
+
+_SHOWN_GROUPS = 8
+
+
+def review(selection: Selection, prefix: str) -> tuple[Note | str, ...]:
+    """Return the consequences of the plan. The prefix must be sanitized."""
+    return *map(warning, _likely_mistakes(selection, prefix)), *_effects(selection)
+
+
+def _likely_mistakes(selection: Selection, prefix: str) -> Iterator[str]:
+    yield from selection.filters.warnings()
+    if len(selection.kinds) > 1:
+        kinds = [f"{sanitize(kind, 100)} ({count:,})" for kind, count in selection.kinds.most_common()]
+        yield f"the prefix spans {len(kinds)} kinds: {join_names(kinds, _SHOWN_GROUPS)}"
+    elif not prefix.endswith("/"):
+        yield f"the prefix does not end in /, so it also matches longer names such as {prefix}-2/"
+    for tally, text in (
+        (selection.rbac, "RBAC objects, so users and controllers can lose their permissions"),
+        (selection.helm, "Helm release records, which Helm needs to upgrade, roll back and uninstall"),
+    ):
+        if tally.keys:
+            yield f"this deletes {text}: {tally.keys:,}, such as {tally.samples[0]}"
+    if selection.is_partly_checked:
+        yield "this user may not read all keys, so dependents below other roots were not checked"
+
+
+def _effects(selection: Selection) -> Iterator[Note | str]:
+    total = selection.total
+    yield effect(
+        f"deletes {count_keys(total.keys)} ({si_bytes(total.size)}); {selection.kept:,} do not match",
+        topic=Topic.LOSS,
+    )
+    largest = sorted(selection.groups.items(), key=lambda item: -item[1].keys)[:_SHOWN_GROUPS]
+    for name, tally in largest:
+        yield f"{sanitize(name, 100)}: {count_keys(tally.keys)}, {si_bytes(tally.size)}"
+    if others := total.keys - sum(tally.keys for _, tally in largest):
+        yield f"other groups: {count_keys(others)}"
+    yield f"for example: {', '.join(total.samples)}"
+    if writers := selection.writers.most_common(3):
+        names = ", ".join(f"{sanitize(name, 60)} ({count:,})" for name, count in writers)
+        yield f"written by {names}; stop the writer first, or the objects come back"
+    if selection.has_objects:
+        yield warning("this bypasses the API server: no admission webhook runs, and it logs no audit event")
+    if selection.leased:
+        leased = count_keys(selection.leased)
+        yield f"{leased} with a lease: after it expires, undelete needs {undelete_flags.LEASED}"
+    yield "keys that are written after this review are kept"
+    yield effect("the keys are saved first, and undelete restores them", topic=Topic.UNDO)
+
+
+@guard(PurgeIsSafe)
+def _is_safe(args: PurgeIsSafe, _state: ClusterState) -> Answer:
+    """Refuse a purge that can damage more than its keys."""
+    if args.risks:
+        return Answer(False, "; ".join(args.risks), True)
+    return Answer(True, "no protected kinds, finalizers or dependents")

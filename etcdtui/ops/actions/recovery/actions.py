@@ -1,0 +1,637 @@
+"""Actions that restore a snapshot or recover from quorum loss.
+
+A quorum is recovered from the data of one node, which becomes the only member. In Kubernetes a pod cannot be
+started alone, and a container cannot join as a new member, so that node's data is restored on all nodes.
+"""
+
+from __future__ import annotations
+
+import os
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from functools import partial
+from pathlib import Path
+
+from etcdtui.debug_log import suppress
+from etcdtui.errors import GuardRefused, NodeError, UsageError
+from etcdtui.etcd.storage.admin_data import read_admin_data
+from etcdtui.model.cluster import ClusterState, DataLoss, EndpointRow, Node
+from etcdtui.model.findings import startup
+from etcdtui.model.findings.codes import Code
+from etcdtui.model.identity import Identity
+from etcdtui.model.notes import Note, Topic, effect, task, warning
+from etcdtui.model.state.client_access import ROOT
+from etcdtui.model.text import name_list, plural, sanitize
+from etcdtui.ops.actions.access import api_servers as api_access
+from etcdtui.ops.actions.recovery.stopped_node import save_database_step
+from etcdtui.ops.arguments.nodes import NodeStopped, StartAll, StartNode
+from etcdtui.ops.arguments.recovery import (
+    REVISION_BUMP,
+    ClearAlarms,
+    CopyData,
+    QuorumLost,
+    RestoreNode,
+    ServesAlone,
+)
+from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, make_plan, option
+from etcdtui.ops.engine.guards import Answer
+from etcdtui.ops.engine.plan import Plan, Step, all_args, wait_step, with_guard
+from etcdtui.ops.engine.preconditions import Answers, Facts
+from etcdtui.ops.shared.backups import save_snapshot, snapshots
+from etcdtui.ops.shared.backups.address import is_address
+from etcdtui.ops.shared.backups.files import forget_steps, local_file
+from etcdtui.ops.shared.checks.archived_data import require_finished
+from etcdtui.ops.shared.clients import lockout
+from etcdtui.ops.shared.copies.retirement import source_node
+from etcdtui.ops.shared.copies.reviewed import old_data_steps
+from etcdtui.ops.shared.distributions import procedures
+from etcdtui.ops.shared.maintenance import steps as maintenance_steps
+from etcdtui.ops.shared.maintenance.compare import compare_step, count_step
+from etcdtui.ops.shared.nodes import steps as nodes
+from etcdtui.ops.shared.nodes.data_checks import quorum_to_elect, unmounted
+from etcdtui.ops.shared.nodes.steps import Pair
+from etcdtui.ops.shared.planners.choice import planner_for
+from etcdtui.ops.shared.recovery import (
+    checks,  # noqa: F401  # registers them
+    executors,  # noqa: F401  # registers them
+)
+from etcdtui.ops.shared.recovery import steps as recovery_steps
+from etcdtui.ops.shared.recovery.alarms import CLEAR_ALARMS, alarm_notes
+from etcdtui.ops.shared.recovery.restore_source import RestoreSource, restore_source
+from etcdtui.ops.shared.recovery.v2_keys import V2Transfer, directory_option, plan_transfer
+from etcdtui.ops.shared.statefulset.lost_pods import LostOption
+from etcdtui.providers.base import Provider
+from etcdtui.providers.capabilities import data_of, has_pods, is_managed, offline_tools
+from etcdtui.providers.offline.data_dir import StoredData, find_gap, largest
+from etcdtui.providers.offline.sole_member import SoleMember
+from etcdtui.suggestions import Command
+from etcdtui.user_files import user_path
+
+
+def newest(request: Request) -> str | None:
+    """Return the path of this cluster's newest snapshot in the default directory, or None.
+
+    Snapshots of other clusters with the same name are skipped if the cluster ID is known.
+    """
+    if request.state.data_loss is not None:
+        return _last_before_loss(request, request.state.data_loss)
+    try:
+        saved = snapshots.list_snapshots(snapshots.directory_for(request.state.name))
+    except snapshots.SnapshotError:
+        return None
+    cluster = Identity.of(request.state)
+    ours = [entry for entry in saved if entry.origin.is_of(cluster)]
+    return str(ours[-1].path) if ours else None
+
+
+def _last_before_loss(request: Request, loss: DataLoss) -> str | None:
+    """Return the last snapshot of the lost data. Later ones can be snapshots of the emptied store."""
+    state = request.state
+    candidates = list[snapshots.Saved]()
+    for place in filter(None, (request.kept.to, str(snapshots.directory_for(state.name)))):
+        # Planning a restore downloads its snapshot, which a diagnosis must not do.
+        if not is_address(place):
+            with suppress(snapshots.SnapshotError):
+                candidates += snapshots.list_snapshots(user_path(place))
+    cluster = Identity.of(state)._replace(cluster_id=f"{loss.cluster_id:x}")
+    ours = [
+        saved
+        for saved in candidates
+        if saved.origin.is_of(cluster) and saved.origin.time < loss.since
+        if (saved.origin.revision or 0) > 1
+    ]
+    ours = [saved for saved in ours if (saved.origin.revision or 0) > (loss.current or 0)] or ours
+    return str(max(ours, key=lambda saved: saved.origin.time).path) if ours else None
+
+
+def require_all_managed(request: Request) -> None:
+    """Raise UsageError if a member is running on a node that this profile cannot stop."""
+    if serving := [name for name, answers in recovery_steps.unmanaged_members(request).items() if answers]:
+        raise UsageError(
+            f"not managed by this profile: {', '.join(serving)}: the old cluster would keep running there",
+            "add its host to the profile, or remove the member and stop its etcd",
+        )
+
+
+def _leave_to_distribution(request: Request, snapshot: str = "") -> None:
+    """Raise ManagedElsewhere on k3s, RKE2 and k0s, with their procedure for a restore or else a recovery."""
+    state = request.state
+    backup = None
+    # A diagnosis has no reader, and shows only the one-line hint of the host's refusal.
+    if (server := state.server) is None or request.reader is None:
+        return
+    pairs = tuple(pair for pair in recovery_steps.pairs_of(request) if pair[1].server is not None)
+    if not pairs:
+        raise UsageError(f"{sanitize(state.name)}: no host of a member can be reached")
+    if snapshot:
+        # Path.is_file() raises for a path such as /root/FILE, which may be meant for the host.
+        is_here = is_address(snapshot) or os.path.isfile(os.path.expanduser(snapshot))  # noqa: PTH111, PTH113
+        if is_here and snapshot.endswith(".db") and not is_address(snapshot):
+            snapshots.snapshot_status(user_path(snapshot))
+        backup = procedures.Backup(snapshot, not is_here)
+        survivor = pairs[0][1]
+    else:
+        held = recovery_steps.held_data(request.provider, pairs)
+        wanted = RecoverOptions.of(request).node or _keeper(state, held) or _best(pairs, held) or ""
+        survivor = find_survivor(pairs, held, wanted)[1]
+    raise procedures.refusal(state, server, survivor, backup)
+
+
+def plan_restore(request: Request) -> Plan:
+    """Plan to replace the cluster with a new one restored from a snapshot. Reads the whole file."""
+    given = RestoreOptions.of(request).snapshot or newest(request)
+    _leave_to_distribution(request, str(given or "SNAPSHOT"))
+    if not given:
+        raise UsageError("snapshot required", "specify the snapshot file")
+    pairs = recovery_steps.pairs_of(request)
+    require_all_managed(request)
+    identity = RestoreOptions.of(request).identity
+    path = local_file(str(given), Path(identity) if identity else None)
+    provider = request.provider
+    names = [node.name for _, node in pairs]
+    held = recovery_steps.held_data(provider, pairs)
+    source = restore_source(request, path, snapshots.snapshot_status(path, copies=True), names, held)
+
+    bump = RestoreOptions.of(request).revision_bump
+    dry_run = planner_for(provider).dry_run()
+    v2 = plan_transfer(request, names)
+    token = f"restored-{request.plan_id}"
+    rebuild = recovery_steps.rebuild(request, pairs, source.path, token, bump, v2)
+    steps = (
+        *with_guard([source.check], nodes.loss(list(pairs), "restoring")),
+        *dry_run,
+        *rebuild.staging,
+        *planner_for(provider).stop_for_rebuild(pairs),
+        *rebuild.steps,
+        *compare_steps(rebuild.founds, source, bump),
+        *forget_steps(path),
+    )
+    admin = read_admin_data(path)
+    notes = v2.around(
+        *recovery_steps.absent_notes(request),
+        *source.notes,
+        *(warning(f"{record.sentence()}: this restore replaces it") for record in request.state.unfinished),
+        *alarm_notes(admin.alarms),
+        *restore_notes(rebuild.founds, pairs),
+        recovery_steps.bump_note(bool(bump) and recovery_steps.tools_can_bump(provider, names)),
+    )
+    change = f"{path.name} into a new cluster on {name_list(names)}"
+    size = max(source.status.size, largest(held.values()))
+    plan = make_plan(
+        request, RESTORE.id, f"restore {change}", steps, notes, (), dangerous=True, size=size,
+        closing=f"Restored {change}",
+    )  # fmt: skip
+    clusters = recovery_steps.held_clusters(pairs, held)
+    plan = replace(plan, founds=rebuild.founds, undone_before=first_start(steps), clusters=clusters)
+    return plan if admin.users is None else _with_api_access(request, plan, admin.users)
+
+
+def _with_api_access(request: Request, plan: Plan, users: lockout.Users) -> Plan:
+    """Keep the API servers' access although the snapshot enables authentication. Raises GuardRefused."""
+    lockouts = lockout.auth_lockouts(request, lockout.kubernetes_clients(request), users)
+    if not (known := [client for client, obstacle in lockouts if client.node and obstacle.is_certain]):
+        # The snapshot may be the only copy of the data, so the operator decides.
+        possible = [(client, replace(obstacle, is_certain=False)) for client, obstacle in lockouts]
+        return lockout.guarded(plan, possible, "")
+    problem = f"the snapshot enables authentication, and has no user for {known[0].label}"
+    notes = list[Note]()
+    login = request.provider.observer.etcd_user()
+    try:
+        grant = api_access.grant_step(request, known, notes, is_root=login is not None and login.user == ROOT)
+    except (GuardRefused, UsageError) as error:
+        hint = "choose another snapshot, or set the user root with the snapshot's password in the profile"
+        raise GuardRefused(f"{problem}: {error.message}", hint) from None
+    at = plan.steps.index(CLEAR_ALARMS)
+    steps = (*plan.steps[:at], grant, *plan.steps[at:])
+    return replace(plan, steps=steps, notes=(*plan.notes, warning(problem), *notes))
+
+
+def compare_steps(founds: int, source: RestoreSource, bump: int) -> tuple[Step, ...]:
+    """Return the steps that compare the new members with each other and with the snapshot."""
+    saved = source.status.revision
+    origin = source.origin
+    if saved is None:
+        return (compare_step(),)
+    # An empty store is at revision 1, but its snapshot records 0, which etcd would interpret as "latest".
+    revisions = [*([saved + bump] if bump else []), max(saved, 1)]
+    keys = origin.keys if origin is not None else None
+    return compare_step(), count_step(founds, keys, revisions, source.path)
+
+
+def restore_notes(founds: int, pairs: tuple[Pair, ...]) -> tuple[Note | str, ...]:
+    """Describe the effects of restoring a snapshot on these nodes."""
+    return (
+        _new_cluster_sentence(founds, pairs),
+        _OUTAGE,
+        _UNDO,
+    )
+
+
+def _new_cluster_sentence(founds: int, pairs: tuple[Pair, ...]) -> str:
+    voters = plural(len(pairs), "voter")
+    return f"creates a new cluster, {founds:x}, with {voters} and new member IDs; client URLs do not change"
+
+
+_OUTAGE = effect(
+    "no reads or writes from the first stop until the new cluster has quorum", topic=Topic.OUTAGE
+)
+_UNDO = effect("possible until the plan ends; the old data directories stay archived", topic=Topic.UNDO)
+RESTART_WATCHERS = task("restart all clients with watches: revisions may repeat", topic=Topic.WATCHERS)
+
+
+class RestoreOptions(LostOption):
+    snapshot = option(
+        "Snapshot",
+        Kind.PATH,
+        "a local file, or a URL in object storage",
+        required=True,
+        proposal=newest,
+        flag_help="the snapshot: a local file, or an address in object storage such as "
+        "s3://bucket/prod/NAME.db",
+    )
+    identity = option(
+        "Secret key",
+        Kind.PATH,
+        "file with the key of an encrypted snapshot",
+        flag_help="decrypt the snapshot with the secret key in FILE",
+    )
+    revision_bump = option(
+        "Revision bump",
+        Kind.INT,
+        "where the restore tool supports it; 0: none",
+        default=REVISION_BUMP,
+        flag_help="raise the revision by N, so that clients with watches notice the restore and read "
+        "their keys again. 0 turns this off. etcd before 3.5.10 may not support it",
+    )
+
+
+RESTORE = Action(
+    id="restore",
+    title="Restore a snapshot",
+    help="Rebuild the cluster from a snapshot; writes since then are lost",
+    examples=("restore snapshot.db prod --dry-run", "restore snapshot.db prod --waive quorum-after-loss"),
+    scope=Scope.CLUSTER,
+    offered=is_managed,
+    plan=plan_restore,
+    fields=RestoreOptions.fields,
+    group="recovery",
+)
+
+
+def _quorum_lost_guard(request: Request, held: Mapping[str, StoredData]) -> QuorumLost:
+    """Return the guard that refuses a recovery while starting nodes could still restore the quorum."""
+    gap = find_gap(held, quorum_to_elect(request.state))
+    empty = [name for name, data in held.items() if data.empty]
+    # Nodes that are started one at a time can be ordered so that the node with all writes becomes the leader.
+    if gap is None or (gap.can_lead and not planner_for(request.provider).starts_together):
+        return QuorumLost(tuple(empty))
+    return QuorumLost((*gap.lacks, *empty))
+
+
+SURVIVOR_START_TIMEOUT = 60.0
+"""Timeout in seconds for the survivor to start serving alone. It has to replay its WAL first."""
+
+
+def survivors(request: Request) -> tuple[str, ...]:
+    """Return the nodes that the cluster can be recovered from, newest data first."""
+    if not request.state.nodes:
+        return ()
+    pairs = recovery_steps.pairs_of(request)
+    held = recovery_steps.held_data(request.provider, pairs)
+    names = [node.name for _, node in sorted(pairs, key=partial(_data_rank, held), reverse=True)]
+    keeper = _keeper(request.state, held)
+    return tuple(sorted(names, key=lambda name: name != keeper))
+
+
+def _keeper(state: ClusterState, held: Mapping[str, StoredData]) -> str:
+    """Return the node with committed writes that a quorum lacks, even if it would lose an election."""
+    if state.data_loss is not None:
+        return state.data_loss.keeper
+    gap = find_gap(held, quorum_to_elect(state))
+    return gap.keeper if gap is not None and not gap.can_lead else ""
+
+
+def best(request: Request) -> str | None:
+    """Return the node with the newest data, or None if that is unknown."""
+    pairs = recovery_steps.pairs_of(request) if request.state.nodes else ()
+    held = recovery_steps.held_data(request.provider, pairs)
+    return _keeper(request.state, held) or _best(pairs, held)
+
+
+def _best(pairs: tuple[Pair, ...], held: Mapping[str, StoredData]) -> str | None:
+    pair = max(pairs, key=partial(_data_rank, held), default=None)
+    return pair[1].name if pair is not None and any(_data_rank(held, pair)) else None
+
+
+def _data_rank(held: Mapping[str, StoredData], pair: Pair) -> tuple[int, int, int]:
+    """Rank a node's data as an election would: by raft term and index. The healthier member wins a tie."""
+    row, node = pair
+    status = row.reading.status if row is not None and row.is_voter and row.reading.answered else None
+    if status is not None and status.raft_term:
+        # A running member reports its commit index. Its log may have a few more entries.
+        return status.raft_term, status.raft_index, 1
+    data = held.get(node.name)
+    if data is None or not (data.raft_term or data.raft_index):
+        return 0, 0, 0
+    failure = startup.recognize(node.detail)
+    is_damaged = failure is not None and failure.check == "damaged data"
+    is_removed = data.member_id in data.removed or (
+        failure is not None and failure.code is Code.MEMBER_REMOVED
+    )
+    return data.raft_term, data.raft_index, -1 if is_damaged or is_removed else 0
+
+
+@dataclass(frozen=True, slots=True)
+class Recovery:
+    """The parts of a plan that creates a cluster from the data of one node."""
+
+    stops: tuple[Step, ...]
+    steps: tuple[Step, ...]
+    """The steps for the stopped nodes."""
+    notes: tuple[Note | str, ...]
+    founds: int | None
+    size: int
+    rows: tuple[EndpointRow, ...] = ()
+    """The members that keep their ID."""
+    keeps_id: bool = False
+    """Whether the cluster keeps the ID that is in the node's data."""
+
+
+def plan_recover_quorum(request: Request) -> Plan:
+    """Plan a new cluster from a surviving node: either that node alone, or its data on all nodes."""
+    _leave_to_distribution(request)
+    require_finished(request)
+    provider = request.provider
+    state = request.state
+    pairs = recovery_steps.pairs_of(request)
+    held = recovery_steps.held_data(provider, pairs)
+    wanted = RecoverOptions.of(request).node or _keeper(state, held) or _best(pairs, held) or ""
+    require_survivor_mounted(provider, pairs, wanted)
+    row, node = chosen = find_survivor(pairs, held, wanted)
+    name = sanitize(node.name)
+    gone = _quorum_lost_guard(request, held)
+    v2 = plan_transfer(request, [node.name], is_recovery=True)
+    if data_of(provider).tools is not None and not any(own.container for _, own in pairs):
+        recovery = force_new_cluster(request, pairs, chosen, held, v2)
+        steps = (
+            *recovery.stops,
+            *recovery.steps,
+            *recovery_steps.move_steps(provider, chosen, held.get(node.name)),
+        )
+    else:
+        dry_run = planner_for(provider).dry_run()
+        recovery = _rebuild_from(request, pairs, node.name, held, v2)
+        # Check again before the stop. With a quorum, new writes could be committed that the saved data lacks.
+        steps = (*dry_run, *with_guard((*recovery.stops, *recovery.steps), gone))
+    steps = with_guard(steps, gone)
+    notes = v2.around(
+        *recovery_steps.absent_notes(request, name if recovery.keeps_id else ""),
+        *_writes_lost_by_recovery(held, pairs, chosen, state.data_loss),
+        *recovery.notes,
+        _OUTAGE,
+    )
+    status = row.reading.answer if row else None
+    revision = f" at revision {status.revision}" if status and status.revision else ""
+    title = f"recover {sanitize(state.name)} from {name} (force new cluster)"
+    plan = make_plan(
+        request, RECOVER_QUORUM.id, title, steps, notes, recovery.rows, dangerous=True, size=recovery.size,
+        closing=f"Quorum recovered from {name}{revision}",
+    )  # fmt: skip
+    clusters = recovery_steps.held_clusters(pairs, held)
+    return replace(plan, founds=recovery.founds, undone_before=first_start(steps), clusters=clusters)
+
+
+def require_survivor_mounted(provider: Provider, pairs: tuple[Pair, ...], survivor: str) -> None:
+    """Raise GuardRefused if the survivor's data disk is not mounted, so that it only seems to be empty."""
+    refusals = unmounted(provider, [node.name for _, node in pairs])
+    for _, node in pairs:
+        if node.name in refusals and (len(refusals) == len(pairs) or node.is_named(survivor)):
+            raise refusals[node.name]
+
+
+def check_rebuilt_nodes(facts: Facts) -> Answers:
+    """Check that a rebuild reaches all running members, and the real data disks."""
+    if facts.plan.undoes:
+        return
+    restored = [restore.node for restore in all_args(facts.steps, RestoreNode)]
+    if restored and facts.plan.performs("restore", "salvage"):
+        require_all_managed(facts.request)
+
+    names = dict.fromkeys((*restored, *(archive.node for archive in old_data_steps(facts.steps))))
+    for name, refusal in unmounted(facts.provider, list(names)).items():
+        if name in (*restored, source_node(facts.steps)):
+            raise refusal
+        # Such a disk may have newer data, or the vote that the quorum lacks.
+        yield Answer(False, str(refusal), loses_data=True)
+
+
+def find_survivor(pairs: tuple[Pair, ...], held: Mapping[str, StoredData], name: str) -> Pair:
+    """Return the node to recover from. Raises UsageError, or NodeError if it has no data."""
+    if not name:
+        names = name_list(node.name for _, node in pairs)
+        raise UsageError(
+            "no member answers, so it is unknown which one has the newest data",
+            f"choose the node to recover from: {names}",
+        )
+    chosen = next((pair for pair in pairs if pair[1].is_named(name)), None)
+    if chosen is None:
+        raise UsageError(f"{sanitize(name)}: no member of this cluster runs there, or it is unreachable")
+    if (data := held.get(chosen[1].name)) is not None and data.empty:
+        raise NodeError(f"{sanitize(chosen[1].name)}: {data.sentence()}", "choose another node")
+    return chosen
+
+
+def _rebuild_from(
+    request: Request, pairs: tuple[Pair, ...], node: str, held: Mapping[str, StoredData], v2: V2Transfer
+) -> Recovery:
+    """Plan to restore the data of one node on all nodes. Raises UsageError or ProviderError."""
+    known = request.state.cluster_id
+    directory = RecoverOptions.of(request).directory
+    path = save_snapshot.file_for(request.state, known, node, directory).absolute()
+    names = [other.name for _, other in pairs]
+    save = save_database_step(request, node, path)
+    token = f"recovered-{request.plan_id}"
+    rebuild = recovery_steps.rebuild(request, pairs, path, token, REVISION_BUMP, v2, has_snapshot=False)
+    steps = (save, *rebuild.steps, compare_step(), maintenance_steps.verify_writes_step(request.plan_id))
+    notes = (
+        _new_cluster_sentence(rebuild.founds, pairs),
+        f"the database of {sanitize(node)} is saved as {path}",
+        _UNDO,
+        recovery_steps.bump_note(recovery_steps.tools_can_bump(request.provider, names)),
+    )
+    stops = planner_for(request.provider).stop_for_rebuild(pairs, healthy=False)
+    return Recovery(stops, steps, notes, rebuild.founds, largest(held.values()))
+
+
+def force_new_cluster(
+    request: Request, pairs: tuple[Pair, ...], chosen: Pair, held: Mapping[str, StoredData], v2: V2Transfer
+) -> Recovery:
+    """Plan to archive the data of all nodes, and to make the chosen one a single-member cluster."""
+    provider, (row, node) = request.provider, chosen
+    survivor = offline_tools(provider).check_force_new(node.name, request.plan_id)
+    data = held.get(node.name)
+    founds = survivor.founds
+    others = [pair for pair in pairs if pair[1].name != node.name]
+    own = recovery_steps.held_clusters([chosen], {node.name: data} if data else {})
+    if own and request.state.cluster_id not in (None, *own):
+        # The other nodes have formed a cluster with other IDs, so its member list does not apply.
+        row = None
+        others = [(None, other) for _, other in others]
+        founds = founds or own[0]
+    start = nodes.start_step(provider, row, node, wait=False, guard=False)
+    steps = (
+        *v2.steps,
+        # The others go first. After a reboot they would elect a leader, which the survivor would evict.
+        *recovery_steps.archive_others_steps(
+            request, [other for _, other in others], is_fenced=FencedOption.of(request).fenced
+        ),
+        recovery_steps.archive_step(provider, node, request.plan_id),
+        _copy_step(request, node, survivor, v2),
+        replace(start, undo=nodes.bare_stop(row, node) if survivor.undoable else None),
+        wait_step(
+            f"wait until {sanitize(node.name)} serves alone", ServesAlone(node.name), SURVIVOR_START_TIMEOUT
+        ),
+        CLEAR_ALARMS,
+        # This step is final, because clients write to the new cluster from here on.
+        replace(maintenance_steps.verify_writes_step(request.plan_id), final=True),
+    )
+    stops = planner_for(provider).stop_for_rebuild([*others, (row, node)], healthy=False)
+    notes = _sole_member_notes(request, node, others, survivor)
+    keeps_id = survivor.founds is None
+    return Recovery(stops, steps, notes, founds, survivor.size, (row,) if row and keeps_id else (), keeps_id)
+
+
+def _copy_step(request: Request, node: Node, survivor: SoleMember, v2: V2Transfer) -> Step:
+    """Return the step that copies the archived data back as the data of a single-member cluster."""
+    archive_id = request.plan_id
+    kept = "its v3 data" if v2.loss else "all of its data"
+    args = CopyData(node.name, archive_id, keep=survivor.undoable, v2=v2.path)
+    return Step.of(
+        args,
+        f"make {sanitize(node.name)} the only member, with {kept}",
+        offline_tools(request.provider).plan_copy(
+            node.name, archive_id, keep=args.keep, bump=args.bump, sole=survivor
+        ),
+        guards=(NodeStopped(node.name),),
+        undo=recovery_steps.make_way_step(request.provider, node, archive_id, "forced")
+        if survivor.undoable
+        else None,
+        final=not survivor.undoable,
+    )
+
+
+def first_start(steps: tuple[Step, ...]) -> int:
+    """Return the number of steps before the new cluster starts, or before the single survivor serves."""
+    alone = any(step.is_a(CopyData) for step in steps)
+    started = (ClearAlarms,) if alone else (StartNode, StartAll)
+    return next(i for i, step in enumerate(steps) if step.is_a(*started))
+
+
+def _writes_lost_by_recovery(
+    held: Mapping[str, StoredData], pairs: tuple[Pair, ...], chosen: Pair, loss: DataLoss | None = None
+) -> Iterator[Note]:
+    """Describe the writes that will be lost and the data on each node."""
+    name = sanitize(chosen[1].name)
+    is_keeper = loss is not None and loss.keeper == chosen[1].name
+    if loss is not None and is_keeper:
+        yield effect(loss.sentence())
+        if loss.current != 1:
+            yield warning(
+                "writes since the loss are not merged: they stay in the archived data", topic=Topic.LOSS
+            )
+    term, index, _ = _data_rank(held, chosen)
+    position = f"it has raft index {index} in term {term}" if index else "its raft index is unknown"
+    yield effect(
+        f"writes that never reached {name} will be lost, even acknowledged ones: {position}", topic=Topic.LOSS
+    )
+    own = held.get(chosen[1].name)
+    if own is not None and own.raft_index > own.recovered_index:
+        yield warning(
+            f"its entries after raft index {own.recovered_index} are lost too: "
+            "its WAL is damaged there, or continues with an uncommitted change of the membership",
+            topic=Topic.LOSS,
+        )
+    for pair in pairs:
+        other = _data_rank(held, pair)
+        if other[:2] > (term, index) and not is_keeper:
+            position = f"raft index {other[1]} in term {other[0]}"
+            yield warning(f"{sanitize(pair[1].name)} has newer data than {name}: {position}")
+        elif not any(other) and pair[1].name not in (*held, chosen[1].name):
+            yield effect(f"{sanitize(pair[1].name)}: its data could not be read, and may be newer")
+    yield from (effect(f"{sanitize(node)}: {data.sentence()}") for node, data in held.items())
+
+
+def _sole_member_notes(
+    request: Request, node: Node, others: Sequence[Pair], survivor: SoleMember
+) -> tuple[Note | str, ...]:
+    name = sanitize(node.name)
+    rest = name_list(other.name for _, other in others)
+    stopped = f"; stopped, with archived data: {rest}" if rest else ""
+    identity = "the same ID" if survivor.founds is None else f"a new ID, {survivor.founds:x},"
+    return (
+        effect(
+            f"automatic if {name} does not start alone; not possible once it takes writes",
+            topic=Topic.UNDO,
+        )
+        if survivor.undoable
+        else warning(
+            f"{name} has no space for a copy of its data, so this cannot be undone", topic=Topic.UNDO
+        ),
+        f"afterwards the cluster has {identity} and one member, {name}{stopped}",
+        recovery_steps.bump_note(recovery_steps.tools_can_bump(request.provider, [node.name]))
+        if survivor.tool
+        else RESTART_WATCHERS,
+        *scale_back_tasks(request.state),
+        "alternatively, the restore action creates a new cluster on all nodes from a snapshot",
+    )
+
+
+def scale_back_tasks(state: ClusterState) -> Iterator[Note]:
+    """Yield the task to regain the cluster's size. It has a command only if enough nodes are reachable."""
+    count = max(len(state.voters), len(state.nodes))
+    if missing := count - sum(not node.unreachable for node in state.nodes):
+        first = f"add {plural(missing, 'host')} or bring the lost ones back empty"
+        yield task(f"before you scale back to {count} voters, {first}", topic=Topic.SCALE_BACK)
+    elif count > 1:
+        yield task(
+            f"scale back to {count} voters", Command.action("scale", voters=count), topic=Topic.SCALE_BACK
+        )
+
+
+class FencedOption(Options):
+    fenced = option(
+        "Other nodes are fenced",
+        Kind.BOOL,
+        "etcd is disabled on them",
+        in_form=False,
+        flag_help="continue even if the data of the other nodes cannot be archived, because you have "
+        "disabled etcd there",
+    )
+
+
+class RecoverOptions(LostOption, FencedOption):
+    node = option(
+        "Node",
+        Kind.CHOICE,
+        "the node with the newest data",
+        proposal=best,
+        choices=survivors,
+        flag_help="rebuild the cluster from the data of this node (default: the node with the newest data)",
+    )
+    directory = directory_option(
+        "where the database is saved; in Kubernetes only",
+        offered=has_pods,
+    )
+
+
+RECOVER_QUORUM = Action(
+    id="recover-quorum",
+    title="Recover from a lost quorum",
+    help="Rebuild the cluster from its most recent surviving member; writes that only others have are lost",
+    examples=("recover-quorum prod --node n2 --waive quorum-gone",),
+    scope=Scope.CLUSTER,
+    offered=recovery_steps.can_force_new_cluster,
+    plan=plan_recover_quorum,
+    fields=RecoverOptions.fields,
+    group="recovery",
+)

@@ -1,0 +1,229 @@
+"""The action that rebuilds a cluster from the readable data of damaged members.
+
+Planning copies the data to this machine and writes the snapshot, so that the review can show what was saved.
+The volume of a pod can be read only while the pod is stopped, so there a first plan only stops the nodes.
+The same applies to a cluster that still accepts writes.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from dataclasses import replace
+from pathlib import Path
+
+from etcdtui.errors import GuardRefused, NodeError
+from etcdtui.model.cluster import ClusterState, RunState, State
+from etcdtui.model.findings import startup
+from etcdtui.model.health import Remedy
+from etcdtui.model.identity import Identity
+from etcdtui.model.notes import suggestion
+from etcdtui.model.state.quorum import is_healthy_voter
+from etcdtui.model.text import plural, sanitize
+from etcdtui.ops.actions.recovery import actions as recovery_actions
+from etcdtui.ops.actions.recovery import salvage_file
+from etcdtui.ops.actions.recovery.salvage_choice import NodeCopies
+from etcdtui.ops.arguments.recovery import REVISION_BUMP, ConfirmSalvage, SalvageNeeded
+from etcdtui.ops.engine.action import Action, Kind, Request, Scope, make_plan, option, target
+from etcdtui.ops.engine.executors import Context, executor
+from etcdtui.ops.engine.guards import Answer, guard
+from etcdtui.ops.engine.plan import Plan, Step, with_guard
+from etcdtui.ops.shared.backups import snapshots
+from etcdtui.ops.shared.checks.archived_data import require_finished
+from etcdtui.ops.shared.maintenance.compare import compare_step, count_step
+from etcdtui.ops.shared.nodes import steps as nodes
+from etcdtui.ops.shared.nodes.data_checks import maybe_intact, quorum_to_elect
+from etcdtui.ops.shared.nodes.steps import Pair
+from etcdtui.ops.shared.planners.choice import planner_for
+from etcdtui.ops.shared.recovery import steps as recovery_steps
+from etcdtui.ops.shared.recovery.member_files import current_fingerprint, work_directory
+from etcdtui.ops.shared.recovery.restore_source import restore_source
+from etcdtui.ops.shared.recovery.v2_keys import DirectoryOption, plan_transfer
+from etcdtui.providers.capabilities import data_of, is_managed
+from etcdtui.suggestions import Command
+
+
+@guard(SalvageNeeded)
+def _salvage_needed(args: SalvageNeeded, state: ClusterState) -> Answer:
+    quorum = quorum_to_elect(state)
+    command = Command.action("replace-member", sanitize(args.node))
+    healthy = [row for row in state.voters if is_healthy_voter(state, row)]
+    if sum(row.node is None or row.node.name != args.node for row in healthy) >= quorum:
+        return Answer(False, f"the other members have quorum: {command} loses nothing")
+    if len(healthy) >= quorum:
+        return Answer(False, "the cluster is serving clients: salvage it only if its data is wrong", True)
+    hidden = (State.UNKNOWN, State.NOT_PERMITTED)
+    usable = [
+        row.name
+        for row in state.rows
+        if row.reading.answered
+        or (row.node is not None and row.node.name in args.intact)
+        or (row.state in hidden and (row.node is None or row.node.name != args.node))
+    ]
+    if len(usable) >= quorum:
+        text = f"{sanitize(', '.join(usable))} may be able to form a quorum without any loss"
+        return Answer(False, f"{text}: start them, then use {command}", True)
+    return Answer(True, "too few undamaged members are left for a quorum")
+
+
+def _startable(pairs: Sequence[Pair], damaged: str) -> list[str]:
+    """Return the other nodes that have not failed, or whose failure has a repair that keeps their data."""
+    return [
+        node.name
+        for row, node in pairs
+        if node.name != damaged
+        if node.run_state is not RunState.FAILED
+        or (row and (failure := startup.reported_failure(row)) and failure.repair)
+    ]
+
+
+def plan_salvage(request: Request) -> Plan:
+    """Plan to restore the readable data of the best node on all nodes, or first to stop the pods."""
+    provider = request.provider
+    name = target(request, "salvage")[1].name
+    needed = SalvageNeeded(name)
+    answer = _salvage_needed(needed, request.state)
+    if not answer.ok and not answer.overridable:
+        raise GuardRefused(answer.reason)
+    require_finished(request)
+    pairs = recovery_steps.pairs_of(request)
+    recovery_actions.require_all_managed(request)
+    has_pods = provider.inspector.needs_helper_pod and any(
+        node.run_state is not RunState.STOPPED for _, node in pairs
+    )
+    # A diagnosis has no reader. It only asks whether the action is possible, so it must not copy the data.
+    if has_pods or request.state.leader_id is not None or request.reader is None:
+        if request.reader is None:
+            needed = SalvageNeeded(name, maybe_intact(provider, _startable(pairs, name)))
+        steps = (*planner_for(provider).dry_run(), *planner_for(provider).stop_for_salvage(pairs))
+        steps = steps or (nodes.bare_stop(*pairs[0]),)
+        notes = (
+            "the data cannot be read while a pod uses it or etcd accepts writes; no data is changed",
+            "a second review follows, which shows what can be saved",
+            suggestion("review the second plan of the salvage, which lists the recoverable data"),
+        )
+        change = f"all nodes to read the data of {sanitize(name)}"
+        return make_plan(
+            request,
+            SALVAGE.id,
+            f"stop {change}",
+            with_guard(steps, needed),
+            notes,
+            (),
+            closing=f"Stopped {change}",
+        )
+    return _plan_restore(request, pairs, name)
+
+
+def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan:
+    provider = request.provider
+    all_names = [node.name for _, node in pairs]
+    names = [named] if SalvageOptions.of(request).only else list(dict.fromkeys((named, *all_names)))
+    default_directory = snapshots.directory_for(request.state.name)
+    directory = Path(SalvageOptions.of(request).directory).absolute()
+    # Lost writes had revisions that clients have seen, so the bump must not depend on the restore tool.
+    tool_bump = REVISION_BUMP if recovery_steps.tools_can_bump(provider, all_names) is True else 0
+    with work_directory(directory) as work:
+        copies = NodeCopies(provider, work, REVISION_BUMP - tool_bump)
+        choice = copies.choose(names, request.state.cluster_id)
+        best = choice.node
+        rescued = choice.rescued
+        database = choice.database
+        results = copies.results
+        # The file has no record, so it never counts as a backup. The name makes repeated reviews share it.
+        size, digest = salvage_file.append_checksum(database)
+        path = directory / f"salvaged-{rescued.revision}-{digest[:8]}.db"
+        salvage_file.move_snapshot(database, path)
+
+    others = _startable(pairs, named)
+    intact = [name for name in others if name in results and not results[name].damage]
+    intact += maybe_intact(provider, (name for name in others if name not in results))
+    needed = SalvageNeeded(named, tuple(intact))
+    source = restore_source(request, path, snapshots.checked_status(path, size, digest), all_names, {})
+    check = replace(source.check, guards=())
+    v2 = plan_transfer(request, list(results))
+    token = f"salvaged-{request.plan_id}"
+    rebuild = recovery_steps.rebuild(request, pairs, path, token, tool_bump, v2)
+    confirm = Step.of(
+        ConfirmSalvage(
+            best, results[best].revision, results[best].keys, str(directory), copies.fingerprints[best]
+        ),
+        f"check that the data of {sanitize(best)} is still as reviewed",
+        "compare its last WAL file and the sizes and times of its files; if they differ, salvage it again",
+    )
+    # Without the stop for pods, which are stopped already: its undo would start them again.
+    stops = () if provider.inspector.needs_helper_pod else planner_for(provider).stop_for_salvage(pairs)
+    last_revision = (source.status.revision or 0) if tool_bump else rescued.revision
+    steps = (
+        *with_guard([check], needed),
+        *planner_for(provider).dry_run(),
+        *rebuild.staging,
+        *with_guard([*stops, confirm], needed),
+        *rebuild.steps,
+        compare_step(),
+        count_step(rebuild.founds, rescued.keys, [last_revision + REVISION_BUMP, rescued.revision]),
+    )
+    if v2.loss and rescued.v2_keys:
+        rescued = rescued.with_loss("the v2 keys cannot be kept completely")
+    notes = v2.around(
+        *salvage_file.describe(rescued),
+        *salvage_file.compare_with_backup(
+            rescued,
+            filter(None, (default_directory, request.kept.to)),
+            Identity.of(request.state)._replace(cluster_id=""),
+        ),
+        *copies.describe_others(choice),
+        *recovery_steps.absent_notes(request),
+        f"the snapshot is {path}",
+        *recovery_actions.restore_notes(rebuild.founds, pairs),
+        recovery_steps.bump_note(True),
+    )
+    change = f"{plural(rescued.keys, 'key')} from {sanitize(best)} ({rescued.verdict})"
+    plan = make_plan(
+        request, SALVAGE.id, f"salvage {change}", steps, notes, (), dangerous=True, size=source.status.size,
+        closing=f"Salvaged {change}",
+    )  # fmt: skip
+    clusters = tuple(sorted({result.cluster_id for result in results.values()} - {0}))
+    first_start = recovery_actions.first_start(steps)
+    return replace(plan, founds=rebuild.founds, undone_before=first_start, clusters=clusters)
+
+
+@executor(ConfirmSalvage)
+def _confirm(args: ConfirmSalvage, context: Context) -> str:
+    with work_directory(Path(args.directory)) as work:
+        files = data_of(context.provider).data_files(args.node)
+        if args.fingerprint and current_fingerprint(files, work / "wal") == args.fingerprint:
+            return f"the files of {sanitize(args.node)} have not changed"
+        now = NodeCopies(context.provider, work).salvage(args.node).rescued
+    figures = f"{sanitize(args.node)} has {plural(now.keys, 'key')} at revision {now.revision}"
+    if (now.revision, now.keys) != (args.revision, args.keys):
+        raise NodeError(f"the data has changed since the review: {figures}", "run salvage again", final=True)
+    return figures
+
+
+def _second_plan(plan: Plan) -> Remedy | None:
+    """Offer the restore after a plan that only stopped the nodes."""
+    options = tuple((name, str(value)) for name, value in plan.options.items())
+    return Remedy(SALVAGE.id, plan.target, options) if plan.founds is None else None
+
+
+class SalvageOptions(DirectoryOption):
+    only = option(
+        "Only this node",
+        Kind.BOOL,
+        "use its data even if another node has better data",
+        flag_help="use the data of NODE even if another node has better data",
+    )
+
+
+SALVAGE = Action(
+    id="salvage",
+    title="Salvage damaged data",
+    help="Save the readable data of a damaged member, and rebuild the cluster from it",
+    examples=("salvage n1 prod", "salvage /var/lib/etcd --to rescued.db"),
+    scope=Scope.NODE,
+    offered=is_managed,
+    plan=plan_salvage,
+    follow_up=_second_plan,
+    fields=SalvageOptions.fields,
+    group="recovery",
+)

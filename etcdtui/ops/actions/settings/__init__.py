@@ -1,0 +1,1 @@
+"""Changes the settings of members, and hardens them."""

@@ -1,0 +1,125 @@
+"""The plan that writes deleted keys back, its guard and its executor."""
+
+from __future__ import annotations
+
+from contextlib import closing
+
+from etcdtui.errors import AlreadyDone, GuardRefused, PlanStale
+from etcdtui.model.cluster import ClusterState
+from etcdtui.model.notes import StepResult, Topic, effect
+from etcdtui.model.state.space import spaces
+from etcdtui.model.text import plural, sanitize, si_bytes
+from etcdtui.ops.actions.keys import to_text
+from etcdtui.ops.actions.undelete.chosen import ChosenKeys, delete_abandoned, delete_values
+from etcdtui.ops.actions.undelete.review import Review, join_names
+from etcdtui.ops.actions.undelete.scope import Scope, UndeleteFilter
+from etcdtui.ops.actions.undelete.selection import Selector
+from etcdtui.ops.actions.undelete.writer import Writer
+from etcdtui.ops.arguments.backups import UndeleteFits, UndeleteKeys
+from etcdtui.ops.arguments.keys import WritesAccepted
+from etcdtui.ops.engine.action import Request, make_plan
+from etcdtui.ops.engine.executors import Context, executor, report_progress
+from etcdtui.ops.engine.guards import Answer, guard
+from etcdtui.ops.engine.plan import Plan, Step, all_args
+from etcdtui.ops.engine.records.store import PlanStore
+from etcdtui.ops.shared.keys.compare import LiveCluster, Source
+from etcdtui.ops.shared.keys.objects import describe
+from etcdtui.ops.shared.maintenance.checks import QUOTA_FULL_PERCENT
+from etcdtui.ops.shared.maintenance.executors import voter
+
+
+def prepare(
+    request: Request, store: PlanStore, source: Source, now: LiveCluster, options: UndeleteFilter
+) -> tuple[Plan, Review]:
+    """Select keys and return the plan that restores them. Call `discard` with its ID afterwards.
+
+    Args:
+        store: has the interrupted plans, whose values must be kept.
+
+    Raises:
+        AlreadyDone: no selected key is missing.
+        GuardRefused: none of the missing keys can be restored.
+    """
+    steps = [step for entry in store.entries() for step in entry.plan.steps]
+    # A plan that cannot be read may need its values too.
+    if not store.problems:
+        delete_abandoned([args.chosen for args in all_args(steps, UndeleteKeys)])
+    chosen = ChosenKeys(request.plan_id, new=True)
+    scope = Scope(options, source, now)
+    try:
+        selection = Selector(scope, now, chosen).select()
+        chosen.save()
+        review = Review(selection, scope.catalog)
+        if selection.restored:
+            return _plan(request, source, review, *chosen.total(), overwrites=options.changed), review
+        if selection.is_blocked or selection.lost_history:
+            raise GuardRefused("; ".join(review.warnings()))
+        text = f"nothing to bring back below {sanitize(to_text(options.prefix))} as of {source.name}"
+        if selection.left_out:
+            raise AlreadyDone("no key is restored with these options", "; ".join(review.warnings()))
+        raise AlreadyDone(text, "; ".join(filter(None, (*review.warnings(), source.hint))))
+    except BaseException:
+        chosen.delete()
+        raise
+    finally:
+        chosen.close()
+
+
+def discard(plan_id: str, store: PlanStore) -> None:
+    """Delete the values of a plan, unless it was interrupted and can be resumed."""
+    if store.get(plan_id) is None:
+        delete_values(plan_id)
+
+
+def _plan(
+    request: Request, source: Source, review: Review, count: int, size: int, *, overwrites: bool
+) -> Plan:
+    step = Step.of(
+        UndeleteKeys(request.plan_id, count, size),
+        f"write {plural(count, 'key')} back",
+        "Txn(if the mod revision of each key is the one compared: Put the same bytes)",
+        guards=(WritesAccepted(grows=True), UndeleteFits(size)),
+    )
+    notes = (
+        *map(effect, review.warnings()),
+        effect(f"{si_bytes(size)} are written; all other keys stay as they are"),
+        *review.deletions(with_keys=True),
+        *([effect("the current values of the keys that are reset", topic=Topic.LOSS)] if overwrites else []),
+    )
+    change = f"back {plural(count, 'key')} as of {source.name}"
+    return make_plan(request, "undelete", f"bring {change}", (step,), notes, (), closing=f"Brought {change}")
+
+
+@guard(UndeleteFits)
+def _fits(args: UndeleteFits, state: ClusterState) -> Answer:
+    for row, space in spaces(state):
+        grown = max(space.size, (space.in_use or space.size) + args.bytes)
+        if space.quota and grown * 100 >= space.quota * QUOTA_FULL_PERCENT and grown > space.size:
+            text = (
+                f"{sanitize(row.name)} would have {si_bytes(grown)} of its quota of {si_bytes(space.quota)}"
+            )
+            return Answer(False, f"{text}: then the cluster rejects all writes", True)
+    return Answer(True, f"{si_bytes(args.bytes)} fit into the database")
+
+
+@executor(UndeleteKeys)
+def _write_back(args: UndeleteKeys, context: Context) -> StepResult:
+    api = voter(context)
+    chosen = ChosenKeys(args.chosen)
+    with closing(chosen):
+        writer = Writer(api, chosen)
+        while batch := chosen.next_batch():
+            writer.write(batch)
+            # A resumed plan must not write these keys again: Kubernetes may have changed them since.
+            chosen.remove(batch)
+            report_progress(f"{writer.written} of {args.keys} keys written", writer.written, args.keys)
+        skipped = [
+            f"{plural(len(keys), 'key')} {reason}: {join_names([describe(key) for key in keys])}"
+            for reason, keys in chosen.skipped().items()
+        ]
+    chosen.delete()
+    if not writer.written:
+        raise PlanStale("; ".join(skipped) or "all keys were written before", "compare again")
+    # The plan counts the skipped keys too, so its closing sentence is replaced.
+    text = "; ".join((f"{plural(writer.written, 'key')} written back", *skipped))
+    return StepResult(text, closing=text)

@@ -1,1 +1,0 @@
-"""Adds steps and warnings for etcd's known clients to any plan."""

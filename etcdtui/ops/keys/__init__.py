@@ -1,1 +1,0 @@
-"""Writes and deletes single keys, and saves deleted keys for `undelete`."""

@@ -1,1 +1,0 @@
-"""Compaction, defragmentation and alarms."""

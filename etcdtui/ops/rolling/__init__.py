@@ -1,1 +1,0 @@
-"""Rolling restarts, upgrades and downgrades, and leadership transfers."""

@@ -1,1 +1,0 @@
-"""Changes the settings, files and addresses of members."""

@@ -1,0 +1,1 @@
+"""Protects etcd's known clients in any plan: steps, warnings, and refusals that prevent a lockout."""

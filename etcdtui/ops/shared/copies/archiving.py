@@ -1,0 +1,283 @@
+"""Compares archives at the end of the plan that made them, because compactions destroy the evidence."""
+
+from __future__ import annotations
+
+import contextlib
+import os
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from functools import partial
+from pathlib import Path
+from typing import IO
+
+from etcdtui.debug_log import suppress
+from etcdtui.errors import EtcdtuiError
+from etcdtui.model.cluster import ClusterState
+from etcdtui.model.copies import Proof, Side
+from etcdtui.model.leftovers import Leftover, by_node, merge_surveys
+from etcdtui.model.notes import StepResult
+from etcdtui.model.unknown import Unknown, attempt, split
+from etcdtui.ops.arguments.base import Trait
+from etcdtui.ops.arguments.expectations import WritesKept
+from etcdtui.ops.arguments.members import ArchiveOldData, DecommissionNode, RemoveMember
+from etcdtui.ops.arguments.recovery import (
+    ArchiveData,
+    ArchiveFormerNode,
+    CheckSnapshot,
+    ConfirmSalvage,
+    CopyData,
+)
+from etcdtui.ops.engine.plan import Plan, Step, all_args
+from etcdtui.ops.shared.copies.comparison import Effort, writes_since_restore
+from etcdtui.ops.shared.copies.given_up import (
+    Recovery,
+    compare_former_member,
+    is_given_up,
+    record_accepted,
+    record_recovery,
+)
+from etcdtui.ops.shared.copies.logs import have_other_starts
+from etcdtui.ops.shared.copies.mark import ClusterMark
+from etcdtui.ops.shared.copies.notes import ArchiveNote, Operation, read_note
+from etcdtui.ops.shared.copies.reading import CopyReader, Damaged
+from etcdtui.ops.shared.copies.retirement import source_node
+from etcdtui.ops.shared.copies.reviewed import old_data_steps
+from etcdtui.ops.shared.copies.stores import Directory, Serving, Snapshot
+from etcdtui.providers.base import UNATTENDED, Provider
+from etcdtui.providers.leftovers.files import or_unread
+from etcdtui.providers.offline.recent_writes import DataCopy
+from etcdtui.providers.parts.leftovers import Leftovers
+from etcdtui.tasks import parallel
+
+_ARCHIVING = (ArchiveData, ArchiveFormerNode, ArchiveOldData, DecommissionNode)
+
+
+def record_consent(plan: Plan, reader: CopyReader) -> None:
+    """Record the loss that the operator has accepted for the former members that a plan archives."""
+    nodes = [step.node for step in plan.steps if step.is_a(ArchiveOldData, DecommissionNode)]
+    if nodes and _was_refused(plan) and reader.state.cluster_id is not None:
+        record_accepted(split(reader.read(nodes))[0].values(), reader.state.cluster_id)
+
+
+def _was_refused(plan: Plan) -> bool:
+    return any(refusal.check == WritesKept.check for refusal in plan.refusals)
+
+
+@contextlib.contextmanager
+def _without_prompts() -> Iterator[None]:
+    """The plan has done its work, and the operator may have left."""
+    token = UNATTENDED.set(True)
+    try:
+        yield
+    finally:
+        UNATTENDED.reset(token)
+
+
+class ArchiveJudge(contextlib.AbstractContextManager["ArchiveJudge"]):
+    """Stores a note with each archive of one plan. It runs after the outage, and never fails the plan.
+
+    Args:
+        earlier: the steps that an interrupted run of the plan has executed.
+    """
+
+    def __init__(self, plan: Plan, earlier: Sequence[Step], provider: Provider) -> None:
+        self._plan = plan
+        self._earlier = earlier
+        self._provider = provider
+        self._snapshot: IO[bytes] | None = None
+        # The plan's last step deletes a snapshot that was downloaded or decrypted.
+        self._open_snapshot()
+
+    def __exit__(self, *_error: object) -> None:
+        if self._snapshot is not None:
+            self._snapshot.close()
+
+    @property
+    def _steps(self) -> tuple[Step, ...]:
+        return (*self._earlier, *self._plan.steps)
+
+    def __call__(self, plan: Plan, results: Sequence[StepResult], state: ClusterState) -> None:
+        self._plan = plan
+        part = self._provider.leftovers
+        if part is None or plan.removes_cluster or not any(step.is_a(*_ARCHIVING) for step in self._steps):
+            return
+
+        self._open_snapshot()
+        reader = CopyReader(self._provider, state)
+        with _without_prompts(), suppress(EtcdtuiError), reader.serving() as cluster:
+            if isinstance(cluster, Unknown):
+                return
+            mark = ClusterMark.of(cluster)
+            self._record_recovery(cluster, mark)
+
+            made = {result.archive for result in results}
+            case = _Case(plan, self._steps, made, reader, cluster, self._restored(reader))
+            archives = case.select(part, is_continued=bool(self._earlier))
+            notes = {archive: attempt(partial(case.note_for, archive, mark)) for archive in archives}
+
+            def store(archive: Leftover) -> None:
+                note = notes[archive]
+                # An outdated proof is erased even without a new answer.
+                if isinstance(note, ArchiveNote) or case.is_outdated(archive):
+                    text = note.encode() if isinstance(note, ArchiveNote) else ""
+                    attempt(partial(part.write_note, archive.node, archive.data_dir, text))
+
+            groups = by_node(archives).values()
+            parallel("archives", lambda group: list(map(store, group)), groups)
+
+    def _record_recovery(self, cluster: Serving, mark: ClusterMark) -> None:
+        copies = all_args(self._steps, CopyData)
+        if self._plan.undoes or not copies:
+            return
+        members = cluster.copy.data.removed if isinstance(cluster.copy, DataCopy) else ()
+        logs = self._plan.data_seen.logs if self._plan.data_seen else ()
+        record_recovery(Recovery(copies[-1].node, copies[-1].shelf, mark, members, logs))
+
+    def _open_snapshot(self) -> None:
+        if self._snapshot is None and not self._plan.undoes:
+            for check in all_args(self._steps, CheckSnapshot)[-1:]:
+                with suppress(OSError):
+                    self._snapshot = Path(check.path).open("rb")  # noqa: SIM115
+
+    def _restored(self, reader: CopyReader) -> Snapshot | None:
+        """Return the snapshot that the plan has restored, if the file still ends with its checksum."""
+        if self._snapshot is None:
+            return None
+        checksum = bytes.fromhex(all_args(self._steps, CheckSnapshot)[-1].sha256)
+        with suppress(OSError):
+            self._snapshot.seek(-len(checksum), os.SEEK_END)
+            if self._snapshot.read() == checksum:
+                return Snapshot(self._snapshot, reader.own_keys)
+        return None
+
+
+@dataclass
+class _Case:
+    """Compares the archives of one plan with the data that the plan has kept."""
+
+    plan: Plan
+    steps: tuple[Step, ...]
+    made: set[str]
+    """The archives that the steps of this run have reported."""
+    reader: CopyReader
+    cluster: Serving
+    snapshot: Snapshot | None
+    harmless: Directory | None = None
+    """An archive whose keys were all compared. Its raft log saves the other members' that download."""
+    recovered: Directory | None = None
+
+    @property
+    def source(self) -> str:
+        """The node whose whole log a recovery has kept. A salvage may have lost some of it."""
+        is_recovery = not self.plan.undoes and not all_args(self.steps, ConfirmSalvage)
+        return source_node(self.steps) if is_recovery else ""
+
+    def select(self, part: Leftovers, *, is_continued: bool) -> list[Leftover]:
+        """Return the archives that need an answer. The source of a recovery is first, as the reference."""
+        nodes: list[str | None] = [step.node for step in self.steps if step.is_a(*_ARCHIVING)]
+        if self._keeps_id:
+            # Older archives can be on any node, also on a removed one.
+            nodes = [None]
+        surveys = parallel(
+            "archives", lambda node: or_unread("", partial(part.find, node)), dict.fromkeys(nodes)
+        )
+        archives = [leftover for leftover in merge_surveys(surveys).leftovers if leftover.stamp]
+
+        # Only this run's results are known, so a resumed plan takes all archives without a note.
+        new = [item for item in archives if not read_note(item) and (is_continued or self._was_made(item))]
+        outdated = [item for item in archives if self.is_outdated(item)]
+        return sorted(new, key=lambda archive: archive.node != self.source) + outdated
+
+    def note_for(self, archive: Leftover, mark: ClusterMark) -> ArchiveNote | Unknown:
+        """Raises EtcdtuiError."""
+        operation: Operation = ""
+        if self.is_outdated(archive):
+            writes = self.reader.own_writes(self.reader.archive(archive), self.recovered or self.cluster)
+        elif self._is_old_data(archive):
+            operation = "recovery" if source_node(self.steps) else "restore"
+            with self.reader.holding(archive):
+                writes = self._of_old_cluster(archive)
+        else:
+            writes = self._of_member(archive)
+        return writes if isinstance(writes, Unknown) else ArchiveNote.of(archive, mark, writes, operation)
+
+    @property
+    def _keeps_id(self) -> bool:
+        """Whether the plan has rebuilt the cluster under its old ID, which older notes would still fit."""
+        return bool(all_args(self.steps, CopyData)) and not self.plan.undoes and self.plan.founds is None
+
+    def is_outdated(self, archive: Leftover) -> bool:
+        note = read_note(archive)
+        return self._keeps_id and note is not None and note.proof is not None
+
+    def _was_made(self, archive: Leftover) -> bool:
+        stamps = [args.stamp for args in all_args(self.steps, ArchiveOldData) if args.node == archive.node]
+        is_named = any(stamp and archive.path.endswith(stamp) for stamp in stamps)
+        return is_named or not self.made.isdisjoint((archive.path, archive.data_dir))
+
+    def _is_old_data(self, archive: Leftover) -> bool:
+        is_rebuild = not self.plan.undoes and any(step.has(Trait.FOUNDS) for step in self.steps)
+        archive_ids = {step.shelf for step in old_data_steps(self.steps)}
+        return is_rebuild and any(archive.path.endswith(archive_id) for archive_id in archive_ids)
+
+    def _of_old_cluster(self, archive: Leftover) -> Side:
+        keeps_v2 = any(step.has(Trait.FOUNDS) and step.args.get("v2") for step in self.steps)
+        copy = self.reader.archive(archive, is_v2_kept=keeps_v2)
+        if isinstance(copy.copy, Unknown):
+            return copy.copy
+        if copy.node == self.source and _is_wholly_recovered(copy.copy, copy):
+            self.recovered = copy
+            return Proof.RECOVERED
+
+        if self.harmless is not None:
+            writes = self.reader.own_writes(copy, self.harmless, Effort.QUICK)
+            if isinstance(writes, Proof):
+                return writes
+
+        writes = self.reader.own_writes(
+            copy, self.recovered or self.snapshot or self.cluster, Effort.THOROUGH
+        )
+        if writes is Proof.ALL_KEYS:
+            self.harmless = copy
+        return writes
+
+    def _of_member(self, archive: Leftover) -> Side:
+        copy = self.reader.archive(archive)
+        was_member = self._was_member(archive, copy.copy)
+        writes = compare_former_member(self.reader, copy, Effort.QUICK if was_member else Effort.NORMAL).copy
+        if not isinstance(writes, Unknown):
+            return writes
+
+        if was_member:
+            return Proof.RAFT
+        if (
+            self.plan.undoes
+            and isinstance(copy.copy, DataCopy)
+            and copy.copy.data.cluster_id == self.plan.founds
+        ):
+            return writes_since_restore(copy.copy)
+        return writes
+
+    def _was_member(self, archive: Leftover, copy: DataCopy | Unknown) -> bool:
+        """Return whether raft's guarantee covers a copy: the plan has just removed its member."""
+        # A member that has never started may have the data of an earlier cluster with the same IDs.
+        removals = [args for args in all_args(self.steps, RemoveMember) if args.had_started is True]
+        removed = {removal.member for removal in removals if removal.node == archive.node}
+        state = self.reader.state
+        if not removed or _was_refused(self.plan) or state.data_loss or is_given_up(copy, state.cluster_id):
+            return False
+        if isinstance(copy, Unknown):
+            return isinstance(copy, Damaged) and self._was_made(archive)
+
+        leader = self.cluster.copy
+        if isinstance(leader, DataCopy) and have_other_starts(copy.data, leader.data):
+            return False
+        status = self.cluster.status()
+        is_that_member = copy.data.cluster_id == status.cluster_id and copy.data.member_id in removed
+        return is_that_member and copy.data.committed <= status.raft_index
+
+
+def _is_wholly_recovered(copy: DataCopy, directory: Directory) -> bool:
+    dropped = copy.data.raft_index - copy.data.recovered_index
+    is_dropped = any(write.raft_index > copy.data.recovered_index for write in copy.logged)
+    return dropped <= len(copy.log) and not is_dropped and not directory.has_v2_keys()

@@ -1,0 +1,114 @@
+"""The one comparison of a copy with the data that is kept.
+
+IDs, terms and revisions repeat after a restore or ``--force-new-cluster``, and so do the clients' values. So
+only a `Proof` shows that nothing is lost. docs/decisions/0022-comparing-copies.md has the arguments.
+"""
+
+from __future__ import annotations
+
+import math
+from collections.abc import Callable, Collection
+from enum import Enum
+from typing import TypeVar
+
+from etcdtui.errors import EtcdtuiError, StepCancelled
+from etcdtui.etcd.storage.database import DAMAGED
+from etcdtui.model.copies import Comparison, OwnWrites, Proof, Side
+from etcdtui.model.text import si_bytes
+from etcdtui.model.unknown import Unknown
+from etcdtui.ops.shared.copies.logs import compare_logs
+from etcdtui.ops.shared.copies.records import compare_records
+from etcdtui.ops.shared.copies.stores import Store
+from etcdtui.providers.offline.recent_writes import DataCopy
+
+T = TypeVar("T")
+
+
+class Effort(Enum):
+    """The size up to which whole databases are fetched, if the raft logs and the sample do not decide."""
+
+    QUICK = 0
+    NORMAL = 32 << 20
+    """Nobody should wait for gigabytes during an incident."""
+    THOROUGH = math.inf
+
+
+def compare(
+    copy: Store, kept: Store | Unknown, own_keys: Collection[bytes], effort: Effort = Effort.NORMAL
+) -> Comparison:
+    """Compare in both directions. Changes of `own_keys` are not the clients'. Raises only StepCancelled."""
+    writes = own_writes(copy, kept, own_keys, effort)
+    if not isinstance(writes, OwnWrites) or isinstance(kept, Unknown):
+        return Comparison(writes)
+    return Comparison(writes, own_writes(kept, copy, own_keys, effort))
+
+
+def own_writes(
+    copy: Store, kept: Store | Unknown, own_keys: Collection[bytes], effort: Effort = Effort.NORMAL
+) -> Side:
+    """Return the writes of a copy that the kept data has never had. Raises only StepCancelled."""
+    if isinstance(copy.copy, DataCopy) and copy.copy.is_blank:
+        return Proof.NO_WRITES
+    if isinstance(kept, Unknown):
+        return kept
+
+    by_log = _attempt(lambda: _by_log(copy, kept))
+    if isinstance(by_log, OwnWrites) and by_log.count is not None:
+        return by_log
+
+    # Members with the same log can still have different data, which a sample may show.
+    is_lost = isinstance(by_log, OwnWrites) or _attempt(lambda: kept.lacks(copy.last_writes())) is True
+    if isinstance(by_log, Proof) and not is_lost:
+        return by_log
+
+    # A mere count is not worth a large download.
+    limit = min(effort.value, Effort.NORMAL.value) if is_lost else effort.value
+    by_keys = _attempt(lambda: _by_keys(copy, kept, own_keys, limit))
+    if not isinstance(by_keys, Unknown):
+        return by_keys
+    if is_lost:
+        return OwnWrites()
+    if isinstance(copy.copy, DataCopy) and isinstance(by_log, Unknown) and by_log != by_keys:
+        return Unknown(f"{by_log.reason}, and {by_keys.reason}")
+    return by_keys
+
+
+def writes_since_restore(copy: DataCopy) -> Side:
+    """Return the writes that a restored copy has beyond its snapshot."""
+    if not (copy.data.start.is_restored and copy.is_whole_log):
+        return Unknown("its raft log does not reach back to a restore")
+    return OwnWrites(len(copy.logged)) if copy.logged else Proof.ONLY_SNAPSHOT
+
+
+def _by_log(copy: Store, kept: Store) -> Side:
+    if isinstance(copy.copy, Unknown):
+        return copy.copy
+    log = kept.kept_log()
+    if isinstance(log, Unknown):
+        return log
+    return compare_logs(copy.copy, log, lambda index: kept.read_log(index, log.committed))
+
+
+def _by_keys(copy: Store, kept: Store, own_keys: Collection[bytes], limit: float) -> Side:
+    size = max(copy.size, kept.size)
+    if size > limit:
+        return Unknown(f"{si_bytes(size)} of keys were not compared")
+
+    kept_revision = kept.max_revision
+    with copy.database() as database, kept.database() as kept_database:
+        result = compare_records(database, kept_database, kept_revision, own_keys)
+
+    if isinstance(result, Unknown) or not (outside := copy.outside_database()):
+        return result
+    return OwnWrites() if isinstance(result, OwnWrites) else Unknown(outside)
+
+
+def _attempt(read: Callable[[], T]) -> T | Unknown:
+    try:
+        return read()
+    except StepCancelled:
+        raise
+    except EtcdtuiError as error:
+        return Unknown(error.message)
+    except DAMAGED as error:
+        return Unknown(f"a database is damaged: {error}")

@@ -1,0 +1,209 @@
+"""Ties a stored plan to the files and members that its review has shown.
+
+The steps of every release hold the resolved values, so they are read from there and not from the options.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from pathlib import Path
+from typing import Any, NamedTuple
+
+from etcdtui.errors import GuardRefused
+from etcdtui.model.cluster import ClusterState
+from etcdtui.model.leftovers import STAGED
+from etcdtui.model.text import sanitize
+from etcdtui.model.unknown import Unknown, attempt, split
+from etcdtui.ops.arguments.backups import DeleteCachedSnapshot, SaveStoppedNode
+from etcdtui.ops.arguments.bootstrap import SetUpHost
+from etcdtui.ops.arguments.certs import NewFiles, NewLeaf, ReplaceLocalFiles
+from etcdtui.ops.arguments.cleanup import RemoveLeftovers
+from etcdtui.ops.arguments.members import AddMember, PrepareNode
+from etcdtui.ops.arguments.recovery import CheckSnapshot, RestoreNode, SaveV2Keys, StageRestore
+from etcdtui.ops.arguments.rolling import InstallVersion
+from etcdtui.ops.arguments.settings import Reconfigure
+from etcdtui.ops.engine import guards
+from etcdtui.ops.engine.plan import Mode, Plan, Step, all_args
+from etcdtui.ops.engine.preconditions import Answers, Facts
+from etcdtui.ops.engine.resume import InterruptedPlan, way_back
+from etcdtui.ops.shared.copies.retirement import source_node
+from etcdtui.ops.shared.copies.reviewed import old_data_steps
+from etcdtui.ops.shared.recovery.restore_source import has_checksum
+from etcdtui.providers.base import Provider
+from etcdtui.providers.capabilities import has_hosts
+
+# -- the options of a new plan -----------------------------------------------------------------
+
+
+def reviewed_options(plan: Plan, steps: Sequence[Step]) -> dict[str, Any]:
+    """Return a plan's options. Earlier releases stored relative paths, which the steps have resolved."""
+    options = dict(plan.options)
+    for name, resolved in _resolved_paths(plan, steps):
+        typed = options.get(name)
+        if isinstance(typed, str) and "://" not in typed and not Path(typed).is_absolute():
+            options[name] = resolved
+    return options
+
+
+def _resolved_paths(plan: Plan, steps: Sequence[Step]) -> Iterator[tuple[str, str]]:
+    """Yield the names of options with the absolute paths that the steps use for them."""
+    if not all_args(steps, DeleteCachedSnapshot):
+        yield from (("snapshot", _snapshot_file(check)) for check in all_args(steps, CheckSnapshot))
+    yield from (("release", install.source) for install in all_args(steps, InstallVersion))
+    yield from (("ca_key", setup.ca_key) for setup in all_args(steps, SetUpHost) if setup.ca_key)
+    outputs = [save.path for save in all_args(steps, SaveV2Keys)]
+    outputs += [save.path for save in all_args(steps, SaveStoppedNode)]
+    yield from (("directory", str(Path(path).parent)) for path in outputs)
+
+    for leaf in _new_leaves(steps):
+        key_node, key_path = leaf.ca_key
+        if not key_node and _ends_with(Path(key_path), plan.options.get("ca_key")):
+            yield "ca_key", key_path
+        for directory in Path(leaf.source[0]).parents if leaf.source else ():
+            if _ends_with(directory, plan.options.get("from")):
+                yield "from", str(directory)
+
+
+def _ends_with(path: Path, typed: str | None) -> bool:
+    parts = Path(typed or "").parts
+    return bool(parts) and path.parts[-len(parts) :] == parts
+
+
+def options_to_continue(interrupted: InterruptedPlan, provider: Provider) -> dict[str, Any]:
+    """Return the options that make a new plan choose the snapshot and the node of an interrupted one."""
+    plan = interrupted.entry.plan
+    steps = interrupted.all_steps
+    options = reviewed_options(plan, steps)
+
+    if plan.performs("restore") and all_args(steps, DeleteCachedSnapshot):
+        # The downloaded or decrypted copy stays while its plan is unfinished. Its source may have changed.
+        for check in all_args(steps, CheckSnapshot):
+            if has_checksum(Path(_snapshot_file(check)), check):
+                options["snapshot"] = _snapshot_file(check)
+
+    if plan.performs("recover-quorum") and (survivor := source_node(steps)):
+        options["node"] = survivor
+    if plan.performs("add-member") and has_hosts(provider):
+        for prepare in all_args(steps, PrepareNode):
+            options["node"] = prepare.node
+    return options
+
+
+def _snapshot_file(check: CheckSnapshot) -> str:
+    return check.copy_of or check.path
+
+
+def _new_leaves(steps: Sequence[Step]) -> Iterator[NewLeaf]:
+    for edit in all_args(steps, Reconfigure):
+        if "leaves" in edit.args:
+            yield from NewFiles.read(edit.args).leaves
+    for local in all_args(steps, ReplaceLocalFiles):
+        if isinstance(local.args, NewFiles):
+            yield from local.args.leaves
+
+
+# -- the comparison of a new plan with the reviewed one ----------------------------------------
+
+
+class Unreviewed(NamedTuple):
+    """A file or target of a new plan that the earlier review has not covered."""
+
+    problem: str
+    is_file: bool = False
+
+    def advice(self, otherwise: str) -> str:
+        return f"put the reviewed file back, or {otherwise}" if self.is_file else otherwise
+
+
+def _replaced_file(path: str) -> Unreviewed:
+    return Unreviewed(f"{sanitize(path, 300)} is not the file that was reviewed", is_file=True)
+
+
+def find_unreviewed(
+    reviewed: Sequence[Step], new: Plan, state: ClusterState, provider: Provider
+) -> Unreviewed | None:
+    """Return the first input or target of a new plan that the reviewed steps do not have."""
+    known = {checksum for _, checksum in _input_files(new.action, reviewed)}
+    # Earlier releases stored no checksum for a tarball that was given without one.
+    for path, checksum in _input_files(new.action, new.steps) if known else ():
+        if checksum not in known:
+            return _replaced_file(path)
+
+    problem = next(_other_targets(reviewed, new.steps, state, provider), "")
+    return Unreviewed(sanitize(f"it would {problem}, which was not reviewed", 400)) if problem else None
+
+
+def _input_files(action: str, steps: Sequence[Step]) -> list[tuple[str, str]]:
+    """Return the path and the checksum of each file that the operator has supplied."""
+    files = [(install.source, install.sha256) for install in all_args(steps, InstallVersion)]
+    files += [(leaf.source[0], leaf.fingerprint) for leaf in _new_leaves(steps) if leaf.source]
+    # Other actions write their own snapshot.
+    if action == "restore":
+        files += [(_snapshot_file(check), check.sha256) for check in all_args(steps, CheckSnapshot)]
+    return [(path, checksum) for path, checksum in files if checksum]
+
+
+def _other_targets(
+    reviewed: Sequence[Step], steps: Sequence[Step], state: ClusterState, provider: Provider
+) -> Iterator[str]:
+    own = {add.member for add in all_args(reviewed, AddMember)}
+    leaving = guards.removed_by(tuple(steps)) - guards.removed_by(tuple(reviewed)) - own
+    for member in state.members:
+        if member.id in leaving:
+            yield f"remove {member.label} (member {member.hex_id})"
+
+    # Other providers create their nodes, and number them automatically.
+    if has_hosts(provider):
+        hosts = {step.node for step in reviewed}
+        for prepare in all_args(steps, PrepareNode):
+            if prepare.node not in hosts:
+                yield f"add a member on {prepare.node}"
+
+    selected = _leftovers(reviewed)
+    yield from (f"delete {path}" for holder, path in _leftovers(steps) if (holder, path) not in selected)
+
+
+def _leftovers(steps: Sequence[Step]) -> list[tuple[str, str]]:
+    removals = all_args(steps, RemoveLeftovers)
+    return [(removal.holder, leftover.path) for removal in removals for leftover in removal.selected]
+
+
+# -- the stored steps --------------------------------------------------------------------------
+
+
+def check_snapshot_unchanged(facts: Facts) -> Answers:
+    """Refuse to resume a restore whose steps would read a file that is no longer the reviewed one."""
+    interrupted = facts.interrupted
+    if interrupted is None or facts.plan.mode is not Mode.RESUMED:
+        return
+
+    for check in all_args(interrupted.all_steps, CheckSnapshot):
+        # The step that checks a file without a checksum writes the copy that the nodes get.
+        is_copied = Path(check.path).exists()
+        path = Path(check.path if is_copied else _snapshot_file(check))
+        if has_checksum(path, check) or not _may_read_snapshot(facts):
+            continue
+
+        replaced = _replaced_file(str(path))
+        problem = replaced.problem if path.exists() else f"{sanitize(str(path), 300)} no longer exists"
+        hint, command = way_back(interrupted, facts.state)
+        raise GuardRefused(problem, replaced.advice(hint), command=command)
+    yield from ()
+
+
+def _may_read_snapshot(facts: Facts) -> bool:
+    """A node reads the file unless it has its staged data, or has moved that data into place."""
+    restores = all_args(facts.steps, RestoreNode)
+    if all_args(facts.steps, StageRestore) or not all(restore.staged for restore in restores):
+        return True
+
+    part = facts.provider.leftovers
+    survey = attempt(part.find) if part is not None else Unknown("the staged data cannot be listed")
+    if isinstance(survey, Unknown):
+        return True
+    staged = {leftover.node for leftover in survey.leftovers if leftover.kind is STAGED}
+    unstaged = {restore.node for restore in restores} - staged
+
+    copies, unread = split(facts.copies.read(unstaged))
+    has_old_data = any(archive.node in unstaged for archive in old_data_steps(facts.steps))
+    return has_old_data or bool(unread) or any(copy.data.empty for copy in copies.values())

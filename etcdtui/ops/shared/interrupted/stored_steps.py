@@ -1,0 +1,151 @@
+"""Adapts the stored steps of a resumed plan or an undo to the nodes that run now."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from etcdtui.errors import GuardRefused
+from etcdtui.model.cluster import ClusterState
+from etcdtui.model.notes import Topic, effect, warning
+from etcdtui.model.text import name_list, sanitize
+from etcdtui.model.unknown import Unknown, attempt, split
+from etcdtui.ops.arguments.base import Trait
+from etcdtui.ops.arguments.nodes import StartNode, StopAll, StopNode
+from etcdtui.ops.arguments.recovery import ArchiveData, UnarchiveData
+from etcdtui.ops.arguments.rolling import CanSwitchBack, RestartWithVersion, SwitchVersion
+from etcdtui.ops.engine.plan import Plan, Step, all_args, with_guard
+from etcdtui.ops.engine.resume import InterruptedPlan, undoes_note
+from etcdtui.ops.shared.copies.reading import NO_DATA, CopyReader
+from etcdtui.ops.shared.interrupted.staleness import foreign_nodes
+from etcdtui.ops.shared.nodes.data_checks import check_start
+from etcdtui.ops.shared.nodes.steps import loss, stop_step, with_data
+from etcdtui.ops.shared.recovery.steps import make_way_step, revert_settings_step
+from etcdtui.providers.base import Provider
+from etcdtui.suggestions import Command
+from etcdtui.tasks import parallel
+
+
+def adapt_stored(plan: Plan, interrupted: InterruptedPlan, reader: CopyReader) -> Plan:
+    """Return the plan with the steps that the nodes need now. Raises GuardRefused."""
+    if plan.undoes:
+        listed = undoes_note(plan.steps)
+        plan = _with_way_made(plan, interrupted, reader)
+        plan = _without_needless_moves(plan, interrupted, reader)
+        plan = _with_safe_switches(plan, reader.state, reader.provider)
+        notes = (undoes_note(plan.steps) if note == listed else note for note in plan.notes)
+        plan = replace(plan, notes=tuple(notes))
+    plan = _with_current_data(plan, reader.state, reader.provider)
+    return _with_lasting_outage(plan, interrupted, reader.state)
+
+
+def _with_current_data(plan: Plan, state: ClusterState, provider: Provider) -> Plan:
+    """Let the operator decide about a start on data that has become older. The step would only fail."""
+    replaced = {step.node for step in plan.steps if step.has(Trait.REPLACES_DATA | Trait.JOINS)}
+
+    def checked(step: Step) -> Step:
+        if not step.is_a(StartNode) or step.node in replaced:
+            return step
+        check = attempt(lambda: check_start(provider, state, step.node))
+        if isinstance(check, Unknown) or check.held is None or check.held.empty or not check.overridable:
+            return step
+        return with_data(step, check)
+
+    return replace(plan, steps=tuple(parallel("data", checked, plan.steps)))
+
+
+def _with_way_made(undo: Plan, interrupted: InterruptedPlan, reader: CopyReader) -> Plan:
+    """Archive the data that someone else has put where an archive is to be moved back."""
+    shelves = {back.node: back.shelf for back in reversed(all_args(undo.steps, UnarchiveData))}
+    forward = interrupted.forward
+    if not shelves or forward.entry.plan.undoes:
+        return undo
+
+    foreign = foreign_nodes(forward, reader)
+    moved = {move.node for move in all_args(undo.steps, ArchiveData)}
+    added = []
+    for name, copy in split(reader.read((*shelves, *foreign)))[0].items():
+        node = reader.state.node(name)
+        if node is None or copy.data.empty or (name in moved and name not in foreign):
+            continue
+        archive = reader.read([name], shelves[name])[name] if name in shelves else NO_DATA
+        has_archive = isinstance(archive, Unknown) or not archive.data.empty
+        if name in foreign and not has_archive:
+            text = f"cannot undo: {sanitize(name)} has the data of another cluster now, and no archive"
+            raise GuardRefused(text, "keep the cluster as it is", command=interrupted.command("forget"))
+        if has_archive and name not in moved:
+            added.append(make_way_step(reader.provider, node, shelves[name], undo.id))
+
+    # All new data goes before any old data returns, so that a reboot cannot start both clusters.
+    at = next(index for index, step in enumerate(undo.steps) if step.is_a(UnarchiveData))
+    return replace(undo, steps=(*undo.steps[:at], *added, *undo.steps[at:]))
+
+
+def _without_needless_moves(undo: Plan, interrupted: InterruptedPlan, reader: CopyReader) -> Plan:
+    """Leave the nodes running whose old data is back already."""
+    shelves = {move.node: move.shelf for move in all_args(undo.steps, UnarchiveData)}
+    back = [name for name, shelf in shelves.items() if _runs_on_old_data(name, shelf, interrupted, reader)]
+    # Pods are stopped together, or not at all.
+    must_stop_all = bool(all_args(undo.steps, StopAll)) and len(back) < len(shelves)
+    if not back or must_stop_all:
+        return undo
+
+    steps = []
+    for step in undo.steps:
+        is_back = step.node in back
+        if is_back and step.is_a(UnarchiveData):
+            steps.append(revert_settings_step(step.node, shelves[step.node]))
+        elif not step.is_a(StopAll) and not (is_back and step.is_a(StopNode, ArchiveData)):
+            steps.append(step)
+
+    kept = effect(f"the old data is back already on {name_list(back)}: etcd keeps running there")
+    return replace(undo, steps=tuple(steps), notes=(kept, *undo.notes))
+
+
+def _runs_on_old_data(name: str, shelf: str, interrupted: InterruptedPlan, reader: CopyReader) -> bool:
+    """Return True only if both the data directory and the archive were read."""
+    node = reader.state.node(name)
+    if node is None or not node.run_state.has_process:
+        return False
+
+    archive = reader.read([name], shelf)[name]
+    if isinstance(archive, Unknown) or not archive.data.empty or archive.fingerprint:
+        return False
+    current = reader.read([name])[name]
+    if isinstance(current, Unknown) or current.data.empty:
+        return False
+
+    plan = interrupted.forward.entry.plan
+    return current.data.cluster_id in (plan.clusters or (plan.cluster_id,))
+
+
+def _with_lasting_outage(plan: Plan, interrupted: InterruptedPlan, state: ClusterState) -> Plan:
+    """Keep the last steps of a plan from reporting a plain success while the cluster is down."""
+    steps = plan.steps if plan.undoes else (*interrupted.done, *plan.steps)
+    should_serve = any(step.has(Trait.CHANGES_MEMBERS | Trait.STARTS | Trait.RESTARTS) for step in steps)
+    if not should_serve or plan.has(Trait.STARTS | Trait.RESTARTS | Trait.JOINS):
+        return plan
+    text = "no member responds, and these steps do not change that"
+    outage = warning(text, Command("diagnose"), topic=Topic.INCOMPLETE)
+    # An earlier attempt may have stored the warning.
+    notes = tuple(note for note in plan.notes if note != outage)
+    return replace(plan, notes=notes if state.answers else (outage, *notes), consequences=())
+
+
+def _with_safe_switches(plan: Plan, state: ClusterState, provider: Provider) -> Plan:
+    """Let an undo switch a node back only while it is stopped, and to a version that the cluster accepts.
+
+    A host that reboots after the switch runs the new version, which can complete the upgrade.
+    """
+    steps: list[Step] = []
+    for index, step in enumerate(plan.steps):
+        if (change := step.args_of(SwitchVersion) or step.args_of(RestartWithVersion)) is None:
+            steps.append(step)
+            continue
+        node = state.node(step.node)
+        is_stopped = any(other.is_a(StopNode) and other.node == step.node for other in steps)
+        is_started = any(other.is_a(StartNode) and other.node == step.node for other in plan.steps[index:])
+        if step.is_a(SwitchVersion) and node and node.run_state.has_process and is_started and not is_stopped:
+            row = state.row_of_node(node.name)
+            steps.append(stop_step(provider, row, node, [loss([(row, node)], "stopping")]))
+        steps += with_guard([step], CanSwitchBack(change.version))
+    return replace(plan, steps=tuple(steps))

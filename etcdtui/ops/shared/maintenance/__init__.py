@@ -1,0 +1,1 @@
+"""The steps that compact, defragment, disarm alarms and compare the members' data."""

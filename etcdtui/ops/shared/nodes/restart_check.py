@@ -1,0 +1,190 @@
+"""Checks before a restart that the nodes' files and settings let them start and rejoin."""
+
+from __future__ import annotations
+
+import contextlib
+import re
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
+from contextvars import ContextVar
+from dataclasses import replace
+from functools import partial
+
+from etcdtui.errors import EtcdtuiError, GuardRefused, UsageError
+from etcdtui.model.cluster import ClusterState, EndpointRow
+from etcdtui.model.notes import Note, effect, warning
+from etcdtui.model.observed.facts import CertificateFact, Role, SettingProblem, Unchecked, shared_problems
+from etcdtui.model.settings.setting import Changes
+from etcdtui.model.settings.versions import is_version_specific
+from etcdtui.model.text import name_list, sanitize
+from etcdtui.ops.arguments.base import Trait
+from etcdtui.ops.arguments.nodes import StartNode, StopNode
+from etcdtui.ops.arguments.rolling import RestartWithVersion, SwitchVersion
+from etcdtui.ops.arguments.settings import SETTINGS_ACTIONS, Reconfigure, Restart
+from etcdtui.ops.engine.plan import all_args
+from etcdtui.ops.engine.preconditions import Answers, Facts, Moment
+from etcdtui.ops.shared.nodes.startable import require_startable
+from etcdtui.providers.base import Provider
+from etcdtui.providers.settings.facts import read_facts
+from etcdtui.tasks import Tasks
+
+READ_TIMEOUT = 20.0
+MAX_REASONS = 3
+_UNKNOWN_FLAG = re.compile(r"flag provided but not defined: -+(\S+)")
+_may_try = ContextVar("may_try", default=True)
+
+
+@contextlib.contextmanager
+def without_trials() -> Iterator[None]:
+    """Skip trial starts in this thread. A diagnosis plans its remedies often, also in the background."""
+    token = _may_try.set(False)
+    try:
+        yield
+    finally:
+        _may_try.reset(token)
+
+
+def check_restart(
+    provider: Provider,
+    state: ClusterState,
+    nodes: Iterable[str],
+    *,
+    changes_version: bool = False,
+    changed: Changes | None = None,
+) -> tuple[Note, ...]:
+    """Return the notes for the review: what passed, and what could not be checked.
+
+    Raises GuardRefused if a node would not start, or would be cut off from its peers or clients. Open
+    connections outlive an invalid certificate, so the cluster can look healthy until the restart.
+
+    Args:
+        changed: settings that get new values before the restart, so that their problems do not count.
+    """
+    rows = [row for row in map(state.row_of_node, nodes) if row is not None]
+    if not rows or provider.inspector.node_config is None:
+        return ()
+    names = {row.name for row in rows}
+    facts = read_facts(provider, state, state.scaled(READ_TIMEOUT))
+    # A member that is down has no connections to lose, and restarting it may be the first step of a repair.
+    has_connections = any(row.reading.answered for row in rows)
+    peers = {row.name for row in state.rows if row.reading.answered} if has_connections else set()
+    needed = [fact for fact in facts.certificates if _is_needed(fact, names, peers, len(state.members))]
+    reasons = [
+        *(problem.message for problem in shared_problems(needed, state.wall_time) if problem.is_fatal),
+        *_setting_problems(
+            {name: own.problems for name, own in facts.settings.items() if name in names},
+            changed or (),
+            changes_version,
+        ),
+    ]
+    if not reasons and _may_try.get() and provider.inspector.try_settings is not None:
+        rejections, untried = _ask_etcd(
+            provider.inspector.try_settings,
+            [row for row in rows if row.name in facts.settings],
+            changed or {},
+        )
+        errors = {
+            name: [SettingProblem(text, (), (text,)) for text in own] for name, own in rejections.items()
+        }
+        reasons = _setting_problems(errors, (), changes_version)
+        facts = replace(facts, unchecked=(*facts.unchecked, *untried))
+        if reasons and changed:
+            raise UsageError("; ".join(reasons[:MAX_REASONS]), "nothing was changed")
+    if reasons:
+        more = f" (and {len(reasons) - MAX_REASONS} more)" if len(reasons) > MAX_REASONS else ""
+        raise GuardRefused(
+            f"{sanitize(name_list(names), 200)} would not rejoin after a restart: "
+            f"{'; '.join(reasons[:MAX_REASONS])}{more}",
+            "fix that first; nothing was restarted",
+        )
+    if _may_try.get():
+        require_startable(provider, state, rows, changed or ())
+    lines = facts.unchecked_lines(names | peers)
+    checked = "settings and certificates" if facts.certificate_count else "settings"
+    warnings = [warning(f"not checked: {check} of {text}") for check, text in lines]
+    clients = (fact for fact in facts.certificates if fact.role is Role.API_CLIENT and fact.member in names)
+    warnings += (
+        warning(f"the API server cannot reconnect after the restart: {problem.message}")
+        for problem in shared_problems(clients, state.wall_time)
+        if problem.is_fatal
+    )
+    return tuple(warnings) or (effect(f"the {checked} allow a restart"),)
+
+
+def _ask_etcd(
+    try_settings: Callable[[str, Changes], str], rows: Sequence[EndpointRow], changes: Changes
+) -> tuple[dict[str, list[str]], list[Unchecked]]:
+    """Run the trial starts in parallel. Return etcd's errors by member, and the trials that could not run."""
+    with Tasks("") as tasks:
+        trials = {
+            row.name: tasks.submit("trial", partial(try_settings, row.node.name, changes))
+            for row in rows
+            if row.node and not row.node.unreachable
+        }
+    rejections = {}
+    # The request would only time out.
+    lost = (row.name for row in rows if row.node and row.node.unreachable)
+    untried = [Unchecked("trial start", name, "its machine does not respond") for name in lost]
+    for name, trial in trials.items():
+        try:
+            if reason := trial.result():
+                rejections[name] = [f"etcd rejects the settings: {sanitize(reason, 400)}"]
+        except EtcdtuiError as error:
+            untried.append(Unchecked("trial start", name, sanitize(error.message, 200)))
+    return rejections, untried
+
+
+def check_restarts(facts: Facts) -> Answers:
+    """Run `check_restart` for the nodes that the steps restart."""
+    plan = facts.plan
+    edits = [edit for edit in all_args(facts.steps, Reconfigure) if edit.restarts]
+    # The present files prove nothing about a node that gets other certificates, data or addresses.
+    gets_other_files = plan.performs("certs-renew", "change-address") or any(
+        edit.undo or edit.restart is not Restart.ROLLING for edit in edits
+    )
+    if gets_other_files or plan.has(Trait.REPLACES_DATA | Trait.CHANGES_MEMBERS):
+        return
+
+    started = {start.node for start in all_args(facts.steps, StartNode)}
+    nodes = {stop.node for stop in all_args(facts.steps, StopNode)} & started
+    nodes |= {step.node for step in facts.steps if step.has(Trait.RESTARTS)}
+    if plan.undoes:
+        # The undo is the repair of a node that does not start.
+        nodes &= {row.node.name for row, _ in facts.state.answering if row.node}
+
+    changes_version = any(step.is_a(SwitchVersion, RestartWithVersion) for step in plan.steps)
+    # A trial start has one set of changes for all nodes.
+    changed = edits[0].settings if edits and plan.performs(*SETTINGS_ACTIONS) else None
+    with without_trials() if facts.moment is Moment.STEP else contextlib.nullcontext():
+        notes = check_restart(
+            facts.provider, facts.state, sorted(nodes), changes_version=changes_version, changed=changed
+        )
+    yield from notes
+
+
+def _is_needed(fact: CertificateFact, restarted: set[str], peers: set[str], members: int) -> bool:
+    """Return whether the restarted members depend on a certificate."""
+    if fact.role.is_kubernetes:
+        return False
+    if fact.role.is_peer and members == 1:
+        # Without peers, etcd only has to be able to load the files.
+        return fact.certificate is None or any(problem.is_about_key for problem in fact.problems)
+    if fact.role in (Role.CLIENT, Role.CLIENT_CA):
+        return bool(peers)
+    return fact.member in restarted or (fact.role.is_peer and fact.member in peers)
+
+
+def _setting_problems(
+    problems: Mapping[str, Sequence[SettingProblem]], changed: Collection[str], changes_version: bool
+) -> list[str]:
+    """Describe the problems that the plan does not repair by changing these settings."""
+    members_by_problem: dict[str, list[str]] = {}
+    for name, own in problems.items():
+        for problem in own:
+            is_changed = any(
+                re.search(rf"(?<!\w){re.escape(key)}(?![\w-])", problem.terms) for key in changed
+            )
+            # The flags were parsed by the current binary, but the next one may know more.
+            flag = _UNKNOWN_FLAG.search(problem.terms)
+            if not (is_changed or (changes_version and flag and is_version_specific(flag[1]))):
+                members_by_problem.setdefault(problem.text, []).append(sanitize(name, 60))
+    return [f"{name_list(members)}: {problem}" for problem, members in members_by_problem.items()]

@@ -1,0 +1,62 @@
+"""Runs the data checks of a start while the node still runs, so that it is not stopped in vain."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterable
+from dataclasses import replace
+from functools import partial
+
+from etcdtui.errors import GuardRefused
+from etcdtui.model.cluster import ClusterState, EndpointRow, RunState
+from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER
+from etcdtui.model.text import sanitize
+from etcdtui.ops.shared.nodes.data_checks import check_start
+from etcdtui.providers.base import Provider
+from etcdtui.providers.moment import end_moment
+from etcdtui.providers.offline.data_dir import DataDamaged
+from etcdtui.tasks import parallel
+
+_READS = 3
+"""etcd changes its files while they are read, so a problem counts only if this many reads agree on it."""
+
+
+def require_startable(
+    provider: Provider, state: ClusterState, rows: Iterable[EndpointRow], changed: Collection[str] = ()
+) -> None:
+    """Raise GuardRefused if the start of a serving member would be refused, or ProviderError.
+
+    Args:
+        changed: settings that get new values before the start.
+    """
+    if provider.inspector.needs_helper_pod or FORCE_NEW_CLUSTER in changed:
+        return
+    names = [row.node.name for row in rows if row.node and row.reading.answered]
+    for name, problem in zip(
+        names, parallel("data", partial(_lasting_problem, provider, state), names), strict=True
+    ):
+        if problem:
+            raise GuardRefused(
+                f"{sanitize(name)} would not start again: {problem}",
+                "nothing was stopped; save a snapshot while it responds, then fix that or replace the member",
+            )
+
+
+def _lasting_problem(provider: Provider, state: ClusterState, name: str) -> str:
+    nodes = (replace(node, run_state=RunState.STOPPED) if node.name == name else node for node in state.nodes)
+    stopped = replace(state, nodes=tuple(nodes))
+    problem = _problem(provider, stopped, name)
+    if not problem:
+        return ""
+
+    end_moment()
+    is_lasting = all(_problem(provider, stopped, name) == problem for _ in range(_READS - 1))
+    return problem if is_lasting else ""
+
+
+def _problem(provider: Provider, state: ClusterState, name: str) -> str:
+    try:
+        check = check_start(provider, state, name)
+    except DataDamaged as error:
+        return error.message
+    # The step that starts a node accepts data that is out of reach.
+    return "" if check.is_unread else check.problem

@@ -1,0 +1,191 @@
+"""The steps that start, stop and restart nodes."""
+
+from __future__ import annotations
+
+from collections.abc import Iterable, Sequence
+from dataclasses import replace
+
+from etcdtui.errors import GuardRefused
+from etcdtui.model.cluster import EndpointRow, Node, RunState
+from etcdtui.model.notes import StepResult
+from etcdtui.model.text import sanitize
+from etcdtui.ops.arguments.cluster import ClusterHealthy
+from etcdtui.ops.arguments.nodes import (
+    KeepsData,
+    MemberDown,
+    MemberHealthy,
+    NodeRunState,
+    NodesDown,
+    NodeStopped,
+    QuorumAfterLoss,
+    RestartNode,
+    StartAll,
+    StartNode,
+    StopAll,
+    StopNode,
+)
+from etcdtui.ops.arguments.recovery import (
+    NodesStopped,
+)
+from etcdtui.ops.arguments.rolling import Restarted
+from etcdtui.ops.engine.executors import Context, execute, plan_stop_all
+from etcdtui.ops.engine.plan import AnyCheck, Check, Step, checks
+from etcdtui.ops.shared.nodes import pods
+from etcdtui.ops.shared.nodes.data_checks import StartCheck
+from etcdtui.providers.base import STOP_TIMEOUT, Provider
+from etcdtui.providers.capabilities import lifecycle_of
+from etcdtui.providers.operation import Operation
+from etcdtui.providers.orchestrated import orchestrated
+
+DOWN_TIMEOUT = 15.0
+"""Timeout in seconds for a stopped node to be reported as down."""
+STOP_ALL_TIMEOUT = 240.0
+"""Timeout in seconds for all nodes to be down after a single stop-all call.
+
+A busy service manager may report the stop more than a minute after the grace period, and another minute later
+if it missed an event.
+"""
+RENEW_TIMEOUT = 180.0
+"""Timeout in seconds for a node that a kubelet or a distribution's server starts to become healthy."""
+
+Pair = tuple[EndpointRow | None, Node]
+"""A node, and the row of its member if that is known."""
+
+
+def member_of(row: EndpointRow | None) -> int | None:
+    return row.member_id if row is not None else None
+
+
+def loss(rows: Sequence[tuple[EndpointRow | None, Node]], doing: str) -> Check:
+    """Return the quorum guard for nodes and members that go down together."""
+    members = tuple(member for row, _ in rows if (member := member_of(row)) is not None)
+    return Check.of(QuorumAfterLoss(members, tuple(node.name for _, node in rows), doing))
+
+
+def kept_data(provider: Provider, row: EndpointRow | None, node: Node, way: str = "") -> tuple[Check, ...]:
+    """Return a guard against stopping a node that may lose its data, or no guard if the data persists.
+
+    Args:
+        way: the recommended alternative.
+    """
+    if not (why := pods.loss_reason(provider, node.name)):
+        return ()
+    members = () if (member := member_of(row)) is None else (member,)
+    reason = "; ".join(filter(None, (f"{sanitize(node.name)}: {why}", way)))
+    return checks(KeepsData(members, (node.name,), reason=reason))
+
+
+REPLACE = "replace the member instead"
+
+
+def require_kept_data(provider: Provider, node: Node) -> None:
+    """Raise GuardRefused if a restart may lose the node's data."""
+    if why := pods.loss_reason(provider, node.name):
+        raise GuardRefused(f"{sanitize(node.name)}: {why}; {REPLACE}")
+
+
+def start_step(
+    provider: Provider,
+    row: EndpointRow | None,
+    node: Node,
+    *,
+    wait: bool = True,
+    guard: bool = True,
+    is_undo: bool = False,
+) -> Step:
+    """Return the step that starts a node.
+
+    Args:
+        wait: wait until the member is healthy, not just until its process is running.
+        guard: refuse if the node is already running.
+    """
+    healthy = MemberHealthy(node.name, member_of(row))
+    running = NodeRunState(node.name, member_of(row), states=(RunState.RUNNING,))
+    timeout = RENEW_TIMEOUT if node.server else provider.timeouts.start
+    call = lifecycle_of(provider).plan_start(node.name)
+    if is_undo:
+        # The operator may want a node stopped that could not start again.
+        call = call.unchecked()
+    start = bare_start(node.name, call, healthy if wait else running, timeout)
+    return replace(start, guards=checks(NodeStopped(node.name))) if guard else start
+
+
+def bare_start(node: str, call: Operation | str, verify: AnyCheck, timeout: float) -> Step:
+    """Return the step that starts a node, without guards and undo."""
+    return Step.of(StartNode(node), f"start {sanitize(node)}", call, verify=verify, verify_timeout=timeout)
+
+
+def start_again(node: str, context: Context) -> StepResult:
+    """Start a node that the current step has stopped, with the checks of its data."""
+    context.fresh()
+    return execute(Step.of(StartNode(node), "", ""), context)
+
+
+def with_data(start: Step, check: StartCheck) -> Step:
+    """Add an overridable guard to a start step if the node's data is older than last seen.
+
+    Raises GuardRefused if the node has lost its data.
+    """
+    accepting = start.with_args(StartNode(start.node, raft_index=check.accepted()))
+    return replace(accepting, guards=(*start.guards, *check.guards()))
+
+
+def stop_step(provider: Provider, row: EndpointRow | None, node: Node, guards: Iterable[AnyCheck]) -> Step:
+    """Return the step that stops a node gracefully; undoing it starts the node."""
+    stop = bare_stop(row, node, lifecycle_of(provider).plan_stop(node.name))
+    verify = Check.of(MemberDown(node.name, member_of(row), node.pid))
+    return replace(
+        stop, guards=checks(*guards), verify=verify, undo=start_step(provider, row, node, is_undo=True)
+    )
+
+
+def bare_stop(row: EndpointRow | None, node: Node, call: Operation | str = "") -> Step:
+    """Return the step that stops a node regardless of its current pid, without guards or undo."""
+    return Step.of(
+        StopNode(node.name, STOP_TIMEOUT),
+        f"stop {sanitize(node.name)}",
+        call or f"stop etcd on {sanitize(node.name)}",
+        verify=MemberDown(node.name, member_of(row)),
+        verify_timeout=DOWN_TIMEOUT,
+    )
+
+
+def restart_step(
+    provider: Provider,
+    row: EndpointRow | None,
+    node: Node,
+    guards: Iterable[AnyCheck],
+    verify: AnyCheck | None = None,
+) -> Step:
+    """Return the step that restarts a node and waits until its member is healthy.
+
+    Args:
+        verify: a different verification, used by plans that also restart other nodes.
+
+    Raises GuardRefused if `verify` is given and a restart loses the node's data, because such a plan would
+    wipe one member after another.
+    """
+    if verify is not None:
+        require_kept_data(provider, node)
+    return Step.of(
+        RestartNode(node.name, node.run),
+        f"restart {sanitize(node.name)}",
+        lifecycle_of(provider).plan_restart(node.name) or "",
+        guards=(*guards, *kept_data(provider, row, node, REPLACE)),
+        verify=verify or Restarted(node.name, member_of(row), node.run),
+        verify_timeout=RENEW_TIMEOUT,
+    )
+
+
+def start_all_step(provider: Provider) -> Step:
+    """Return the step that starts all nodes with a single provider call."""
+    call = orchestrated(provider).pods.plan_start_all()
+    return Step.of(StartAll(), "start all nodes", call, verify=ClusterHealthy(), verify_timeout=RENEW_TIMEOUT)
+
+
+def stop_all_step(
+    provider: Provider, args: StopAll, verify: NodesDown | NodesStopped, undo: Step | None
+) -> Step:
+    """Return the step that stops all nodes with a single provider call."""
+    call = plan_stop_all(provider, args)
+    return Step.of(args, "stop all nodes", call, verify=verify, verify_timeout=STOP_ALL_TIMEOUT, undo=undo)

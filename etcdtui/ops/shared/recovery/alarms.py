@@ -1,0 +1,84 @@
+"""Clears the alarms that come with restored or recovered data. etcd stores its alarms in the database."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator
+
+from etcdtui.errors import NotPermitted
+from etcdtui.model.notes import Note, StepResult, effect, warning
+from etcdtui.model.settings.values import DEFAULT_QUOTA
+from etcdtui.model.text import sanitize, si_bytes
+from etcdtui.ops.arguments.maintenance import Compact, Defragment
+from etcdtui.ops.arguments.recovery import ClearAlarms
+from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, execute, executor
+from etcdtui.ops.engine.plan import Step
+from etcdtui.ops.shared.maintenance.checks import QUOTA_FULL_PERCENT
+from etcdtui.ops.shared.maintenance.executors import running_quota, voter
+from etcdtui.ops.shared.maintenance.steps import current_revision
+
+CLEAR_ALARMS = Step.of(
+    ClearAlarms(),
+    "clear any alarms that came with the data",
+    "Maintenance.Alarm(GET), then Alarm(DEACTIVATE) of each; "
+    "if a database fills its quota, KV.Compact and Maintenance.Defragment of every voter",
+)
+_CORRUPT = "its members' data differed at that time, and this copy may be the wrong one"
+
+
+def alarm_notes(kinds: Collection[str]) -> Iterator[Note]:
+    """Yield the review's notes for the alarms in a snapshot."""
+    if "NOSPACE" in kinds:
+        yield effect(
+            "the snapshot has a NOSPACE alarm, which is disarmed; "
+            "if its data fills the quota, the new cluster is compacted and defragmented"
+        )
+    if "CORRUPT" in kinds:
+        yield warning(f"the snapshot has a CORRUPT alarm, which is disarmed: {_CORRUPT}")
+
+
+@executor(ClearAlarms)
+def _clear(_args: ClearAlarms, context: Context) -> StepResult:
+    problems = []
+    try:
+        kinds = _disarm_all(context)
+        results = [f"disarmed {', '.join(sorted(kinds))}" if kinds else "no alarm came with the data"]
+        # If the quota is unknown, the alarm is the only sign of a full database.
+        if _full_members(context, 0 if "NOSPACE" in kinds else DEFAULT_QUOTA):
+            results += _free_space(context)
+            _disarm_all(context)
+            problems = _full_members(context, DEFAULT_QUOTA)
+    except NotPermitted as error:
+        problem = f"the alarms were not cleared: {error.message}"
+        return StepResult(problem, (warning(problem),))
+    if "CORRUPT" in kinds:
+        problems.append(f"the old cluster had a CORRUPT alarm: {_CORRUPT}")
+    return StepResult("; ".join(results), tuple(map(warning, problems)))
+
+
+def _disarm_all(context: Context) -> set[str]:
+    api = voter(context)
+    alarms = api.alarms(CALL_TIMEOUT)
+    # etcdctl disarms all alarms at once, so its wrapper takes CORRUPT only first.
+    for alarm in sorted(alarms, key=lambda alarm: alarm.kind != "CORRUPT"):
+        api.alarm_disarm(alarm, CALL_TIMEOUT)
+    return {alarm.kind for alarm in alarms}
+
+
+def _full_members(context: Context, assumed_quota: int) -> list[str]:
+    """Describe each member whose database is close to its quota."""
+    sizes = (
+        (row.name, status.db_size, running_quota(row, context.reader) or assumed_quota)
+        for row, status in context.fresh().answering
+    )
+    return [
+        f"{sanitize(name)} uses {si_bytes(size)} of its quota of {si_bytes(quota)}"
+        for name, size, quota in sizes
+        if size * 100 >= quota * QUOTA_FULL_PERCENT
+    ]
+
+
+def _free_space(context: Context) -> Iterator[str]:
+    state = context.state()
+    execute(Step.of(Compact(current_revision(state), physical=True), "", ""), context)
+    for row in sorted(state.voters, key=lambda row: row.member_id == state.leader_id):
+        yield execute(Step.of(Defragment(row.member_id or 0), "", ""), context).text

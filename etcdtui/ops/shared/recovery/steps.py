@@ -1,0 +1,332 @@
+"""Steps that restore a snapshot or recover a lost quorum."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import dataclass, replace
+from pathlib import Path
+from typing import NamedTuple
+
+from etcdtui.errors import EtcdtuiError, UsageError
+from etcdtui.model.cluster import EndpointRow, Node
+from etcdtui.model.notes import Note, Topic, effect, warning
+from etcdtui.model.settings.effective import moved_peer_urls
+from etcdtui.model.state.membership import cluster_id, member_id
+from etcdtui.model.state.quorum import quorum_of
+from etcdtui.model.text import name_list, sanitize
+from etcdtui.model.unknown import Unknown, attempt, split
+from etcdtui.ops.arguments.nodes import NodeStopped
+from etcdtui.ops.arguments.recovery import (
+    ArchiveData,
+    NewClusterHealthy,
+    RestoreNode,
+    RevertStartSettings,
+    StageRestore,
+    UnarchiveData,
+    UnstageRestore,
+    UpdateSoleMember,
+)
+from etcdtui.ops.engine.action import Request
+from etcdtui.ops.engine.plan import Step, wait_step
+from etcdtui.ops.shared.nodes.data_checks import quorum_to_elect, read_data
+from etcdtui.ops.shared.nodes.steps import Pair
+from etcdtui.ops.shared.planners.choice import planner_for
+from etcdtui.ops.shared.recovery import pods as statefulset
+from etcdtui.ops.shared.recovery.alarms import CLEAR_ALARMS
+from etcdtui.ops.shared.recovery.executors import plan_restore, plan_stage, plan_unstage
+from etcdtui.ops.shared.recovery.v2_keys import V2Transfer
+from etcdtui.providers.base import Provider
+from etcdtui.providers.capabilities import (
+    data_of,
+    is_managed,
+)
+from etcdtui.providers.offline.data_dir import StoredData
+from etcdtui.suggestions import Command
+from etcdtui.tasks import parallel
+
+
+def can_force_new_cluster(provider: Provider) -> bool:
+    """Return whether a provider can recover a lost quorum, with or without ``--force-new-cluster``."""
+    return is_managed(provider) and (
+        data_of(provider).tools is not None or provider.inspector.needs_helper_pod
+    )
+
+
+def pairs_of(request: Request) -> tuple[Pair, ...]:
+    """Return all reachable nodes. If the member list is known, only nodes that run a member.
+
+    Raises UsageError if there are none.
+    """
+    state = request.state
+    if not state.nodes:
+        hint = sanitize(state.provider_error)
+        if not hint:
+            hint = f"on new hosts, create an empty cluster with {Command('bootstrap')}, then restore into it"
+        raise UsageError(f"{sanitize(state.name)}: no nodes are known", hint)
+
+    planner = planner_for(request.provider)
+    left_out = planner.left_out(state)
+    pairs = tuple((state.row_of_node(node.name), node) for node in state.nodes if node not in left_out)
+    if state.members_known:
+        pairs = tuple(filter(planner.is_rebuilt, pairs))
+    if not pairs:
+        raise UsageError(f"{sanitize(state.name)}: no host of a member can be reached")
+    return pairs
+
+
+def unmanaged_members(request: Request) -> dict[str, bool]:
+    """Map the name of each member that has no node in this profile to whether it responds."""
+    rows = (row for row in request.state.rows if row.member is not None and row.node is None)
+    return {sanitize(row.name): row.reading.answered for row in rows}
+
+
+class _Absent(NamedTuple):
+    """The nodes and members that a plan cannot reach."""
+
+    names: str
+    size: int
+
+
+def _absent(request: Request) -> _Absent:
+    state = request.state
+    nodes = planner_for(request.provider).left_out(state)
+    members = list(unmanaged_members(request))
+
+    # A host that never answered has not told its member, so it may be the host of any of `members`.
+    rows = {node.name: state.row_of_node(node.name) for node in nodes}
+    hosts = [sanitize(name) for name, row in rows.items() if row is None or row.member is None]
+    hosts = [host for host in hosts if host not in members]
+    known = [sanitize(name) for name, row in rows.items() if row is not None and row.member is not None]
+
+    names = ", ".join((*known, *(members or hosts)))
+    if members and hosts:
+        names += f" (unreachable hosts: {', '.join(hosts)})"
+    return _Absent(names, len(known) + max(len(members), len(hosts)))
+
+
+def absent_notes(request: Request, survivor: str = "") -> Iterator[Note]:
+    """Describe the consequences for members on unreachable hosts. Empty if all hosts are reachable.
+
+    Measured with etcd 3.6: a member that ``--force-new-cluster`` has removed exits as soon as it reaches the
+    survivor. A new cluster ID does not stop the old members.
+
+    Args:
+        survivor: the node that keeps the cluster ID, or empty if a new cluster is created.
+    """
+    state = request.state
+    names, gone = _absent(request)
+    if not gone:
+        return
+    voters = max(len(state.voters), len(state.nodes))
+    command = Command("replace-member")
+    yield warning(f"unreachable nodes keep their old data: {names}")
+    if gone < quorum_of(voters):
+        yield effect(f"{names} alone cannot elect a leader: run {command} once they are back")
+    elif survivor:
+        yield warning(
+            f"start {names} only while {survivor} runs and they can reach it: it rejects them. "
+            "Otherwise they elect a leader and serve as a second cluster"
+        )
+        yield effect(f"once they are back, run {command}")
+    else:
+        yield warning(
+            f"{names} can elect a leader and then serve the old data at the old addresses. "
+            f"Keep them off the network until etcd is disabled there, then run {command}"
+        )
+
+
+def tools_can_bump(provider: Provider, names: Sequence[str]) -> bool | Unknown:
+    """Return whether the restore tools of all these nodes have ``--bump-revision``."""
+    return attempt(lambda: all(parallel("tools", data_of(provider).can_bump, names)))
+
+
+def bump_note(is_bumped: bool | Unknown) -> Note:
+    """Say whether clients with watches will notice the new data. The summary checks the revision again."""
+    if isinstance(is_bumped, Unknown):
+        reason = sanitize(is_bumped.reason, 200)
+        text = f"not checked: whether the restore tool has --bump-revision ({reason}); the summary will tell"
+    elif is_bumped:
+        text = "the revision is bumped (--bump-revision --mark-compacted), so that watchers notice"
+    else:
+        text = "the revision is not bumped: restart all clients with watches afterwards"
+    return effect(text, topic=Topic.UNCERTAIN_BUMP)
+
+
+def held_data(provider: Provider, pairs: Sequence[Pair]) -> dict[str, StoredData]:
+    """Inspect the data of the nodes whose members do not respond. Unreadable nodes are omitted."""
+    answers = {node.name: row and row.reading.answer for row, node in pairs}
+    # With authentication and no leader, a status comes from the metrics, and has no cluster ID and term.
+    silent = [name for name, status in answers.items() if not (status and status.cluster_id)]
+    return split(read_data(provider, silent))[0]
+
+
+def held_clusters(pairs: Sequence[Pair], held: Mapping[str, StoredData]) -> tuple[int, ...]:
+    """Return the IDs of all clusters that the nodes hold data for, from their status or from `held`."""
+    answers = [row.reading.status for row, _ in pairs if row is not None and row.reading.answered]
+    running = {status.cluster_id for status in answers if status is not None and status.cluster_id}
+    return tuple(sorted(running | {data.cluster_id for data in held.values() if not data.empty}))
+
+
+def new_peer_urls(provider: Provider, node: Node, listed: Sequence[str]) -> tuple[str, ...]:
+    """Return a node's configured peer URLs if they differ from the member list, else an empty tuple."""
+    if provider.inspector.node_config is None or set(node.peer_urls) & set(listed):
+        return ()
+    try:
+        return moved_peer_urls(provider.inspector.node_config(node.name).settings, listed)
+    except EtcdtuiError:
+        return ()
+
+
+def move_steps(provider: Provider, pair: Pair, data: StoredData | None) -> tuple[Step, ...]:
+    """Return the step that updates the survivor's peer URLs if its address has changed.
+
+    ``--force-new-cluster`` keeps the old URLs, and new members could not reach the survivor there.
+    """
+    row, node = pair
+    stored = dict(data.peers).get(data.member_id, ()) if data is not None else ()
+    listed = row.member.peer_urls if row is not None and row.member is not None else stored
+    urls = new_peer_urls(provider, node, listed)
+    return (peer_urls_step(node.name, urls),) if urls else ()
+
+
+def peer_urls_step(node: str, urls: tuple[str, ...]) -> Step:
+    """Return the step that sets the peer URLs of the only member."""
+    text = sanitize(", ".join(urls))
+    title = f"set the peer URLs of {sanitize(node)} to {text}"
+    return Step.of(UpdateSoleMember(node, urls), title, f"Cluster.MemberUpdate(peerURLs=[{text}])")
+
+
+def peer_urls(provider: Provider, row: EndpointRow | None, node: Node) -> tuple[str, ...]:
+    """Return the current peer URLs of the member on a node. Raises UsageError if they are unknown."""
+    urls = node.peer_urls
+    if row is not None and row.member is not None:
+        urls = new_peer_urls(provider, node, row.member.peer_urls) or row.member.peer_urls
+    if not urls:
+        raise UsageError(f"{sanitize(node.name)}: its peer URL is not known", "start it, or configure it")
+    return urls
+
+
+def archive_step(provider: Provider, node: Node, archive_id: str, *, optional: bool = False) -> Step:
+    """Return the step that archives the data of a node. Its undo moves the data back."""
+    archive = data_of(provider).plan_archive(node.name, archive_id)
+    return Step.of(
+        ArchiveData(node.name, archive_id, optional),
+        f"archive the data of {sanitize(node.name)}",
+        # The full or broken disk of a lost member must not prevent a recovery.
+        archive.unchecked() if optional else archive,
+        guards=(NodeStopped(node.name),),
+        undo=unarchive_step(provider, node, archive_id, optional=optional),
+    )
+
+
+def archive_others_steps(request: Request, others: Sequence[Node], *, is_fenced: bool) -> Iterator[Step]:
+    """Yield the steps that keep the old cluster from starting beside a survivor. A minority may fail.
+
+    Args:
+        is_fenced: whether the operator has disabled etcd on these nodes, so that all steps may fail.
+    """
+    spare_votes = quorum_to_elect(request.state) - 1 - _absent(request).size
+    # If the absent nodes alone are a quorum, the review has warned of it.
+    tolerated = None if is_fenced or spare_votes < 0 else spare_votes
+    names = tuple(node.name for node in others)
+    for index, node in enumerate(others):
+        args = ArchiveData(node.name, request.plan_id, True, earlier=names[:index], tolerated=tolerated)
+        yield archive_step(request.provider, node, request.plan_id, optional=True).with_args(args)
+
+
+def unarchive_step(provider: Provider, node: Node, archive_id: str, *, optional: bool = False) -> Step:
+    return Step.of(
+        UnarchiveData(node.name, archive_id, optional),
+        f"unarchive the data of {sanitize(node.name)}",
+        data_of(provider).plan_unarchive(node.name, archive_id),
+    )
+
+
+def revert_settings_step(node: str, archive_id: str) -> Step:
+    title = f"revert the start settings of {sanitize(node)}"
+    call = "restore its initial cluster settings, unless that would restart etcd"
+    return Step.of(RevertStartSettings(node, archive_id), title, call)
+
+
+def make_way_step(provider: Provider, node: Node, archive_id: str, suffix: str, founds: int = 0) -> Step:
+    """Return the step that archives the new data of a node, so that an archive can be moved back."""
+    args = ArchiveData(node.name, f"{archive_id}-{suffix}", makes_way_for=archive_id, founds=founds)
+    return replace(archive_step(provider, node, args.shelf).with_args(args), undo=None)
+
+
+# -- a new cluster from one snapshot -----------------------------------------------------------
+
+
+@dataclass(frozen=True, slots=True)
+class ClusterRebuild:
+    """The steps that create a new cluster on all nodes from a snapshot."""
+
+    staging: tuple[Step, ...]
+    """The slow part of each restore, if it can run before the nodes are stopped."""
+    steps: tuple[Step, ...]
+    """The steps for the stopped nodes."""
+    founds: int
+    """ID of the new cluster."""
+
+
+def rebuild(
+    request: Request,
+    pairs: tuple[Pair, ...],
+    path: Path,
+    token: str,
+    bump: int,
+    v2: V2Transfer,
+    *,
+    has_snapshot: bool = True,
+) -> ClusterRebuild:
+    """Return the steps that restore the snapshot beside the data of all nodes, swap the data and start them.
+
+    Raises UsageError or ProviderError.
+
+    Args:
+        token: the new ``--initial-cluster-token``.
+        bump: number of revisions to add.
+        has_snapshot: whether the file exists while the nodes still run.
+    """
+    provider = request.provider
+    urls = {node.name: peer_urls(provider, row, node) for row, node in pairs}
+    founds = cluster_id(member_id(node_urls, token) for node_urls in urls.values())
+    members = {name: ",".join(node_urls) for name, node_urls in urls.items()}
+    restores = {name: RestoreNode(name, str(path), members, token, bump, True, v2.path) for name in urls}
+    healthy = NewClusterHealthy(founds, len(pairs))
+    timeout = provider.timeouts.new_cluster
+    stage = _stage_step(provider, StageRestore("", str(path), members, token, bump))
+    # A running pod keeps its volume, and a recovery saves its snapshot only after the stop.
+    is_early = has_snapshot and not provider.inspector.needs_helper_pod
+    steps = (
+        *v2.steps,
+        *(() if is_early else (stage,)),
+        *(archive_step(provider, node, request.plan_id) for _, node in pairs),
+        *(_restore_step(request, node, restores[node.name], founds) for _, node in pairs),
+        *planner_for(provider).start_rebuilt(pairs, token),
+        wait_step(f"wait until the new cluster {founds:x} is healthy", healthy, timeout),
+        CLEAR_ALARMS,
+        *statefulset.archive_former_steps(provider, request.plan_id),
+    )
+    return ClusterRebuild((stage,) if is_early else (), steps, founds)
+
+
+def unstage_step(provider: Provider, names: tuple[str, ...]) -> Step:
+    args = UnstageRestore("", names)
+    return Step.of(args, f"delete the prepared data on {name_list(names)}", plan_unstage(provider, args))
+
+
+def _stage_step(provider: Provider, args: StageRestore) -> Step:
+    names = name_list(args.initial_cluster)
+    undo = unstage_step(provider, tuple(args.initial_cluster))
+    return Step.of(args, f"prepare the restored data on {names}", plan_stage(provider, args), undo=undo)
+
+
+def _restore_step(request: Request, node: Node, args: RestoreNode, founds: int) -> Step:
+    return Step.of(
+        args,
+        f"restore the snapshot on {sanitize(node.name)}",
+        plan_restore(request.provider, args),
+        guards=(NodeStopped(node.name),),
+        undo=make_way_step(request.provider, node, request.plan_id, "restored", founds),
+    )

@@ -1,0 +1,261 @@
+"""Carries the keys of etcd's v2 API into a rebuilt cluster. Patroni's ``etcd:`` section uses them.
+
+A snapshot does not hold them. They are read from a stopped node, and written into the restored data of each
+node before it starts. A client must never see the store without them: Patroni would promote a stale replica.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator, Sequence
+from dataclasses import dataclass
+from functools import partial
+from pathlib import Path
+
+from msgspec import structs
+
+from etcdtui.debug_log import suppress
+from etcdtui.errors import EtcdtuiError, NodeError
+from etcdtui.etcd.salvage.rescue import rescue_v2
+from etcdtui.etcd.salvage.v2 import V2Data
+from etcdtui.etcd.storage.database import BLOCK
+from etcdtui.etcd.storage.raft_snapshot import parse_snapshot
+from etcdtui.model.cluster import RunState
+from etcdtui.model.formats import newer
+from etcdtui.model.notes import Note, Topic, effect, unchecked, warning
+from etcdtui.model.releases.versions import may_have_v2_api
+from etcdtui.model.settings.values import is_same
+from etcdtui.model.text import describe_v2_keys, sanitize
+from etcdtui.model.unknown import Unknown
+from etcdtui.ops.arguments.nodes import NodeStopped
+from etcdtui.ops.arguments.recovery import SaveV2Keys
+from etcdtui.ops.engine.action import Kind, Options, Request, option
+from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor
+from etcdtui.ops.engine.plan import Step
+from etcdtui.ops.shared.backups import snapshots
+from etcdtui.ops.shared.recovery.member_files import copy_files, node_etcd, work_directory
+from etcdtui.providers.base import Provider
+from etcdtui.providers.capabilities import data_of, lifecycle_of, offline_tools
+from etcdtui.providers.offline.data_dir import DataFiles
+from etcdtui.tasks import parallel
+
+_PATRONI = "if Patroni uses them, stop its replicas first, or a stale one can promote itself"
+_RESTORED = f"snap/{1:016x}-"
+"""The name prefix of the raft snapshot that a restore writes. The first election starts term 2."""
+
+
+@dataclass(frozen=True, slots=True)
+class V2Transfer:
+    """The step and the notes that a plan needs for v2 keys."""
+
+    save: SaveV2Keys | None = None
+    loss: str = ""
+    kept: Sequence[str] | Unknown = ()
+
+    @property
+    def path(self) -> str:
+        """The file from which the keys are added to the new data; empty if there is none."""
+        return self.save.path if self.save else ""
+
+    @property
+    def steps(self) -> tuple[Step, ...]:
+        """The steps to run between stopping the nodes and archiving their data."""
+        if self.save is None:
+            return ()
+        call = f"let etcd replay member/snap/*.snap and the WAL, and write its v2 keys to {self.path}"
+        call += "; they are added to member/snap/ of the new data"
+        return (Step.of(self.save, "save the v2 keys", call, guards=(NodeStopped(self.save.nodes[0]),)),)
+
+    def around(self, *notes: Note | str) -> Iterator[Note | str]:
+        """Yield the notes of a review, with any loss first and the kept keys last."""
+        if self.loss:
+            yield warning(f"{self.loss}; {_PATRONI}", topic=Topic.LOSS)
+        yield from notes
+        if isinstance(self.kept, Unknown):
+            yield unchecked("whether there are v2 keys, which this plan would keep", self.kept.reason)
+        elif self.kept:
+            yield effect(f"kept from the data directory, with current values: {describe_v2_keys(self.kept)}")
+
+
+def directory_option(hint: str, **details: object) -> str:
+    def default(request: Request) -> str:
+        return str(snapshots.directory_for(request.state.name))
+
+    return option(
+        "Snapshot directory",
+        Kind.PATH,
+        hint,
+        default=default,
+        flag_help="save the recovered database as a snapshot in this directory (default: the cluster's "
+        "folder in ~/.local/share/etcdtui/snapshots)",
+        **details,
+    )
+
+
+class DirectoryOption(Options):
+    directory = directory_option("for the snapshot and temporary copies")
+
+
+def plan_transfer(request: Request, nodes: Sequence[str], *, is_recovery: bool = False) -> V2Transfer:
+    """Plan to keep the v2 keys of the node with the newest data.
+
+    Args:
+        is_recovery: whether the new cluster is created from the data of the only given node.
+    """
+    provider = request.provider
+    state = request.state
+    # A diagnosis has no reader. It only asks whether the action is possible.
+    if request.reader is None:
+        return V2Transfer()
+    versions = [status.version for status in state.answers]
+    if _has_pods(request):
+        versions = versions or [lifecycle_of(provider).node_release(nodes[0])]
+    if versions and not any(map(may_have_v2_api, versions)):
+        return V2Transfer()
+    directory = Path(DirectoryOption.of(request).directory).absolute()
+    path = directory / f"{request.plan_id}.v2"
+    save = SaveV2Keys(tuple(nodes), str(path), request.plan_id if is_recovery else "")
+    if _has_pods(request):
+        return V2Transfer(save, kept=served_keys(request))
+    try:
+        data = read_newest(provider, nodes, directory)
+    except EtcdtuiError as error:
+        return V2Transfer(loss=f"v2 keys will be lost, if there are any: {sanitize(error.message, 200)}")
+    if data is None:
+        if True not in (enabled := [_is_enabled(provider, node) for node in nodes]):
+            # If the API may be enabled, a client can still write the first v2 key before the stop.
+            return V2Transfer(save if any(isinstance(answer, Unknown) for answer in enabled) else None)
+        loss = "the new cluster will have no v2 keys: enable-v2 is set, but none are in the data directories"
+        return V2Transfer(save, "" if is_recovery or served_keys(request) == () else loss)
+    if data.store is None:
+        return V2Transfer(loss=f"{describe_v2_keys(data.keys)} will be lost: {data.problem}")
+    loss = data.problem and f"v2 keys may be missing or outdated: {data.problem}"
+    return V2Transfer(structs.replace(save, accept_damage=bool(loss)), loss, data.keys)
+
+
+def _has_pods(request: Request) -> bool:
+    """Return whether pods use the volumes, so that they cannot be read yet."""
+    states = {node.run_state for node in request.state.nodes}
+    return request.provider.inspector.needs_helper_pod and states != {RunState.STOPPED}
+
+
+def _is_enabled(provider: Provider, node: str) -> bool | Unknown:
+    if (read := provider.inspector.node_config) is None:
+        return False
+    try:
+        return is_same("enable-v2", read(node).settings.get("enable-v2", "false"), "true")
+    except EtcdtuiError as error:
+        return Unknown(error.message)
+
+
+def served_keys(request: Request) -> tuple[str, ...] | Unknown:
+    """Return the v2 keys that the members serve. The API can be enabled on only some of them."""
+    rows = [row for row in request.state.rows if row.reading.answered]
+    if request.reader is None or not rows:
+        return Unknown("no member responds")
+
+    result: tuple[str, ...] | Unknown = ()
+    for row in rows:
+        try:
+            if keys := request.reader(row.endpoint).v2_keys(CALL_TIMEOUT):
+                return keys
+        except EtcdtuiError as error:
+            result = Unknown(error.message)
+    return result
+
+
+def existing_keys(request: Request) -> tuple[str, ...] | Unknown:
+    """Return the v2 keys of a running cluster."""
+    served = served_keys(request)
+    has_keys = not isinstance(served, Unknown) and bool(served)
+    if has_keys or request.reader is None or _has_pods(request):
+        return served
+
+    # The API hides keys that start with an underscore, and may need a password.
+    nodes = [row.node.name for row in request.state.rows if row.node and row.member]
+    try:
+        data = read_newest(request.provider, nodes, snapshots.directory_for(request.state.name))
+    except EtcdtuiError as error:
+        return Unknown(error.message)
+    if data is None:
+        return ()
+    if data.problem and not data.keys:
+        return Unknown(data.problem)
+    return data.keys
+
+
+def read_newest(provider: Provider, nodes: Sequence[str], directory: Path) -> V2Data | None:
+    """Return the newest readable v2 store of the nodes; None if it is unused. Works in `directory`."""
+    source = data_of(provider)
+
+    def search(node: str) -> DataFiles | None:
+        files = source.data_files(node)
+        return files if files.may_have_v2() else None
+
+    # The cluster may be down, and each search may need a helper pod. The large copies take turns.
+    results = []
+    for node, files in zip(nodes, parallel("v2 keys", search, nodes), strict=True):
+        if files is not None:
+            find_etcd = partial(node_etcd, source, node)
+            with work_directory(directory) as work:
+                results.append(rescue_v2(copy_files(files, work, "*.snap", "*.wal"), find_etcd, work))
+    stores = [data for data in results if data is not None]
+    positions = [data.position for data in stores]
+
+    def rank(data: V2Data) -> tuple[int, ...]:
+        # A node may have missed a restore, and still hold the data of the former cluster.
+        peers = [other for other in positions if other.cluster_id == data.position.cluster_id]
+        return data.store is not None, len(peers), *data.position.rank(peers), data.is_whole
+
+    return max(stores, key=rank, default=None)
+
+
+@executor(SaveV2Keys)
+def _save(args: SaveV2Keys, context: Context) -> str:
+    provider = context.provider
+    nodes = args.nodes
+    path = Path(args.path)
+    store = None
+    position = [0, 0]
+    result = "there are no v2 keys"
+    is_forced = args.recovery and data_of(provider).tools is not None
+    if is_forced and not offline_tools(provider).check_force_new(nodes[0], args.recovery).tool:
+        result = "the v2 keys stay in the WAL"
+    elif data := read_newest(provider, nodes, path.parent):
+        if data.store is None or not (data.is_whole or args.accept_damage):
+            hint = "stop all nodes and plan again: the review then shows the loss"
+            raise NodeError(
+                f"{describe_v2_keys(data.keys)} cannot be saved: {data.problem}", hint, final=True
+            )
+        store = data.store
+        result = "; ".join(filter(None, (f"{path}: {describe_v2_keys(data.keys)}", data.problem)))
+        position = [data.position.term, data.position.last]
+    with suppress(OSError, ValueError, KeyError, TypeError):
+        # In a resumed plan, the node with the newest data may be archived already.
+        if json.loads(path.read_bytes())["position"] > position:
+            return f"{path} has newer v2 keys"
+    content = json.dumps({"format": 1, "position": position, "store": store}).encode()
+    with snapshots.atomic_writer(path, len(content)) as write:
+        write(content)
+    return result
+
+
+def add_saved_keys(provider: Provider, node: str, path: str) -> None:
+    """Write the saved v2 store into a node's restored data. Idempotent. Raises NodeError."""
+    try:
+        saved = json.loads(Path(path).read_bytes())
+        if reason := newer(saved):
+            raise ValueError(reason)
+        if saved["store"] is None:
+            return
+        source = data_of(provider)
+        files = source.data_files(node)
+        name, (size, _) = max(item for item in files.list().items() if item[0].endswith(".snap"))
+        if not name.startswith(_RESTORED):
+            raise ValueError("its data does not come from the restore")
+        restored = parse_snapshot(files.read(name, [(0, size // BLOCK + 1)])[0])
+        source.write_data_file(node, name, restored.with_keys_of(saved["store"]).to_bytes())
+    except (OSError, ValueError, KeyError, TypeError) as error:
+        raise NodeError(
+            f"{sanitize(node)}: cannot add the v2 keys of {path}: {error}", "undo the plan"
+        ) from None

@@ -1,0 +1,81 @@
+"""Keeps a plan from deleting a pod that would not come back, and from promoting one that is going away."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+
+from etcdtui.errors import GuardRefused
+from etcdtui.model.cluster import ClusterState
+from etcdtui.model.text import name_list, sanitize
+from etcdtui.model.unknown import Unknown
+from etcdtui.ops.arguments.base import Trait
+from etcdtui.ops.arguments.members import PromoteMember
+from etcdtui.ops.arguments.nodes import KillNode, RestartNode, StopAll, StopNode
+from etcdtui.ops.arguments.recovery import EndOperation
+from etcdtui.ops.arguments.rolling import RestartWithVersion
+from etcdtui.ops.engine.guards import Answer
+from etcdtui.ops.engine.plan import Step, all_args
+from etcdtui.ops.engine.preconditions import Answers, Facts
+from etcdtui.ops.shared.checks.archived_data import require_finished
+from etcdtui.ops.shared.clients.dependent_plans import retires_node
+from etcdtui.ops.shared.nodes.pods import require_staying
+from etcdtui.providers.parts.orchestration import Orchestration
+
+
+def check_pods_return(facts: Facts) -> Answers:
+    """Check that Kubernetes would create the pods again that the steps delete."""
+    plan = facts.plan
+    provider = facts.provider
+    state = facts.state
+    if not (parts := provider.orchestration):
+        return
+
+    if not plan.has(Trait.JOINS | Trait.STARTS):
+        for promotion in all_args(plan.steps, PromoteMember):
+            require_staying(provider, state, promotion.member)
+    names = list(dict.fromkeys(_deleted_pods(facts.steps, parts, state)))
+    # The other plans change the template or the data, which may be the repair.
+    restarts_only = (
+        not plan.clusters
+        and not plan.rebuilds
+        and all(step.is_a(RestartNode) for step in plan.steps if step.has(Trait.RESTARTS))
+    )
+    reasons = list(filter(None, map(parts.pods.template_problem, names if restarts_only else ())))[:1]
+    image = next((change.image for change in all_args(plan.steps, RestartWithVersion)), "")
+    pods = name_list(names)
+    for problem in parts.pods.creation_problems(names, image) if names and not facts.is_diagnosis else ():
+        if isinstance(problem, Unknown):
+            yield Unknown(f"whether Kubernetes would create {pods} again ({problem.reason})")
+            continue
+        text = sanitize(f"Kubernetes would not create {pods} again: {problem.reason}", 700)
+        # The operator may want pods stopped although they cannot start.
+        if problem.is_certain and plan.has(Trait.STARTS | Trait.RESTARTS):
+            raise GuardRefused(
+                text, "nothing was stopped; change the policy, the quota or the template first"
+            )
+        reasons.append(text)
+    for reason in reasons:
+        yield Answer(False, reason, overridable=True)
+
+
+def check_hold_can_end(facts: Facts) -> Answers:
+    """A start lifts the scheduling gate of all pods, which an unfinished restore may still need."""
+    plan = facts.plan
+    parts = facts.provider.orchestration
+    ends_operation = bool(plan.origin) or plan.rebuilds or any(step.is_a(EndOperation) for step in plan.steps)
+    if parts and facts.state.unfinished and not ends_operation and parts.pods.is_held():
+        require_finished(facts.request)
+    yield from ()
+
+
+def _deleted_pods(steps: Sequence[Step], parts: Orchestration, state: ClusterState) -> Iterator[str]:
+    """Yield the pods that have to be created again, during the plan or for a later start."""
+    retired = {step.node for step in steps if retires_node(step)}
+    for step in steps:
+        if step.is_a(StopAll):
+            yield from (node.name for node in state.nodes)
+        elif step.node and (step.has(Trait.RESTARTS) or step.is_a(KillNode)):
+            yield step.node
+        elif step.is_a(StopNode) and step.node not in retired:
+            keeps_pod = parts.pods.in_place_notes(step.node) and not parts.replicas.manages_members()
+            yield from () if keeps_pod else [step.node]

@@ -1,1 +1,0 @@
-"""The steps and checks that only StatefulSets need."""

@@ -1,0 +1,56 @@
+"""The review of a kill names the risks of the etcd version, and who starts the member again."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from typing import cast
+
+import pytest
+
+from etcdtui.model.notes import Topic
+from etcdtui.ops.actions.nodes.start_stop import plan_kill_node
+from etcdtui.ops.engine.action import Request
+from etcdtui.ops.engine.impact import impact
+from etcdtui.providers.base import Provider
+from etcdtui.providers.ssh.host.detect.detection import DetectedService
+from etcdtui.providers.ssh.host.detect.probe import ProbeResult
+from etcdtui.providers.ssh.host.detect.status import restarted_by
+from tests.ops.worlds import PlanningProvider, simple
+
+
+def answer(topic: Topic, size: int = 3, version: str = "3.6.17", manager: str = "") -> str:
+    state = simple(size)
+    row = state.rows[-1]
+    reading = replace(row.reading, status=replace(row.reading.status, version=version))
+    row = replace(row, reading=reading, node=replace(row.node, restarted_by=manager))
+
+    plan = plan_kill_node(Request(state, cast(Provider, PlanningProvider()), row))
+    (note,) = impact(plan, (), state)[topic]
+    return note.text
+
+
+@pytest.mark.parametrize(
+    ("size", "version", "expected"),
+    [
+        (3, "3.5.1", "possible: etcd 3.5.1 can corrupt its data when killed under load (fixed in 3.5.3)"),
+        (1, "3.5.4", "possible: etcd 3.5.4 can lose an acknowledged write"),
+        (3, "3.5.4", "none expected"),
+        (1, "3.6.17", "none expected"),
+    ],
+)
+def test_data_loss_follows_the_known_issues(size: int, version: str, expected: str) -> None:
+    assert answer(Topic.LOSS, size, version).startswith(expected)
+
+
+@pytest.mark.parametrize(
+    ("policy", "expected"),
+    [
+        ("on-failure", "not needed: systemd starts n3 again"),
+        ("always", "not needed: systemd starts n3 again"),
+        ("no", "start n3 again"),
+        ("on-success", "start n3 again"),
+    ],
+)
+def test_undo_follows_the_restart_policy_of_the_unit(policy: str, expected: str) -> None:
+    manager = restarted_by(ProbeResult(unit={"Restart": policy}), DetectedService())
+    assert answer(Topic.UNDO, manager=manager) == expected

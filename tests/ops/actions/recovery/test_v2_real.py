@@ -1,0 +1,101 @@
+"""The keys of the v2 API in restores, recoveries, snapshots and changes of settings, on real etcd."""
+
+from pathlib import Path
+
+import pytest
+
+from etcdtui.errors import GuardRefused, NodeError
+from etcdtui.ops.engine.review import summary
+from tests.ops.actions.recovery.stores import swap, v2_cluster
+from tests.providers.local.support import etcdctl
+from tests.support.aged_state import Gateway
+from tests.support.consoles import cut_off, do, done, prepare, ready
+from tests.support.waiting import wait_until
+
+pytestmark = pytest.mark.timeout(240)
+
+
+def kill(provider, session, *names):
+    for name in names:
+        provider.plan_kill(name).run()
+    wait_until(lambda: all(session.fresh(3).node(name).run_state.has_ended for name in names), "they exit")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("version", "has_changed"), [("3.4", True), ("3.5", False), ("3.5", True)])
+def test_recovery_keeps_values_and_indexes_also_for_new_members(tmp_path, version, has_changed):
+    with v2_cluster(tmp_path, 3, version) as (provider, session, gateway):
+        swap(gateway, 10)
+        if has_changed:
+            done(do(session, "remove-member", "n3", "demo"))
+        node = swap(gateway, 3)
+        kill(provider, session, "n1", "n2", *["n3"] * (not has_changed))
+        plan = prepare(session, "recover-quorum", options={"node": "n1", "directory": str(tmp_path)})
+        assert "1 v2 key (/pg/config)" in plan.consequences[-1]
+        done(session.execute(plan, override="demo"))
+        done(do(session, "add-member", override="demo"))
+        for row in ready(session, 2).voters:
+            assert Gateway(row.endpoint).v2("GET", "/pg/config", quorum="true") == node
+        assert swap(gateway, 0)["modifiedIndex"] > node["modifiedIndex"]
+
+
+def test_restore_keeps_keys_that_were_written_after_the_review_and_before_a_resume(tmp_path):
+    with v2_cluster(tmp_path, 1) as (provider, session, gateway):
+        etcdctl(provider, "snapshot", "save", str(tmp_path / "saved.db"))
+        plan = prepare(session, "restore", options={"snapshot": str(tmp_path / "saved.db")})
+        assert not [line for line in plan.consequences if "v2 key" in line]
+        node = swap(gateway, 2)
+        cut_off(session, plan, [step.verb for step in plan.steps].index("data.shelve"), "demo")
+        provider.start_node("n1")
+        ready(session, 1)
+        later = gateway.v2("PUT", "/pg/status", value="4711")
+        kill(provider, session, "n1")
+        done(session.execute(session.resume(*session.interrupted()), accept_data_loss=True))
+        assert (gateway.v2("GET", "/pg/config"), gateway.v2("GET", "/pg/status")) == (node, later)
+
+
+def test_first_v2_key_is_kept_if_the_settings_cannot_be_read(tmp_path, monkeypatch):
+    def unreadable(*args):
+        raise NodeError("permission denied")
+
+    with v2_cluster(tmp_path, 1) as (provider, session, gateway):
+        etcdctl(provider, "snapshot", "save", saved := str(tmp_path / "saved.db"))
+        with monkeypatch.context() as patch:
+            patch.setattr(provider, "inspector", provider.inspector._replace(node_config=unreadable))
+            plan = prepare(session, "restore", options={"snapshot": saved})
+        node = swap(gateway, 1)
+        done(session.execute(plan, override="demo"))
+        assert gateway.v2("GET", "/pg/config") == node
+
+
+def test_reviews_lead_with_the_keys_that_are_lost(tmp_path, monkeypatch):
+    def first_line(action, **options):
+        return summary(prepare(session, action, options=options), ())[0].text
+
+    def no_etcd(*args):
+        raise NodeError("no etcd")
+
+    with v2_cluster(tmp_path, 1) as (provider, session, gateway):
+        swap(gateway, 1)
+        assert first_line("snapshot-save") == "a snapshot leaves out the 1 v2 key (/pg/config)"
+        etcdctl(provider, "snapshot", "save", saved := str(tmp_path / "saved.db"))
+        kill(provider, session, "n1")
+        monkeypatch.setattr("etcdtui.ops.shared.recovery.v2_keys.node_etcd", no_etcd)
+        assert first_line("restore", snapshot=saved).startswith("1 v2 key (/pg/config) will be lost")
+        assert "all of its data" not in str(prepare(session, "recover-quorum").steps)
+        Path(provider.data_files("n1").path).rename(tmp_path / "gone")
+        assert first_line("restore", snapshot=saved).startswith("the new cluster will have no v2 keys")
+
+
+def test_v2_api_cannot_be_turned_off_while_it_has_keys(tmp_path):
+    with v2_cluster(tmp_path, 1) as (_, session, gateway):
+        # The API does not list the first key, and the length of its path in the WAL is a line break.
+        for key, action, options in (
+            ("/_hidden", "settings-set", {"settings": "enable-v2=false"}),
+            ("/pg/leader", "settings-unset", {"names": "enable-v2"}),
+        ):
+            gateway.v2("PUT", key, value="a")
+            with pytest.raises(GuardRefused, match=rf"lose access to 1 v2 key \({key}\)"):
+                prepare(session, action, options=options)
+            gateway.v2("DELETE", key)
+        assert prepare(session, action, options=options).title == "unset enable-v2"

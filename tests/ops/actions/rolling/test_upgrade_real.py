@@ -1,0 +1,169 @@
+"""Upgrades and downgrades of a real etcd with a concurrent writer, including partial rollbacks."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+from pathlib import Path
+
+import pytest
+
+from etcdtui.errors import GuardRefused, Refused
+from etcdtui.etcd.access import Target
+from etcdtui.etcd.api import EtcdWriter
+from etcdtui.etcd.etcdctl import CtlEndpoint
+from etcdtui.ops.actions import rolling as actions
+from etcdtui.ops.engine.action import Request
+from etcdtui.ops.engine.executors import EXECUTORS
+from etcdtui.ops.engine.plan import Outcome, Plan
+from etcdtui.ops.engine.records.audit import AuditLog
+from etcdtui.ops.engine.runner import run
+from etcdtui.providers.local.cluster import cluster_version
+from etcdtui.providers.local.demo import open_demo
+from etcdtui.providers.local.provider import LocalProvider
+from tests.ops.actions.rolling.contexts import context_of
+from tests.providers.local.support import QUICK, demo, wait_healthy
+from tests.support.etcd import running
+from tests.support.etcdctl_runner import etcdctl_runner
+from tests.support.provider import DirectContext, ProcProvider
+from tests.support.timeouts import scaled_timeout
+from tests.support.tools import etcd, release
+from tests.support.waiting import wait_until
+from tests.support.writer import ELECTIONS, Writer
+
+
+class OldEtcdctl(ProcProvider):
+    """A provider that queries the members with an older etcdctl."""
+
+    def dial(self, url: str) -> EtcdWriter:
+        return CtlEndpoint(Target(url, url), etcdctl_runner("3.5"))
+
+
+def test_downgrade_is_refused_if_etcdctl_cannot_report_its_status(tmp_path: Path) -> None:
+    with running(tmp_path / "c", 1, "3.6") as cluster:
+        context = DirectContext(OldEtcdctl(cluster), AuditLog(tmp_path / "audit.jsonl"), read_timeout=10)
+        for verb in ("downgrade.validate", "downgrade.enable", "downgrade.cancel"):
+            with pytest.raises(Refused, match="n1: its etcdctl does not report"):
+                EXECUTORS[verb]({"version": "3.5"}, context)
+
+
+def ran(provider: LocalProvider) -> dict[str, str]:
+    return {n.name: n.etcd_version[:3] for n in provider.nodes()}
+
+
+def way_back(plan: Plan, done: int) -> Plan:
+    """Return a plan that undoes the first `done` steps in reverse order."""
+    undo = tuple(step.undo for step in reversed(plan.steps[:done]) if step.undo is not None)
+    return replace(plan, id=f"{plan.id}-back", steps=undo)
+
+
+@pytest.mark.timeout(150)
+@pytest.mark.slow
+def test_upgrade_from_34_to_35_loses_no_writes(tmp_path: Path) -> None:
+    etcd("3.5")
+    with demo(tmp_path / "c", 3, version="3.4") as provider:
+        wait_healthy(provider)
+        context = context_of(provider, tmp_path)
+        with Writer(provider.seeds()) as writer:
+            request = Request(context.fresh(5), provider, plan_id="up", options={"version": release("3.5")})
+            result = run(actions.plan_upgrade(request), context)
+            assert result.outcome is Outcome.DONE, result.message
+            tally = writer.verify()
+        assert ran(provider) == {"n1": "3.5", "n2": "3.5", "n3": "3.5"}
+        assert tally.lost == ()
+        assert tally.acknowledged > 100 / scaled_timeout(1)
+        assert tally.longest_gap < scaled_timeout(ELECTIONS)
+        # The leader raises the cluster version within seconds. After that, no downgrade is possible.
+        wait_until(lambda: cluster_version(provider.seeds()[0]).startswith("3.5"), "cluster version", 30)
+        older = next(r.version for r in provider.releases() if r.version.startswith("3.4"))
+        with pytest.raises(GuardRefused, match="does not support a downgrade"):
+            actions.plan_downgrade(Request(context.fresh(5), provider, options={"version": older}))
+        context.close()
+
+
+@pytest.mark.timeout(150)
+@pytest.mark.slow
+def test_partially_failed_upgrade_can_be_undone(tmp_path: Path) -> None:
+    """The first node is upgraded to 3.5, and the second node's etcd exits at startup.
+
+    Undo returns both to 3.4.
+    """
+    old = etcd("3.4")
+    new = tmp_path / "bin" / "etcd"
+    new.parent.mkdir()
+    # This wrapper runs the real etcd until the file `broken` exists.
+    new.write_text(
+        f'#!/bin/sh\n[ "$1" = --version ] || [ ! -e {tmp_path}/broken ] || exit 9\nexec {etcd("3.5")} "$@"\n'
+    )
+    new.chmod(0o700)
+    open_demo(tmp_path / "c", nodes=3, options=QUICK, binary=old, launch=False)
+    provider = LocalProvider(tmp_path / "c", binary=old, offered=(str(new),))
+    try:
+        provider.launch(0)
+        wait_healthy(provider)
+        context = context_of(provider, tmp_path)
+        with Writer(provider.seeds()) as writer:
+            request = Request(context.fresh(5), provider, plan_id="up", options={"version": release("3.5")})
+            plan = actions.plan_upgrade(request)
+            first = replace(plan, steps=plan.steps[:3])
+            done = run(first, context)
+            assert done.outcome is Outcome.DONE, done.message
+            (tmp_path / "broken").write_text("")
+            rest = replace(plan, id="up2", steps=plan.steps[3:])
+            failed = run(rest, context)
+            assert failed.outcome is Outcome.FAILED
+            assert failed.steps_done == 2
+            assert "exited with 9" in failed.message
+            assert "to undo: switch" in failed.message
+            assert sorted(ran(provider).values()) == ["3.4", "3.5", "3.5"]
+            assert sum(n.pid is not None for n in provider.nodes()) == 2
+            back = run(way_back(plan, 6), context)
+            assert back.outcome is Outcome.DONE, back.message
+            tally = writer.verify()
+        assert ran(provider) == {"n1": "3.4", "n2": "3.4", "n3": "3.4"}
+        assert all(s.version.startswith("3.4") for s in context.fresh(5).answers)
+        assert tally.lost == ()
+        context.close()
+    finally:
+        provider.shutdown(everything=True)
+
+
+@pytest.mark.long
+@pytest.mark.timeout(90)
+def test_downgrade_reverts_the_upgraded_members_of_a_partial_upgrade(tmp_path: Path) -> None:
+    etcd("3.5")
+    with demo(tmp_path / "c", 3, version="3.4") as provider:
+        wait_healthy(provider)
+        context = context_of(provider, tmp_path)
+        request = Request(context.fresh(5), provider, plan_id="up", options={"version": release("3.5")})
+        up = actions.plan_upgrade(request)
+        assert run(replace(up, steps=up.steps[:3]), context).outcome is Outcome.DONE
+        down = actions.plan_downgrade(Request(context.fresh(5), provider, plan_id="down"))
+        assert [s.verb for s in down.steps] == ["node.stop", "release.switch", "node.start", "wait"]
+        result = run(down, context)
+        assert result.outcome is Outcome.DONE, result.message
+        assert set(ran(provider).values()) == {"3.4"}
+        context.close()
+
+
+@pytest.mark.timeout(90)
+@pytest.mark.parametrize(
+    ("now", "older"), [pytest.param("3.6", "3.5", marks=pytest.mark.long), ("3.7", "3.6")]
+)
+def test_upgrade_cancels_a_downgrade_that_was_interrupted(tmp_path: Path, now: str, older: str) -> None:
+    etcd(older)
+    with demo(tmp_path / "c", 1, version=now) as provider:
+        wait_healthy(provider)
+        context = context_of(provider, tmp_path)
+        options = {"version": release(older)}
+        down = actions.plan_downgrade(Request(context.fresh(5), provider, plan_id="down", options=options))
+        assert run(replace(down, steps=down.steps[:2]), context).outcome is Outcome.DONE
+        url = provider.nodes()[0].client_urls[0]
+        wait_until(lambda: cluster_version(url).startswith(older), "the leader has lowered the version")
+        up = actions.plan_upgrade(
+            Request(context.fresh(5), provider, plan_id="up", options={"version": release(now)})
+        )
+        assert [step.verb for step in up.steps] == ["downgrade.cancel", "wait"]
+        result = run(up, context)
+        assert result.outcome is Outcome.DONE, result.message
+        wait_until(lambda: cluster_version(url).startswith(now), "the leader has raised it again")
+        context.close()
