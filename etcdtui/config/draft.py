@@ -259,9 +259,10 @@ class Draft:
         for visible in FIELDS:
             if self.shows(visible):
                 yield visible, self.text(visible.key), visible.key
-        for row in range(len(self.rows)) if self.kind == HOSTS else ():
-            for column, about in COLUMNS.items():
-                yield about, self.cell(row, column), f"members[{row}].{column}"
+        if self.kind == HOSTS:
+            for row in range(len(self.rows)):
+                for column, about in COLUMNS.items():
+                    yield about, self.cell(row, column), f"members[{row}].{column}"
 
 
 def draft_of(profile: SshProfile | KubeProfile, saved: Mapping[str, Any] | None, file: Path) -> Draft:

@@ -383,9 +383,10 @@ def _ssh(tree: Tree, common: _Common) -> Profile:
     tree.one_of("tls", "host_tls")
     tree.one_of("etcd_password_file", "etcd_password_command")
     settings = tree.child("host_settings")
-    for _, host in settings.children() if settings and tls else ():
-        if host.has("host_tls"):
-            host.fail("expected either tls or host_tls in the profile, not both", name="host_tls")
+    if settings and tls:
+        for _, host in settings.children():
+            if host.has("host_tls"):
+                host.fail("expected either tls or host_tls in the profile, not both", name="host_tls")
     one = _ssh_host(tree)
     return SshProfile(
         **common,

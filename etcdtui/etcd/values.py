@@ -109,7 +109,7 @@ class Permission(NamedTuple):
         """Return whether a key is in the range, as ``server/auth/range_perm_cache.go`` decides it."""
         # Old versions accept an empty start, and sort it after all keys.
         if not self.key or not self.end:
-            return key == self.key != b""
+            return self.key != b"" and key == self.key
         return self.key <= key and (self.end == b"\0" or key < self.end)
 
 

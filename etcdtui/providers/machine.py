@@ -34,11 +34,12 @@ def this_machine() -> str:
 def this_hardware() -> str:
     """Like `this_machine`, but different on a clone, which gets a new MAC address."""
     cards = []
-    for path in () if os.environ.get(MACHINE_ID_VARIABLE) else _INTERFACES.glob("*"):
-        with suppress(OSError, ValueError):
-            # A system container has only a virtual card.
-            if (path / "device").exists() or path.name in ("eth0", "host0"):
-                cards.append((int((path / "ifindex").read_text()), (path / "address").read_text()))
+    if not os.environ.get(MACHINE_ID_VARIABLE):
+        for path in _INTERFACES.glob("*"):
+            with suppress(OSError, ValueError):
+                # A system container has only a virtual card.
+                if (path / "device").exists() or path.name in ("eth0", "host0"):
+                    cards.append((int((path / "ifindex").read_text()), (path / "address").read_text()))
     return machine_label(this_machine(), min(cards)[1]) if cards else this_machine()
 
 

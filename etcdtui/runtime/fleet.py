@@ -150,8 +150,9 @@ class Fleet:
                     new.append(added)
             self.changes += 1
             started = self._started
-        for cluster in new if started else ():
-            self._start(cluster)
+        if started:
+            for cluster in new:
+                self._start(cluster)
 
     def connect_now(self) -> None:
         """Reconnect immediately, and retry the clusters that failed to open. Does not block."""

@@ -101,7 +101,7 @@ class SettingsReport:
             key = (setting["value"] or default, setting.get("running", ""), setting["source"])
             groups.setdefault(key, []).append(member)
         for (value, running, source), group in groups.items():
-            label = "all" if len(group) == len(self.members) > 1 else name_list(group)
+            label = "all" if len(group) > 1 and len(group) == len(self.members) else name_list(group)
             members = tuple(map(sanitize, group))
             yield SettingRow(
                 sanitize(name, 60),
@@ -147,9 +147,11 @@ def _settings_of(session: Session, row: EndpointRow) -> tuple[dict[str, dict[str
             "source": setting.where,
         }
     running = provider.inspector.running_settings(row.node.name) or {}
-    for name in {*member_settings.values, *running} if running and member_settings.is_complete else ():
-        if name in TYPES and not is_same(name, member_settings.get(name) or None, running.get(name) or None):
-            settings[name] = {**settings.get(name, _DEFAULT), "running": running.get(name) or "(default)"}
+    if running and member_settings.is_complete:
+        for name in {*member_settings.values, *running}:
+            wanted = member_settings.get(name) or None
+            if name in TYPES and not is_same(name, wanted, running.get(name) or None):
+                settings[name] = {**settings.get(name, _DEFAULT), "running": running.get(name) or "(default)"}
     configured = member_settings.get(QUOTA, "0")
     if quota is not None and str(quota) != (str(DEFAULT_QUOTA) if configured == "0" else configured):
         settings[QUOTA] = {**settings.get(QUOTA, _DEFAULT), "running": str(quota)}

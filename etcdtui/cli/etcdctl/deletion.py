@@ -282,8 +282,9 @@ class _SavedCopy:
                 lines.append(f"{Command('undelete')} can restore them only until the next compaction.")
         # The keys are already deleted, so a closed stderr must not turn the command into a failure.
         with suppress(OSError, ValueError):
-            for line in lines if sys.stderr is not None else ():
-                print(sanitize(line), file=sys.stderr, flush=True)
+            if sys.stderr is not None:
+                for line in lines:
+                    print(sanitize(line), file=sys.stderr, flush=True)
 
 
 def _undelete_command(args: argparse.Namespace, path: Path) -> str:

@@ -104,8 +104,11 @@ def examples(parser: argparse.ArgumentParser) -> Iterator[str]:
 
 def usage(parser: argparse.ArgumentParser) -> str:
     """Return a short usage line with only the positional arguments."""
-    places = ["COMMAND [PROFILE]"] if parser.prog == "etcdtui" else []
-    for action in () if places else parser._actions:
+    if parser.prog == "etcdtui":
+        return "etcdtui COMMAND [PROFILE] [options]"
+
+    places = []
+    for action in parser._actions:
         if not action.option_strings:
             word = str(action.metavar or action.dest)
             places.append({"?": f"[{word}]", "+": f"{word} ..."}.get(str(action.nargs), word))

@@ -109,5 +109,5 @@ def _puts(entry: bytes) -> Iterator[tuple[bytes, bytes]]:
 
 
 def _is_similar(key: bytes, value: bytes, sent_key: bytes, sent_value: bytes) -> bool:
-    is_large = key == sent_key and len(value) == len(sent_value) >= _LARGE_VALUE_BYTES
+    is_large = key == sent_key and len(value) == len(sent_value) and len(value) >= _LARGE_VALUE_BYTES
     return is_large or differ_in_one_byte(key + value, sent_key + sent_value)

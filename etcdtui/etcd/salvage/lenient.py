@@ -60,10 +60,11 @@ class Lenient:
             header |= {2: header.get(2) or ROOT, 3: END}
         if kind in (GRANT, REVOKE):
             self._leases.add(decode(body).get(2 if kind == GRANT else 1, 0))
-        for operation, put in requests.all_operations(kind, body) if self._lacks_leases else ():
-            if operation == PUT and put.get(3, 0) not in self._leases:
-                self._leases.add(put[3])
-                yield _request(GRANT, encode((1, LOST_LEASE_TTL), (2, put[3])), header)
+        if self._lacks_leases:
+            for operation, put in requests.all_operations(kind, body):
+                if operation == PUT and put.get(3, 0) not in self._leases:
+                    self._leases.add(put[3])
+                    yield _request(GRANT, encode((1, LOST_LEASE_TTL), (2, put[3])), header)
         if kind == TXN:
             body = self._adapt_transaction(index, body)
         else:

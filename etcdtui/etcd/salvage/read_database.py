@@ -151,7 +151,10 @@ def _load_items(buckets: _Buckets, walk: Walk, store: Store) -> DatabaseDamage:
     """Load all buckets except the keys."""
     damage = DatabaseDamage(flaws=sum(name != item.key for name, item in buckets.items()))
     for name in BUCKETS:
-        for item in walk.bucket(buckets[name].value) if name in buckets else ():
+        if name not in buckets:
+            continue
+
+        for item in walk.bucket(buckets[name].value):
             if item is not None and name in (b"meta", b"auth") and _corrected(item.key) != item.key:
                 item = item._replace(key=_corrected(item.key))
                 damage.flaws += 1

@@ -202,10 +202,11 @@ class _Rescue:
         wal = self.wal
         store = self.store
         members = {peer[0]: text for _, text in store.items(b"members") if (peer := parse_peer(text))}
-        is_known = 0 < len(members) == store.count(b"members") and b"members" not in self.damage.buckets
+        are_all_parsed = bool(members) and len(members) == store.count(b"members")
+        is_known = are_all_parsed and b"members" not in self.damage.buckets
         voters = {member for member, text in members.items() if b'"isLearner":true' not in text}
         voters = wal.voters(voters, self.applied if is_known else 0)
-        if raft_snapshot and wal.reach(raft_snapshot.raft_index) == wal.last >= self.applied:
+        if raft_snapshot and wal.reach(raft_snapshot.raft_index) == wal.last and wal.last >= self.applied:
             # After a restore with etcd 3.4, the database still lists the members of the old cluster.
             current = wal.voters(raft_snapshot.voters, raft_snapshot.raft_index)
             # It gets the new member only with the first transaction, which may be the damaged one.

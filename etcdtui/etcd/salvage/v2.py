@@ -97,9 +97,10 @@ def _replay(
     etcd: ScratchEtcd, directory: Path, start: RaftSnapshot | None, wal: Wal, *, is_whole: bool
 ) -> V2Store:
     after = start.raft_index if start else 0
-    for node in nodes_below(start.store, "0") if start else ():
-        if node["Path"].endswith("/raftAttributes"):
-            node["Value"] = _isolated(node["Value"])
+    if start:
+        for node in nodes_below(start.store, "0"):
+            if node["Path"].endswith("/raftAttributes"):
+                node["Value"] = _isolated(node["Value"])
     # As after a restart, the database is up to date, and etcd applies the entries only to the v2 store.
     applied = after + sum(1 for _ in _entries(wal, after, is_whole))
     with database_in(directory).open("wb") as stream:

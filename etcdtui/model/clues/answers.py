@@ -45,8 +45,11 @@ def http_clues(evidence: Evidence, codes: Collection[str]) -> Iterator[Clue]:
             members.setdefault(("fails:", node.http_error), []).append(name)
         elif status != HTTPStatus.OK and not any(refusal in body for refusal in _NEEDS_LOGIN):
             members.setdefault((f"returns {status}", body.strip()), []).append(name)
-    for (result, body), names in members.items() if _HTTP_CODES.isdisjoint(codes) else ():
-        yield Clue(Kind.PROBE, tuple(names), f'a read through the HTTP API {result} "{body}"', example=body)
+    if _HTTP_CODES.isdisjoint(codes):
+        for (result, body), names in members.items():
+            yield Clue(
+                Kind.PROBE, tuple(names), f'a read through the HTTP API {result} "{body}"', example=body
+            )
 
 
 def probe_clues(evidence: Evidence, codes: Collection[str]) -> Iterator[Clue]:
@@ -69,11 +72,8 @@ def request_clues(state: ClusterState, codes: Collection[str]) -> Iterator[Clue]
     seconds: dict[str, float] = {}
     for row in state.rows:
         measures = state.measures.get(row.endpoint)
-        periods = [
-            period.of_others()
-            for period in (measures.traffic if measures else ())
-            if period.seconds < MAX_PERIOD
-        ]
+        traffic = measures.traffic if measures else ()
+        periods = [period.of_others() for period in traffic if period.seconds < MAX_PERIOD]
         large = max(periods, key=_response_size, default=Traffic())
         if _response_size(large) >= LARGE_RESPONSE and Code.LARGE_READS not in codes:
             size = si_bytes(round(_response_size(large)))

@@ -42,7 +42,9 @@ def certificates(state: ClusterState) -> Iterator[Finding]:
 
 def invalid_on(state: ClusterState, row: EndpointRow) -> list[CertificateFact]:
     """Return the certificates on a member's node that have a fatal problem."""
-    facts = (fact for fact in (state.facts.certificates if state.facts else ()) if fact.member == row.name)
+    if not state.facts:
+        return []
+    facts = (fact for fact in state.facts.certificates if fact.member == row.name)
     return [fact for fact in facts if any(flaw.is_fatal for flaw in fact.problems_at(state.wall_time))]
 
 

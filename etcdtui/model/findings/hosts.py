@@ -73,11 +73,12 @@ def _mismatches(host: HostFacts, state: ClusterState) -> Iterator[Finding]:
 
 def _without_etcd(hosts: Sequence[HostFacts], state: ClusterState) -> Iterator[Finding]:
     """Yield the members that are down and whose host has no etcd service."""
-    for node in () if state.rows else hosts:
-        if node.unmounted:
-            yield hides_etcd(node.name, node.unmounted, "")
-    for path in () if state.rows else sorted({host.lost_file for host in hosts if not host.unmounted} - {""}):
-        yield _lost_file([host.name for host in hosts if host.lost_file == path], path)
+    if not state.rows:
+        for node in hosts:
+            if node.unmounted:
+                yield hides_etcd(node.name, node.unmounted, "")
+        for path in sorted({host.lost_file for host in hosts if not host.unmounted} - {""}):
+            yield _lost_file([host.name for host in hosts if host.lost_file == path], path)
     for row in state.rows:
         if row.member is None or row.reading.answered:
             continue

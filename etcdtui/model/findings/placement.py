@@ -15,8 +15,11 @@ from etcdtui.model.text import plural, sanitize
 
 def voters_by_machine(state: ClusterState) -> dict[str, list[EndpointRow]]:
     """Group the voters whose machine is known. Without nodes, the host of the peer URL stands for it."""
+    if not state.members_known:
+        return {}
+
     groups: dict[str, list[EndpointRow]] = {}
-    for row in state.voters if state.members_known else ():
+    for row in state.voters:
         machine = row.node.machine if row.node else ""
         if not state.nodes and row.member and not any(map(is_loopback, row.member.peer_urls)):
             machine = min(peer_hosts(row.member), default="")

@@ -278,7 +278,7 @@ def _only_survivor(state: ClusterState) -> str:
         or not (failure.is_data_gone or (is_waiting and failure.code is Code.MEMBER_REMOVED))
     ]
     is_lost = not state.members_known and state.leader_id is None
-    return usable[0] if is_lost and len(usable) == 1 < len(known) else ""
+    return usable[0] if is_lost and len(usable) == 1 and len(known) > 1 else ""
 
 
 def _remedies(state: ClusterState, row: EndpointRow, failure: Failure) -> Iterator[Remedy]:

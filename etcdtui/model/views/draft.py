@@ -103,7 +103,7 @@ def _decoded(value: bytes) -> str:
 
 
 def _has_only_crlf(text: str) -> bool:
-    return 0 < text.count("\r\n") == text.count("\n")
+    return "\r\n" in text and text.count("\r\n") == text.count("\n")
 
 
 def merge_values(base: bytes, ours: bytes, theirs: bytes) -> bytes | None:

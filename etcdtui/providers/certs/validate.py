@@ -63,7 +63,10 @@ def inspect(members: Members) -> tuple[CertificateFact, ...]:
 
 def kubernetes_facts(member: MemberTls) -> Iterator[CertificateFact]:
     """Yield the certificates of the control plane. Unless etcd verifies one, only its dates are judged."""
-    for file in member.config.kubeadm.files.values() if member.config and member.config.kubeadm else ():
+    if not member.config or not member.config.kubeadm:
+        return
+
+    for file in member.config.kubeadm.files.values():
         if file.role is None:
             continue
         fact = CertificateFact(file.role, member.name, None, file.path)

@@ -185,8 +185,11 @@ def _add_kernel(surroundings: Surroundings, output: str, access: NodeAccess, now
     groups = re.findall(r"^group \d+:(?:memory)?:(/.+)", output, _FLAGS)
     is_in_group = False
     lines = re.findall(r"^kernel (?:<\d+>)?\[ *(\d{1,11}\.\d+)\] ?(.*)", output, _FLAGS)
-    for stamp, text in lines if uptime else ():
-        time = now - int(uptime[1] if uptime else 0) + float(stamp)
+    if not uptime:
+        return
+
+    for stamp, text in lines:
+        time = now - int(uptime[1]) + float(stamp)
         if usage := re.match(r"memory: usage (\d{1,16})kB, limit (\d{1,16})kB", text):
             limit = Limit(Resource.MEMORY, int(usage[2]) << 10, int(usage[1]) << 10)
         elif limit and (group := re.search(r"oom_memcg=([^,]*)", text)):

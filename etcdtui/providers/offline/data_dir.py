@@ -334,7 +334,9 @@ def stored_cluster_id(files: DataFiles) -> int:
 
 def _absent_members(database: File) -> tuple[int, ...]:
     members = read_root(database)[0].bucket(b"members")
-    values = (value for _, value, _ in (members.items() if members else ()) if b'"clientURLs"' not in value)
+    if not members:
+        return ()
+    values = (value for _, value, _ in members.items() if b'"clientURLs"' not in value)
     return tuple(member for member, _ in filter(None, map(parse_peer, values)))
 
 

@@ -127,9 +127,12 @@ def _measure(reader: KeyReader, prefix: _Prefix, depth: int = 0) -> _Prefix:
     """Estimate the size of a prefix from its children. Only children with many keys are split further."""
     has_children = any(child_of(kv.key, prefix.key) for kv in prefix.sample)
     is_split = not prefix.key or (has_children and depth < _MAX_DEPTH and prefix.keys > _SAMPLE_KEYS)
+    if not is_split:
+        return _estimate(prefix)
+
     children = [
         _measure(reader, child, depth + 1) if child.keys * 4 > prefix.keys else _estimate(child)
-        for child in (islice(_children(reader, prefix), _MAX_CHILDREN) if is_split else ())
+        for child in islice(_children(reader, prefix), _MAX_CHILDREN)
     ]
     if not children:
         return _estimate(prefix)

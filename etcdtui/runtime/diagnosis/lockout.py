@@ -32,9 +32,10 @@ def explain_server(
     ):
         return None
     settings = lockout.settings_for(provider, state, client)
-    for obstacle in client_access.obstacles(client, settings) if settings else ():
-        if obstacle.is_certain:
-            return api_servers.rejected_by_settings(row, client, obstacle)
+    if settings:
+        for obstacle in client_access.obstacles(client, settings):
+            if obstacle.is_certain:
+                return api_servers.rejected_by_settings(row, client, obstacle)
     api = session.reader(row.endpoint)
     timeout = state.scaled(TIMEOUT)
     with suppress(EtcdtuiError):

@@ -149,7 +149,9 @@ class Evidence:
             # A restore changes the IDs. Members that lose their disks later bootstrap with the original IDs.
             is_newer = leader is not None and leader.start.predates(data.start)
             return row.member_id in self.absent and not is_newer and not self._was_restored()
-        has_same_start = leader is not None and 0 < leader.start.founded == data.start.founded
+        has_same_start = (
+            leader is not None and leader.start.founded > 0 and leader.start.founded == data.start.founded
+        )
         if not has_same_start and self._was_restored():
             return False
         # A member can receive entries and crash before it has announced itself. Its log is not older then.
@@ -190,7 +192,7 @@ class Evidence:
             return bool(before.lost_at and not are_back) or (revision > 1 and are_empty)
         if self._was_restored():
             return False
-        has_same_start = 0 < self.first_write == before.first_write
+        has_same_start = self.first_write > 0 and self.first_write == before.first_write
         if before.leadership == (now.raft_term, now.leader) and (before.keepers or not has_same_start):
             # The data can only come back with another leader.
             return True
@@ -218,7 +220,8 @@ class Evidence:
         starts = [data.start for data in self.disks.values() if data.cluster_id == node_data.cluster_id]
         if node_data.start.is_purged:
             return sum(start.is_purged for start in starts) >= self._quorum
-        return sum(0 < start.founded == node_data.start.founded for start in starts) >= self._quorum
+        founded = node_data.start.founded
+        return sum(start.founded > 0 and start.founded == founded for start in starts) >= self._quorum
 
     def likely_keepers(self) -> dict[str, int]:
         """Return the nodes that had the data and are not known to have lost it, with their revision."""

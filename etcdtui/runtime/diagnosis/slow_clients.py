@@ -107,9 +107,12 @@ def resolve(session: OpenCluster, state: ClusterState, addresses: set[str]) -> d
     """Name addresses after members, and after the API servers, nodes and pods that the cluster stores."""
     names = member_hosts(state)
     wanted = addresses - {"", "127.0.0.1", "::1"}
+    if not wanted:
+        return names
+
     reader = KeyReader(session)
     with suppress(EtcdtuiError):
-        for root in ROOTS if wanted else ():
+        for root in ROOTS:
             for resource, label in (
                 (b"pods/", "pod"),
                 (b"minions/", "node"),

@@ -322,9 +322,10 @@ def _api_servers(session: OpenCluster, state: ClusterState, row: EndpointRow) ->
     provider = session.provider
     if node is None or node.run_state is RunState.UNKNOWN or state.is_foreign(row):
         return
-    for server in (
-        provider.inspector.dependents(node.name) if provider.inspector.dependents is not None else ()
-    ):
+    if provider.inspector.dependents is None:
+        return
+
+    for server in provider.inspector.dependents(node.name):
         if server.is_pod:
             continue
         yield api_servers.readiness(row, server)

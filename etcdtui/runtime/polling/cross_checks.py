@@ -217,4 +217,4 @@ def _are_two_processes(proxies: set[str], first: str, second: str, connect: Conn
     # The counters of one process never decrease.
     counters = ((status.raft_term, status.raft_index, status.revision) for status in (before, between, after))
     in_order = all(low <= middle <= high for low, middle, high in zip(*counters, strict=True))
-    return not in_order or lists[0] == lists[2] != lists[1]
+    return not in_order or (lists[0] == lists[2] and lists[1] != lists[2])

@@ -157,7 +157,8 @@ class PreviewPane(Lines):
             skipped = (
                 max(0, line.lower().find(wanted) - width // 2) if at == first and len(line) > width else 0
             )
-            text = ("…" if skipped or at == start > 0 else "") + line[skipped : skipped + room].expandtabs(4)
+            is_cut = skipped > 0 or (at == start and start > 0)
+            text = ("…" if is_cut else "") + line[skipped : skipped + room].expandtabs(4)
             pieces = [text] if preview.value.is_dump or at < first else chopped(visible(text), width)
             yield from (_highlighted(visible(piece), wanted) for piece in pieces)
 

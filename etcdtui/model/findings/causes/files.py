@@ -45,7 +45,9 @@ def broken_configuration(incident: Incident, row: EndpointRow) -> Cause | None:
         related = incident.with_code(Code.SETTINGS_FILE_EMPTY)
     for other in incident.rows:
         other_settings = incident.settings(other)
-        is_copy = all(settings.get(name) == other_settings.get(name) != "" for name in identity)
+        is_copy = all(
+            settings.get(name) != "" and settings.get(name) == other_settings.get(name) for name in identity
+        )
         if is_copy and other is not row and is_running(other) and not is_running(row):
             defect = f"has the name and the URLs of {other.name}"
             related = []
@@ -77,7 +79,10 @@ def denied_file(incident: Incident, row: EndpointRow) -> Cause | None:
     errors = [file for denial in denials if row.name in denial.members for file in denial.terms]
     errors += (line for line in (node.exit_error, *node.log[-20:]) if _DENIED.search(line))
     data = [settings.get(name).rstrip("/") for name in ("data-dir", "wal-dir") if settings.get(name)]
-    for path, file in sorted(node.files.items()) if errors and account else ():
+    if not errors or not account:
+        return None
+
+    for path, file in sorted(node.files.items()):
         is_data = any(f"{path}/".startswith(f"{directory}/") for directory in data)
         if file is None or not (is_data or any(path in error for error in errors)):
             continue

@@ -216,9 +216,12 @@ def frozen(incident: Incident, row: EndpointRow) -> Cause | None:
 
 def throttled(incident: Incident, row: EndpointRow) -> Cause | None:
     """Report a CPU quota that is used up, or a limit of disk I/O on a member that is slow."""
+    if not is_running(row):
+        return None
+
     slow = [finding for finding in incident.problems(*_SLOWNESS, "network") if row.name in finding.members]
     has_symptoms = bool(slow) or not incident.serves(row)
-    for limit in incident.node(row).surroundings.limits if is_running(row) else ():
+    for limit in incident.node(row).surroundings.limits:
         cause = Cause(
             Code.RESOURCE_LIMIT,
             limit.resource,

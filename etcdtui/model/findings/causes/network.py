@@ -130,7 +130,9 @@ def shapes(links: Sequence[Link], layer: Layer) -> Iterator[tuple[str, list[Link
     """Group the links that fail at a layer. Yields a description, the links and the affected members."""
     left = [link for link in links if link.failed is layer]
     members = list(dict.fromkeys(name for link in links for name in link[:2]))
-    if left == list(links) and len({link.source for link in left}) > 1 < len({link.target for link in left}):
+    sources = {link.source for link in left}
+    targets = {link.target for link in left}
+    if left == list(links) and len(sources) > 1 and len(targets) > 1:
         yield f"{_join(members)} cannot reach each other", left, members
         return
     for name in members:
@@ -317,10 +319,11 @@ def _covers(rule: str, word: str) -> bool:
     if word.isdecimal():
         ranges = re.findall(r"[ ,](\d{1,5})[-:](\d{1,5})\b", rule, re.ASCII)
         return mentions(rule, word) or any(int(low) <= int(word) <= int(high) for low, high in ranges)
-    for network in re.findall(r"(?<!!= )(?<![\w:.])[\da-f:.]+/\d+", rule) if "port" not in rule else ():
-        with contextlib.suppress(ValueError):
-            if ipaddress.ip_address(word) in ipaddress.ip_network(network, strict=False):
-                return True
+    if "port" not in rule:
+        for network in re.findall(r"(?<!!= )(?<![\w:.])[\da-f:.]+/\d+", rule):
+            with contextlib.suppress(ValueError):
+                if ipaddress.ip_address(word) in ipaddress.ip_network(network, strict=False):
+                    return True
     return mentions(rule, word)
 
 

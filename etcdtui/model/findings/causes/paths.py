@@ -55,7 +55,10 @@ def _closed(incident: Incident, row: EndpointRow) -> tuple[str, FileStatus] | No
     files = incident.node(row).error_paths
     account = account_of(incident, row)
     data_dir = posixpath.normpath(incident.settings(row).get("data-dir"))
-    for path in paths_in(incident.exit_error(row)) if account else ():
+    if not account:
+        return None
+
+    for path in paths_in(incident.exit_error(row)):
         parts = parts_of(path)
         for parent, child in pairwise(parts):
             directory = files.get(parent)

@@ -21,9 +21,10 @@ def missing_mount(incident: Incident, row: EndpointRow) -> Finding | None:
 
 
 def changed_address(incident: Incident, row: EndpointRow) -> Finding | None:
-    for finding in incident.problems("peer URLs") if incident.has_moved(row) else ():
-        if any(remedy.action == "change-address" for remedy in finding.remedies):
-            return finding
+    if incident.has_moved(row):
+        for finding in incident.problems("peer URLs"):
+            if any(remedy.action == "change-address" for remedy in finding.remedies):
+                return finding
     return None
 
 

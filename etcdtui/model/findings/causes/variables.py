@@ -42,7 +42,7 @@ def proxy(incident: Incident, row: EndpointRow) -> Cause | None:
         hosts = _proxied(incident, row, [url.replace("http:", "https:") for url in client_urls(row)])
     if not hosts or not incident.is_member(row):
         return None
-    direct = [link for link in incident.links if link.source == row.name != link.target]
+    direct = [link for link in incident.links if link.source == row.name and link.target != row.name]
     direct = [link for link in direct if link.is_checked and link.failed in (None, Layer.RAFT)]
     logged = next((match[0] for line in node.log if (match := _ERROR_OF_PROXY.search(line))), "")
     symptoms = [finding for finding in incident.problems("network") if row.name in finding.members]

@@ -80,10 +80,11 @@ class LocalChannel(PipeChannel):
         os.set_blocking(pipes[0].fileno(), False)
         relays = []
         try:
-            for number in self._received if self._must_finish else ():
-                with pipes[number] as direct:
-                    relays.append(_spawn(_RELAY, direct, subprocess.DEVNULL))
-                pipes[number] = _pipe(relays[-1].stdout)
+            if self._must_finish:
+                for number in self._received:
+                    with pipes[number] as direct:
+                        relays.append(_spawn(_RELAY, direct, subprocess.DEVNULL))
+                    pipes[number] = _pipe(relays[-1].stdout)
         finally:
             self._pipes = pipes
             # This task ends with the command, which must be reaped even if the connection is closed by now.

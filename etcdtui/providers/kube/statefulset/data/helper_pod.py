@@ -414,9 +414,10 @@ class HelperPods:
         manifest["metadata"]["name"] += "-writer" if is_writable else "-reader"
         # Pods can share a ReadWriteOnce volume only on one machine.
         manifest["spec"]["nodeName"] = machine
-        for container in () if is_writable else manifest["spec"]["containers"]:
-            mounts = container["volumeMounts"]
-            container["volumeMounts"] = [{**mount, "readOnly": mount in place.mounts} for mount in mounts]
+        if not is_writable:
+            for container in manifest["spec"]["containers"]:
+                mounts = container["volumeMounts"]
+                container["volumeMounts"] = [{**mount, "readOnly": mount in place.mounts} for mount in mounts]
         helper = self._start(manifest, node, place)
         try:
             yield helper

@@ -221,8 +221,9 @@ class Client:
 
     def _forget_wrong_pins(self, pins: set[str], sent: dict[str, str]) -> None:
         """ssh does not ask for a PIN again, and may then log in with another method."""
-        for purpose in pins if _WRONG_PIN.search(self._process.errors()) else ():
-            self._secrets.refused(purpose, sent[purpose], often=True)
+        if _WRONG_PIN.search(self._process.errors()):
+            for purpose in pins:
+                self._secrets.refused(purpose, sent[purpose], often=True)
 
     def _failure(self, has_locked_key: bool) -> Exception:
         label = self._hop.label

@@ -108,7 +108,10 @@ def _has_etcd_files(server: Server, read: ReadFile) -> bool:
 
 def _running_in(server: Server, probe: ProbeResult) -> Iterator[Server]:
     """Yield k3s with the data directory that it runs in. It erases its arguments, but changes to there."""
-    for process in probe.embedded if server.distribution is Distribution.K3S else ():
+    if server.distribution is not Distribution.K3S:
+        return
+
+    for process in probe.embedded:
         if process.cwd.endswith("/server") and server.unit in ("", process.unit):
             is_main = not server.service and process.main == process.pid
             service = process.unit if is_main else server.service

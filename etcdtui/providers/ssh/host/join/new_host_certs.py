@@ -170,7 +170,10 @@ class NewHostCerts:
             problems += key_problems(chain[0], TlsFile(files.get(key, PublicFile()).public_key), key)
             yield from ((cert, problem.text) for problem in problems if problem.is_fatal)
         for ca, leaf in (("peer-trusted-ca-file", "peer-cert-file"), ("trusted-ca-file", "etcdctl-cert")):
-            for other in self.siblings if (path := self.paths.get(ca, "")) in files else ():
+            if (path := self.paths.get(ca, "")) not in files:
+                continue
+
+            for other in self.siblings:
                 chain = list(other.chain(leaf))
                 if trust_anchor(chain, other.chain(ca)) and not trust_anchor(
                     chain, load(files[path].certificates)

@@ -149,7 +149,10 @@ def _replace_scalars(text: str, node: Any, old: Any, new: Any) -> str:
     for key, child in reversed(children):
         text = _replace_scalars(text, child, old[key], new[key])
     separator = ", " if text[node.start_mark.index] == "{" else "\n" + " " * node.start_mark.column
-    for key in sorted(new.keys() - old.keys()) if is_mapping else ():
+    if not is_mapping:
+        return text
+
+    for key in sorted(new.keys() - old.keys()):
         first = node.value[0][0]
         at = first.start_mark.index
         name = json.dumps(key) if first.style else key

@@ -78,11 +78,12 @@ def recreate_steps(
     if version:
         yield f"  image: {_image(container.image, version)}"
     flags = parse_flags(detected.argv)
-    for key, value in () if config_file else changes.items():
-        # etcd refuses to start if a setting is both a flag and a variable.
-        is_flag = key in flags and key in parse_flags(" ".join(container.argv).split())
-        place, word = ("command", f"--{key}") if is_flag else ("environment", variable_of(key))
-        yield f"  {place}: remove {word}" if value is None else f"  {place}: {word}={value}"
+    if not config_file:
+        for key, value in changes.items():
+            # etcd refuses to start if a setting is both a flag and a variable.
+            is_flag = key in flags and key in parse_flags(" ".join(container.argv).split())
+            place, word = ("command", f"--{key}") if is_flag else ("environment", variable_of(key))
+            yield f"  {place}: remove {word}" if value is None else f"  {place}: {word}={value}"
     yield f"run: {up}" if up else f"run: {tool} stop {name} && {tool} rm {name}, and then that command"
 
 

@@ -28,7 +28,10 @@ def neighbor_host(host: EtcdHost, unit: str) -> EtcdHost:
 def find_neighbors(host: EtcdHost, probe: ProbeResult | None = None) -> Iterator[Neighbor]:
     """Without the result of a full probe, the host is probed."""
     member_paths = _tls_paths(host.etcd.settings, host.etcd.cwd)
-    for other in _other_members(host, probe or host.probe(full=True)) if member_paths else ():
+    if not member_paths:
+        return
+
+    for other in _other_members(host, probe or host.probe(full=True)):
         paths = [*member_paths.values(), *other.paths.values()]
         resolved = host.shell.run_privileged(script(_RESOLVE, *paths)).text.splitlines()
         real = dict(zip(paths, resolved, strict=False))
