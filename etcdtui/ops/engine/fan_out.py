@@ -1,4 +1,4 @@
-"""Finds the steps of a restore that run on all hosts at once, because the cluster is down anyway.
+"""Finds the steps of a restore that run on all hosts or pods at once, because the cluster is down anyway.
 
 Each node keeps its own step, so that its guards, its audit lines, its status and its undo stay separate.
 """

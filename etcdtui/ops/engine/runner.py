@@ -78,7 +78,7 @@ from etcdtui.ops.engine.verifications import CheckResult, run_check
 from etcdtui.ops.engine.waiting import CHECK_INTERVAL, WaitEnd, wait_for
 from etcdtui.ops.shared.cleanup.removal import sweep_after
 from etcdtui.ops.shared.nodes.data_checks import foreign_data, unread_warning
-from etcdtui.providers.capabilities import has_hosts
+from etcdtui.providers.capabilities import has_hosts, has_pods
 from etcdtui.providers.operation import Operation, observed_by
 from etcdtui.providers.timeouts import extended_timeouts
 from etcdtui.tasks import Tasks, parallel
@@ -721,7 +721,7 @@ class _Run:
             return outcome.result()
 
         indexes = companions(self.plan, self.index, self.state)
-        if not indexes or not has_hosts(self.context.provider):
+        if not indexes or not (has_hosts(self.context.provider) or has_pods(self.context.provider)):
             return self._run_executor(self.index)
         if not all(parallel("guards", self._is_clear, indexes)):
             # A step with an objection waits for its turn, where the objection is retried or reported.

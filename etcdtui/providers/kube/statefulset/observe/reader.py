@@ -267,8 +267,10 @@ class StatefulSetReader:
         paths = [self.budgets_path, *map_paths.values(), scalers_path, self.core]
         if etcd.pvcs:
             paths.append(pvcs_path)
+        machines = set(filter(None, map(machine_to_check, basis[1].values())))
         with closing(Tasks("")) as tasks:
             responses = {path: tasks.submit("related", partial(self.api.get, path)) for path in paths}
+            nodes = {name: tasks.submit("related", partial(self.read_node, name)) for name in machines}
 
         def read(permission: str, path: str, *, is_optional: bool = False) -> Mapping[str, Any] | Unknown:
             """Return an empty mapping if the object does not exist."""
@@ -311,8 +313,7 @@ class StatefulSetReader:
             bool(config_map.get("immutable")),
             next(iter(unread.values()), None),
         )
-        machines = set(filter(None, map(machine_to_check, basis[1].values())))
-        return _Related(started_at, basis, state, scripts, {name: self.read_node(name) for name in machines})
+        return _Related(started_at, basis, state, scripts, {name: nodes[name].result() for name in machines})
 
     def read_node(self, name: str) -> Json | Unknown:
         """Fetch a Node. Empty if it does not exist. A Role cannot grant this, so it is often unknown."""
