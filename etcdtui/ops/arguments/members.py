@@ -6,7 +6,7 @@ from typing import Literal, TypedDict
 
 from msgspec import UNSET, UnsetType
 
-from etcdtui.ops.arguments.base import Arguments, CheckArgs, Lock, StepArgs, Trait
+from etcdtui.ops.arguments.base import Args, Arguments, CheckArgs, Lock, StepArgs, Trait
 
 
 class MemberRef(TypedDict):
@@ -96,6 +96,12 @@ class DecommissionNode(OnNode, StepArgs, frozen=True):
 
     verb = "node.retire"
     traits = Trait.CHANGES_MEMBERS | Trait.ON_OWN_NODE | Trait.NEEDS_MEMBER_DATA | Trait.REPORTED
+    part: Literal["begin", "finish"] | UnsetType = UNSET
+    """Set if the work is split in two steps, so that others can run while the node's pod terminates."""
+
+    @classmethod
+    def traits_of(cls, args: Args) -> Trait:
+        return cls.traits & ~Trait.REPORTED if args.get("part") == "begin" else cls.traits
 
 
 class ArchiveOldData(StepArgs, frozen=True):

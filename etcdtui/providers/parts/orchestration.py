@@ -116,6 +116,12 @@ class Replicas(Protocol):
     def plan_size(self, nodes: int) -> Operation:
         """Add one node, or remove the last one."""
 
+    def plan_begin_decommission(self, node: str) -> Operation:
+        """Give up the last node, without waiting until it is gone."""
+
+    def plan_finish_decommission(self, node: str) -> Operation:
+        """Wait until that node is gone, and delete its settings."""
+
     def foreign_data_reason(self, node: str) -> str:
         """Describe the volumes that `quarantine_node` has protected; empty if there are none."""
 

@@ -84,6 +84,12 @@ class _Part:
     def plan_hold_all(self) -> Operation:
         return cast(Operation, self.plan_stop_all())
 
+    def plan_begin_decommission(self, node: str) -> Operation:
+        return cast(Operation, self.plan_decommission(node))
+
+    def plan_finish_decommission(self, node: str) -> Operation:
+        return Operation("", lambda: f"{node}: decommissioned")
+
     def _plan(self, name: str, *args: Any, bump: int = 0, **_: object) -> Operation | None:
         act, described, passed = _PAIRS[name]
         args = (*args, STOP_TIMEOUT) if name == "plan_stop" else args

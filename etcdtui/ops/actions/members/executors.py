@@ -52,6 +52,7 @@ from etcdtui.ops.shared.planners.choice import planner_for
 from etcdtui.polling import wait_until
 from etcdtui.providers.capabilities import NewNode, on_hosts, provisioning_of
 from etcdtui.providers.operation import Operation
+from etcdtui.providers.orchestrated import orchestrated
 
 PERSIST_ATTEMPTS = 3
 LIST_TIMEOUT = 2.0
@@ -104,7 +105,7 @@ def _add(args: AddMember, context: Context) -> str:
     if (member := added(context.state())) is not None:
         # If the response was lost, take the ID from the member list.
         report_member(args.peer_urls, member.id)
-    name = member_name_in(args, context.fresh())
+    name = member_name_in(args, state)
     return f"added {name} as a {'learner' if args.learner else 'voter'}"
 
 
@@ -403,6 +404,11 @@ def _start_dependencies(args: StartDependencies, context: Context) -> Done:
 
 @executor(DecommissionNode)
 def _decommission(args: DecommissionNode, context: Context) -> Done:
+    if args.part == "begin":
+        return orchestrated(context.provider).replicas.plan_begin_decommission(args.node)
+    if args.part == "finish":
+        return orchestrated(context.provider).replicas.plan_finish_decommission(args.node)
+
     provisioning = provisioning_of(context.provider)
     if not planner_for(context.provider).prepare_decommission(context, args.node):
         return f"{sanitize(args.node)} is no longer in the node list"

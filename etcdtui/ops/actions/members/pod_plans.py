@@ -9,6 +9,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
+from msgspec import structs
+
 from etcdtui.errors import AlreadyDone, GuardRefused
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState
 from etcdtui.model.notes import Note, Notes, warning
@@ -25,6 +27,7 @@ from etcdtui.ops.actions.members.steps import (
 )
 from etcdtui.ops.arguments.bootstrap import ResizeSettings
 from etcdtui.ops.arguments.members import (
+    DecommissionNode,
     HaltNode,
     HoldsNoVote,
     JoinedByScript,
@@ -200,6 +203,8 @@ def _shrink(
             voters -= 1 if orphan.is_voter else 0
 
     size = len(numbered.replicas.removal_order())
+    overlaps = len(going) > 1 and all(_may_linger(provider, rows.get(name)) for name in going)
+    completions: list[Step] = []
     for name in going:
         size -= 1
         row = rows.get(name)
@@ -210,20 +215,51 @@ def _shrink(
             removal = members_steps.removal_steps(provider, state, row, row.member, exclude)
         else:
             removal = [members_steps.decommission_step(provider, name, OfMember(None, node.peer_urls, name))]
+        if overlaps:
+            removal[-1], finish = _split_decommission(provider, removal[-1])
+            completions.append(finish)
         if row is not None and row.is_voter:
             removal = budget.around_removal(voters, removal)
             voters -= 1
         steps += removal
         if ScaleOptions.of(request).delete_data:
-            steps.append(pods.discard_step(provider, name, node.peer_urls, sanitize(name)))
+            discard = pods.discard_step(provider, name, node.peer_urls, sanitize(name))
+            (completions if overlaps else steps).append(discard)
 
-    steps += [*budget.sized_for(size), *(_resized_steps(provider, size) if going else ())]
+    steps += [*completions, *budget.sized_for(size), *(_resized_steps(provider, size) if going else ())]
     deleted = warning("the PVCs of removed nodes and their data will be deleted")
     notes: Notes = (
         "nodes are removed in reverse ordinal order, each after its member is gone from the member list",
         *([deleted] if ScaleOptions.of(request).delete_data else numbered.pods.removal_notes()),
     )
     return Scaling(steps, notes, removed=(*(row.name for row in without_node), *going), dangerous=True)
+
+
+def _may_linger(provider: Provider, row: EndpointRow | None) -> bool:
+    """Return whether the next member may be removed while this member's pod terminates.
+
+    A pod's scripts may change the member list until it is gone, and only a forced deletion ends a lost pod.
+    """
+    if row is None or row.node is None or row.member is None or not row.reading.answered:
+        return False
+    replicas = orchestrated(provider).replicas
+    return not (
+        replicas.manages_members() or replicas.registers_itself(row.node.name) or row.node.unreachable
+    )
+
+
+def _split_decommission(provider: Provider, whole: Step) -> tuple[Step, Step]:
+    """Return the steps that begin and finish a decommissioning. It has been checked as a whole."""
+    replicas = orchestrated(provider).replicas
+    args = DecommissionNode.read(whole.args)
+    begin = Step.of(
+        structs.replace(args, part="begin"),
+        f"let the pod {sanitize(args.node)} terminate",
+        replicas.plan_begin_decommission(args.node).unchecked(),
+        guards=whole.guards,
+    )
+    finish = whole.with_args(structs.replace(args, part="finish"))
+    return begin, finish.with_call(replicas.plan_finish_decommission(args.node).unchecked())
 
 
 def _resized_steps(provider: Provider, members: int) -> list[Step]:

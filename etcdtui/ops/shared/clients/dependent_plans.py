@@ -12,7 +12,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.cluster import ResetDependents, RestartDependents, WaitForDependents
 from etcdtui.ops.arguments.maintenance import DisarmAlarm
-from etcdtui.ops.arguments.members import NodeDecommissioned, SetSize
+from etcdtui.ops.arguments.members import DecommissionNode, NodeDecommissioned, SetSize
 from etcdtui.ops.arguments.recovery import ArchiveData, ClearAlarms, NewClusterHealthy, RestoreNode
 from etcdtui.ops.arguments.settings import Reconfigure, Restart
 from etcdtui.ops.engine.plan import Plan, Step, all_args
@@ -87,7 +87,11 @@ def _stops(step: Step) -> bool:
     """Offline restarts do not count: the cluster may work only after the last of them."""
     if (change := step.args_of(Reconfigure)) is not None:
         return change.restart is Restart.ROLLING
-    return step.has(Trait.STOPS | Trait.RESTARTS) or step.is_a(RestartDependents) or retires_node(step)
+    return (
+        step.has(Trait.STOPS | Trait.RESTARTS)
+        or step.is_a(RestartDependents, DecommissionNode)
+        or retires_node(step)
+    )
 
 
 def _affected(step: Step, dependents: Collection[Dependent]) -> set[Dependent]:

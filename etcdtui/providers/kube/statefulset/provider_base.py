@@ -260,6 +260,14 @@ class KubeProviderBase(LoggedIn):
         """Close the port-forwards to a pod, and keep them closed while it is stopped."""
         return self._forwards.suspended(node)
 
+    def wait_until_terminating(self, node: str) -> None:
+        """Wait until the deletion of a pod has begun. Raises NodeError."""
+        for _ in self._pod_changes(POD_TERMINATION_GRACE):
+            pod = self.reader().pods().get(node)
+            if pod is None or "deletionTimestamp" in pod["metadata"]:
+                return
+        raise NodeError(f"{node}: Kubernetes does not delete its pod", "check the StatefulSet's replicas")
+
     def wait_until_gone(self, node: str, timeout: float) -> None:
         """Wait until a pod is deleted.
 

@@ -6,6 +6,7 @@ import json
 import re
 import time
 from collections.abc import Mapping
+from dataclasses import replace
 from functools import partial
 from typing import Any
 
@@ -41,7 +42,7 @@ from etcdtui.providers.kube.statefulset.provider_base import (
     POD_TERMINATION_GRACE,
     KubeProviderBase,
 )
-from etcdtui.providers.operation import Operation
+from etcdtui.providers.operation import Operation, joined
 from etcdtui.suggestions import Command
 
 _NAME = "name"
@@ -160,15 +161,31 @@ class Scaling:
 
     def plan_decommission(self, node: str) -> Operation:
         """Scale down if necessary and remove the node's configuration file. The PVC is kept."""
-        state = self._client.state()
-        new_size = self._client.count_with(node) - 1
-        etcd = state.etcd
-        key = state.etcd.config_file.format(pod=node)
+        scaling = self._plan_scale_down(node)
+        rest = self.plan_finish_decommission(node)
 
+        def perform() -> StepResult | str:
+            scaling.perform()
+            return rest.perform()
+
+        return replace(joined((scaling, rest)), perform=perform)
+
+    def plan_begin_decommission(self, node: str) -> Operation:
+        scaling = self._plan_scale_down(node)
+
+        def perform() -> str:
+            scaling.perform()
+            # Until then, a PodDisruptionBudget counts the pod as available.
+            self._client.wait_until_terminating(node)
+            return f"{node}: its pod is terminating"
+
+        return replace(scaling, perform=perform)
+
+    def _plan_scale_down(self, node: str) -> Operation:
+        """Make the StatefulSet give up its last pod, unless it has done so."""
+        new_size = self._client.count_with(node) - 1
         request = self._lifecycle.scale_request(new_size)
         deletions = self._lifecycle.deletions(node)
-        removals = [self._file_patch(key, None)] if etcd.own_file and not state.immutable else []
-        resets_template = not etcd.own_file and not self.registers_itself(node)
 
         def perform() -> str:
             etcd = self._client.reader().read_set()
@@ -184,6 +201,23 @@ class Scaling:
 
             self._client.remember(())
             self._lifecycle.end_pods(deletions)
+            return f"{node}: scaled away"
+
+        def check() -> None:
+            self._lifecycle.check_scale(new_size)
+            self._client.require_allowed(*deletions.values())
+
+        summary = self._lifecycle.scale_summary(new_size)
+        return Operation(summary, perform, lines_of(request, *deletions.values()), check=check)
+
+    def plan_finish_decommission(self, node: str) -> Operation:
+        state = self._client.state()
+        etcd = state.etcd
+        key = etcd.config_file.format(pod=node)
+        removals = [self._file_patch(key, None)] if etcd.own_file and not state.immutable else []
+        resets_template = not etcd.own_file and not self.registers_itself(node)
+
+        def perform() -> str:
             if self._client.node_problem(node):
                 self._client.delete_removed_pod(node)
             self._client.wait_until_gone(node, etcd.grace + POD_TERMINATION_GRACE)
@@ -197,18 +231,12 @@ class Scaling:
                     after_join(self._client).settle()
 
             pvcs = etcd.pvc_names(node) if isinstance(now.pvcs, Unknown) else now.existing_pvcs(node)
-            if etcd.deletes_pvcs or not pvcs:
+            if now.etcd.deletes_pvcs or not pvcs:
                 return f"{node}: decommissioned"
             kept = "is kept with the old member's data until the StatefulSet grows again"
             return f"{node}: decommissioned; PVC {', '.join(pvcs)} {kept}"
 
-        def check() -> None:
-            self._lifecycle.check_scale(new_size)
-            self._client.require_allowed(*deletions.values(), *removals)
-
-        parts = [self._lifecycle.scale_summary(new_size)]
-        if self._client.node_problem(node):
-            parts.append(f"force-delete pod {node}")
+        parts = [f"force-delete pod {node}"] if self._client.node_problem(node) else []
         if etcd.own_file:
             parts.append(f"{'delete' if removals else 'keep'} {_file_name(etcd, node)}")
         elif resets_template:
@@ -216,8 +244,8 @@ class Scaling:
 
         pvcs = ", ".join(etcd.pvc_names(node)) or "none"
         parts.append(f"PVCs {'deleted by Kubernetes' if etcd.deletes_pvcs else 'kept'}: {pvcs}")
-        commands = lines_of(request, *deletions.values(), *removals)
-        return Operation("; ".join(parts), perform, commands, check=check)
+        check = partial(self._client.require_allowed, *removals)
+        return Operation("; ".join(parts), perform, lines_of(*removals), check=check)
 
     def plan_archive_old_data(self, node: str, stamp: str = "") -> Operation:
         """Raise NotOffered: a PVC cannot be archived."""

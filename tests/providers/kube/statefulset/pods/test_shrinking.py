@@ -1,0 +1,46 @@
+"""The order in which a plan removes several members and their pods. No cluster runs."""
+
+from __future__ import annotations
+
+from dataclasses import replace
+
+from etcdtui.model.cluster import Reading, State
+from etcdtui.ops.arguments.members import DecommissionNode, DiscardData, NodeDecommissioned, RemoveMember
+from etcdtui.ops.engine.action import Request
+from tests.providers.kube.sets import shape_of
+from tests.providers.kube.statefulset.pods.offline import BY_ID, Objects
+from tests.providers.kube.statefulset.pods.offline import offline as offline
+from tests.providers.kube.statefulset.pods.planning import seen
+
+
+def shrinking_steps(offline, *, silent="", **options):
+    shape = shape_of()
+    provider = offline(Objects(shape))
+    state = seen(provider, shape)
+    rows = (replace(row, reading=Reading(State.DOWN)) if row.name == silent else row for row in state.rows)
+    request = Request(replace(state, rows=tuple(rows)), provider, None, {"voters": 1, **options}, "p")
+    steps = BY_ID["scale"].plan(request).steps
+    return [step for step in steps if step.is_a(RemoveMember, DecommissionNode, DiscardData)]
+
+
+def outline(steps):
+    return [" ".join(filter(None, (step.verb, step.args.get("part"), step.node))) for step in steps]
+
+
+def test_next_member_is_removed_while_the_previous_pod_terminates(offline):
+    steps = shrinking_steps(offline, delete_data=True)
+
+    assert outline(steps) == [
+        "member.remove etcd-2", "node.retire begin etcd-2",
+        "member.remove etcd-1", "node.retire begin etcd-1",
+        "node.retire finish etcd-2", "node.discard etcd-2",
+        "node.retire finish etcd-1", "node.discard etcd-1",
+    ]  # fmt: skip
+    assert [step.node for step in steps if step.awaits(NodeDecommissioned)] == ["etcd-2", "etcd-1"]
+    assert all(step.guards for step in steps)
+
+
+def test_pod_that_does_not_respond_is_gone_before_the_next_removal(offline):
+    assert outline(shrinking_steps(offline, silent="etcd-2")) == [
+        "member.remove etcd-2", "node.retire etcd-2", "member.remove etcd-1", "node.retire etcd-1",
+    ]  # fmt: skip
