@@ -165,7 +165,8 @@ def _parts(raw: str) -> tuple[str, str, str]:
             rest = " ".join(
                 f"{key}={value}" for key, value in fields.items() if key not in _UNSHOWN and value != ""
             )
-            return subject, error, subject + f": {error}" * bool(error) + f" ({rest})" * bool(rest)
+            message = f"{subject}: {error}" if error else subject
+            return subject, error, f"{message} ({rest})" if rest else message
     text = read_line(raw).text[:_MAX_LINE]
     match = _ERROR_OF_3_4.search(text)
     return (text[: match.start()], match[1], text) if match else (text, "", text)

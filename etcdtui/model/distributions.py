@@ -112,15 +112,19 @@ class Server:
         name = self.service or self.distribution.default_service
         if self.is_openrc:
             return ["rc-service", name, verb]
-        return ["systemctl", verb, *["--no-block"] * (verb == "start"), name]
+        if verb == "start":
+            return ["systemctl", verb, "--no-block", name]
+        return ["systemctl", verb, name]
 
     def line(self, verb: str) -> str:
         return shlex.join(self.control(verb))
 
     def command(self, *words: str) -> str:
         """Return a command of the distribution's own CLI, for this server's data directory."""
-        is_moved = self.root != self.distribution.default_root
-        return shlex.join([self.program, *words, *[f"--data-dir={self.root}"] * is_moved])
+        argv = [self.program, *words]
+        if self.root != self.distribution.default_root:
+            argv.append(f"--data-dir={self.root}")
+        return shlex.join(argv)
 
     def kubectl(self, *words: str) -> str:
         """Return a kubectl command for root on a server of k3s or RKE2."""

@@ -142,5 +142,7 @@ def count_are(count: int, noun: str) -> str:
 
 def describe_v2_keys(keys: Sequence[str]) -> str:
     """Return the number of v2 keys and their first names, such as ``2 v2 keys (/a, /b)``."""
-    names = [sanitize(key, 80) for key in keys[:5]] + ["..."] * (len(keys) > 5)
+    names = [sanitize(key, 80) for key in keys[:5]]
+    if len(keys) > 5:
+        names.append("...")
     return plural(len(keys), "v2 key") + (f" ({', '.join(names)})" if keys else "")

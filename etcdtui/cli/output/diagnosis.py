@@ -89,7 +89,8 @@ def summarize(
 
 def _scope(report: HealthReport, has_logs: bool) -> tuple[str, ...]:
     passed = dict.fromkeys(finding.check for finding in report.findings if finding.severity is Severity.OK)
-    lines = [f"checked: {sanitize(', '.join(passed))}" + "; the last hour of the logs" * has_logs]
+    logs = "; the last hour of the logs" if has_logs else ""
+    lines = [f"checked: {sanitize(', '.join(passed))}{logs}"]
     unseen = ["requests that do not reach etcd or use a disabled v2 API", "hashes of the data (--data)"]
     if periods := [measures.traffic for measures in report.measures if len(measures.traffic) > 1]:
         watched, longest, uptime = (min(traffic[n].seconds for traffic in periods) for n in (0, -2, -1))
@@ -100,7 +101,8 @@ def _scope(report: HealthReport, has_logs: bool) -> tuple[str, ...]:
         )
     else:
         unseen[0] = "requests"
-    unseen += ["logs and disks (--ssh, --this-host or --context)"] * (not has_logs)
+    if not has_logs:
+        unseen.append("logs and disks (--ssh, --this-host or --context)")
     return (*lines, f"not covered: {', '.join(unseen)}")
 
 
@@ -167,7 +169,8 @@ def _lines(finding: Finding, state: ClusterState, target: list[str]) -> list[str
     if rule := _rule(finding):
         lines.append(f"  {sanitize(cause_of(finding))} {rule.link}")
     if certainty := certainty_of(finding, target):
-        lines.append(f"  {finding.certainty}: {'to check, ' * bool(finding.verify)}{certainty}")
+        purpose = "to check, " if finding.verify else ""
+        lines.append(f"  {finding.certainty}: {purpose}{certainty}")
     lines += [f"  changed: {sanitize(line)}" for line in finding.changes]
     lines += [f"  {sanitize(line)}" for line in finding.details[: finding.shown_details]]
     if fix := remedy_line(finding, state, target):

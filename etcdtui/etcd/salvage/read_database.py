@@ -103,7 +103,8 @@ def load_database(
         # Without a WAL that continues this root page, only other leaf pages can have later writes.
         revision = store.revision
         _fill_holes(unread, store, [(revision, END)])
-        damage.holes += [(revision, END)] * (store.revision > revision)
+        if store.revision > revision:
+            damage.holes.append((revision, END))
     if damage.holes:
         _fill_holes(file.leaves(), store, damage.holes)
     return store, replace(damage, is_earlier=is_earlier, no_meta_page=no_meta_page)
@@ -293,7 +294,9 @@ def _mended(item: Item, is_missing: Callable[[int], bool]) -> _Record | None:
     with suppress(ValueError):
         fields, main = key_value_fields(item.value), int.from_bytes(item.key[:8])
         stated = fields.get(3, main)
-        key = revision_key(stated, int.from_bytes(item.key[9:17]) % END) + TOMBSTONE * (3 not in fields)
+        key = revision_key(stated, int.from_bytes(item.key[9:17]) % END)
+        if 3 not in fields:
+            key += TOMBSTONE
         if differ_in_one_byte(key, item.key):
             if stated == main or not is_missing(main):
                 return _record(item._replace(key=key))

@@ -157,6 +157,9 @@ class Store:
             f"WHERE main >= :revision OR (NOT deleted AND {_IS_LATEST}) ORDER BY main, sub",
             {"revision": self.compacted},
         )
-        records = ((revision_key(main, sub) + TOMBSTONE * deleted, data) for main, sub, deleted, data in rows)
+        records = (
+            (revision_key(main, sub) + (TOMBSTONE if deleted else b""), data)
+            for main, sub, deleted, data in rows
+        )
         with path.open("wb", buffering=1 << 20) as stream:
             write_database(stream, {b"key": records, **{name: self.items(name) for name in BUCKETS}})

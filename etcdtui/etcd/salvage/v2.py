@@ -72,7 +72,7 @@ def recover_v2(search: SnapshotSearch, wal: Wal, find_etcd: FindEtcd, work: Path
 def _paths_in(store: V2Store) -> set[str]:
     """Return the paths that clients have stored. A directory ends with a slash."""
     nodes = (*nodes_below(store, "1"), *nodes_below(store, "2"))
-    return {node["Path"] + "/" * (node["Children"] is not None) for node in nodes}
+    return {node["Path"] if node["Children"] is None else node["Path"] + "/" for node in nodes}
 
 
 def _key_names(paths: set[str]) -> tuple[str, ...]:
@@ -85,7 +85,8 @@ def _written_paths(start: RaftSnapshot | None, wal: Wal) -> set[str]:
     for _, data in wal.entries_of((requests.V2,), start.raft_index if start else 0):
         request = decode(requests.parse_request(data)[1])
         if request.get(2) in (b"PUT", b"POST") and not _is_internal(request):
-            paths.add(request.get(3, b"").decode(errors="replace") + "/" * bool(request.get(5)))
+            suffix = "/" if request.get(5) else ""
+            paths.add(request.get(3, b"").decode(errors="replace") + suffix)
     return paths
 
 

@@ -52,7 +52,8 @@ class Clue(NamedTuple):
     def line(self, now: float, *, whole: bool = False) -> str:
         """Return it as in ``n1, n2 logged 12 times, 5m00s to 2s ago: text``."""
         ages = dict.fromkeys(duration(now - moment) for moment in (self.first, self.last) if moment)
-        count = f" {self.times:,} times{',' * bool(ages)}" if self.times > 1 else ""
+        comma = "," if ages else ""
+        count = f" {self.times:,} times{comma}" if self.times > 1 else ""
         period = f" {' to '.join(ages)} ago" if ages else ""
         verb = {Kind.CRASH: " failed", Kind.START: " started", Kind.LOG: " logged"}.get(self.kind, "")
         text = sanitize(self.text)

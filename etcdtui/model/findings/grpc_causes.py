@@ -172,6 +172,8 @@ def possible_reasons(method: str, code: str, facts: Facts) -> list[Reason]:
 def meaning_of(method: str, code: str) -> str:
     """List etcd's errors with this code, or explain the only one."""
     reasons = possible_reasons(method, code, Facts())
+    if not reasons:
+        return ""
     if len(reasons) == 1:
         return reasons[0].cause(Facts())
-    return "One of: " * bool(reasons) + ", ".join(reason.error or "a malformed request" for reason in reasons)
+    return "One of: " + ", ".join(reason.error or "a malformed request" for reason in reasons)

@@ -201,9 +201,11 @@ def _with_reasons(
     """With several reasons, each step names the error to which it applies."""
     if len(reasons) == 1:
         return replace(finding, cause=reasons[0].cause(facts), manual=(reasons[0].fix(facts),))
+
+    causes = " ".join(reason.cause(facts) for reason in reasons)
     return replace(
         finding,
-        cause="Possible causes: " * bool(reasons) + " ".join(reason.cause(facts) for reason in reasons),
+        cause=f"Possible causes: {causes}" if reasons else "",
         manual=tuple(reason.conditional_fix(facts) for reason in reasons),
         verify=_READ_CLIENT_LOG,
     )
@@ -212,8 +214,9 @@ def _with_reasons(
 def _too_large(finding: Finding, facts: grpc_causes.Facts, size: float) -> Finding:
     reason = grpc_causes.TOO_LARGE
     remedy = Remedy("settings-set", options=(("settings", grpc_causes.higher_request_limit(facts)),))
+    remedies = [remedy] if facts.max_request_bytes < grpc_causes.MAX_REQUEST_BYTES else []
     return replace(
-        finding.offering(*[remedy] * (facts.max_request_bytes < grpc_causes.MAX_REQUEST_BYTES)),
+        finding.offering(*remedies),
         code=Code.REQUESTS_TOO_LARGE,
         message=f"{finding.message}: they are too large",
         cause=f"{reason.cause(facts)} A higher limit lets them through, but large writes delay all others.",
@@ -240,10 +243,13 @@ def _logins(member: _Member) -> Iterator[Finding]:
     if period is not None and logins(member.recent) + waiting > MIN_RECENT_CALLS:
         others = sum(period.calls(method).count for method in DATA_METHODS - {"Authenticate"})
         text = f"checked {logins(period):,} logins for {others:,} other requests {member.during(period)}"
+        text += f", and used {_cpu(period)}"
+        if waiting > 1:
+            text += f"; {waiting:,} more are waiting"
         yield member.report(
             Code.FREQUENT_LOGINS,
             "Authenticate",
-            f"{text}, and used {_cpu(period)}" + f"; {waiting:,} more are waiting" * (waiting > 1),
+            text,
             "Each login hashes the password with bcrypt, which takes about 0.1 s of CPU time and delays all "
             "other requests. A restart does not help.",
             "make the client log in once and reuse its connection and token, or use a client certificate",

@@ -66,7 +66,12 @@ class KubernetesKey(NamedTuple):
     @property
     def containers(self) -> list[bytes]:
         """Return the keys of the namespace and the CustomResourceDefinition that the object needs."""
-        return [self.namespace_key] * bool(self.namespace) + [self.definition] * self.is_custom
+        keys = []
+        if self.namespace:
+            keys.append(self.namespace_key)
+        if self.is_custom:
+            keys.append(self.definition)
+        return keys
 
     def key_of(self, *parts: str) -> bytes:
         """Return the key of another object in the same cluster. Empty parts are skipped."""

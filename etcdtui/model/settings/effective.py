@@ -68,9 +68,8 @@ class Launch:
             given = of_file(load(self.config_text), self.config_path) if path else given
         except ValueError as error:
             given, reason = (), sanitize(str(error), 200)
-            problems += [
-                SettingProblem(f"{path} is invalid: {reason}", (), (path, reason))
-            ] * self.is_complete
+            if self.is_complete:
+                problems.append(SettingProblem(f"{path} is invalid: {reason}", (), (path, reason)))
         settings = resolve(given, is_complete=self.is_complete and bool(given or not path))
         return replace(settings, problems=(*problems, *settings.problems))
 

@@ -67,7 +67,8 @@ class OperationRecord:
         if self == UNREADABLE:
             return "the record of an unfinished operation is damaged, or was written by a newer etcdtui"
         when = f"{sanitize(self.started[:16].replace('T', ' '))} UTC"
-        what = f"{'the undo of ' * self.is_undo}{sanitize(self.action, 40)}"
+        action = sanitize(self.action, 40)
+        what = f"the undo of {action}" if self.is_undo else action
         end = "was interrupted" if self.is_own else "has not finished"
         return f"{what} {end} (started by {sanitize(self.operator, 60)}, {when})"
 

@@ -78,7 +78,8 @@ def one_line(key: bytes, value: bytes) -> str:
     text = visible(re.sub(r"[ \t\r\n]+", " ", start).strip(" "))
     is_text = not _BINARY.search(start)
     is_cut = len(value) > (len(start.encode()) if is_text else _ONE_LINE_BYTES)
-    return (text if is_text else value[:_ONE_LINE_BYTES].hex(" ")) + "…" * is_cut
+    shown = text if is_text else value[:_ONE_LINE_BYTES].hex(" ")
+    return f"{shown}…" if is_cut else shown
 
 
 def hex_dump(data: bytes, start: int = 0) -> list[str]:

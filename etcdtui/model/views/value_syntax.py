@@ -201,14 +201,22 @@ def indent_json(text: str, *, keeps_spaces: bool = False) -> str | None:
         is_first = previous in ("{", "[")
         is_closing = token in ("}", "]")
         depth += is_first - is_closing
-        space = text[end : match.start()] if keeps_spaces else " " * (previous == ":")
+        if keeps_spaces:
+            space = text[end : match.start()]
+        elif previous == ":":
+            space = " "
+        else:
+            space = ""
         if is_first != is_closing or previous == ",":
             budget.spend(depth)
             space += "\n" + "  " * depth
         parts.append(space + token)
         previous = token
         end = match.end()
-    return None if mistake else "".join(parts) + text[end:] * keeps_spaces
+
+    if keeps_spaces:
+        parts.append(text[end:])
+    return None if mistake else "".join(parts)
 
 
 def fold(text: str) -> str:

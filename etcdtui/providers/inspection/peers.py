@@ -53,7 +53,7 @@ def probe_urls(
     seconds = math.ceil(PROBE_TIMEOUT * time_factor)
     timeout = TIMEOUT * time_factor
     pair = "peer-client-" if settings.get("peer-client-cert-file") else "peer-"
-    argv = script(_SCRIPT, str(seconds), str(access.pid) * access.is_contained, access.cwd)
+    argv = script(_SCRIPT, str(seconds), str(access.pid) if access.is_contained else "", access.cwd)
     argv += map(settings.get, ("peer-trusted-ca-file", f"{pair}cert-file", f"{pair}key-file"))
     for url, address in addresses.items():
         argv += ("peer" if urls[url] else "client", address.url, address.host, str(address.port))

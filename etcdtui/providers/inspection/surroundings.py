@@ -52,7 +52,7 @@ def parse_surroundings(output: str, access: NodeAccess, now: float) -> Surroundi
     for name in surroundings.variables.keys() & {word.partition("=")[0] for word in access.command}:
         surroundings.defined_in[name] = "its start command"
     numbers = re.findall(r"^(open|threads|Vm\w+):?\s+(\d{1,15})\b", output, _FLAGS)
-    used = {name: int(value) << 10 * name.startswith("Vm") for name, value in numbers}
+    used = {name: int(value) * 1024 if name.startswith("Vm") else int(value) for name, value in numbers}
     surroundings.resident = used.get("VmRSS", 0)
     unit = dict(re.findall(r"^unit (\w+)=(.*)", output, _FLAGS))
     _add_rlimits(surroundings, output, access, used, unit)

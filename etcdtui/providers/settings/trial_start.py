@@ -42,7 +42,10 @@ def run_trial(etcd: str, launch: Launch, changes: Changes, run: Callable[[bytes]
     except (ValueError, TypeError):
         raise NodeError(f"{launch.config_path} is invalid") from None
     variables = {"work": work, "etcd": etcd, "config": config, **env}
-    lines = [f"{'export ' * (name in env)}{name}={shlex.quote(value)}" for name, value in variables.items()]
+    lines = []
+    for name, value in variables.items():
+        assignment = f"{name}={shlex.quote(value)}"
+        lines.append(f"export {assignment}" if name in env else assignment)
     lines.append(shlex.join(["set", "--", *([f"--config-file={work}/config"] if config else flags)]))
     # The braces keep a truncated script from running.
     log = run("\n".join(("{", *lines, _SCRIPT, "exit; }\n")).encode())

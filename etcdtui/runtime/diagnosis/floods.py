@@ -158,7 +158,7 @@ def _children(reader: KeyReader, prefix: _Prefix) -> Iterator[_Prefix]:
     start, end = prefix_range(prefix.key)
     # The top level of Kubernetes begins with its only large child.
     is_divided = prefix.keys > _CHEAP_COUNT and bool(prefix.key or not prefix.sample[0].key.startswith(ROOTS))
-    letters = [(prefix.key or b"/") + letter.encode() for letter in ascii_lowercase] * is_divided
+    letters = [(prefix.key or b"/") + letter.encode() for letter in ascii_lowercase] if is_divided else []
     budget = (5 if prefix.key in (b"", *ROOTS) else 1) * prefix.keys + 100 * _CHEAP_COUNT
     for low, high in pairwise((start, *letters, end)):
         count = prefix.keys

@@ -53,7 +53,8 @@ class MetricsReader:
             is_retried = time.monotonic() - now >= timeout and url not in self._slow
             self._slow |= {url} if is_retried and not is_silent else set()
             if not is_silent:
-                self._due[url], self.errors[url] = now + RETRY_INTERVAL * (not is_retried), str(error)
+                self._due[url] = now if is_retried else now + RETRY_INTERVAL
+                self.errors[url] = str(error)
             return
         if scrape.families:
             self.errors.pop(url, None)

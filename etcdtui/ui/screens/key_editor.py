@@ -215,7 +215,8 @@ class EditScreen(Sheet[bool]):
             draft.has_crlf = had_crlf
             if is_changed:
                 area.undo()
-            self._say(f"{edited.failure}; your text is unchanged" + "; Ctrl+Y: load its file" * is_changed)
+            offer = "; Ctrl+Y: load its file" if is_changed else ""
+            self._say(f"{edited.failure}; your text is unchanged{offer}")
         elif is_changed:
             self.action_review()
         else:

@@ -269,7 +269,8 @@ class LogView(ScrollView, can_focus=True, inherit_bindings=False):
         text = sanitize(entry.text[self._shift : self._shift + 4 * self.size.width])
         text = _wrap_line(self._shown[index], self._room)[0] if self.wraps else text
         mark = Span(f"{_MARKS.get(entry.level, ' ')} ", style)
-        return (*[Span(node, "strong")] * bool(node), Span(clock, "dim"), mark, Span(text, style))
+        spans = (Span(clock, "dim"), mark, Span(text, style))
+        return (Span(node, "strong"), *spans) if node else spans
 
 
 def _node_of(line: str) -> str:
@@ -389,7 +390,8 @@ class LogScreen(ModalScreen[None], AboutMember):
         view = self.query_one(LogView)
         shown, kept = view.counts
         parts = [f"{shown} of {kept} lines" if self._filter or view.only_important else f"{kept} lines"]
-        parts += ["only important"] * view.only_important
+        if view.only_important:
+            parts.append("only important")
         parts += [f"filter: {sanitize(self._filter, 30)}"] if self._filter else []
         parts += [f"from {self._feed.moment}"] if self._feed.moment else []
         if not self._feed.is_loading:

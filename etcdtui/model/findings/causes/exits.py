@@ -30,10 +30,12 @@ def _changed_since_exit(incident: Incident, row: EndpointRow, *, of_data: bool) 
     node = incident.node(row)
     if not node.failed_at or row.node is None or row.node.is_restarting:
         return []
+
+    margin = CLOCK_MARGIN if of_data else 0
     return [
         path
         for path, file in node.files.items()
-        if file and not file.is_directory and file.changed > node.failed_at + CLOCK_MARGIN * of_data
+        if file and not file.is_directory and file.changed > node.failed_at + margin
         if of_data == ("/member/" in path or path.endswith(".wal"))
     ]
 

@@ -53,6 +53,8 @@ def broken_configuration(incident: Incident, row: EndpointRow) -> Cause | None:
             related = []
     if not defect:
         return None
+
+    symptoms = [] if incident.serves(row) else incident.problems("peer URLs")
     return Cause(
         Code.CONFIG_FILE_BROKEN,
         "configuration",
@@ -61,7 +63,7 @@ def broken_configuration(incident: Incident, row: EndpointRow) -> Cause | None:
         "Without its own settings, etcd does not find its data or its peers.",
         (on_node(row.name, f"restore {path} from a backup or with your configuration management"),),
         needs_restart=not incident.serves(row),
-        explains=(*incident.problems("peer URLs") * (not incident.serves(row)), *related),
+        explains=(*symptoms, *related),
         is_warning=incident.serves(row),
     )
 

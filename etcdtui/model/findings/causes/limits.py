@@ -179,7 +179,9 @@ def oom_killed(incident: Incident, row: EndpointRow) -> Cause | None:
             f" at its memory limit ({used}{si_bytes(limit.value)}{limit.where and f', set by {limit.where}'})"
         )
     else:
-        text += f": its host had no memory left{f', and etcd used {si_bytes(kill.used)}' * bool(kill.used)}"
+        text += ": its host had no memory left"
+        if kill.used:
+            text += f", and etcd used {si_bytes(kill.used)}"
     if runs and kill.time:
         text += f", {duration(max(0, incident.state.wall_time - kill.time))} ago"
     step = _raise(limit) if limit else "free memory on the host, or add some"

@@ -283,7 +283,7 @@ def _lost_packets(incident: Incident, where: str, links: Sequence[Link], blamed:
         f"{where}, but only for large packets: the MTU of the path is too small",
         f"Large writes and snapshots hang, and a restart does not help. {mtu}".strip(),
         (step,),
-        explains=tuple(symptoms) * all(map(is_running, incident.rows)),
+        explains=tuple(symptoms) if all(map(is_running, incident.rows)) else (),
         details=tuple(f"{link.source} to {link.url}: {link.detail}" for link in links),
         proof=f"from {links[0].source} to {links[0].url}, {links[0].detail}",
     )

@@ -114,7 +114,7 @@ def other_ca(incident: Incident, row: EndpointRow) -> Cause | None:
         (row,),
         f"{row.name}: {'; '.join(texts.values())}",
         "Members must trust the CA that issued the other members' certificates. Those certificates are fine.",
-        (*steps.values(), *[reissue] * bool(foreign)),
+        (*steps.values(), reissue) if foreign else tuple(steps.values()),
         needs_restart=True,
         explains=related,
     )
@@ -210,7 +210,7 @@ def other_cluster(incident: Incident, row: EndpointRow) -> Cause | None:
         f"{row.name}: it belongs to another cluster (cluster ID mismatch: {ids})",
         "It has other data, or was bootstrapped with another initial-cluster or initial-cluster-token.",
         steps,
-        remedies=(Remedy("replace-member", row.key),) * has_quorum,
+        remedies=(Remedy("replace-member", row.key),) if has_quorum else (),
         explains=tuple(explains),
         proof=proof,
     )
@@ -322,7 +322,9 @@ def loopback_peer_url(incident: Incident, row: EndpointRow) -> Cause | None:
         return None
     wanted = incident.settings(row).get("initial-advertise-peer-urls")
     is_set = bool(parse_address(wanted)) and not is_loopback(wanted)
-    steps: list[Step] = [on_node(row.name, "put its own address into its peer URL settings")] * (not is_set)
+    steps: list[Step] = []
+    if not is_set:
+        steps.append(on_node(row.name, "put its own address into its peer URL settings"))
     if not quorum_status(incident.state).has_quorum:
         steps.append(
             run("bring back a quorum; if this member is needed for it, run", recovery_command(incident.state))
@@ -400,9 +402,9 @@ def other_clocks(search: Search) -> Iterator[Cause]:
             yield Cause(
                 Code.CLOCK_SKEW,
                 row.name,
-                (row,) * breaks_tls,
+                (row,) if breaks_tls else (),
                 f"the clock of {row.name} differs from the others by {duration(gap)}",
-                "At that time, the certificates of its peers are not valid." * breaks_tls,
+                "At that time, the certificates of its peers are not valid." if breaks_tls else "",
                 (on_node(row.name, "set the clock and check its NTP service (timedatectl)"),),
                 explains=tuple(incident.with_code(Code.CLOCK_SKEW, Code.TLS_EXPIRY_LOGGED)),
                 is_warning=not breaks_tls,

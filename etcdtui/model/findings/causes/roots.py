@@ -216,7 +216,9 @@ def _restart(incident: Incident, rows: Sequence[EndpointRow]) -> list[Step]:
     may_serve = not quorum.has_quorum and all(
         is_running(row) and row.state is not State.NO_LEADER and _has_joined(incident, row) for row in rows
     )
-    manually = f"then restart etcd on {names(rows)}" + ", one at a time" * (len(rows) > 1)
+    manually = f"then restart etcd on {names(rows)}"
+    if len(rows) > 1:
+        manually += ", one at a time"
     if not are_names_safe or (may_serve and not is_new_cluster):
         return [f"then restart etcd on {names(rows)}, one at a time"]
     if is_new_cluster or not quorum.has_quorum:

@@ -70,9 +70,11 @@ def proxy(incident: Incident, row: EndpointRow) -> Cause | None:
         is_warning=incident.serves(row) and not symptoms,
     )
     if logged or (direct and (symptoms or any(link.failed for link in direct))):
-        facts = ["a direct connection from the node works"] * bool(direct) + [f'etcd logs "{logged}"'] * bool(
-            logged
-        )
+        facts = []
+        if direct:
+            facts.append("a direct connection from the node works")
+        if logged:
+            facts.append(f'etcd logs "{logged}"')
         return replace(cause, proof=f"the process has the variable; {'; '.join(facts)}")
     url = next((url for other in peers for url in peer_urls(other, incident.members)), row.endpoint)
     verify = f"run `curl -i --proxy {node.surroundings.variables[name]} {url}/version`"

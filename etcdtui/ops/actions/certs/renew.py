@@ -218,7 +218,7 @@ def add_repairs(request: Request, inventory: Inventory, sources: Sources) -> lis
             if problem.is_renewable and is_permitted:
                 source.names += names
                 source.usages += [problem.usage] if problem.usage else []
-                delay = "; the gateway may need two minutes to reconnect" * problem.breaks_gateway
+                delay = "; the gateway may need two minutes to reconnect" if problem.breaks_gateway else ""
                 notes.append(effect(f"repairs {file}, which {problem.text}{delay}"))
             else:
                 notes.append(warning(f"the current {file} {problem.text}; check it again afterwards"))

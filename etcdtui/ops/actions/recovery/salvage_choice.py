@@ -121,8 +121,8 @@ class NodeCopies:
             if node != choice.node:
                 is_ahead = other.revision > used.revision or other.position.term > used.position.term
                 may_have_more = is_ahead or (used.holes and not other.holes)
-                term = f" in raft term {other.position.term}" * bool(other.position.term)
-                holes = ", with earlier writes missing" * bool(other.holes)
+                term = f" in raft term {other.position.term}" if other.position.term else ""
+                holes = ", with earlier writes missing" if other.holes else ""
                 figures = f"{plural(other.keys, 'key')} at revision {other.revision}{term}{holes}"
                 text = (
                     f"not used: {sanitize(node)} has {figures}; to use it, salvage it with {Option('only')}"

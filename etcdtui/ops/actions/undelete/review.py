@@ -110,7 +110,9 @@ class Review:
             if len(run) > 1:
                 title = f"{len(run)} deletions in revisions {run[-1].first}-{max(g.last for g in run)}"
             text = f"{title}: {plural(size, 'key')}{self._count_kinds(chain(shown, keys))}"
-            names = [*map(self._catalog.describe, shown), *[f"and {size - limit} more"] * (size > limit)]
+            names = [self._catalog.describe(key) for key in shown]
+            if size > limit:
+                names.append(f"and {size - limit} more")
             if len(runs) > 1 or not with_keys:
                 yield effect(text, lines=names if with_keys else ())
             else:

@@ -83,5 +83,8 @@ def _nodes(step: Step, provider: Provider, state: ClusterState) -> list[str]:
 
 
 def _work(step: Step) -> tuple[Work, ...]:
-    unpacks = (install := step.args_of(InstallVersion)) is not None and bool(install.source)
-    return (Work.CONTROL, *_WORK.get(VERBS.get(step.verb, StepArgs), ()), *[Work.UNPACK] * unpacks)
+    work = (Work.CONTROL, *_WORK.get(VERBS.get(step.verb, StepArgs), ()))
+    install = step.args_of(InstallVersion)
+    if install is not None and install.source:
+        return (*work, Work.UNPACK)
+    return work

@@ -120,8 +120,10 @@ def _rancher(first: _Host, others: Sequence[_Host], address: str, backup: Backup
             path = f"{server.root}/server/db/snapshots/{posixpath.basename(path).removesuffix('.age')}"
             text = f"copy {backup.location} to {path}, not encrypted."
             yield _Step(first.name, text, [f"mkdir -p {quote(posixpath.dirname(path))}"])
-        # With S3 enabled, the path would be taken as the name of an object.
-        flags += [f"--cluster-reset-restore-path={path}", *["--etcd-s3=false"] * server.uses_s3]
+        flags.append(f"--cluster-reset-restore-path={path}")
+        if server.uses_s3:
+            # With S3 enabled, the path would be taken as the name of an object.
+            flags.append("--etcd-s3=false")
         text = f"check that {server.token_file} has the token from the time of the snapshot."
         yield _Step(first.name, f"{text} If not, add --token=OLD_TOKEN to the reset.")
     if server.join_sources:

@@ -391,8 +391,9 @@ class Api:
             headers["Content-Type"] = kind or "application/json"
         # A DELETE has its options in the body.
         is_dry_run = "dryRun=" in urlsplit(url).query or "dryRun" in (body or {})
+        verb = f"dry run of {method}" if is_dry_run else method
         try:
-            with timed(LOG, f"{self._name} {'dry run of ' * is_dry_run}{method} {path}") as call:
+            with timed(LOG, f"{self._name} {verb} {path}") as call:
                 answer = self._connections(shown).request(
                     method,
                     url,

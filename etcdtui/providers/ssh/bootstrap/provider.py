@@ -514,5 +514,6 @@ class _HostAccess(SshHostAccess):
         return HostSetup(notes=tuple(warning(problem.text) for problem in problems))
 
     def missing_tools(self, node: str, work: Collection[Work]) -> tuple[str, ...]:
-        unpacks = Work.INSTALL in work and self._provider.boot.release.source is not Source.INSTALLED
-        return missing_tools(self._host(node).files, (*work, *[Work.UNPACK] * unpacks))
+        if Work.INSTALL in work and self._provider.boot.release.source is not Source.INSTALLED:
+            work = (*work, Work.UNPACK)
+        return missing_tools(self._host(node).files, work)

@@ -69,7 +69,9 @@ def _count(kind: Held, count: int) -> str:
 
 def _latency(method: Method) -> str:
     mean, is_apply_time = method.latency
-    return f"{'≥ ' * is_apply_time}{seconds(mean)}" if mean else "-"
+    if not mean:
+        return "-"
+    return f"≥ {seconds(mean)}" if is_apply_time else seconds(mean)
 
 
 def _codes(errors: Counter[str]) -> str:

@@ -61,7 +61,11 @@ def unresolved_peers(incident: Incident, row: EndpointRow, pod: Pod) -> Cause | 
     placed = {other.name for other in pods_of(incident) if other.address and other.manifest == pod.manifest}
     # A start script may wait for the names without logging them.
     is_silent = not incident.serves(row) and not incident.node(row).starts
-    for host in sorted(failed) + sorted(hosts - failed) * is_silent:
+    suspects = sorted(failed)
+    if is_silent:
+        suspects += sorted(hosts - failed)
+
+    for host in suspects:
         if host.partition(".")[0] in placed:
             for cause in _flaws(incident, row, pod, host, has_failed=host in failed):
                 return replace(cause, is_warning=incident.serves(row))

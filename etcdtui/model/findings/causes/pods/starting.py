@@ -229,7 +229,8 @@ def _obstacles(incident: Incident, row: EndpointRow, pod: Pod, container: Contai
         elif re.search(r"exec: |no command specified", message):
             edit = f"set the `command` of {name} to a binary that {container.image} has"
             value = "command"
-            edit += ", or use an image with a shell" * bool(re.search(r'sh"', message))
+            if re.search(r'sh"', message):
+                edit += ", or use an image with a shell"
         create = _create_missing(pod, message)
         step = create or manifest.change(edit, value)
         yield _cause(Code.POD_CONTAINER_INVALID, step, row, text, step, edits=not create)

@@ -41,8 +41,9 @@ class PodName(NamedTuple):
             namespace, name, uid, container, restarts = match.groups()
             # A pod from the API server has a UUID, and anyone who may create one can choose its name.
             is_static = uid == self.uid or "-" not in uid
-            if (namespace, container) == (self.namespace, self.container) and is_static:
-                logs += [PodLog(match[0], name[len(prefix) :], uid, int(restarts))] * name.startswith(prefix)
+            is_same_container = (namespace, container) == (self.namespace, self.container)
+            if is_same_container and is_static and name.startswith(prefix):
+                logs.append(PodLog(match[0], name[len(prefix) :], uid, int(restarts)))
         nodes = {log.node for log in logs}
         longer = [f"{name[len(prefix) :]}-" for name in self.siblings if name.startswith(prefix)]
 

@@ -232,7 +232,7 @@ def probe_arguments(
     properties = " ".join(f"-p{name}" for name in UNIT_PROPERTIES)
     aside = stopped_manifest(manifest) if manifest else ""
     arguments = [unit, manifest, pidfile, "1" if full else "0", properties, data, aside, wal]
-    survey = bus_path(unit) if unit else "", known_units, "1" * wants_container
+    survey = bus_path(unit) if unit else "", known_units, "1" if wants_container else ""
     return [*arguments, *survey] if full else arguments
 
 

@@ -298,7 +298,8 @@ def _commands(script: str, variables: Mapping[str, str], given: Sequence[str]) -
             for number, argument in enumerate(given):
                 if number:
                     words.append(word or "")
-                word = (word or "") * (not number) + argument
+                    word = None
+                word = (word or "") + argument
         elif kind == "variable":
             # An unquoted variable is split at whitespace, and produces no word if it is empty.
             value = _value(text, variables, given)

@@ -225,7 +225,10 @@ class NewHostCerts:
         for name in alternative_names(old):
             adapted = self.swaps.get(name, name) if parse_ip(name) else adapt_name(name, self.swaps)
             is_shared = all(name in alternative_names(leaf) for leaf in others) if others else adapted == name
-            names += [name] * is_shared + [adapted] * (adapted != name)
+            if is_shared:
+                names.append(name)
+            if adapted != name:
+                names.append(adapted)
         subject = old.subject
         settings = self.siblings[0].layout.config.settings
         if not settings.get("peer-cert-allowed-cn") and all(leaf.subject != subject for leaf in others):
