@@ -250,7 +250,7 @@ class EtcdtuiApp(AppActions):
         intact = f"all members are healthy, writes work, and all {len(drill.keys)} keys are intact."
         status: Line = (Span("✔ Repaired: ", "ok"), Span(intact))
         if problem:
-            steps = ", then ".join(self._offers.wording(step, True) for step in drill.remedy)
+            steps = ", then ".join(self._offers.wording(step, as_step=True) for step in drill.remedy)
             status = (Span(f"Not repaired: {sanitize(problem)}. ", "warn"), Span(f"Hint: {steps}"))
         if self.screen_stack:
             self.main.show_notice([(Span("Drill: ", "title"), Span(drill.story)), status])

@@ -50,11 +50,11 @@ def _note(answer: Answer) -> str:
 
 
 def _test(profile: str, target: Target) -> Answer:
-    answer = target.send(payload_of(profile, "test", _TEST_MESSAGE, True, time.time()))
+    answer = target.send(payload_of(profile, "test", _TEST_MESSAGE, is_active=True, wall_time=time.time()))
     # Alertmanager would notify nobody of an alert that is resolved within its `group_wait`.
     if not answer.is_ok or target.needs_repeats:
         return answer
-    return target.send(payload_of(profile, "test", _TEST_MESSAGE, False, time.time()))
+    return target.send(payload_of(profile, "test", _TEST_MESSAGE, is_active=False, wall_time=time.time()))
 
 
 def print_rules(_args: argparse.Namespace) -> int:

@@ -92,7 +92,7 @@ class Lenient:
                 # In protobuf, the last value of a field counts.
                 compare += encode((1, _LESS), (6, expected + 1 if self._is_aligned else END))
             compares.append((1, compare))
-        for kind, body in requests.branch(txn, True):
+        for kind, body in requests.branch(txn, succeeded=True):
             if succeeds or (kind == PUT and self._lowest.get(decode(body).get(1, b"")) == END):
                 self._note_write(kind, body)
         return encode(*compares, *((number, value) for number, _, value in fields(txn) if number != 1))

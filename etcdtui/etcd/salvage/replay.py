@@ -243,5 +243,7 @@ class Replay:
 
 def _top_level(kind: int, body: bytes) -> Iterator[tuple[int, Message]]:
     """Yield the operations of a request, skipping nested transactions."""
-    operations = (*branch(body, True), *branch(body, False)) if kind == TXN else ((kind, body),)
+    operations = (
+        (*branch(body, succeeded=True), *branch(body, succeeded=False)) if kind == TXN else ((kind, body),)
+    )
     return ((operation, decode(request)) for operation, request in operations if operation != TXN)

@@ -52,5 +52,5 @@ def all_operations(kind: int, body: bytes) -> Iterator[tuple[int, Message]]:
         return
     for compare in map(decode, repeated(body, 1)):
         yield RANGE, {1: compare.get(3, b""), 2: compare.get(64, b"")}
-    for operation in (*branch(body, True), *branch(body, False)):
+    for operation in (*branch(body, succeeded=True), *branch(body, succeeded=False)):
         yield from all_operations(*operation)

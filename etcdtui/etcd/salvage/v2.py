@@ -56,7 +56,7 @@ def recover_v2(search: SnapshotSearch, wal: Wal, find_etcd: FindEtcd, work: Path
     removed = (path.removeprefix("/0/removed_members/") for path in internal)
     position = wal.position(start.raft_term if start else 0, after, removed)
     if is_skipped:
-        return V2Data(_key_names(paths), None, position, False, sanitize(search.too_large))
+        return V2Data(_key_names(paths), None, position, is_whole=False, problem=sanitize(search.too_large))
     try:
         etcd = find_etcd(wal.version or internal.get("/0/version", ""))
         if not may_have_v2_api(etcd.version):
@@ -64,7 +64,7 @@ def recover_v2(search: SnapshotSearch, wal: Wal, find_etcd: FindEtcd, work: Path
         with tempfile.TemporaryDirectory(dir=work) as directory:
             store = _replay(etcd, Path(directory), start, wal, is_whole=is_whole)
     except EtcdtuiError as error:
-        return V2Data(_key_names(paths), None, position, False, error.message)
+        return V2Data(_key_names(paths), None, position, is_whole=False, problem=error.message)
     problem = "" if is_whole and not wal.is_cut_off else "the WAL or a .snap file is damaged"
     return V2Data(_key_names(_paths_in(store)), store, position, is_whole, problem)
 

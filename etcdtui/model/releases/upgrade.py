@@ -100,22 +100,22 @@ def version_gates(state: ClusterState, target: Version) -> tuple[Gate, ...]:
     high = highest(state)
     works_as = cluster_version(state)
     if low is None or high is None or works_as is None:
-        return (Gate(False, "the version of every member is unknown: start them first", hard=True),)
+        return (Gate(ok=False, text="the version of every member is unknown: start them first", hard=True),)
     if high.minor > target.minor:
         text = f"a member runs etcd {high}, newer than {target}: that is a downgrade"
-        return (Gate(False, text, hard=True),)
+        return (Gate(ok=False, text=text, hard=True),)
     if works_as < low.minor and target.minor > (works_as[0], works_as[1] + 1):
         text = f"a downgrade to {works_as} is enabled, and the cluster version is already {works_as}"
-        return (Gate(False, f"{text}: upgrade to {low} first, which cancels it", hard=True),)
+        return (Gate(ok=False, text=f"{text}: upgrade to {low} first, which cancels it", hard=True),)
     if target[0] != low[0] or target[1] > low[1] + 1:
         text = f"from etcd {low} to {target} skips a minor version: etcd supports only one at a time"
-        return (Gate(False, f"{text}, {low[0]}.{low[1] + 1} is next", hard=True),)
+        return (Gate(ok=False, text=f"{text}, {low[0]}.{low[1] + 1} is next", hard=True),)
     mixed = "" if low.minor == high.minor else ", in the middle of this upgrade"
-    gates = [Gate(True, f"the members run etcd {low} to {high}{mixed}")]
+    gates = [Gate(ok=True, text=f"the members run etcd {low} to {high}{mixed}")]
     least = MIN_UPGRADE_SOURCE.get(target.minor, low)
     if low < least and low.minor < target.minor:
         text = f"etcd {low} can be upgraded to {target.minor} only through {least}"
-        gates.append(Gate(False, f"{text} or newer: upgrade to that first"))
+        gates.append(Gate(ok=False, text=f"{text} or newer: upgrade to that first"))
     return tuple(gates)
 
 
@@ -124,7 +124,7 @@ def health_gates(state: ClusterState) -> tuple[Gate, ...]:
     gates = []
     unhealthy = [sanitize(row.name) for row in state.voters if not is_healthy_voter(state, row)]
     if not state.members_known:
-        gates.append(Gate(False, "the member list is not known"))
+        gates.append(Gate(ok=False, text="the member list is not known"))
     health = f"not healthy: {', '.join(unhealthy)}" if unhealthy else "all members are healthy"
     gates.append(Gate(not unhealthy, health))
     return (*gates, *storage_gates(state))
@@ -137,7 +137,7 @@ def storage_gates(state: ClusterState) -> tuple[Gate, ...]:
         raised = ", ".join(
             f"{sanitize(a.kind)} of {sanitize(state.label(a.member_id))}" for a in state.alarms
         )
-        gates.append(Gate(False, f"alarms are raised: {raised}"))
+        gates.append(Gate(ok=False, text=f"alarms are raised: {raised}"))
     for row in state.rows:
         status = row.reading.answer
         if status is None or row.member is None:
@@ -147,7 +147,7 @@ def storage_gates(state: ClusterState) -> tuple[Gate, ...]:
         if quota > 0 and status.db_size > QUOTA_FULL_RATIO * quota:
             share = 100 * status.db_size / quota
             gates.append(
-                Gate(False, f"the database of {sanitize(row.name)} fills {share:.0f} % of its quota")
+                Gate(ok=False, text=f"the database of {sanitize(row.name)} fills {share:.0f} % of its quota")
             )
     return tuple(gates)
 
@@ -193,15 +193,15 @@ def downgrade_gates(state: ClusterState, target: Version) -> tuple[Gate, ...]:
     low = lowest(state)
     high = highest(state)
     if low is None or high is None:
-        return (Gate(False, "the version of every member is unknown: start them first", hard=True),)
+        return (Gate(ok=False, text="the version of every member is unknown: start them first", hard=True),)
     if high <= target:
-        return (Gate(False, f"no member runs anything newer than etcd {target}", hard=True),)
+        return (Gate(ok=False, text=f"no member runs anything newer than etcd {target}", hard=True),)
     # An unresponsive member may or may not be the last one that runs the old version.
     silent = [mid for mid, version in versions_of(state).items() if version is None]
     gates = [downgrade_gate(low, high, target), *health_gates(state)]
     if silent and low.minor == target.minor:
         names = name_list(map(state.label, silent))
-        gates.append(Gate(False, f"the etcd version of these members is unknown: {names}"))
+        gates.append(Gate(ok=False, text=f"the etcd version of these members is unknown: {names}"))
     return tuple(gates)
 
 
@@ -209,26 +209,26 @@ def downgrade_gate(low: Version, high: Version, target: Version) -> Gate:
     if low.minor == target.minor:
         same = high.minor == target.minor
         reason = "same minor version" if same else "the cluster version has not changed yet"
-        return Gate(True, f"from etcd {high} back to {target}: {reason}")
+        return Gate(ok=True, text=f"from etcd {high} back to {target}: {reason}")
     if low.minor < target.minor:
         text = f"a member runs etcd {low}, older than {target}"
-        return Gate(False, f"{text}: upgrade it, or go back to its version", hard=True)
+        return Gate(ok=False, text=f"{text}: upgrade it, or go back to its version", hard=True)
     if low[0] != target[0] or low[1] - target[1] > 1:
         text = f"from etcd {high} to {target} skips a minor version"
-        return Gate(False, f"{text}: one at a time is supported", hard=True)
+        return Gate(ok=False, text=f"{text}: one at a time is supported", hard=True)
     if high.minor <= (3, 5) and target < MIN_DOWNGRADE_TO_34:
         return Gate(
-            False,
-            f"etcd {high.minor} does not support a downgrade to {target}: every member runs it, the cluster "
-            f"version has changed, and only {MIN_DOWNGRADE_TO_34} and newer start on such data; "
+            ok=False,
+            text=f"etcd {high.minor} does not support a downgrade to {target}: every member runs it, "
+            f"the cluster version has changed, and only {MIN_DOWNGRADE_TO_34} and newer start on such data; "
             "a snapshot saved before the upgrade can be restored into a new cluster",
             hard=True,
         )
     if low.minor != high.minor:
         text = "the members run more than one minor version: wait until the current upgrade has finished"
-        return Gate(False, text, hard=True)
+        return Gate(ok=False, text=text, hard=True)
     method = "the downgrade API" if high >= (3, 6, 0) else f"--{DOWNGRADE_COMPAT_FLAG}"
-    return Gate(True, f"from etcd {high} to {target} using {method}")
+    return Gate(ok=True, text=f"from etcd {high} to {target} using {method}")
 
 
 def needs_api(state: ClusterState, target: Version) -> bool:

@@ -51,9 +51,13 @@ class Prediction:
     """Whether the refusal is only inferred from etcdtui's own connections to the members."""
 
 
-ALLOWED = Prediction(False)
-_LEADERLESS = Prediction(
-    True, NO_LEADER, "no leader: the membership cannot change", "bring voters back until there is a quorum"
+def _refusal(message: str, explanation: str, remedy: str) -> Prediction:
+    return Prediction(refused=True, message=message, explanation=explanation, remedy=remedy)
+
+
+ALLOWED = Prediction(refused=False)
+_LEADERLESS = _refusal(
+    NO_LEADER, "no leader: the membership cannot change", "bring voters back until there is a quorum"
 )
 
 
@@ -102,11 +106,20 @@ def _too_few_connected(state: ClusterState, needed: int, remedy: str) -> Predict
         text = f"{len(connected)} of {len(state.voters)} voters are connected, etcd requires {needed}"
         reasons = "; ".join(f"{sanitize(row.name)} {unhealthy_reason(state, row)}" for row in disconnected)
         explanation = f"{text}; {reasons}" if disconnected else text
-        return Prediction(True, UNHEALTHY, explanation, remedy, too_few_connected=True)
+        return Prediction(
+            refused=True, message=UNHEALTHY, explanation=explanation, remedy=remedy, too_few_connected=True
+        )
     wait = waits[needed - 1]
     if wait > 0:
         text = f"etcd requires members to be connected for {MIN_CONNECTED:g} s; {wait:.1f} s to go"
-        return Prediction(True, UNHEALTHY, text, "wait", wait, too_few_connected=True)
+        return Prediction(
+            refused=True,
+            message=UNHEALTHY,
+            explanation=text,
+            remedy="wait",
+            wait=wait,
+            too_few_connected=True,
+        )
     return ALLOWED
 
 
@@ -114,7 +127,7 @@ def _not_enough_started(started: int, voters: int) -> Prediction | None:
     if started >= quorum_of(voters):
         return None
     text = f"only {started} of {voters} voters would be started, quorum is {quorum_of(voters)}"
-    return Prediction(True, NOT_ENOUGH_STARTED, text, "start the unstarted members, or remove them")
+    return _refusal(NOT_ENOUGH_STARTED, text, "start the unstarted members, or remove them")
 
 
 def predict_add(
@@ -141,13 +154,13 @@ def predict_add(
             return answer
     if (other := member_by_urls(state.members, peer_urls)) is not None:
         text = f"member {sanitize(other.label)} has that peer URL"
-        return Prediction(True, PEER_URL_EXISTS, text, "use another peer URL, or remove that member")
+        return _refusal(PEER_URL_EXISTS, text, "use another peer URL, or remove that member")
     learners = [m for m in state.members if m.is_learner]
     if minor_version(leader_version(state)) < (3, 6):
         max_learners = 1
     if learner and max_learners is not None and len(learners) >= max_learners:
         text = f"{', '.join(sanitize(m.label) for m in learners)} is a learner; etcd allows {max_learners}"
-        return Prediction(True, TOO_MANY_LEARNERS, text, "promote or remove that learner first")
+        return _refusal(TOO_MANY_LEARNERS, text, "promote or remove that learner first")
     return ALLOWED
 
 
@@ -155,7 +168,7 @@ def predict_remove(state: ClusterState, member_id: int) -> Prediction:
     """Predict the response to MemberRemove, sent to the leader unless the leader is being removed."""
     member = next((m for m in state.members if m.id == member_id), None)
     if member is None:
-        return Prediction(True, NOT_FOUND, f"no member has the ID {member_id:x}", "read the list again")
+        return _refusal(NOT_FOUND, f"no member has the ID {member_id:x}", "read the list again")
     if state.leader_id is None:
         return _LEADERLESS
     if member.is_learner:
@@ -176,13 +189,11 @@ def predict_promote(state: ClusterState, member_id: int) -> Prediction:
     """Predict the response to MemberPromote. The learner must have 90 % of the leader's log."""
     member = next((m for m in state.members if m.id == member_id), None)
     if member is None:
-        return Prediction(True, NOT_FOUND, f"no member has the ID {member_id:x}", "read the list again")
+        return _refusal(NOT_FOUND, f"no member has the ID {member_id:x}", "read the list again")
     if state.leader_id is None:
         return _LEADERLESS
     if not member.is_learner:
-        return Prediction(
-            True, NOT_A_LEARNER, f"{sanitize(member.label)} is already a voter", "nothing to do"
-        )
+        return _refusal(NOT_A_LEARNER, f"{sanitize(member.label)} is already a voter", "nothing to do")
     learner_index, leader_index = learner_progress(state, member_id)
     if learner_index is None or leader_index is None or learner_index < leader_index * LEARNER_READY_RATIO:
         progress = (
@@ -194,9 +205,7 @@ def predict_promote(state: ClusterState, member_id: int) -> Prediction:
         )
         required = f"{LEARNER_READY_RATIO:.0%} of the leader's log"
         text = f"{sanitize(member.label)} {progress}; etcd requires {required}"
-        return Prediction(
-            True, NOT_IN_SYNC, text, "start it if it is not running, and wait until it is in sync"
-        )
+        return _refusal(NOT_IN_SYNC, text, "start it if it is not running, and wait until it is in sync")
     voters = [m for m in state.members if not m.is_learner]
     return _not_enough_started(1 + sum(m.started for m in voters), len(voters) + 1) or ALLOWED
 
@@ -217,13 +226,13 @@ def _raft_index(row: EndpointRow | None) -> int | None:
 def predict_update(state: ClusterState, member_id: int, peer_urls: Iterable[str]) -> Prediction:
     """Predict the response to MemberUpdate, to which strict-reconfig-check does not apply."""
     if all(m.id != member_id for m in state.members):
-        return Prediction(True, NOT_FOUND, f"no member has the ID {member_id:x}", "read the list again")
+        return _refusal(NOT_FOUND, f"no member has the ID {member_id:x}", "read the list again")
     if state.leader_id is None:
         return _LEADERLESS
     other = member_by_urls((m for m in state.members if m.id != member_id), peer_urls)
     if other is not None:
         text = f"member {sanitize(other.label)} has that peer URL"
-        return Prediction(True, PEER_URL_EXISTS, text, "use another peer URL")
+        return _refusal(PEER_URL_EXISTS, text, "use another peer URL")
     return ALLOWED
 
 

@@ -186,8 +186,9 @@ def _target_version(request: Request, choices: tuple[str, ...]) -> tuple[str, Ve
 def _require_switchable(request: Request, version: str) -> None:
     """Raise ProviderError if a node cannot switch versions at all, so that we do not ask for a tarball."""
     provider = request.provider
-    for node in request.state.nodes if provider.host_access is not None else ():
-        lifecycle_of(provider).plan_switch(node.name, version)
+    if provider.host_access is not None:
+        for node in request.state.nodes:
+            lifecycle_of(provider).plan_switch(node.name, version)
 
 
 def _tarball(request: Request) -> str:

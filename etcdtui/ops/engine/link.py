@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import time
-from collections.abc import Callable
+from typing import Protocol
 
 from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError
@@ -25,14 +25,15 @@ class LinkTimeout(Exception):
     """The connection has not returned. It is no EtcdtuiError, which a verification would retry."""
 
 
+class LinkReporter(Protocol):
+    def __call__(self, text: str, *, is_notice: bool) -> None:
+        """Show the text. A notice must stay visible."""
+
+
 class Link:
-    """The connections to the nodes of one plan, except for nodes that were out of reach at its start.
+    """The connections to the nodes of one plan, except for nodes that were out of reach at its start."""
 
-    Args:
-        report: gets a text, and whether it must stay visible.
-    """
-
-    def __init__(self, plan: Plan, context: Context, report: Callable[[str, bool], None]) -> None:
+    def __init__(self, plan: Plan, context: Context, report: LinkReporter) -> None:
         self._context = context
         self._report = report
         self._waits = 0
@@ -64,13 +65,13 @@ class Link:
             return False
 
         limit = f"{LINK_TIMEOUT / 60:g} minutes"
-        self._report(f"connection lost; waiting up to {limit} for it: {sanitize(reason)}", True)
+        self._report(f"connection lost; waiting up to {limit} for it: {sanitize(reason)}", is_notice=True)
         deadline = time.monotonic() + LINK_TIMEOUT
         while reason:
             left = deadline - time.monotonic()
             if left <= 0:
                 raise LinkTimeout(f"the connection has not returned within {limit}: {sanitize(reason)}")
-            self._report(f"waiting for the connection, {left:.0f} s left", False)
+            self._report(f"waiting for the connection, {left:.0f} s left", is_notice=False)
             time.sleep(_INTERVAL)
             reason = observer.lost_link(self._nodes_of(step))
 
@@ -84,7 +85,7 @@ class Link:
         while time.monotonic() < deadline:
             with suppress(EtcdtuiError):
                 if not self.is_in_doubt(step, self._context.settled(fresh=True)):
-                    self._report("the connection is back", True)
+                    self._report("the connection is back", is_notice=True)
                     return
             time.sleep(_INTERVAL)
 

@@ -18,7 +18,9 @@ MAX_CRASHES = 5
 """A verification fails once it has seen etcd exit this often, even if it is restarted at once."""
 PAUSE_RATIO = 4
 """A check can run a probe on every host, so the pause after it is this many times as long as the check."""
-_RESTART_LOOP = CheckResult(False, f"etcd is in a restart loop: it has exited {MAX_CRASHES} times", lost=True)
+_RESTART_LOOP = CheckResult(
+    done=False, text=f"etcd is in a restart loop: it has exited {MAX_CRASHES} times", lost=True
+)
 
 
 class WaitEnd(Enum):
@@ -75,7 +77,7 @@ def wait_for(
         try:
             result = check()
         except EtcdtuiError as error:
-            result = CheckResult(False, describe_error(error))
+            result = CheckResult(done=False, text=describe_error(error))
         now = clock()
         streak.add(result, now)
         report(result.text)

@@ -23,7 +23,10 @@ def require_same_members(request: Request, plan: Plan) -> None:
     """Raise GuardRefused if an endpoint answers as another member than the data in its container."""
     names = {step.node for step in plan.steps}
     # A diagnosis has no reader, and must not ask for a password.
-    for row in request.state.rows if request.reader is not None else ():
+    if request.reader is None:
+        return
+
+    for row in request.state.rows:
         node = row.node
         status = row.reading.answer
         stored = (0, 0)
@@ -70,7 +73,9 @@ def leave_replacement(request: Request, row: EndpointRow) -> None:
     member = row.member
     if node is None or not node.container:
         return
-    if not (healthy := [own for own in state.voters if own is not row and is_healthy_voter(state, own)]):
+    if not (
+        healthy := [voter for voter in state.voters if voter is not row and is_healthy_voter(state, voter)]
+    ):
         # Its data may be needed for a recovery.
         raise GuardRefused("no other member is healthy", f"see {Command('diagnose')}")
     access = on_hosts(request.provider)
@@ -80,7 +85,9 @@ def leave_replacement(request: Request, row: EndpointRow) -> None:
     etcdctl = *inside, "etcdctl", f"--endpoints={endpoints}"
     name = node.member_name or node.name
     urls = ",".join(node.peer_urls or (member.peer_urls if member else ()))
-    others = {own.name: ",".join(own.peer_urls) for own in state.members if not member or own.id != member.id}
+    others = {
+        peer.name: ",".join(peer.peer_urls) for peer in state.members if not member or peer.id != member.id
+    }
     changes = {
         "initial-cluster": initial_cluster_flag(others | {name: urls}),
         "initial-cluster-state": "existing",
@@ -104,4 +111,6 @@ def _refusal(node: str, hint: str, steps: Sequence[Sequence[str]]) -> ManagedEls
             yield from (f"     {line}" for line in details)
 
     message = f"{sanitize(node)}: its etcd runs in a container, whose definition etcdtui does not change"
-    return ManagedElsewhere(message, hint, {}, False, [sanitize(line, 2000) for line in lines()])
+    return ManagedElsewhere(
+        message, hint, {}, is_distribution=False, steps=[sanitize(line, 2000) for line in lines()]
+    )

@@ -206,7 +206,7 @@ def _with_restart(args: Reconfigure, context: Context, edit: Callable[[], StepRe
             )
         node = state.node(name)
         if node is None or (old_run and node.run == old_run):
-            return CheckResult(False, f"{name} has not been restarted yet")
+            return CheckResult(done=False, text=f"{name} has not been restarted yet")
         result = run_check(NodeRunState(name, states=(RunState.RUNNING,)), state)
         # Without a quorum, etcd does not report to systemd or the kubelet that it is ready.
         is_up = result.done or (node.run_state.may_serve and bool(node.pid or node.run))

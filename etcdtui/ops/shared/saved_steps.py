@@ -54,7 +54,7 @@ def _by_node(changes: Sequence[_Change], state: ClusterState) -> dict[object, li
     """Return the changes that each node goes through, including the cluster-wide changes."""
     places = [_place(change, state) for change in changes]
     pairs = list(zip(places, changes, strict=True))
-    return {own: [change for place, change in pairs if place in (own, None)] for own in places}
+    return {node: [change for place, change in pairs if place in (node, None)] for node in places}
 
 
 def _turns(

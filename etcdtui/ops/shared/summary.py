@@ -70,9 +70,9 @@ def _change(result: Result) -> str:
 
 def _details(result: Result) -> Iterator[str]:
     yield from (note.sentence() for note in result.notes if note.topic is Topic.ARCHIVE)
-    for step, own in zip(result.plan.steps, result.step_results, strict=False):
-        if step.has(Trait.REPORTED) and own.text and not own.archive:
-            yield own.text
+    for step, step_result in zip(result.plan.steps, result.step_results, strict=False):
+        if step.has(Trait.REPORTED) and step_result.text and not step_result.archive:
+            yield step_result.text
 
 
 def _interruption(result: Result) -> str:
@@ -126,11 +126,11 @@ def _watchers_may_be_stale(result: Result, before: ClusterState, after: ClusterS
 
 def _suggestions(result: Result, state: ClusterState) -> list[Note]:
     """Return the next steps for a plan that leaves no tasks."""
-    own = [note for note in result.plan.notes if note.kind is NoteKind.SUGGESTION]
+    suggestions = [note for note in result.plan.notes if note.kind is NoteKind.SUGGESTION]
     if not stopped_nodes(state):
-        own = [note for note in own if note.topic is not Topic.START_AGAIN]
-    if own and result.outcome is Outcome.DONE:
-        return own
+        suggestions = [note for note in suggestions if note.topic is not Topic.START_AGAIN]
+    if suggestions and result.outcome is Outcome.DONE:
+        return suggestions
     quorum = quorum_status(state)
     is_healthy = quorum.has_quorum and quorum.healthy + quorum.unknown == quorum.voters and not state.alarms
     is_settled = result.outcome in (Outcome.DONE, Outcome.CANCELLED)

@@ -28,7 +28,14 @@ def problems_of(
         return [Problem(f"{files.ca_file if chain else files.cert_file} is damaged, or not a certificate")]
     settings = {name: Setting(name, files.ca_file, "") for name in CA_SETTINGS.values()}
     config = NodeConfig(MemberSettings(settings), dict.fromkeys(settings, TlsFile(files.ca)))
-    member = MemberTls("", False, tuple(hosts), tuple(hosts), files, config)
+    member = MemberTls(
+        "",
+        is_answering=False,
+        client_hosts=tuple(hosts),
+        peer_hosts=tuple(hosts),
+        client=files,
+        config=config,
+    )
     problems = list(key_problems(chain[0], public_key_of(files.key), key_file))
     problems += judge(member, role, chain, [], now.timestamp())
     return [replace(problem, text=f"{files.cert_file} {problem.text}") for problem in problems]

@@ -88,7 +88,7 @@ def parse_surroundings(output: str, access: NodeAccess, now: float) -> Surroundi
     _add_kernel(surroundings, output, access, now)
     if unit.get("Result") == "oom-kill" and not any(kill.is_own for kill in surroundings.oom_kills):
         limit = next((limit for limit in surroundings.limits if limit.resource is Resource.MEMORY), None)
-        surroundings.oom_kills.append(OomKill(now, True, 0, limit))
+        surroundings.oom_kills.append(OomKill(now, is_own=True, used=0, limit=limit))
     return surroundings
 
 

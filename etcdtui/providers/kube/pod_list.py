@@ -80,4 +80,4 @@ class WatchedPods(KubePods):
 
     def check_permissions(self, read_only: bool) -> tuple[Finding, ...]:
         del read_only
-        return super().check_permissions(True)
+        return super().check_permissions(read_only=True)

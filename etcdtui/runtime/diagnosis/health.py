@@ -110,7 +110,7 @@ def report_of(
 def _unfinished(row: EndpointRow) -> EndpointHealth:
     """Fall back on the poll: a read that outlasts its own deadline was delayed on this machine."""
     if row.state is State.DOWN:
-        return EndpointHealth(row.endpoint, row.name, False, error=_DEADLINE)
+        return EndpointHealth(row.endpoint, row.name, health=False, error=_DEADLINE)
     return EndpointHealth(row.endpoint, row.name, None, note=f"not checked: {_UNFINISHED}")
 
 
@@ -139,7 +139,7 @@ def _check_row(
     try:
         reader = reader_of(row.endpoint)
     except EtcdtuiError as exc:
-        return EndpointHealth(row.endpoint, row.name, False, error=str(exc))
+        return EndpointHealth(row.endpoint, row.name, health=False, error=str(exc))
 
     if row.node is not None and row.node.run_state.has_ended:
         # It is still asked once, but a refused connection is no reason to wait.
@@ -149,7 +149,7 @@ def _check_row(
         if is_from_learner(error):
             return EndpointHealth(row.endpoint, row.name, None, note=LEARNER_NOTE, is_learner=True)
         message = WAITS_FOR_PEERS if waits_for_peers(state, row) else _message(error)
-        return EndpointHealth(row.endpoint, row.name, False, took, message)
+        return EndpointHealth(row.endpoint, row.name, health=False, took=took, error=message)
     note = "permission denied for the key; quorum confirmed" if error is not None else ""
     alarm = _alarm_error(reader, timeout - took) if _lists_alarms(row, state) else ""
     return EndpointHealth(row.endpoint, row.name, not alarm, took, alarm, note)

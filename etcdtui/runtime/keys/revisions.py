@@ -351,7 +351,7 @@ class SnapshotHistory:
         # Neighboring keys were often deleted in the same revision.
         guess = self._last_deletion
         if guess <= kv.mod_revision or not is_gone(guess) or is_gone(guess - 1):
-            guess = bisect_left(range(self._file.revision + 1), True, kv.mod_revision, key=is_gone)
+            guess = bisect_left(range(self._file.revision + 1), x=True, lo=kv.mod_revision, key=is_gone)
         if guess > self._file.revision:
             return 0
         self._last_deletion = guess

@@ -40,8 +40,15 @@ class NewKeyForm(Form):
 
     def __init__(self, name: str, ttl: str = "", problem: str = "") -> None:
         prompts = (
-            Prompt("key", "Key", Kind.TEXT, "the whole name", True, name),
-            Prompt("ttl", "TTL", Kind.TEXT, "etcd deletes the key after this time: 90s, 10m, 7d", False, ttl),
+            Prompt("key", "Key", Kind.TEXT, "the whole name", required=True, proposal=name),
+            Prompt(
+                "ttl",
+                "TTL",
+                Kind.TEXT,
+                "etcd deletes the key after this time: 90s, 10m, 7d",
+                required=False,
+                proposal=ttl,
+            ),
         )
         super().__init__("New key", prompts, problem)
         self.hint("Enter: edit the value · Tab: next field · Esc: cancel")
@@ -63,10 +70,10 @@ class DiscardPanel(Panel[bool]):
         super().__init__("Discard your changes?", "Enter: keep editing · Esc again: discard them")
 
     def action_leave(self) -> None:
-        self.dismiss(True)
+        self.dismiss(result=True)
 
     def action_take(self) -> None:
-        self.dismiss(False)
+        self.dismiss(result=False)
 
 
 class ConflictPanel(Panel[Resolution]):
@@ -227,13 +234,13 @@ class EditScreen(Sheet[bool]):
         if self._finder.display:
             self._close_finder()
         elif self._value == self._opened:
-            self.dismiss(False)
+            self.dismiss(result=False)
         else:
             self.app.push_screen(DiscardPanel(), self._discard)
 
     def _discard(self, is_confirmed: bool | None) -> None:
         if is_confirmed:
-            self.dismiss(False)
+            self.dismiss(result=False)
 
     # -- writing ---------------------------------------------------------------------------
 
@@ -280,7 +287,7 @@ class EditScreen(Sheet[bool]):
         outcome = self._outcome
         self._outcome = None
         if outcome is Outcome.DONE:
-            self.dismiss(True)
+            self.dismiss(result=True)
         elif outcome is Outcome.UNKNOWN:
             self._say("your text may have been written; Ctrl+S checks that before it writes again")
         else:
@@ -321,7 +328,7 @@ class EditScreen(Sheet[bool]):
 
     def _already_written(self) -> None:
         self.console.say("The key already has this value")
-        self.dismiss(True)
+        self.dismiss(result=True)
 
     def _resolve(self, current: KeyValue | None, merged: Draft | None) -> None:
         """Continue on top of the current revision, with the merged text or with the operator's own."""

@@ -349,7 +349,7 @@ class ValueScreen(Sheet[bool]):
     def on_screen_resume(self) -> None:
         """Close the screen if the key was deleted."""
         if self._changed and self._shown is None:
-            self.dismiss(True)
+            self.dismiss(result=True)
 
     def action_close(self) -> None:
         self.dismiss(self._changed)

@@ -320,8 +320,9 @@ class KeysScreen(ListSheet[None]):
         self.query_one("#panes").set_class(wide, "-wide")
         width = (self.size.width // 2 if wide else self.size.width) - 3
         leased = any(entry.lease for entry in self._entries.values())
+        lease_width = 8 if leased else 0
         slots = (
-            Slot("name", "name", max(10, width - 33 - 8 * leased)),
+            Slot("name", "name", max(10, width - 33 - lease_width)),
             Slot("keys", "keys", 11, right=True),
             Slot("size", "size", 8, right=True),
             Slot("revision", "revision", 10, right=True),

@@ -428,7 +428,7 @@ class LogScreen(ModalScreen[None], AboutMember):
         self._close_field()
         if self._asking == "search":
             self._search = event.value
-            self.action_find(True)
+            self.action_find(backwards=True)
         elif self._asking == "time":
             self._read_from(event.value)
 

@@ -56,7 +56,7 @@ class HostKeyPanel(Panel[bool]):
         super().__init__("Unknown host key", "y: accept and add to known_hosts · n, Esc: reject", lines)
 
     def action_accept(self) -> None:
-        self.dismiss(True)
+        self.dismiss(result=True)
 
 
 class ChoicePanel(Panel[int]):

@@ -151,7 +151,7 @@ def oom_killed(incident: Incident, row: EndpointRow) -> Cause | None:
     if runs:
         if not kills and (limit := node.surroundings.has_killed):
             # Without the kernel's log there is only the cgroup's counter, which has no time.
-            kills = [OomKill(node.started, False, 0, limit._replace(used=None))]
+            kills = [OomKill(node.started, is_own=False, used=0, limit=limit._replace(used=None))]
         now = incident.state.wall_time + (node.clock or (0, 0))[0]
         # A kill just before a restart by the service manager has probably caused that restart.
         kills = [
@@ -168,7 +168,8 @@ def oom_killed(incident: Incident, row: EndpointRow) -> Cause | None:
     if kill is None and not runs and row.node.was_oom_killed:
         size = row.node.memory_limit
         where = "resources.limits.memory of its pod"
-        kill = OomKill(0, True, 0, Limit(Resource.MEMORY, size, None, where) if size else None)
+        pod_limit = Limit(Resource.MEMORY, size, None, where) if size else None
+        kill = OomKill(time=0, is_own=True, used=0, limit=pod_limit)
         proof = "Kubernetes reports OOMKilled for its container"
     if kill is None:
         return None

@@ -66,7 +66,7 @@ def own_link(incident: Incident, row: EndpointRow) -> Link:
     if node.starts and node.starts[-1].ready_at is None and is_running(row):
         return link(Layer.RAFT, "it has not joined a quorum since its start")
     if row.state is State.UNKNOWN:
-        return link(None, row.reading.reason, False)
+        return link(None, row.reading.reason, is_checked=False)
     return link(Layer.GRPC, row.reading.reason)
 
 
@@ -185,7 +185,7 @@ def _probed(incident: Incident, source: EndpointRow, target: EndpointRow, url: s
     probe = node.probes.get(url)
     address = parse_address(url)
     if probe is None or address is None:
-        return link(None, node.unchecked or "the URL was not probed", False)
+        return link(None, node.unchecked or "the URL was not probed", is_checked=False)
     if not parse_ip(address.host) and not is_loopback(url) and _is_misdirected(incident, target, url, probe):
         return link(Layer.DNS, f"it resolves to {', '.join(probe.addresses)}")
     if probe.failed is Layer.TCP and listens(incident, target, url) is False:

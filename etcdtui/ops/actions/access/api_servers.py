@@ -39,17 +39,20 @@ def plan_allow(request: Request) -> Plan:
     if not (clients := lockout.api_clients(provider, state)):
         hint = f"create its user with {lockout.user_commands()}"
         raise UsageError(f"{sanitize(state.name)}: no API server was found on the members' hosts", hint)
-    changes = {client.node: own for client in clients if (own := _settings_changes(request, client))}
-    edits = {node: settings_of(provider).preview_settings(node, own) for node, own in changes.items()}
-    if stuck := [node for node, own in edits.items() if not own]:
+    changes = {client.node: needed for client in clients if (needed := _settings_changes(request, client))}
+    edits = {
+        node: settings_of(provider).preview_settings(node, node_settings)
+        for node, node_settings in changes.items()
+    }
+    if stuck := [node for node, node_edits in edits.items() if not node_edits]:
         names = ", ".join(changes[stuck[0]])
         raise GuardRefused(f"{sanitize(stuck[0])}: cannot edit the source of {names}", "edit it manually")
     node_changes = [
         NodeChange(
             node, f"change the settings of {sanitize(node)} and restart it", settings=changes[node],
-            settings_paths=tuple(edit.path for edit in own),
+            settings_paths=tuple(edit.path for edit in node_edits),
         )
-        for node, own in edits.items()
+        for node, node_edits in edits.items()
     ]  # fmt: skip
     # The same settings may reject etcdtui, which then cannot see the quorum.
     restart = Restart.ROLLING if quorum_status(state).has_quorum else Restart.OFFLINE
@@ -72,7 +75,10 @@ def _settings_changes(request: Request, client: ApiClient) -> Changes:
     """Return the changes that admit a client. Raises GuardRefused if only the client can be changed."""
     settings = lockout.settings_for(request.provider, request.state, client)
     changes = dict[str, str | None]()
-    for obstacle in client_access.obstacles(client, settings) if settings else ():
+    if not settings:
+        return changes
+
+    for obstacle in client_access.obstacles(client, settings):
         if obstacle.is_certain and not obstacle.changes:
             raise GuardRefused(f"etcd rejects {client.label}: {obstacle.reason}", "change its --etcd-* flags")
         changes |= obstacle.changes if obstacle.is_certain else {}

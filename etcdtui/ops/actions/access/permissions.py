@@ -41,23 +41,31 @@ def client_at_risk(api: EtcdReader, change: AccessChange, timeout: float) -> str
     def permissions(roles: Iterable[str]) -> list[Permission]:
         if ROOT in (names := set(roles)):
             return [_EVERYTHING]
-        return [own for name in names.intersection(existing) for own in api.role_permissions(name, timeout)]
+        return [
+            permission
+            for name in names.intersection(existing)
+            for permission in api.role_permissions(name, timeout)
+        ]
 
     users = [name for name in api.user_names(timeout) if name != ROOT and change.user in ("", name)]
     roles = (
         {role for name in users for role in api.user_roles(name, timeout)} if change.user else {change.role}
     )
-    lost = [own for own in permissions(r for r in roles if change.role in ("", r)) if change.narrows(own)]
+    lost = [
+        permission
+        for permission in permissions(r for r in roles if change.role in ("", r))
+        if change.narrows(permission)
+    ]
     if not lost:
         return ""
     # An account can have separate roles for reading and writing.
     for name in users:
         if change.role in (held := api.user_roles(name, timeout)):
             roles.update(held)
-    writable = [own for own in permissions(roles) if own.access != "read"]
+    writable = [permission for permission in permissions(roles) if permission.access != "read"]
 
     def is_needed(prefix: bytes) -> bool:
-        return all(any(_overlaps(own, prefix) for own in group) for group in (lost, writable))
+        return all(any(_overlaps(permission, prefix) for permission in group) for group in (lost, writable))
 
     if any(map(is_needed, ROOTS)) and holds_kubernetes(api, timeout):
         return "Kubernetes"

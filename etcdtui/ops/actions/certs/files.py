@@ -133,9 +133,9 @@ def is_served(_node: str, args: NewFiles, context: Context) -> CheckResult:
     ]
     if not waiting:
         urls = " and ".join(sanitize(url) for _, url, _ in args.ports)
-        return CheckResult(True, f"a new handshake gets the new certificate at {urls}")
+        return CheckResult(done=True, text=f"a new handshake gets the new certificate at {urls}")
     planner_for(provider).deliver_files(dict(waiting))
-    return CheckResult(False, f"{sanitize(waiting[0][1])} still presents the old certificate")
+    return CheckResult(done=False, text=f"{sanitize(waiting[0][1])} still presents the old certificate")
 
 
 def change_here(args: ReplaceLocalFiles, context: Context) -> str:

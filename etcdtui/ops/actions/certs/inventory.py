@@ -172,11 +172,11 @@ class Inventory:
             self.files[file] = read_public(Path(file.path))
             return file
 
-        own = request.provider.observer.local_tls()
-        if own is not None and own.ca:
-            self.client_cas[read(own.ca)] = None
-        if own is not None and own.cert and own.key:
-            self._add(read(own.cert), read(own.key), HERE, Role.CLIENT)
+        local_tls = request.provider.observer.local_tls()
+        if local_tls is not None and local_tls.ca:
+            self.client_cas[read(local_tls.ca)] = None
+        if local_tls is not None and local_tls.cert and local_tls.key:
+            self._add(read(local_tls.cert), read(local_tls.key), HERE, Role.CLIENT)
         for path in sorted(store_directory(request.provider).glob("ca*-key.pem")):
             with suppress(UsageError):
                 read(path)

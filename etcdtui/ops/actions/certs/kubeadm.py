@@ -141,8 +141,8 @@ def _renewable(node: str, pki: KubeadmPki, notes: list[Note]) -> dict[str, Kubea
         else:
             skipped.setdefault(reason, []).append(name)
     notes += (
-        effect(f"not renewed on {sanitize(node)}: {', '.join(own)}: {reason}")
-        for reason, own in skipped.items()
+        effect(f"not renewed on {sanitize(node)}: {', '.join(skipped_names)}: {reason}")
+        for reason, skipped_names in skipped.items()
     )
     return files
 
@@ -185,8 +185,8 @@ def _recovery_steps(
 ) -> Iterator[Step]:
     """Restart the broken control planes first, so that they serve while the working ones restart."""
     # kubeadm does not renew a client certificate on this machine, so etcd may still reject etcdtui.
-    own = request.provider.observer.local_tls()
-    if not quorum_status(request.state).has_quorum and not (own and own.cert):
+    local_tls = request.provider.observer.local_tls()
+    if not quorum_status(request.state).has_quorum and not (local_tls and local_tls.cert):
         yield wait_step("wait until etcd responds", HasQuorum(), RECOVERY_WAIT)
     ready = {server.node for server in servers if server.is_ready}
     for node in sorted(pkis, key=lambda node: node in ready):

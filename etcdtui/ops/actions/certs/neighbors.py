@@ -59,10 +59,10 @@ class _Neighbors(contextlib.ExitStack):
         except EtcdtuiError as error:
             raise NodeError(f"{_label(place)} is not healthy: {error.message}") from None
 
-    def other_voters(self, place: Place, own: EndpointStatus) -> list[int]:
+    def other_voters(self, place: Place, place_status: EndpointStatus) -> list[int]:
         """Return the IDs of the other voters. Raises NodeError unless all members are healthy neighbors."""
-        statuses = {other: own if other == place else self.status(other) for other in self._places}
-        ours = {at: status for at, status in statuses.items() if status.cluster_id == own.cluster_id}
+        statuses = {other: place_status if other == place else self.status(other) for other in self._places}
+        ours = {at: status for at, status in statuses.items() if status.cluster_id == place_status.cluster_id}
         with self.api(min(ours, key=lambda at: bool(ours[at].is_learner))) as api:
             members = api.member_list(CALL_TIMEOUT)
         for member in members:
@@ -71,7 +71,9 @@ class _Neighbors(contextlib.ExitStack):
                 raise NodeError(
                     f"{name}, a peer of {_label(place)}, is not running on a host of this cluster"
                 )
-        return [member.id for member in members if member.id != own.member_id and not member.is_learner]
+        return [
+            member.id for member in members if member.id != place_status.member_id and not member.is_learner
+        ]
 
 
 def restart_steps(
@@ -82,7 +84,9 @@ def restart_steps(
     Args:
         is_offline: whether the certificates have expired, so that no health can be checked.
     """
-    running = {(node, n.service): n for node, own in layouts.items() for n in own.neighbors if n.is_running}
+    running = {
+        (node, n.service): n for node, layout in layouts.items() for n in layout.neighbors if n.is_running
+    }
     if not running:
         return [], []
     steps = []
@@ -136,8 +140,8 @@ def restart(args: RestartNeighbor, context: Context) -> str:
 
 def _hand_over(neighbors: _Neighbors, place: Place) -> None:
     """Check that the neighbor's cluster can spare it, and move the leadership away from it."""
-    own = neighbors.status(place)
-    if (others := neighbors.other_voters(place, own)) and own.leader == own.member_id:
+    status = neighbors.status(place)
+    if (others := neighbors.other_voters(place, status)) and status.leader == status.member_id:
         with neighbors.api(place) as api:
             api.move_leader(others[0], CALL_TIMEOUT)
 

@@ -315,9 +315,11 @@ def verified_steps(
     warnings = []
     later = []
     for change in changes:
-        own = tuple(port for port, owner in ports.items() if owner == change.node and presented[port])
-        args = structs.replace(change.args, ports=own)
-        verified.append(replace(change, verifier="certs.served" if own else "", args=args, timeout=timeout))
+        node_ports = tuple(port for port, owner in ports.items() if owner == change.node and presented[port])
+        args = structs.replace(change.args, ports=node_ports)
+        verified.append(
+            replace(change, verifier="certs.served" if node_ports else "", args=args, timeout=timeout)
+        )
     for port in (port for port in ports if not presented[port]):
         row = inventory.rows[port[0]]
         if presented[port] is None and not row.reading.answered and row.node and row.node.run_state.may_serve:

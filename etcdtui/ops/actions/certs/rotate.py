@@ -128,8 +128,8 @@ class _Planner:
         new_keys = {old: key for old, new in self.new.items() if (key := inventory.key_of(new))}
         for number, old in enumerate(ca for ca in self.old if ca not in self.new):
             # Installers keep working if the new key takes the place of the old one.
-            own = store_directory(request.provider) / f"ca-{request.plan_id}-{number}-key.pem"
-            key = new_keys[old] = inventory.key_of(old) or File(HERE, str(own))
+            key_path = store_directory(request.provider) / f"ca-{request.plan_id}-{number}-key.pem"
+            key = new_keys[old] = inventory.key_of(old) or File(HERE, str(key_path))
             keys.setdefault(key.node, []).append((pem(old).decode(), key.path))
             until = max(utc_now() + CA_LIFETIME, old.not_valid_after_utc)
             subject = sanitize(describe(old).subject, 120)

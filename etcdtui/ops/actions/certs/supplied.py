@@ -100,7 +100,7 @@ def _best_match(
     members = {
         node: {node, row.name, (row.node and row.node.alias) or node} for node, row in inventory.rows.items()
     }
-    own = {name for node, _ in leaf.uses for name in members.get(node, ())}
+    member_names = {name for node, _ in leaf.uses for name in members.get(node, ())}
     roles = {word for _, role in leaf.uses for word in _ROLE_WORDS[role]}
     old = leaf.chain[0] if leaf.chain else None
 
@@ -118,7 +118,7 @@ def _best_match(
         same_subject = old is not None and new.subject == old.subject
         other_role = not words & roles and bool(words & set().union(*_ROLE_WORDS.values()))
         problems = inventory.problems(leaf, chains[path], time.time())
-        is_mine = bool(named & own)
+        is_mine = bool(named & member_names)
         is_valid = not any(problem.is_fatal for problem in problems)
         # kubespray keeps the client certificates of all hosts on every node.
         is_mine |= same_file and any(name in path.name for name in named)

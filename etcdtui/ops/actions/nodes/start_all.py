@@ -176,15 +176,16 @@ def _start_together(request: Request, down: list[Node]) -> Plan:
         raise GuardRefused(why, scale if quorum_status(state).has_quorum else RECOVER_HINT)
     step = start_all_step(provider)
     consequences: list[Note | str] = [start_sentence(state, down)]
-    for node in down if state.leader_id is not None else ():
-        # Without a leader, `_voter_data` compares the nodes with each other.
-        data = stored_data(provider, node.name) if node.run_state is RunState.STOPPED else None
-        if isinstance(data, Unknown):
-            consequences.append(unread_warning(node.name, data))
-        elif data and state.data_loss is None:
-            conflict = conflict_with_serving(provider, node.name, data, state)
-            if conflict:
-                raise GuardRefused(conflict, "replace it, or start the other nodes one by one")
+    if state.leader_id is not None:
+        for node in down:
+            # Without a leader, `_voter_data` compares the nodes with each other.
+            data = stored_data(provider, node.name) if node.run_state is RunState.STOPPED else None
+            if isinstance(data, Unknown):
+                consequences.append(unread_warning(node.name, data))
+            elif data and state.data_loss is None:
+                conflict = conflict_with_serving(provider, node.name, data, state)
+                if conflict:
+                    raise GuardRefused(conflict, "replace it, or start the other nodes one by one")
     held = _voter_data(request, {})
     if (gap := find_gap(held, quorum_to_elect(state))) is not None:
         step = _with_data_loss_guard(step, gap)

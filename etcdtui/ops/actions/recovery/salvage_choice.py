@@ -145,6 +145,6 @@ def _copy(
 
 
 def _rank(candidates: Sequence[Salvaged], candidate: Salvaged) -> tuple[int, ...]:
-    own = candidate.rescued
-    newness = own.position.rank([other.rescued.position for other in candidates])
-    return bool(own.keys or own.v2_keys), *newness, not own.holes, own.keys
+    rescued = candidate.rescued
+    newness = rescued.position.rank([other.rescued.position for other in candidates])
+    return bool(rescued.keys or rescued.v2_keys), *newness, not rescued.holes, rescued.keys

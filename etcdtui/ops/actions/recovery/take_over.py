@@ -262,7 +262,7 @@ def _require_enough_read(
         stop = Command("stop-all", (WAIVE_OUTAGE,), options=())
         raise GuardRefused(f"not all volumes can be read: {reasons}", "stop the pods first", command=stop)
     involved = sum(
-        copy.is_archived or any(own.id == record.id for own in copy.node.operations)
+        copy.is_archived or any(operation.id == record.id for operation in copy.node.operations)
         for copy in copies.values()
     )
     if len(record.archives) - involved >= quorum_of(record.voters):

@@ -98,17 +98,17 @@ def plan_harden(request: Request) -> Plan:
     ]
     for node, preview in zip(nodes, previews, strict=True):
         try:
-            changes, own = preview.result()
+            changes, node_edits = preview.result()
         except (GuardRefused, ProviderError) as error:
             skipped.append(sanitize(str(error)))
             continue
-        if not own:
+        if not node_edits:
             continue
-        edits[node.name] = own
+        edits[node.name] = node_edits
         title = f"{verb} {sanitize(node.name)}"
-        paths = tuple(edit.path for edit in own)
+        paths = tuple(edit.path for edit in node_edits)
         change = NodeChange(node.name, title, settings=changes, settings_paths=paths)
-        if not _needs_stop(own):
+        if not _needs_stop(node_edits):
             steps += change_steps(request, [change], Restart.NONE)
         elif node.run_state.has_ended:
             steps += map(_while_stopped, change_steps(request, [change], Restart.NONE))

@@ -92,7 +92,7 @@ def _runs_with(node: str, args: Args, context: Context) -> CheckResult:
     row = context.state().row_of_node(node)
     changes = ExpectedSettings.read(args).changes
     if row is None:
-        return CheckResult(False, f"{node} is not listed")
+        return CheckResult(done=False, text=f"{node} is not listed")
     mismatch = _mismatch(context.provider, row, changes, context.reader)
     return CheckResult(not mismatch, mismatch or f"{node} runs with {_summary(changes)}")
 
@@ -134,16 +134,16 @@ def _plan(request: Request, action: str, title: str, closing: str, changes: Chan
     current = {node.name: read_settings(provider, node.name) for _, node in rolling.pairs}
     for name in changes:
         # A flag that etcd does not know can be removed: it may be why a member does not start.
-        values.check_name(name, {known for own in current.values() for known in own.values})
+        values.check_name(name, {known for settings in current.values() for known in settings.values})
     if any(node.container for node in state.nodes):
         # The operator makes this change by hand, so no step will check it.
         list(check_changes(request, current, changes))
         leave_settings(request, changes)
     edits: dict[str, tuple[FileEdit, ...]] = {}
     for row, node in rolling.pairs:
-        own = settings_of(provider).preview_settings(node.name, changes)
+        node_edits = settings_of(provider).preview_settings(node.name, changes)
         is_written = all(is_same(n, current[node.name].get(n) or None, v) for n, v in changes.items())
-        if not own and not is_written:
+        if not node_edits and not is_written:
             where = ", ".join(
                 {current[node.name].values[n].where for n in changes if n in current[node.name].values}
             )
@@ -151,7 +151,7 @@ def _plan(request: Request, action: str, title: str, closing: str, changes: Chan
                 f"{node.name}: cannot edit the source of the setting ({where})", "edit it manually"
             )
         if not is_written or _mismatch(provider, row, changes, request.reader):
-            edits[node.name] = own
+            edits[node.name] = node_edits
     typed = values.file_values(changes, getattr(bootstrap_of(provider), "settings", {}))
     profile_steps, profile_notes = profile_step(provider, {f"settings.{n}": v for n, v in typed.items()})
     alarm_steps, alarm_notes = _after_nospace(request, current, changes)
@@ -161,9 +161,9 @@ def _plan(request: Request, action: str, title: str, closing: str, changes: Chan
         NodeChange(
             node, f"change the settings of {sanitize(node)} and restart it", verifier="settings.running",
             args=ExpectedSettings(dict(changes)), settings=changes,
-            settings_paths=tuple(edit.path for edit in own),
+            settings_paths=tuple(edit.path for edit in node_edits),
         )
-        for node, own in edits.items()
+        for node, node_edits in edits.items()
     ]  # fmt: skip
     rolling = replace(rolling, pairs=tuple(pair for pair in rolling.pairs if pair[1].name in edits))
     notes = (
@@ -186,15 +186,17 @@ def _plan(request: Request, action: str, title: str, closing: str, changes: Chan
 def review_lines(provider: Provider, edits: Mapping[str, Sequence[FileEdit]]) -> Iterator[Note]:
     """Yield a diff for each file, and the provider's remarks."""
     yield from diff_notes(edits)
-    remarks = (settings_of(provider).settings_remarks(node, own) for node, own in sorted(edits.items()))
-    yield from dict.fromkeys(remark for own in remarks for remark in own)
+    remarks = (
+        settings_of(provider).settings_remarks(node, node_edits) for node, node_edits in sorted(edits.items())
+    )
+    yield from dict.fromkeys(remark for node_remarks in remarks for remark in node_remarks)
 
 
 def diff_notes(edits: Mapping[str, Sequence[FileEdit]]) -> Iterator[Note]:
     """Yield a diff for each file. Nodes with the same diff share it."""
     diffs: dict[tuple[str, ...], list[str]] = {}
-    for node, own in sorted(edits.items()):
-        for edit in own:
+    for node, node_edits in sorted(edits.items()):
+        for edit in node_edits:
             diffs.setdefault((edit.path, *_diff(edit)), []).append(node)
     for (path, *lines), names in diffs.items():
         yield effect(sanitize(f"{path} ({name_list(names)}):"), lines=[sanitize(line, 600) for line in lines])
@@ -214,7 +216,7 @@ def _after_nospace(
     state = request.state
     if not any(alarm.kind == "NOSPACE" for alarm in state.alarms or ()):
         return (), ()
-    quotas = (values.with_changes(own, changes).get(QUOTA) for own in current.values())
+    quotas = (values.with_changes(settings, changes).get(QUOTA) for settings in current.values())
     quota = min((int(text) if text.isdecimal() else 0) or DEFAULT_QUOTA for text in quotas)
     if any(status.db_size * 100 >= quota * QUOTA_FULL_PERCENT for status in state.answers):
         return (), (

@@ -107,7 +107,10 @@ class Scope:
         if parts.resource == VOLUMES and (volume := read_volume(kv.value)):
             return volume.claim_namespace
         stored = identity(kv.value)
-        for owner in stored.owners if stored and depth < _MAX_OWNER_DEPTH else ():
+        if not stored or not depth < _MAX_OWNER_DEPTH:
+            return ""
+
+        for owner in stored.owners:
             key = self.catalog.find_owner(owner, parts)
             owner_kv = self.catalog.latest(key) if key else None
             if owner_kv is not None and (namespace := self.namespace_of(owner_kv, depth + 1)):

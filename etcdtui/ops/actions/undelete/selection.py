@@ -191,10 +191,11 @@ class Selector:
         self._chosen.add(ChosenKey(kv.key, kv.value, revision, candidate.position, requires, kv.lease))
         for risk, detail in candidate.risks:
             self._add_risk(risk, kv.key, detail)
-        for key in self._companions(kv, candidate.parts) if candidate.parts else ():
-            is_missing = key not in result.restored and self._catalog.current(key) is None
-            if is_missing and not self._options.excludes(key) and (companion := self._then.get(key)):
-                self._try_to_choose(companion, None, is_needed=True)
+        if candidate.parts:
+            for key in self._companions(kv, candidate.parts):
+                is_missing = key not in result.restored and self._catalog.current(key) is None
+                if is_missing and not self._options.excludes(key) and (companion := self._then.get(key)):
+                    self._try_to_choose(companion, None, is_needed=True)
         self._decided[kv.key] = candidate.position, candidate.may_be_collected
         del self._candidates[kv.key]
 
@@ -298,11 +299,12 @@ class Selector:
             kv = waiting.pop()
             stored = identity(kv.value)
             parts = self._catalog.parse(kv)
-            for owner in stored.owners if stored else ():
-                if parts is not None and owner.uid not in uids:
-                    uids.add(owner.uid)
-                    key = self._catalog.find_owner(owner, parts)
-                    waiting += filter(None, [self._catalog.current(key) if key else None])
+            if stored:
+                for owner in stored.owners:
+                    if parts is not None and owner.uid not in uids:
+                        uids.add(owner.uid)
+                        key = self._catalog.find_owner(owner, parts)
+                        waiting += filter(None, [self._catalog.current(key) if key else None])
         return uids
 
     def _resolve_object(self, candidate: _Candidate, parts: KubernetesKey) -> None:

@@ -79,14 +79,15 @@ def last_seen(cluster_id: int, state: ClusterState | None = None) -> dict[int, L
     """
     stored = _read(_file(cluster_id, state))
     statuses = {} if isinstance(stored, Unknown) else stored
-    for member, seen, read_at in _seen(state, cluster_id) if state is not None else ():
-        statuses[member] = statuses[member].or_later(seen, read_at) if member in statuses else seen
+    if state is not None:
+        for member, seen, read_at in _seen(state, cluster_id):
+            statuses[member] = statuses[member].or_later(seen, read_at) if member in statuses else seen
     return statuses
 
 
 def _read(file: Path) -> dict[int, LastSeen] | Unknown:
     return read_record(
-        file, lambda raw: {int(key, 16): LastSeen.from_json(own) for key, own in raw.items()}, {}
+        file, lambda raw: {int(key, 16): LastSeen.from_json(stored) for key, stored in raw.items()}, {}
     )
 
 

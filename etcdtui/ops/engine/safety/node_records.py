@@ -77,12 +77,12 @@ def finish(plan: Plan, context: Context) -> list[Note]:
     """Remove the record of a completed plan, and the records that the plan has made obsolete."""
     if context.provider.data is None or plan.may_lack_nodes or not (plan.origin or _is_recorded(plan)):
         return []
-    own = next((record for record in _on_nodes(context) if record.plan == plan.id), None)
+    plan_record = next((record for record in _on_nodes(context) if record.plan == plan.id), None)
     if plan.undoes:
         return forget(plan, context)
-    if plan.has(Trait.FOUNDS) or (own is not None and own.replaces_data):
+    if plan.has(Trait.FOUNDS) or (plan_record is not None and plan_record.replaces_data):
         return remove(lambda _: True, context)
-    if own is not None or plan.has(Trait.CHANGES_MEMBERS):
+    if plan_record is not None or plan.has(Trait.CHANGES_MEMBERS):
         return remove(lambda record: not record.replaces_data, context)
     return []
 

@@ -112,7 +112,10 @@ def _quorum(state: ClusterState) -> Condition:
     figures = status.count_text() if status.voters else "no member responds"
     is_certain = verdict.service is Service.NO_QUORUM
     return Condition(
-        QUORUM, False, f"the cluster has no quorum: {figures}" if is_certain else verdict.seen, fix
+        QUORUM,
+        works=False,
+        problem=f"the cluster has no quorum: {figures}" if is_certain else verdict.seen,
+        fix=fix,
     )
 
 
@@ -131,13 +134,13 @@ def check_writes(context: Context, state: ClusterState, timeout: float) -> Condi
         if isinstance(error, EtcdError) and (alarm := blocking_alarm(error)):
             return _rejected(alarm)
         text = f"a test write failed: {sanitize(error.message, 240)}"
-        return Condition(WRITES, False, text, DIAGNOSE, is_transient=True)
+        return Condition(WRITES, works=False, problem=text, fix=DIAGNOSE, is_transient=True)
     return Condition(WRITES, works=True)
 
 
 def _rejected(alarm: str) -> Condition:
     text = f"the cluster rejects writes: the alarm {alarm} is active"
-    return Condition(WRITES, False, text, _ALARM_FIXES[alarm], needs_repair=True)
+    return Condition(WRITES, works=False, problem=text, fix=_ALARM_FIXES[alarm], needs_repair=True)
 
 
 def _dependents(provider: Provider, state: ClusterState) -> Iterator[Condition]:

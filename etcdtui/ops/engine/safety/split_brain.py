@@ -27,12 +27,14 @@ def stop_foreign_nodes(provider: Provider, plan: Plan, executed: int, state: Clu
         return ""
     # A plan that was made while all pods were down has no cluster ID.
     majority = (cluster for cluster, count in counts.items() if 2 * count > len(state.nodes))
-    own = next((cluster for cluster in (plan.founds, plan.cluster_id, *majority) if cluster in counts), None)
+    expected = next(
+        (cluster for cluster in (plan.founds, plan.cluster_id, *majority) if cluster in counts), None
+    )
     started = set(_started_nodes(plan.steps[:executed], state))
     return "; ".join(
-        f"{sanitize(node)} reports cluster ID {cluster:x} instead of {own:x}: {_stop(provider, node)}"
+        f"{sanitize(node)} reports cluster ID {cluster:x} instead of {expected:x}: {_stop(provider, node)}"
         for node, cluster in ids.items()
-        if own and node in started and cluster not in (0, own)
+        if expected and node in started and cluster not in (0, expected)
     )
 
 

@@ -100,14 +100,15 @@ class Directory:
     def sizes(self) -> dict[str, int]:
         with _file_errors(self.path):
             sizes = {}
-            for file in self.path.iterdir() if self.path.exists() else ():
-                try:
-                    if not file.name.startswith(".") and file.is_file():
-                        sizes[file.name] = file.stat().st_size
-                except OSError as error:
-                    # Another process may have deleted the file, and a symlink can point anywhere.
-                    if not isinstance(error, FileNotFoundError) and not file.is_symlink():
-                        raise
+            if self.path.exists():
+                for file in self.path.iterdir():
+                    try:
+                        if not file.name.startswith(".") and file.is_file():
+                            sizes[file.name] = file.stat().st_size
+                    except OSError as error:
+                        # Another process may have deleted the file, and a symlink can point anywhere.
+                        if not isinstance(error, FileNotFoundError) and not file.is_symlink():
+                            raise
             return sizes
 
     def read(self, name: str, start: int, length: int) -> bytes:

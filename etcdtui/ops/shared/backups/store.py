@@ -52,10 +52,10 @@ def _in_background(consume: Write) -> Iterator[Write]:
     is_ready = SimpleQueue[bool]()
 
     def drain() -> None:
-        is_ready.put(True)
+        is_ready.put(item=True)
         while (block := blocks.get()) is not None:
             consume(block)
-            is_ready.put(True)
+            is_ready.put(item=True)
 
     def submit(block: bytes) -> None:
         if task.done() or not is_ready.get():
@@ -65,7 +65,7 @@ def _in_background(consume: Write) -> Iterator[Write]:
     with Tasks("") as tasks:
         try:
             task = tasks.submit("snapshot", drain)
-            task.add_done_callback(lambda _: is_ready.put(False))
+            task.add_done_callback(lambda _: is_ready.put(item=False))
             yield submit
         finally:
             blocks.put(None)

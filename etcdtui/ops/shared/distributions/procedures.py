@@ -54,7 +54,11 @@ def refusal(state: ClusterState, server: Server, survivor: Node, backup: Backup 
     """
     stamp = time.strftime("%Y%m%dT%H%M%SZ", time.gmtime(state.wall_time))
     hosts = [_Host(node.name, node.server or server, node.server is not None, stamp) for node in state.nodes]
-    hosts += [_Host(row.name, server, False, stamp) for row in state.rows if row.member and not row.node]
+    hosts += [
+        _Host(row.name, server, is_reachable=False, stamp=stamp)
+        for row in state.rows
+        if row.member and not row.node
+    ]
     first = next(host for host in hosts if host.name == survivor.name)
     others = [host for host in hosts if host is not first]
     if server.distribution.is_rancher:
@@ -69,7 +73,7 @@ def refusal(state: ClusterState, server: Server, survivor: Node, backup: Backup 
     goal = "restore a snapshot" if backup else "recover the quorum"
     message = f"{sanitize(state.name)}: {server.distribution} manages this etcd, so etcdtui does not {goal}"
     hint = "follow its own procedure; nothing was changed"
-    return ManagedElsewhere(message, hint, {}, True, steps=tuple(map(sanitize, lines)))
+    return ManagedElsewhere(message, hint, {}, is_distribution=True, steps=tuple(map(sanitize, lines)))
 
 
 def _cautions(state: ClusterState, server: Server, first: _Host, backup: Backup | None) -> Iterator[str]:
@@ -137,14 +141,14 @@ def _rancher(first: _Host, others: Sequence[_Host], address: str, backup: Backup
     ready = f'"{server.distribution.program} is up and running"'
     yield _Step(first.name, f"start the server, and wait for {ready} in its log.", [server.line("start")])
     for host in others:
-        own = host.server
-        places = " and ".join(own.join_sources) or f"`server:` in {own.config}"
+        host_server = host.server
+        places = " and ".join(host_server.join_sources) or f"`server:` in {host_server.config}"
         text = (
             f"set {places} to https://{address}:{server.join_port}, or it founds a second cluster. Its token "
             f"must be that in {server.token_file} on {first.name}. Then rejoin, and wait for {ready}."
         )
-        move = host.archive("mv", f"{own.root}/server/db")
-        yield _Step(host.name, text, [*_reload(own), move, own.line("start")])
+        move = host.archive("mv", f"{host_server.root}/server/db")
+        yield _Step(host.name, text, [*_reload(host_server), move, host_server.line("start")])
 
 
 def _reload(server: Server) -> list[str]:
@@ -176,13 +180,17 @@ def _k0s(first: _Host, others: Sequence[_Host], backup: Backup | None) -> Iterat
         text = "remove that setting, or every start drops the other members again. Then restart."
         yield _Step(first.name, text, [server.line("stop"), server.line("start")])
     for host in others:
-        own = host.server
+        host_server = host.server
         create = server.command("token", "create", "--role=controller")
-        file = "".join(own.join_sources) or "/etc/k0s/join-token"
+        file = "".join(host_server.join_sources) or "/etc/k0s/join-token"
         yield _Step(first.name, f"create a token, and copy it to {file} on {host.name}.", [create])
         text = "join as a new controller, and wait until its member is healthy."
-        if not own.join_sources:
+        if not host_server.join_sources:
             option = join([f"--token-file={file}"])
-            service = own.service or "its service"
+            service = host_server.service or "its service"
             text = f"add {option} to {service}, or it founds a second cluster. Then {text}"
-        yield _Step(host.name, text, [*_reload(own), host.archive("mv", own.root), own.line("start")])
+        yield _Step(
+            host.name,
+            text,
+            [*_reload(host_server), host.archive("mv", host_server.root), host_server.line("start")],
+        )

@@ -90,8 +90,11 @@ def hash_data(
         # For the revision of a compaction, a member returns the hash that it computed while compacting,
         # unless it has restarted or joined since. The latest revision is always hashed anew.
         hash_of = _latest_hash if attempt == _ROUNDS - 1 else _hash
-        answers = {row.name: own for row, api in readers if (own := hash_of(api, revision, timeout))}
-        if len(answers) == len(readers) and len({own.compact_revision for own in answers.values()}) == 1:
+        answers = {row.name: answer for row, api in readers if (answer := hash_of(api, revision, timeout))}
+        if (
+            len(answers) == len(readers)
+            and len({answer.compact_revision for answer in answers.values()}) == 1
+        ):
             return revision, {name: answer.hash for name, answer in answers.items()}
         # Hashes can only be compared once a compaction has reached all members.
         time.sleep(0.2)

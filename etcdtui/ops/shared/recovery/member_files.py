@@ -83,8 +83,9 @@ def fingerprint(listing: Mapping[str, tuple[int, int]], wal: Sequence[Path]) -> 
         wal: the copies of the WAL files, in order.
     """
     digest = hashlib.sha256(repr(sorted(listing.items())).encode())
-    for block in snapshots.blocks(wal[-1]) if wal else ():
-        digest.update(block)
+    if wal:
+        for block in snapshots.blocks(wal[-1]):
+            digest.update(block)
     return digest.hexdigest()
 
 
@@ -174,13 +175,13 @@ def node_etcd(data: Data, node: str, version: str) -> ScratchEtcd:
         version: the cluster version, for a node whose etcd cannot be run.
     """
     try:
-        own = data.scratch_etcd(node)
+        on_node = data.scratch_etcd(node)
     except EtcdtuiError:
         with suppress(NodeError):
             if version:
                 return local_etcd(version)
         raise
     with suppress(NodeError):
-        if (local := local_etcd(own.version)).version == own.version:
+        if (local := local_etcd(on_node.version)).version == on_node.version:
             return local
-    return own
+    return on_node

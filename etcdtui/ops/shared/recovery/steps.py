@@ -230,7 +230,9 @@ def archive_others_steps(request: Request, others: Sequence[Node], *, is_fenced:
     tolerated = None if is_fenced or spare_votes < 0 else spare_votes
     names = tuple(node.name for node in others)
     for index, node in enumerate(others):
-        args = ArchiveData(node.name, request.plan_id, True, earlier=names[:index], tolerated=tolerated)
+        args = ArchiveData(
+            node.name, request.plan_id, optional=True, earlier=names[:index], tolerated=tolerated
+        )
         yield archive_step(request.provider, node, request.plan_id, optional=True).with_args(args)
 
 
@@ -292,7 +294,9 @@ def rebuild(
     urls = {node.name: peer_urls(provider, row, node) for row, node in pairs}
     founds = cluster_id(member_id(node_urls, token) for node_urls in urls.values())
     members = {name: ",".join(node_urls) for name, node_urls in urls.items()}
-    restores = {name: RestoreNode(name, str(path), members, token, bump, True, v2.path) for name in urls}
+    restores = {
+        name: RestoreNode(name, str(path), members, token, bump, staged=True, v2=v2.path) for name in urls
+    }
     healthy = NewClusterHealthy(founds, len(pairs))
     timeout = provider.timeouts.new_cluster
     stage = _stage_step(provider, StageRestore("", str(path), members, token, bump))

@@ -183,7 +183,7 @@ class PortForward:
         """
         import websocket
 
-        opcode, frame = remote.recv_data_frame(True)
+        opcode, frame = remote.recv_data_frame(control_frame=True)
         if opcode == websocket.ABNF.OPCODE_CLOSE:
             return False
         if opcode != websocket.ABNF.OPCODE_BINARY or not frame.data:

@@ -234,7 +234,7 @@ def _receive(
     while (left := deadline - time.monotonic()) > 0:
         remote.settimeout(min(PING_INTERVAL, max(0.01, left)))
         try:
-            opcode, frame = remote.recv_data_frame(True)
+            opcode, frame = remote.recv_data_frame(control_frame=True)
         except websocket.WebSocketTimeoutException:
             with suppress(websocket.WebSocketException, OSError):
                 remote.ping()

@@ -196,7 +196,10 @@ class KubeProviderBase(LoggedIn):
         """Check permissions and, for a review, ask admission with dry runs. Raises ProviderError."""
         self.require_permissions(*needs)
         api = self.reader().api
-        for request in requests if is_for_review() and not self._api_error else ():
+        if not is_for_review() or self._api_error:
+            return
+
+        for request in requests:
             what = sanitize("/".join(request.path.split("/")[-2:]))
             # An earlier step may create or change the object.
             with api_errors(f"dry run: cannot {request.method.lower()} {what}", ignore=[404, 409]):

@@ -32,7 +32,7 @@ class _AccountsScreen(ListScreen[T, None]):
     def __init__(self, session: Session, accounts: Accounts | None = None) -> None:
         super().__init__(session)
         self._given = accounts
-        self.accounts = accounts or Accounts(False, {}, {})
+        self.accounts = accounts or Accounts(is_enabled=False, users={}, roles={})
 
     def listed(self) -> Sequence[T]:
         """Return the items of `accounts`."""

@@ -48,9 +48,17 @@ def pod_state(pod: Json, container: str) -> PodState:
         deleted_at = timestamp_of(pod["metadata"].get("deletionTimestamp"))
         machine = pod["spec"]["nodeName"]
         return PodState(
-            RunState.UNKNOWN, problem, NODE_LOST, False, restarts, last, "", machine, deleted_at,
+            RunState.UNKNOWN,
+            problem,
+            NODE_LOST,
+            ready=False,
+            restarts=restarts,
+            last_exit=last,
+            waiting_reason="",
+            machine=machine,
+            deleted_at=deleted_at,
             node_problem=problem,
-        )  # fmt: skip
+        )
     current = container_status.get("state") or {}
     state, summary = _container_state(current, phase, status)
     if state is RunState.FAILED:
@@ -60,7 +68,15 @@ def pod_state(pod: Json, container: str) -> PodState:
     if image.endswith(STOPPED_SUFFIX) and state is not RunState.RUNNING and not is_deleted:
         machine = pod["spec"].get("nodeName") or ""
         return PodState(
-            RunState.STOPPED, "stopped by etcdtui", "stopped", False, restarts, last, "", machine, None
+            RunState.STOPPED,
+            "stopped by etcdtui",
+            "stopped",
+            ready=False,
+            restarts=restarts,
+            last_exit=last,
+            waiting_reason="",
+            machine=machine,
+            deleted_at=None,
         )
     is_halted = state is RunState.FAILED and image.endswith(HALTED_SUFFIX)
     summary = "halted by etcdtui" if is_halted else summary

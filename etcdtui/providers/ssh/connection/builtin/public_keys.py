@@ -207,8 +207,10 @@ def _restricted(keys: list[AgentKey]) -> set[bytes]:
     request = Message().add_byte(bytes([_EXTENSION])).add_string("session-bind@openssh.com")
     for field in (server.asbytes(), session, server.sign_ssh_data(session).asbytes()):
         request.add_string(field)
+    is_forwarded = False
+    request.add_boolean(is_forwarded)
     with suppress(SSHException, OSError):
-        if agent._send_message(request.add_boolean(False))[0] == _SUCCESS:
+        if agent._send_message(request)[0] == _SUCCESS:
             agent._connect(agent._conn)
             return {key.blob for key in keys} - {key.blob for key in agent.get_keys()}
     return set()
@@ -317,7 +319,8 @@ class _KeyAcceptanceQuery(AuthHandler):  # type: ignore[misc]  # paramiko has no
         request.add_byte(cMSG_USERAUTH_REQUEST)
         for word in (self.username, "ssh-connection", "publickey"):
             request.add_string(word)
-        request.add_boolean(False)
+        has_signature = False
+        request.add_boolean(has_signature)
         request.add_string(self._finalize_pubkey_algorithm(offer.kind))
         request.add_string(offer.public)
         self.transport._send_message(request)

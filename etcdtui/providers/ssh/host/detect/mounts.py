@@ -145,7 +145,7 @@ def _missing(
             is_below = source.inode == inode
             yield from (mount._replace(is_required=mount.is_required and is_below) for mount in before)
             yield MissingMount(
-                mount.point, mount.file, f"umount {shlex.quote(point)} && {mount.command}", False
+                mount.point, mount.file, f"umount {shlex.quote(point)} && {mount.command}", is_required=False
             )
 
 

@@ -145,7 +145,10 @@ class NewHostCerts:
     def _problems(self, files: Mapping[str, PublicFile]) -> Iterator[tuple[str, str]]:
         template = self.siblings[0]
         node = self.node
-        members = [MemberTls(other.host.name, True, config=other.layout.config) for other in self.siblings]
+        members = [
+            MemberTls(other.host.name, is_answering=True, config=other.layout.config)
+            for other in self.siblings
+        ]
         cas = template.chain("etcdctl-ca")
         # Unless the template's server certificate passes a check, its clients verify it in another way.
         client = (
@@ -159,7 +162,14 @@ class NewHostCerts:
             for name in _hosts(*template.host.etcd.client_urls[:1])
         )
         client_hosts = _hosts(node.client_url) if checks_name else ()
-        new = MemberTls(node.name, False, client_hosts, _hosts(node.peer_url), client, template.layout.config)
+        new = MemberTls(
+            node.name,
+            is_answering=False,
+            client_hosts=client_hosts,
+            peer_hosts=_hosts(node.peer_url),
+            client=client,
+            config=template.layout.config,
+        )
         for role, cert, key in self._pairs():
             if cert not in files:
                 continue

@@ -135,7 +135,9 @@ def files_like(
             out[file] = _environment(pattern, {k: v for k, v in flags.items() if k not in given}, swaps or {})
             start = f"EnvironmentFile={file}\n{exec_start([program, *_flags(given)])}"
         options = dict(_UNIT_OPTION.findall(pattern.unit_text))
-        template = "".join(line for line in UNIT.splitlines(True) if line.partition("=")[0] not in options)
+        template = "".join(
+            line for line in UNIT.splitlines(keepends=True) if line.partition("=")[0] not in options
+        )
         limits = "".join(f"{key}={value}\n" for key, value in options.items())
         text = template.format(description="etcd", user=user, start=start, limits=limits)
     return {**out, path: text}

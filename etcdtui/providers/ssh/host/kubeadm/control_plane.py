@@ -237,7 +237,7 @@ class ControlPlane:
         server = self._host.etcd.server
         flags = {"etcd-servers": "".join(host.etcd.client_urls[:1])}
         if server is not None and server.distribution is Distribution.K0S:
-            yield _ApiServer(flags, False)
+            yield _ApiServer(flags, is_static_pod=False)
         elif server is not None and server.api_url:
             address, _, port = server.api_url.removeprefix("https://").rpartition(":")
             client, (ca, cert, key) = f"{server.root}/server/tls/client-kube-apiserver", server.client_tls
@@ -245,7 +245,7 @@ class ControlPlane:
             flags |= {"kubelet-client-certificate": f"{client}.crt", "kubelet-client-key": f"{client}.key"}
             flags |= {"etcd-cafile": ca, "etcd-certfile": cert, "etcd-keyfile": key}
             process = member_process(host.probe(FULL_PROBE_TIMEOUT), host.configured, host.etcd)
-            yield _ApiServer(flags, False, process.pid if process else None)
+            yield _ApiServer(flags, is_static_pod=False, pid=process.pid if process else None)
 
     def _is_cut_off(self, server: _ApiServer, urls: Iterable[str]) -> bool:
         """Return whether an API server expects this etcd on loopback, where it does not listen."""
@@ -341,7 +341,9 @@ def _servers_in(manifest: str) -> Iterator[_ApiServer]:
             argv = command_of(container).argv
             if API_SERVER in (container.get("name"), *map(posixpath.basename, argv)):
                 probe = (container.get("livenessProbe") or {}).get("httpGet") or {}
-                yield _ApiServer(parse_flags(("", *argv)), True, probed_address=str(probe.get("host", "")))
+                yield _ApiServer(
+                    parse_flags(("", *argv)), is_static_pod=True, probed_address=str(probe.get("host", ""))
+                )
 
 
 def readyz_url(flags: Mapping[str, str]) -> str:

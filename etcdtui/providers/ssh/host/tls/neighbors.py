@@ -60,7 +60,9 @@ def _other_members(host: EtcdHost, probe: ProbeResult) -> Iterator[Neighbor]:
             settings = read_settings(process.argv, process.env, host.text, process.cwd)
             name = f"the etcd with pid {process.pid}"
             paths = _tls_paths(settings, process.cwd)
-            yield Neighbor(name, paths, _peer_url(settings), True, "it is not a systemd unit")
+            yield Neighbor(
+                name, paths, _peer_url(settings), is_running=True, refusal="it is not a systemd unit"
+            )
 
 
 def _peer_url(settings: Mapping[str, str]) -> str:
