@@ -13,8 +13,8 @@ from typing import Any
 import grimp
 
 from etcdtui.ops.engine.executors import EXECUTORS
-from etcdtui.ops.engine.guards import GUARDS
 from etcdtui.ops.engine.verifications import VERIFICATIONS
+from etcdtui.ops.preconditions import PRECONDITIONS
 from etcdtui.ops.registry import ACTIONS
 
 ROOT = Path(__file__).parents[1]
@@ -90,7 +90,7 @@ def test_operation_parts_are_in_their_designated_files() -> None:
     parts: dict[str, list[Any]] = {
         "actions": [action.plan for action in ACTIONS],
         "steps": [],
-        "checks": [*GUARDS.values(), *VERIFICATIONS.values()],
+        "checks": [*(entry.check for entry in PRECONDITIONS), *VERIFICATIONS.values()],
         "executors": [*EXECUTORS.values()],
     }
     strangers = [

@@ -1,7 +1,10 @@
-"""The safety passes that every plan goes through before its review, whatever its `Mode`.
+"""Prepares every plan for its review, whatever its `Mode`, in three stages.
 
-A pass adds steps, guards or notes, or raises an error that refuses the plan. It must be idempotent, because
-the steps of a resumed plan have been through it before.
+1. The `PASSES` add steps or notes.
+2. The plan records what the review has seen, for the preconditions that compare with it later.
+3. The preconditions that read the nodes are asked.
+
+All of this must be idempotent, because the steps of a resumed plan have been through it before.
 """
 
 from __future__ import annotations
@@ -13,15 +16,16 @@ from typing import Literal, Protocol
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.actions.nodes.start_stop import stopped_first
-from etcdtui.ops.engine import guards
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import only_reads
 from etcdtui.ops.engine.plan import Plan, Step
-from etcdtui.ops.engine.preconditions import Facts, Moment, review
+from etcdtui.ops.engine.preconditions import Facts, review
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.safety.expectations import with_expectations
-from etcdtui.ops.preconditions import PRECONDITIONS
+from etcdtui.ops.preconditions import all_preconditions
 from etcdtui.ops.reach import adapt_to_nodes
+from etcdtui.ops.shared.checks.observed import record_timeout
+from etcdtui.ops.shared.checks.only_copy import depends_on_data
 from etcdtui.ops.shared.cleanup.removal import with_hand_back
 from etcdtui.ops.shared.clients.dependent_plans import with_dependents
 from etcdtui.ops.shared.clients.patroni import with_patroni
@@ -68,7 +72,13 @@ class Situation:
 
     def facts(self, plan: Plan) -> Facts:
         return Facts(
-            plan, plan.steps, self.request, self.copies, Moment.REVIEW, self.interrupted, self.executed
+            plan,
+            plan.steps,
+            self.request,
+            interrupted=self.interrupted,
+            executed=self.executed,
+            unreadable_records=self.unreadable_records,
+            readers={CopyReader: self.copies},
         )
 
 
@@ -78,8 +88,8 @@ def _with_patroni(plan: Plan, now: Situation) -> Plan:
 
 
 def _check_data(plan: Plan, now: Situation) -> Plan:
-    """Update `ClusterState.data_loss` for the guards, and warn about the data that could not be read."""
-    if not guards.depends_on_data(plan):
+    """Update `ClusterState.data_loss` for the preconditions, and warn about data that could not be read."""
+    if not depends_on_data(plan):
         return plan
     if not now.is_data_checked:
         now.data.check_data(now.state, "quiet" if only_reads(plan.steps) else "planning")
@@ -89,9 +99,11 @@ def _check_data(plan: Plan, now: Situation) -> Plan:
     return replace(plan, notes=(*plan.notes, *warnings))
 
 
-def _with_expectations(plan: Plan, now: Situation) -> Plan:
+def _record_review(plan: Plan, now: Situation) -> Plan:
     stale = (*now.interrupted.done, *now.interrupted.entry.plan.steps) if now.interrupted else ()
-    return with_expectations(plan, now.state, now.provider, stale)
+    plan = with_data_seen(plan, now.copies)
+    plan = with_expectations(plan, now.state, now.provider, stale)
+    return record_timeout(plan, now.state)
 
 
 PASSES: tuple[Callable[[Plan, Situation], Plan], ...] = (
@@ -101,14 +113,9 @@ PASSES: tuple[Callable[[Plan, Situation], Plan], ...] = (
     lambda plan, now: with_owner_warnings(plan, now.provider, now.state),
     lambda plan, now: with_dependents(plan, now.provider, now.state, now.executed),
     lambda plan, now: with_hand_back(plan, now.interrupted, now.provider),
-    # These judge the final steps.
+    # These describe the final steps.
     _with_patroni,
     _check_data,
-    lambda plan, now: with_data_seen(plan, now.copies),
-    _with_expectations,
-    lambda plan, now: review(PRECONDITIONS, now.facts(plan)),
-    lambda plan, now: guards.with_unreadable_records(plan, now.state, now.unreadable_records),
-    lambda plan, now: guards.record_timeout(plan, now.state),
 )
 
 
@@ -116,4 +123,6 @@ def make_safe(plan: Plan, situation: Situation) -> Plan:
     """Return the plan for the review. Raises UsageError, GuardRefused or ProviderError."""
     for safety_pass in PASSES:
         plan = safety_pass(plan, situation)
-    return replace(plan, notes=tuple(dict.fromkeys(plan.notes)))
+
+    plan = _record_review(plan, situation)
+    return review(all_preconditions(), situation.facts(plan))

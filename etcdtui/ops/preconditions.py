@@ -1,36 +1,74 @@
-"""The table of preconditions: what each type of step needs. CONTRIBUTING.md has the recipe for a new one."""
+"""The table of preconditions: everything that is checked before a step.
+
+CONTRIBUTING.md has the recipe for a new one.
+"""
 
 from __future__ import annotations
 
+from etcdtui.ops.actions.access.auth import check_can_change_users
+from etcdtui.ops.actions.addresses import check_no_quorum
+from etcdtui.ops.actions.bootstrap import check_name_typed, check_no_other_cluster, check_serves_nobody
 from etcdtui.ops.actions.cleanup.preconditions import (
     check_archives,
     check_not_needed,
     check_staged_data,
     check_volumes,
 )
-from etcdtui.ops.actions.members.pods import check_pods_join
+from etcdtui.ops.actions.keys import check_writes_accepted
+from etcdtui.ops.actions.leases.revoke import check_revoke_is_safe
+from etcdtui.ops.actions.members.checks import (
+    check_etcd_allows,
+    check_holds_no_vote,
+    check_quorum_after_change,
+    check_quorum_if_cut_off,
+    check_voters_as_planned,
+)
+from etcdtui.ops.actions.members.pods import check_no_member, check_pods_join
+from etcdtui.ops.actions.nodes.start_stop import check_keeps_data
+from etcdtui.ops.actions.purge.review import check_purge_is_safe
 from etcdtui.ops.actions.recovery.actions import check_rebuilt_nodes
+from etcdtui.ops.actions.recovery.salvage import check_salvage_needed
 from etcdtui.ops.actions.settings.preconditions import check_new_settings
 from etcdtui.ops.actions.settings.v2_default import check_v2_stays_on
-from etcdtui.ops.arguments.access import ClientsKeepAccess
+from etcdtui.ops.actions.undelete.plan import check_undelete_fits
+from etcdtui.ops.arguments.access import CanChangeUsers, ClientsKeepAccess
+from etcdtui.ops.arguments.backups import SnapshotOfCluster, UndeleteFits
+from etcdtui.ops.arguments.bootstrap import NameTyped, NoOtherCluster, ServesNobody
+from etcdtui.ops.arguments.certs import CertificateDiffers
 from etcdtui.ops.arguments.cleanup import RemoveLeftovers
+from etcdtui.ops.arguments.cluster import OnlyControlPlane, OnlyCopy, RecordsReadable, SameCluster, Settled
 from etcdtui.ops.arguments.expectations import AsExpected, OwnerReverted, WritesKept
-from etcdtui.ops.arguments.maintenance import Defragment
+from etcdtui.ops.arguments.keys import PurgeIsSafe, WritesAccepted
+from etcdtui.ops.arguments.leases import RevokeIsSafe
+from etcdtui.ops.arguments.maintenance import AlarmCauseResolved, CanDefragment, Defragment, RevisionExists
 from etcdtui.ops.arguments.members import (
     AddMember,
     ArchiveOldData,
     DecommissionNode,
     DiscardData,
+    EtcdAllows,
+    HaltIsCertain,
+    HoldsNoVote,
     JoinIsCertain,
+    NoMember,
     PrepareNode,
     PromoteMember,
+    QuorumAfterChange,
+    QuorumIfCutOff,
     RemoveMember,
     ReplaceVolume,
     SetSize,
+    VotersAsPlanned,
 )
 from etcdtui.ops.arguments.nodes import (
+    DataIsOlder,
     HasDiskSpace,
+    KeepsData,
     KillNode,
+    NoCorruptAlarm,
+    NodeNotBack,
+    NodeRunning,
+    NodeStopped,
     OwnerPaused,
     PodReturns,
     QuorumAfterLoss,
@@ -40,15 +78,45 @@ from etcdtui.ops.arguments.nodes import (
     StopAll,
     StopNode,
 )
-from etcdtui.ops.arguments.recovery import ArchiveData, EndOperation, RestoreNode, StageRestore
-from etcdtui.ops.arguments.rolling import CanUpgrade, RestartWithVersion, SharesBinary, SwitchVersion
+from etcdtui.ops.arguments.recovery import (
+    ArchiveData,
+    EndOperation,
+    NoQuorum,
+    QuorumLost,
+    RestoreNode,
+    SalvageNeeded,
+    StageRestore,
+)
+from etcdtui.ops.arguments.rolling import (
+    CanDowngrade,
+    CanLead,
+    CanSwitchBack,
+    CanUpgrade,
+    OthersHealthy,
+    RestartWithVersion,
+    SharesBinary,
+    SwitchVersion,
+)
 from etcdtui.ops.arguments.settings import Reconfigure
-from etcdtui.ops.engine.preconditions import Precondition, Repeat
+from etcdtui.ops.engine.guards import GUARDS
+from etcdtui.ops.engine.preconditions import Precondition, Repeat, Table, listed
 from etcdtui.ops.shared.checks.disk_space import check_database_space
+from etcdtui.ops.shared.checks.observed import check_identity, check_settled
+from etcdtui.ops.shared.checks.only_copy import check_only_copy, check_records_readable
 from etcdtui.ops.shared.checks.permissions import NEED_ROOT_ROLE, check_root_role
+from etcdtui.ops.shared.checks.quorum import check_quorum_after_loss
+from etcdtui.ops.shared.checks.risks import check_only_control_plane, check_risk
+from etcdtui.ops.shared.checks.run_state import check_node_not_back, check_node_running, check_node_stopped
 from etcdtui.ops.shared.checks.tools import check_tools
+from etcdtui.ops.shared.containers import check_same_member
 from etcdtui.ops.shared.copies.retirement import check_writes_kept
+from etcdtui.ops.shared.distributions.review import check_has_member, check_no_corrupt_alarm
 from etcdtui.ops.shared.interrupted.reviewed_inputs import check_snapshot_unchanged
+from etcdtui.ops.shared.maintenance.checks import (
+    check_alarm_cause_resolved,
+    check_can_defragment,
+    check_revision_exists,
+)
 from etcdtui.ops.shared.nodes.preconditions import (
     check_election,
     check_expectations,
@@ -56,7 +124,15 @@ from etcdtui.ops.shared.nodes.preconditions import (
     check_stops,
 )
 from etcdtui.ops.shared.nodes.restart_check import check_restarts
+from etcdtui.ops.shared.recovery.checks import check_quorum_lost
 from etcdtui.ops.shared.recovery.disk_space import check_restore_space
+from etcdtui.ops.shared.rolling.checks import (
+    check_can_downgrade,
+    check_can_lead,
+    check_can_switch_back,
+    check_can_upgrade,
+    check_others_healthy,
+)
 from etcdtui.ops.shared.rolling.installations import check_shared_binary
 from etcdtui.ops.shared.rolling.preconditions import check_version_change
 from etcdtui.ops.shared.rolling.removal_marks import check_removal_marks
@@ -88,6 +164,16 @@ def _on_pods(provider: Provider) -> bool:
 
 
 PRECONDITIONS = (
+    # -- by the type of step: these read only the polled state
+    Precondition(Settled.check, _ALL_STEPS, check_settled, Repeat.NEVER, is_live=True),
+    Precondition(OnlyCopy.check, _ALL_STEPS, check_only_copy, Repeat.BEFORE_STEP, is_live=True),
+    Precondition(SameCluster.check, _ALL_STEPS, check_identity, Repeat.BEFORE_STEP, is_live=True),
+    Precondition(DataIsOlder.check, (StartNode,), check_has_member, Repeat.NEVER, is_live=True),
+    Precondition(
+        NoCorruptAlarm.check, (StartNode, KillNode), check_no_corrupt_alarm, Repeat.NEVER, is_live=True
+    ),
+    # -- by the type of step: these may read the nodes
+    Precondition(SameCluster.check, _ALL_STEPS, check_same_member, Repeat.NEVER, is_slow=_always),
     Precondition(ClientsKeepAccess.check, (Reconfigure,), check_new_settings, leads=True),
     Precondition(CanUpgrade.check, _CHANGE_VERSION, check_version_change, is_slow=_always, leads=True),
     Precondition(CanUpgrade.check, _CHANGE_VERSION, check_v2_stays_on, is_slow=_always, leads=True),
@@ -125,4 +211,53 @@ PRECONDITIONS = (
     Precondition(OwnerReverted.check, _ALL_STEPS, check_not_reverted, Repeat.BEFORE_STEP),
     Precondition(AsExpected.check, _ALL_STEPS, check_expectations, Repeat.BEFORE_STEP),
     Precondition("tools", _ALL_STEPS, check_tools, Repeat.NEVER, is_slow=_always),
+    Precondition(RecordsReadable.check, _ALL_STEPS, check_records_readable, Repeat.NEVER),
+    # -- listed by the planner: nodes
+    listed(NodeRunning, check_node_running),
+    listed(NodeStopped, check_node_stopped),
+    listed(NodeNotBack, check_node_not_back),
+    listed(QuorumAfterLoss, check_quorum_after_loss),
+    listed(KeepsData, check_keeps_data, Repeat.BEFORE_STEP),
+    listed(OthersHealthy, check_others_healthy),
+    listed(CanLead, check_can_lead),
+    # -- listed by the planner: members
+    listed(EtcdAllows, check_etcd_allows),
+    listed(QuorumAfterChange, check_quorum_after_change),
+    listed(VotersAsPlanned, check_voters_as_planned),
+    listed(QuorumIfCutOff, check_quorum_if_cut_off),
+    listed(HoldsNoVote, check_holds_no_vote),
+    listed(NoMember, check_no_member),
+    # -- listed by the planner: versions
+    listed(CanUpgrade, check_can_upgrade),
+    listed(CanDowngrade, check_can_downgrade),
+    listed(CanSwitchBack, check_can_switch_back, Repeat.BEFORE_STEP),
+    # -- listed by the planner: maintenance, keys and users
+    listed(RevisionExists, check_revision_exists),
+    listed(CanDefragment, check_can_defragment),
+    listed(AlarmCauseResolved, check_alarm_cause_resolved),
+    listed(WritesAccepted, check_writes_accepted),
+    listed(UndeleteFits, check_undelete_fits),
+    listed(PurgeIsSafe, check_purge_is_safe),
+    listed(RevokeIsSafe, check_revoke_is_safe),
+    listed(CanChangeUsers, check_can_change_users),
+    # -- listed by the planner: recovery
+    listed(QuorumLost, check_quorum_lost),
+    listed(NoQuorum, check_no_quorum),
+    listed(SalvageNeeded, check_salvage_needed),
+    # -- listed by the planner: bootstrap
+    listed(NoOtherCluster, check_no_other_cluster),
+    listed(ServesNobody, check_serves_nobody),
+    listed(NameTyped, check_name_typed),
+    # -- listed by the planner: risks that are part of the plan
+    listed(DataIsOlder, check_risk, Repeat.BEFORE_STEP),
+    listed(HaltIsCertain, check_risk, Repeat.BEFORE_STEP),
+    listed(SnapshotOfCluster, check_risk),
+    listed(OnlyControlPlane, check_only_control_plane),
+    listed(ClientsKeepAccess, check_risk),
+    listed(CertificateDiffers, check_risk),
 )
+
+
+def all_preconditions() -> Table:
+    """Return the table, with the preconditions that other code has registered with `@guard`."""
+    return (*PRECONDITIONS, *GUARDS.values())

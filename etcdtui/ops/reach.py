@@ -15,13 +15,10 @@ from etcdtui.ops.arguments.cluster import OnlyControlPlane
 from etcdtui.ops.arguments.recovery import CheckSnapshot
 from etcdtui.ops.engine.action import Action, Request
 from etcdtui.ops.engine.executors import only_reads
-from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Plan, all_args, with_guard
 from etcdtui.ops.engine.preconditions import Facts, review
-from etcdtui.ops.preconditions import PRECONDITIONS
+from etcdtui.ops.preconditions import all_preconditions
 from etcdtui.ops.registry import ACTIONS
-from etcdtui.ops.shared.containers import require_same_members
-from etcdtui.ops.shared.copies.reading import CopyReader
 from etcdtui.ops.shared.distributions.review import with_distribution
 from etcdtui.ops.shared.statefulset.lost_pods import LostOption, with_lost_pods
 from etcdtui.providers.base import Provider
@@ -39,9 +36,7 @@ _NEED_ALL_HOSTS = (
 def plan_within_reach(action: Action, request: Request) -> Plan:
     """Return a plan that only shows whether the action is possible, as a diagnosis needs it."""
     plan = adapt_to_nodes(draft_plan(action, request), request)
-    return review(
-        PRECONDITIONS, Facts(plan, plan.steps, request, CopyReader(request.provider, request.state))
-    )
+    return review(all_preconditions(), Facts(plan, plan.steps, request))
 
 
 def draft_plan(action: Action, request: Request) -> Plan:
@@ -57,7 +52,7 @@ def draft_plan(action: Action, request: Request) -> Plan:
 
 
 def adapt_to_nodes(plan: Plan, request: Request) -> Plan:
-    """Adapt a plan to distributions, lost pods and containers. Raises GuardRefused or UsageError."""
+    """Adapt a plan to distributions and lost pods. Raises GuardRefused or UsageError."""
     is_reviewed = request.reader is not None
     fields = {field for action in ACTIONS if action.id == plan.action for field in action.fields}
     has_lost = not plan.mode.continues and set(LostOption.fields) <= fields
@@ -65,7 +60,6 @@ def adapt_to_nodes(plan: Plan, request: Request) -> Plan:
     with for_review(is_reviewed):
         plan = with_distribution(plan, request.state)
         plan = with_lost_pods(plan, request.provider, request.state, lost, may_probe=is_reviewed)
-    require_same_members(request, plan)
     return _with_unread_records(plan, request.state)
 
 
@@ -133,16 +127,6 @@ def _plan(action: Action, request: Request) -> Plan:
         if endpoint := provider.host_access.shared_api_endpoint():
             plan = replace(plan, steps=with_guard(plan.steps, OnlyControlPlane(endpoint)))
     return plan
-
-
-@guard(OnlyControlPlane)
-def _only_control_plane(args: OnlyControlPlane, _state: ClusterState) -> Answer:
-    """Refuse unless the operator accepts data loss."""
-    text = (
-        f"the Kubernetes API is at {sanitize(args.endpoint)}, so there may be other control planes, and "
-        "restoring only this one would split the cluster: add --ssh with their hosts"
-    )
-    return Answer(False, text, loses_data=True)
 
 
 def _peer_urls_in(snapshot: Path) -> list[tuple[str, ...]]:

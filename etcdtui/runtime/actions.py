@@ -31,25 +31,28 @@ from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.cluster import WaitForDependents
 from etcdtui.ops.arguments.recovery import EndOperation
 from etcdtui.ops.engine import action as engine_action
-from etcdtui.ops.engine import guards, resume, runner
 from etcdtui.ops.engine import lock as engine_lock
+from etcdtui.ops.engine import resume, runner
 from etcdtui.ops.engine.action import Action, Request
-from etcdtui.ops.engine.consent import CHANGE_LOCK, NO_CONSENT, Consent
+from etcdtui.ops.engine.answers import Answer, allow
+from etcdtui.ops.engine.consent import NO_CONSENT, Consent
 from etcdtui.ops.engine.drafts import report_draft
 from etcdtui.ops.engine.executors import only_reads
 from etcdtui.ops.engine.node_names import find_target, with_current_node_names
-from etcdtui.ops.engine.plan import Check, Mode, Outcome, Plan, Result, Rollback, Step, all_args, check_plan
-from etcdtui.ops.engine.preconditions import Facts, RunningChecks
+from etcdtui.ops.engine.plan import Mode, Outcome, Plan, Result, Rollback, Step, all_args, check_plan
+from etcdtui.ops.engine.preconditions import Facts, RunningChecks, current_answers
 from etcdtui.ops.engine.read_ahead import moment_of_review
 from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.retry import retry_during_transition
 from etcdtui.ops.engine.safety import node_records
+from etcdtui.ops.engine.safety.identity import is_same_cluster, removed_by
 from etcdtui.ops.pipeline import Situation, make_safe
-from etcdtui.ops.preconditions import PRECONDITIONS
+from etcdtui.ops.preconditions import all_preconditions
 from etcdtui.ops.reach import draft_plan, require_nodes, unlock_records
 from etcdtui.ops.registry import actions_for
 from etcdtui.ops.shared.backups import files as snapshot_copies
+from etcdtui.ops.shared.checks.only_copy import depends_on_data
 from etcdtui.ops.shared.copies.archiving import ArchiveJudge, record_consent
 from etcdtui.ops.shared.copies.reading import CopyReader
 from etcdtui.ops.shared.copies.successors import record_successor, was_replaced_by
@@ -163,7 +166,7 @@ class ActionService:
         self.lock_key = lock.key if lock else ""
         self._asked = ""
         """ID of the plan that the change lock was last checked for."""
-        self._lock_verdict = guards.GuardResult(Check(CHANGE_LOCK), True, "")
+        self._lock_verdict = allow()
         self._reviewed_at: dict[str, float] = {}
         """The monotonic time of the last review, by the ID of its plan."""
         self.store = store or PlanStore(paths.plans_dir())
@@ -233,7 +236,7 @@ class ActionService:
             state = self._with_repairs(state)
         request = self._full_request(state, row, values)
         if stale is not None:
-            request = replace(request, leaving=guards.removed_by(stale.interrupted.all_steps))
+            request = replace(request, leaving=removed_by(stale.interrupted.all_steps))
 
         stored = engine_action.options_to_store(action, request)
         plan = replace(draft_plan(action, request), target="" if row is None else row.key, options=stored)
@@ -289,6 +292,7 @@ class ActionService:
 
     def _preconditions(self, plan: Plan, interrupted: InterruptedPlan | None) -> RunningChecks:
         session = self._session
+        unreadable_records = tuple(held_before.unreadable(session.state()))
 
         def facts_of(current: Plan, state: ClusterState) -> Facts:
             request = Request(state, session.provider, reader=session.reader, scan=session.scan)
@@ -297,12 +301,12 @@ class ActionService:
                 current,
                 current.steps,
                 request,
-                self._copies(state),
                 interrupted=interrupted,
                 executed=executed,
+                unreadable_records=unreadable_records,
             )
 
-        return RunningChecks(PRECONDITIONS, facts_of, self._reviewed_at.get(plan.id))
+        return RunningChecks(all_preconditions(), facts_of, self._reviewed_at.get(plan.id))
 
     def _check_other_console(self, error: EtcdtuiError) -> None:
         """Raise GuardRefused if another console is changing the cluster, which would explain the error.
@@ -366,18 +370,19 @@ class ActionService:
         )
         raise UsageError(f"{action_id} is not available: {reason}", hint)
 
-    def verdicts(self, plan: Plan) -> tuple[guards.GuardResult, ...]:
+    def verdicts(self, plan: Plan) -> tuple[Answer, ...]:
         """Return the results of the checks before the first step, failures first.
 
         These include the change lock, if there is one. Checking it can block for a few seconds.
         """
-        verdicts_of_guards = guards.review(plan, self._session.state())
+        facts = Facts(plan, plan.steps, Request(self._session.state(), self._session.provider))
         if self._lock is None or only_reads(plan.steps):
-            return verdicts_of_guards
+            return current_answers(all_preconditions(), facts)
+
         if self._asked != plan.id:
             # Check the lock only once per plan. The check is slow, and the review is redrawn on every poll.
             self._asked, self._lock_verdict = plan.id, engine_lock.check_lock(self._lock, self._session)
-        return tuple(sorted((*verdicts_of_guards, self._lock_verdict), key=lambda v: (v.ok, not v.warning)))
+        return current_answers(all_preconditions(), facts, self._lock_verdict)
 
     def execute(
         self,
@@ -466,7 +471,7 @@ class ActionService:
         if plan.action not in _RUN_STATE_ACTIONS or plan.mode.continues:
             return ""
         state = self._session.state()
-        if not all(guards.evaluate(check, state).ok for check in guards.cluster_checks(plan)):
+        if not is_same_cluster(plan, state):
             return ""
         node = plan.steps[0].node if plan.steps else ""
         try:
@@ -493,19 +498,19 @@ class ActionService:
             return runner.run(
                 plan,
                 self._session,
+                self._preconditions(plan, interrupted),
                 consent=consent,
                 progress=progress,
                 cancel=cancel,
                 lock=self._lock,
                 store=self.store,
-                preconditions=self._preconditions(plan, interrupted),
                 check_data=self._recheck_data if self._has_pods_at_risk(plan) else None,
                 after_steps=judge,
             )
 
     def _has_pods_at_risk(self, plan: Plan) -> bool:
         """Return whether a plan may start pods whose scripts can delete their data."""
-        is_risky = guards.depends_on_data(plan) and not only_reads(plan.steps)
+        is_risky = depends_on_data(plan) and not only_reads(plan.steps)
         return is_risky and has_member_scripts(self._session.provider)
 
     def _recheck_data(self, state: ClusterState) -> ClusterState:

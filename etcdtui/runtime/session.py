@@ -43,8 +43,8 @@ if TYPE_CHECKING:
     from etcdtui.etcd.values import KeyValue
     from etcdtui.model.views.charts import Values
     from etcdtui.ops.engine.action import Action, Prompt
+    from etcdtui.ops.engine.answers import Answer
     from etcdtui.ops.engine.consent import Consent
-    from etcdtui.ops.engine.guards import GuardResult
     from etcdtui.ops.engine.plan import Plan, Result
     from etcdtui.ops.engine.records.audit import AuditLog
     from etcdtui.ops.engine.records.store import PlanStore
@@ -674,7 +674,7 @@ class Session:
     ) -> tuple[Prompt, ...]:
         return self.changes.prompts(action_id, row, typed)
 
-    def verdicts(self, plan: Plan) -> tuple[GuardResult, ...]:
+    def verdicts(self, plan: Plan) -> tuple[Answer, ...]:
         return self.changes.verdicts(plan)
 
     def interrupted(self) -> tuple[InterruptedPlan, ...]:

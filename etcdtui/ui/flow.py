@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     from etcdtui.model.health import Remedy
     from etcdtui.model.notes import Note
     from etcdtui.ops.engine.action import Action, Prompt
-    from etcdtui.ops.engine.guards import GuardResult
+    from etcdtui.ops.engine.answers import Answer
     from etcdtui.ops.engine.plan import Plan, Result
     from etcdtui.ops.engine.resume import InterruptedPlan
     from etcdtui.ops.engine.runner import Progress
@@ -244,7 +244,7 @@ class ActionFlow:
 
         self._preview = preview = Preview(title)
 
-        def work() -> tuple[Plan, tuple[GuardResult, ...]]:
+        def work() -> tuple[Plan, tuple[Answer, ...]]:
             DRAFT_LISTENER.set(lambda draft: post(self._app, partial(preview.show_draft, draft)))
             plan = make()
             return plan, tuple(self._session.verdicts(plan))
@@ -329,7 +329,7 @@ class ActionFlow:
             self._app.refuse(str(error))
 
     def _show_review(
-        self, plan: Plan, verdicts: tuple[GuardResult, ...], options: Callable[[], None] | None
+        self, plan: Plan, verdicts: tuple[Answer, ...], options: Callable[[], None] | None
     ) -> None:
         from etcdtui.ui.screens.action import Review
 

@@ -33,7 +33,10 @@ from tests.mutants.faults import Fault, faults
 
 MODULES = (
     "model.state.quorum", "model.state.membership", "ops.actions.members.checks",
-    "ops.actions.members.executors", "ops.engine.guards", "ops.shared.nodes.data_checks", "ops.engine.lock",
+    "ops.actions.members.executors", "ops.shared.nodes.data_checks", "ops.engine.lock",
+    "ops.engine.preconditions", "ops.engine.safety.identity", "ops.engine.safety.transition",
+    "ops.shared.checks.quorum", "ops.shared.checks.run_state", "ops.shared.checks.only_copy",
+    "ops.shared.checks.observed",
     "ops.engine.waiting", "ops.engine.runner", "ops.engine.cancelling", "ops.engine.plan_log",
     "ops.engine.resume", "ops.engine.records.last_seen", "ops.actions.nodes.start_all",
     "ops.shared.rolling.checks", "ops.shared.rolling.executors", "ops.shared.rolling.steps",

@@ -1,20 +1,63 @@
-"""Adds the answers of the preconditions to a plan that a test has made without a session."""
+"""Asks the preconditions of a plan that a test has made without a session."""
 
 from dataclasses import replace
 
-from etcdtui.ops.engine.preconditions import Facts, review
-from etcdtui.ops.preconditions import PRECONDITIONS
-from etcdtui.ops.shared.copies.reading import CopyReader
+from etcdtui.ops.arguments.cluster import MembersPresent, SameCluster, SameMembers
+from etcdtui.ops.engine import preconditions, runner
+from etcdtui.ops.engine.action import Request
+from etcdtui.ops.engine.answers import Check
+from etcdtui.ops.engine.plan import Plan, Step, with_guard
+from etcdtui.ops.engine.preconditions import Facts, RunningChecks, current_answers
+from etcdtui.ops.preconditions import all_preconditions
 
 
 def facts_of(plan, request, **fields):
-    return Facts(plan, plan.steps, request, CopyReader(request.provider, request.state), **fields)
+    return Facts(plan, plan.steps, request, **fields)
 
 
 def reviewed(plan, request, *checks, **fields):
-    """Evaluate all preconditions, or only those with these functions."""
-    table = [entry for entry in PRECONDITIONS if not checks or entry.check in checks]
-    return review(table, facts_of(plan, request, **fields))
+    """Ask all preconditions that read the nodes, or only those with these functions."""
+    table = [entry for entry in all_preconditions() if not checks or entry.check in checks]
+    return preconditions.review(table, facts_of(plan, request, **fields))
+
+
+def review(plan, state):
+    """Return the answers that a review shows in this state."""
+    return current_answers(all_preconditions(), facts_of(plan, Request(state, None)))
+
+
+def asked_before(plan, index, state):
+    """Return the answers of the live preconditions before a step."""
+    running = RunningChecks(all_preconditions(), lambda *_: facts_of(plan, Request(state, None)), None)
+    return running.ask_live(plan, index, state).answers
+
+
+def evaluate(check, state):
+    """Return the answer to a precondition with these arguments."""
+    check = Check.of(check)
+    plan = Plan("p", "test", "test", state.name, None, (Step("member.add", {}, "add", ""),))
+    if cluster := check.args_of(SameCluster):
+        plan = replace(plan, cluster_id=cluster.cluster_id, founds=cluster.founds, place=cluster.place)
+    elif check.is_a(MembersPresent):
+        plan = replace(plan, member_ids=tuple(check.args["members"]))
+    elif check.is_a(SameMembers):
+        plan = replace(plan, members=tuple(check.args["members"]))
+    else:
+        plan = replace(plan, steps=with_guard(plan.steps, check))
+
+    (answer,) = (answer for answer in asked_before(plan, 0, state) if answer.check.name == check.name)
+    return answer
+
+
+def live_names():
+    return {entry.name for entry in all_preconditions() if entry.is_live}
+
+
+def run(plan, context, **options):
+    """Run a plan with the live preconditions only, for stand-ins that have no nodes to read."""
+    table = [entry for entry in all_preconditions() if entry.is_live]
+    checks = RunningChecks(table, lambda now, state: facts_of(now, Request(state, context.provider)), None)
+    return runner.run(plan, context, checks, **options)
 
 
 def with_reader(request):

@@ -10,12 +10,12 @@ import pytest
 from etcdtui.errors import DeadlineExceeded, NodeError, NotPermitted, Refused
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.runner import run
 from etcdtui.ops.reach import adapt_to_nodes, unlock_records
 from etcdtui.ops.shared.clients.dependent_plans import with_dependents
 from etcdtui.ops.shared.clients.patroni import with_patroni
 from etcdtui.ops.shared.recovery import v2_keys
 from tests.ops.engine.timing import planned
+from tests.ops.reviews import run
 from tests.ops.scripted import clock, cluster
 
 __all__ = ["clock", "cluster"]

@@ -12,14 +12,16 @@ import pytest
 from etcdtui.errors import EtcdtuiError, UsageError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.state.quorum import quorum_of
-from etcdtui.ops.engine import guards, resume
+from etcdtui.ops.engine import resume
 from etcdtui.ops.engine.action import Request, Scope
 from etcdtui.ops.engine.plan import Plan
 from etcdtui.ops.engine.records import store
 from etcdtui.ops.engine.records.store import StepState, StepStatus, StoredPlan
 from etcdtui.ops.engine.resume import InterruptedPlan
+from etcdtui.ops.engine.safety.identity import identity_answers
 from etcdtui.ops.registry import ACTIONS
 from tests.ops.random_worlds import GrowingProvider, World, disturb, draw
+from tests.ops.reviews import evaluate
 
 CHUNKS, EACH, QUICK = 20, 5_000, 1
 """Only the first chunk runs in `make test`."""
@@ -66,8 +68,11 @@ def carried_out(plan: Plan, world: World, rng: Random, until: int) -> str:
         if step.guards or index == 0:
             # Give the guards a fresh snapshot, as the runner does.
             state = state or world.state()
-            checks = (*guards.cluster_checks(plan, index), *step.guards)
-            if not all(guards.evaluate(check, state).ok for check in checks):
+            answers = [
+                *identity_answers(plan, state, index),
+                *(evaluate(check, state) for check in step.guards),
+            ]
+            if not all(answer.ok for answer in answers):
                 return "refused" if not index else "stopped by a guard"
         if step.verb == "wait":
             continue

@@ -16,7 +16,7 @@ from etcdtui.model.settings.effective import resolve
 from etcdtui.ops.arguments.members import DecommissionNode, PromoteMember
 from etcdtui.ops.arguments.rolling import SwitchVersion
 from etcdtui.ops.arguments.settings import Reconfigure, Restart
-from etcdtui.ops.engine import guards, resume
+from etcdtui.ops.engine import resume
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.plan import Mode, Plan, Step
 from etcdtui.ops.engine.safety.expectations import expect_members, with_expectations
@@ -28,7 +28,7 @@ from etcdtui.ops.shared.nodes.preconditions import check_expectations
 from tests.ops.actions.rolling.planning import says
 from tests.ops.engine.interrupted import START, STOP, left
 from tests.ops.random_worlds import GrowingProvider
-from tests.ops.reviews import reviewed
+from tests.ops.reviews import review, reviewed
 from tests.ops.shared.nodes.disks import Disks, full
 from tests.ops.worlds import CLUSTER, simple
 
@@ -51,7 +51,7 @@ def safe(plan, state=UP, provider=None, **facts):
 
 
 def refusals(plan, state=UP):
-    return {verdict.check.name: verdict for verdict in guards.review(plan, state) if not verdict.ok}
+    return {verdict.check.name: verdict for verdict in review(plan, state) if not verdict.ok}
 
 
 def plan_of(*steps, **fields):

@@ -14,12 +14,12 @@ from etcdtui.model.findings import findings
 from etcdtui.model.findings.rules import manual_of
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.ops.command_lines import remedy_line
-from etcdtui.ops.engine import guards
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.registry import actions_for
 from etcdtui.runtime.diagnosis.remedies import RemedyPlanner
 from tests.ops.random_worlds import GrowingProvider
 from tests.ops.remedy_states import Endpoints, draw_state
+from tests.ops.reviews import live_names, review
 from tests.ops.worlds import PlanningProvider
 
 
@@ -41,7 +41,7 @@ def test_every_offered_remedy_can_be_planned():
             args = parser.parse_args(shlex.split(remedy_line(finding, state, ["lab"]))[1:])
             row = state.find(args.node) if "node" in args else None
             plan = actions[args.action].plan(Request(state, provider, row, options(args), "plan"))
-            refusals = [verdict for verdict in guards.review(plan, state) if not verdict.ok]
+            refusals = [verdict for verdict in review(plan, state) if not verdict.ok]
             assert all(verdict.overridable for verdict in refusals), (seed, finding)
             assert set(args.waive or ()) == {verdict.check.name for verdict in refusals}, (seed, finding)
             if finding.remedy in ("remove-member", "replace-member", "promote"):
@@ -66,4 +66,4 @@ def test_read_only_profile_is_offered_no_remedy():
 
 def test_advice_waives_only_guards_that_exist() -> None:
     flags = [flag for name, flag in vars(waivers).items() if name.startswith("WAIVE_")]
-    assert set(build_parser().parse_args(["stop-all", *flags]).waive) <= guards.GUARDS.keys()
+    assert set(build_parser().parse_args(["stop-all", *flags]).waive) <= live_names()

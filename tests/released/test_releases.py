@@ -28,7 +28,7 @@ from etcdtui.model.state.events import Severity
 from etcdtui.model.views.tables import member_objects, printed_columns, status_objects
 from etcdtui.ops.actions.members.steps import add_steps
 from etcdtui.ops.engine import plan as plans
-from etcdtui.ops.engine.guards import GuardResult
+from etcdtui.ops.engine.answers import Answer
 from etcdtui.ops.engine.plan import Check, Expected, Outcome, Plan, Step, Summary, read_file
 from etcdtui.ops.engine.records import store
 from etcdtui.ops.engine.records.audit import AuditLog, Phase, Record, members_of
@@ -126,7 +126,7 @@ def test_released_json_fields_keep_their_types(release: Path, capsys: pytest.Cap
     plan = replace(plan, notes=(replace(task("so", Command("start", ("n1",))), lines=("a",)),))
     plan = replace(plan, location=Location((("directory", "a"),), (("local", "b"),)))
     verdicts, summary = (
-        [asdict(GuardResult(check, True, ""))],
+        [asdict(Answer(True, "", check=check))],
         Summary("", "", ("a",), (task("b"),), (task("c"),)).to_json(),
     )
     print_outcome("planned", "", plan=plan, verdicts=verdicts, refused=False, file="f", summary=summary)

@@ -15,7 +15,7 @@ from etcdtui.config.profiles import OnFinding, Snapshots
 from etcdtui.errors import ProviderError, UsageError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.state.events import Severity
-from etcdtui.ops.engine import guards
+from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.plan import Outcome, Plan, Step
 from etcdtui.ops.engine.records import last_seen
 from etcdtui.ops.engine.records.store import PlanStore
@@ -23,10 +23,12 @@ from etcdtui.ops.shared.backups.catalog import backups_in
 from etcdtui.ops.shared.backups.lineage import lost_writes
 from etcdtui.ops.shared.backups.snapshots import SnapshotError, SnapshotStatus
 from etcdtui.ops.shared.backups.store import SnapshotStore
+from etcdtui.ops.shared.checks.only_copy import check_records_readable
 from etcdtui.runtime.diagnosis import held_before, sources
 from etcdtui.runtime.keys.revisions import revision_at
 from etcdtui.runtime.monitoring.history import History
 from etcdtui.tasks import Tasks
+from tests.ops.reviews import review, reviewed
 from tests.ops.worlds import CLUSTER, simple
 from tests.support.consoles import cluster, console, do, done, ready
 from tests.support.waiting import wait_until
@@ -81,8 +83,9 @@ def test_diagnosis_names_the_file_that_it_could_not_open(name, monkeypatch):
 )
 def test_only_plans_that_endanger_unseen_data_are_refused(verb, down, refusals, warnings):
     plan = Plan("1", "any", "", STATE.name, CLUSTER, (Step(verb, {}, "", ""),))
-    plan = guards.with_unreadable_records(plan, state := simple(3, down), ["damaged"])
-    assert (sum(not verdict.ok for verdict in guards.review(plan, state)), len(plan.notes)) == (
+    state = simple(3, down)
+    plan = reviewed(plan, Request(state, None), check_records_readable, unreadable_records=("damaged",))
+    assert (sum(not verdict.ok for verdict in review(plan, state)), len(plan.notes)) == (
         refusals,
         warnings,
     )

@@ -27,8 +27,8 @@ from etcdtui.model.cluster import (
 from etcdtui.model.health import EndpointHealth, Finding, HealthReport
 from etcdtui.model.state.events import Event, Severity
 from etcdtui.ops.engine.action import Action, Field, Kind, Prompt, Request, Scope, prompts
+from etcdtui.ops.engine.answers import Answer
 from etcdtui.ops.engine.consent import NO_CONSENT, Consent
-from etcdtui.ops.engine.guards import GuardResult
 from etcdtui.ops.engine.plan import Check, Outcome, Plan, Result, Step
 from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ops.engine.records.store import Owner, StepState, StepStatus, StoredPlan
@@ -167,8 +167,8 @@ SCENES: Mapping[str, Callable[[], ClusterState]] = {
 }  # fmt: skip
 
 
-def verdict(ok: bool, reason: str, overridable: bool = False) -> GuardResult:
-    return GuardResult(Check("scripted"), ok, reason, overridable)
+def verdict(ok: bool, reason: str, overridable: bool = False) -> Answer:
+    return Answer(ok, reason, overridable, check=Check("scripted"))
 
 
 def interrupted(plan_id: str, title: str, why: str) -> InterruptedPlan:
@@ -232,7 +232,7 @@ class ScriptedSession(Session):
     target: str = "demo"
     refresh: float = 1.0
     paused: bool = False
-    verdict: tuple[GuardResult, ...] = (verdict(True, "quorum holds: 2 of 3 voters remain, 2 needed"),)
+    verdict: tuple[Answer, ...] = (verdict(True, "quorum holds: 2 of 3 voters remain, 2 needed"),)
     refuse: EtcdtuiError | None = None
     outcome: Outcome = Outcome.DONE
     records: list[dict[str, Any]] = field(default_factory=list)
@@ -387,7 +387,7 @@ class ScriptedSession(Session):
     def dismiss(self, plan: InterruptedPlan) -> None:
         self.left = tuple(stored for stored in self.left if stored.id != plan.id)
 
-    def verdicts(self, plan: Plan) -> tuple[GuardResult, ...]:
+    def verdicts(self, plan: Plan) -> tuple[Answer, ...]:
         return self.verdict
 
     def execute(

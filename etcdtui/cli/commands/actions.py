@@ -32,8 +32,8 @@ from etcdtui.errors import AlreadyDone, EtcdtuiError, GuardRefused, UsageError, 
 from etcdtui.model.notes import NoteKind, Topic
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.action import Kind
+from etcdtui.ops.engine.answers import Answer
 from etcdtui.ops.engine.consent import NO_CONSENT, Consent, waivable
-from etcdtui.ops.engine.guards import GuardResult
 from etcdtui.ops.engine.plan import Outcome, Plan, Result, Waiver, plan_object, read_file
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.review import leading_warnings
@@ -129,7 +129,7 @@ def decide(args: argparse.Namespace, session: Session, plan: Plan, **details: An
 
 
 def _refuse_before_asking(
-    args: argparse.Namespace, session: Session, plan: Plan, verdicts: Sequence[GuardResult], **details: Any
+    args: argparse.Namespace, session: Session, plan: Plan, verdicts: Sequence[Answer], **details: Any
 ) -> None:
     """Raise GuardRefused if the plan would be refused after a yes."""
     consent = consent_of(args)
@@ -167,7 +167,7 @@ def _review(
     args: argparse.Namespace,
     session: Session,
     plan: Plan,
-    verdicts: Sequence[GuardResult],
+    verdicts: Sequence[Answer],
     consent: Consent,
     detail: Detail = Detail.STEPS,
     *,
@@ -179,7 +179,7 @@ def _review(
 
 
 def _dry_run(
-    args: argparse.Namespace, session: Session, plan: Plan, verdicts: Sequence[GuardResult], **details: Any
+    args: argparse.Namespace, session: Session, plan: Plan, verdicts: Sequence[Answer], **details: Any
 ) -> int:
     failed = [v for v in verdicts if not v.ok]
     refused = _refusals(args, plan, verdicts)
@@ -202,7 +202,7 @@ def _dry_run(
     return exit_codes.REFUSED if refused else 0
 
 
-def _refusals(args: argparse.Namespace, plan: Plan, verdicts: Sequence[GuardResult]) -> list[GuardResult]:
+def _refusals(args: argparse.Namespace, plan: Plan, verdicts: Sequence[Answer]) -> list[Answer]:
     """Return the failed checks that the command's flags do not lift."""
     consent = _valid_consent(args, plan)
     return [verdict for verdict in verdicts if not consent.allows(verdict)]

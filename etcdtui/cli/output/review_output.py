@@ -8,8 +8,8 @@ from enum import IntEnum, auto
 from etcdtui.cli.consent import how_to_waive
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.text import plural, sanitize, upper_first
+from etcdtui.ops.engine.answers import Answer
 from etcdtui.ops.engine.consent import NO_CONSENT, Consent, waivable
-from etcdtui.ops.engine.guards import GuardResult
 from etcdtui.ops.engine.plan import Plan
 from etcdtui.ops.engine.review import MAX_LISTED_STEPS, command_lines, summary
 
@@ -29,7 +29,7 @@ class Detail(IntEnum):
 
 def format_review(
     plan: Plan,
-    verdicts: Sequence[GuardResult],
+    verdicts: Sequence[Answer],
     state: ClusterState,
     target: Sequence[str],
     detail: Detail,

@@ -31,8 +31,8 @@ from etcdtui.ops.actions.settings.preconditions import read_settings
 from etcdtui.ops.arguments.cluster import ClusterHealthy, HasQuorum
 from etcdtui.ops.arguments.recovery import CheckNewestData, NoQuorum
 from etcdtui.ops.engine.action import Action, Kind, Request, Scope, make_plan, option
+from etcdtui.ops.engine.answers import Answer, allow, refuse
 from etcdtui.ops.engine.executors import Context, executor
-from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Plan, Step, checks, wait_step
 from etcdtui.ops.engine.plan_migration import notes_of
 from etcdtui.ops.engine.safety.service import read_dependents
@@ -389,11 +389,10 @@ def _without_quorum(
     return replace(plan, founds=recovery.founds, clusters=recovery_steps.held_clusters(pairs, held))
 
 
-@guard(NoQuorum)
-def _no_quorum(_args: NoQuorum, state: ClusterState) -> Answer:
+def check_no_quorum(_args: NoQuorum, state: ClusterState) -> Answer:
     if state.members_known and quorum_status(state).has_quorum:
-        return Answer(False, "the cluster has a quorum again: make a new plan", final=True)
-    return Answer(True, "")
+        return refuse("the cluster has a quorum again: make a new plan", final=True)
+    return allow()
 
 
 @executor(CheckNewestData)

@@ -29,8 +29,8 @@ from etcdtui.ops.arguments.cluster import ClusterHealthy
 from etcdtui.ops.arguments.nodes import NodesDown
 from etcdtui.ops.engine import executors
 from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, make_plan, option
+from etcdtui.ops.engine.answers import Answer, allow, refuse
 from etcdtui.ops.engine.executors import Context, executor
-from etcdtui.ops.engine.guards import Answer, evaluate, guard
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.verifications import CheckResult, run_check, verification
 from etcdtui.ops.shortcuts import can_bootstrap, shortcut
@@ -67,7 +67,7 @@ def _bootstrap_step(provider: Bootstrappable, step: BootstrapStep) -> Step:
 
 def _refuse_other_clusters(own: NoOtherCluster, state: ClusterState) -> None:
     """Raise GuardRefused if another cluster or an unknown member is running on the planned nodes."""
-    if not (verdict := evaluate(own, state)).ok:
+    if not (verdict := check_no_other_cluster(own, state)).ok:
         raise GuardRefused(verdict.reason)
 
 
@@ -83,25 +83,25 @@ def _removal_step(step: BootstrapStep, own: NoOtherCluster, gate: CheckArgs) -> 
     )
 
 
-@guard(NameTyped)
-def _name_required(_args: NameTyped, state: ClusterState) -> Answer:
-    return Answer(False, f"cannot be undone: type the cluster name, {sanitize(state.name)}, to confirm", True)
+def check_name_typed(_args: NameTyped, state: ClusterState) -> Answer:
+    return refuse(
+        f"cannot be undone: type the cluster name, {sanitize(state.name)}, to confirm", overridable=True
+    )
 
 
-@guard(ServesNobody)
-def _serves_nobody(_args: ServesNobody, state: ClusterState) -> Answer:
+def check_serves_nobody(_args: ServesNobody, state: ClusterState) -> Answer:
     status = quorum_status(state)
     name = sanitize(state.name)
     if state.members_known and status.has_quorum:
         remedy = f"resume the bootstrap, or type {name} to remove it"
-        return Answer(False, f"{name} is already serving ({status.sentence()}): {remedy}", True)
+        return refuse(f"{name} is already serving ({status.sentence()}): {remedy}", overridable=True)
     # The cluster may still be serving if an election is in progress or this console lacks a permission.
     answering = sum(row.reading.answered for row in state.voters)
     unseen = not state.members_known and any(is_unknown(row) for row in state.rows)
     if unseen or (status.voters and answering + status.unknown >= status.quorum):
         report = f"cannot determine whether {name} is already serving ({status.sentence()})"
-        return Answer(False, f"{report}: try again, or type {name} to remove it", True)
-    return Answer(True, "no cluster is serving there yet")
+        return refuse(f"{report}: try again, or type {name} to remove it", overridable=True)
+    return allow("no cluster is serving there yet")
 
 
 def _run_step(args: ProviderStep, context: Context) -> StepResult:
@@ -112,21 +112,20 @@ executor(CheckForBootstrap)(_run_step)
 executor(RunBootstrapStep)(_run_step)
 
 
-@guard(NoOtherCluster)
-def _no_other_cluster(args: NoOtherCluster, state: ClusterState) -> Answer:
+def check_no_other_cluster(args: NoOtherCluster, state: ClusterState) -> Answer:
     if not state.members_known:
-        return Answer(True, "no cluster is running there")
+        return allow("no cluster is running there")
     known = [*args.peers, *(args.grown or ())]
     unknown = [m for m in state.members if not any(_matches_any(url, known) for url in m.peer_urls)]
     if not unknown:
-        return Answer(True, "the running cluster belongs to this plan")
+        return allow("the running cluster belongs to this plan")
     if args.grown is not UNSET and len(unknown) < len(state.members):
-        return Answer(False, "; ".join(_unmanaged(member, state) for member in unknown))
+        return refuse("; ".join(_unmanaged(member, state) for member in unknown))
     names = ", ".join(sanitize(m.name) or f"{m.id:x}" for m in unknown)
     text = f"another cluster is already running there, with unknown members {names}"
     if len(unknown) < len(state.members):
         text += "; if they were added later, add them to `members` in the profile"
-    return Answer(False, text)
+    return refuse(text)
 
 
 def _unmanaged(member: Member, state: ClusterState) -> str:

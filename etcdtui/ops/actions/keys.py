@@ -22,8 +22,8 @@ from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.ops.arguments.keys import ChangeKey, DeleteKey, PutKey, WritesAccepted
 from etcdtui.ops.engine.action import Request, make_plan
+from etcdtui.ops.engine.answers import Answer, allow, refuse
 from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor, get_secret, put_secret
-from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.shared.maintenance.executors import voter
 
@@ -154,14 +154,13 @@ def kubernetes_warning(key: bytes) -> str:
     return "Kubernetes stores its objects in this cluster: other data uses up its space"
 
 
-@guard(WritesAccepted)
-def _writes_accepted(args: WritesAccepted, state: ClusterState) -> Answer:
+def check_writes_accepted(args: WritesAccepted, state: ClusterState) -> Answer:
     figures = quorum_status(state)
     if not figures.has_quorum:
-        return Answer(False, f"keys cannot be changed without a quorum: {figures.sentence()}")
+        return refuse(f"keys cannot be changed without a quorum: {figures.sentence()}")
     if args.grows and any(alarm.kind == "NOSPACE" for alarm in state.alarms or ()):
-        return Answer(False, "the alarm NOSPACE is raised: etcd rejects new values")
-    return Answer(True, figures.sentence())
+        return refuse("the alarm NOSPACE is raised: etcd rejects new values")
+    return allow(figures.sentence())
 
 
 @executor(PutKey)

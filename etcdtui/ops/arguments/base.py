@@ -75,12 +75,10 @@ class Trait(Flag):
     """Its result has paths or figures that the operator needs later, so the summary shows it."""
 
     # -- checks
-    UPFRONT = auto()
-    """No earlier step can change its result, so it also runs before the first step, to fail early."""
     FAILS_WHEN_DONE = auto()
     """Refuses once its step has taken effect, so it is dropped when the step is repeated."""
-    PRECONDITION = auto()
-    """Names a precondition. Earlier releases stored its answer as a guard, which is dropped on loading."""
+    NO_LONGER_LISTED = auto()
+    """The steps of earlier releases list it with its answer. That is dropped on loading, and asked again."""
     AWAITS_JOIN = auto()
     """Waits for a node that was started as a new member."""
 
@@ -104,7 +102,7 @@ class Arguments(msgspec.Struct, frozen=True):
 
 VERBS: dict[str, type[StepArgs]] = {}
 CHECKS: dict[str, list[type[CheckArgs]]] = {}
-"""A guard and a verification can have the same name, but different arguments."""
+"""A precondition and a verification can have the same name, but different arguments."""
 
 
 class StepArgs(Arguments, frozen=True):
@@ -124,7 +122,7 @@ class StepArgs(Arguments, frozen=True):
 
 
 class CheckArgs(Arguments, frozen=True):
-    """The arguments of a guard, of a verification, or of both if they have the same name."""
+    """The arguments of a precondition, of a verification, or of both if they have the same name."""
 
     check: ClassVar[str]
 

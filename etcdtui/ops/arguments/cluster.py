@@ -88,7 +88,7 @@ class OnlyCopy(CheckArgs, frozen=True):
 
 class RecordsReadable(CheckArgs, frozen=True):
     check = "records-readable"
-    traits = Trait.FAILS_WHEN_DONE
+    traits = Trait.NO_LONGER_LISTED
     reason: str
     """The errors from reading the records of the cluster's earlier data at planning time."""
 

@@ -9,7 +9,7 @@ class AsExpected(CheckArgs, frozen=True):
     """Refuses, because the nodes differ from the steps' expectations."""
 
     check = "as-expected"
-    traits = Trait.PRECONDITION
+    traits = Trait.NO_LONGER_LISTED
     reason: str
     overridable: bool = False
 
@@ -24,7 +24,7 @@ class NoLaterWrites(CheckArgs, frozen=True):
     """The serving cluster that a resumed plan replaces has accepted no writes since the review."""
 
     check = "no-later-writes"
-    traits = Trait.PRECONDITION
+    traits = Trait.NO_LONGER_LISTED
     revision: int
 
 
@@ -32,4 +32,4 @@ class WritesKept(CheckArgs, frozen=True):
     """No step discards writes that the review has not named."""
 
     check = "writes-kept"
-    traits = Trait.PRECONDITION
+    traits = Trait.NO_LONGER_LISTED

@@ -220,14 +220,13 @@ class HoldsNoVote(OfMember, CheckArgs, frozen=True):
 
 class JoinIsCertain(CheckArgs, frozen=True):
     check = "join-is-certain"
-    traits = Trait.PRECONDITION
+    traits = Trait.NO_LONGER_LISTED
     reason: str
     """The reason why the pod may bootstrap its own cluster, as found at planning time."""
 
 
 class HaltIsCertain(CheckArgs, frozen=True):
     check = "halt-is-certain"
-    traits = Trait.UPFRONT
     reason: str
     """The reason why the pod cannot be halted, as found at planning time."""
 

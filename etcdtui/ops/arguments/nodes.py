@@ -99,7 +99,6 @@ class QuorumAfterLoss(Loss, frozen=True):
 
 class KeepsData(Loss, frozen=True, kw_only=True):
     check = "keeps-data"
-    traits = Trait.UPFRONT
     reason: str
 
 
@@ -113,24 +112,24 @@ class DataProblem(CheckArgs, frozen=True):
 
 class DataIsOlder(DataProblem, frozen=True):
     check = "data-is-older"
-    traits = Trait.UPFRONT
 
 
 class DataIsNewer(DataProblem, frozen=True, kw_only=True):
     check = "data-is-newer"
-    traits = Trait.PRECONDITION
+    traits = Trait.NO_LONGER_LISTED
     raft_index: int
     """The index at which the node was last seen."""
 
 
 class NoCorruptAlarm(CheckArgs, frozen=True):
     check = "no-corrupt-alarm"
+    traits = Trait.NO_LONGER_LISTED
     distribution: str
 
 
 class HasDiskSpace(CheckArgs, frozen=True):
     check = "room-for-restore"
-    traits = Trait.PRECONDITION
+    traits = Trait.NO_LONGER_LISTED
     reason: str
     """The lack of space that was found at planning time."""
 
@@ -169,7 +168,7 @@ class PodReturns(CheckArgs, frozen=True):
     """Refuses, because a pod that the plan deletes may not start again."""
 
     check = "pod-returns"
-    traits = Trait.PRECONDITION
+    traits = Trait.NO_LONGER_LISTED
     reason: str
 
 
@@ -177,5 +176,5 @@ class OwnerPaused(CheckArgs, frozen=True):
     """Refuses, because Argo CD or Flux will revert the plan's changes."""
 
     check = "owner-paused"
-    traits = Trait.PRECONDITION
+    traits = Trait.NO_LONGER_LISTED
     reason: str

@@ -274,7 +274,7 @@ class NewClusterUnused(CheckArgs, frozen=True):
     """The new cluster has accepted no writes, which an undo would discard."""
 
     check = "new-cluster-unused"
-    traits = Trait.PRECONDITION
+    traits = Trait.NO_LONGER_LISTED
     cluster_id: int | None
     nodes: tuple[str, ...]
     changes: int | None
@@ -287,5 +287,5 @@ class OldClusterUnused(CheckArgs, frozen=True):
     """Refuses unless the loss of the writes since the plan started is accepted."""
 
     check = "old-cluster-unused"
-    traits = Trait.PRECONDITION
+    traits = Trait.NO_LONGER_LISTED
     changes: int

@@ -127,13 +127,12 @@ class CanDowngrade(CheckArgs, frozen=True):
 
 class CanSwitchBack(CheckArgs, frozen=True):
     check = "way-back"
-    traits = Trait.UPFRONT
     version: str
 
 
 class SharesBinary(CheckArgs, frozen=True):
     check = "shared-binary"
-    traits = Trait.PRECONDITION
+    traits = Trait.NO_LONGER_LISTED
     reason: str
     """The reason why another etcd on the host would fail with the new binary."""
 

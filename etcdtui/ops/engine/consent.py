@@ -5,11 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import dataclass
 
-from etcdtui.ops.arguments.base import CHECKS
-from etcdtui.ops.engine.guards import GUARDS, GuardResult
+from etcdtui.ops.engine.answers import Answer
 
 CHANGE_LOCK = "change-lock"
-"""The name of the check for other consoles. No step stores it, so it is not in `CHECKS`."""
+"""The name of the check for other consoles. The runner takes the lock, so it is no precondition."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,7 +25,7 @@ class Consent:
     """If set, `accept_data_loss` passes only the checks with these names."""
 
     @classmethod
-    def to_review(cls, verdicts: Iterable[GuardResult]) -> Consent:
+    def to_review(cls, verdicts: Iterable[Answer]) -> Consent:
         """Return the consent to the refusals that a review has shown, and to no other check."""
         refusals = [verdict for verdict in verdicts if not verdict.ok]
         losses = frozenset(verdict.check.name for verdict in refusals if verdict.loses_data)
@@ -42,7 +41,7 @@ class Consent:
     def waives(self, check: str) -> bool:
         return self.override is not None or check in self.waived
 
-    def allows(self, verdict: GuardResult) -> bool:
+    def allows(self, verdict: Answer) -> bool:
         """Return whether a plan may run with this result of a check."""
         name = verdict.check.name
         is_shown = self.shown_losses is None or name in self.shown_losses
@@ -52,12 +51,7 @@ class Consent:
 NO_CONSENT = Consent()
 
 
-def waivable(verdicts: Iterable[GuardResult]) -> tuple[str, ...]:
+def waivable(verdicts: Iterable[Answer]) -> tuple[str, ...]:
     """Return the names of the checks that have refused and can be waived, each once."""
     names = (verdict.check.name for verdict in verdicts if not verdict.ok and verdict.overridable)
     return tuple(dict.fromkeys(names))
-
-
-def check_names() -> frozenset[str]:
-    """Return the names of all checks. Each refusal decides whether it can be waived."""
-    return frozenset((*CHECKS, *GUARDS, CHANGE_LOCK))

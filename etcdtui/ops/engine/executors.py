@@ -28,11 +28,11 @@ from etcdtui.ops.arguments.base import Lock as Lock
 from etcdtui.ops.arguments.base import StepArgs, Trait
 from etcdtui.ops.arguments.cluster import Wait
 from etcdtui.ops.arguments.nodes import KillNode, RestartNode, StartAll, StartNode, StopAll, StopNode
-from etcdtui.ops.engine.guards import is_in_transition
 from etcdtui.ops.engine.plan import Args, Step
 from etcdtui.ops.engine.read_ahead import moment_of_start
 from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ops.engine.records.last_seen import accept, accept_serving
+from etcdtui.ops.engine.safety.transition import is_in_transition
 from etcdtui.ops.shared.nodes.data_checks import check_start
 from etcdtui.polling import attempts
 from etcdtui.providers.base import (

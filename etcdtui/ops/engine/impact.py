@@ -27,9 +27,9 @@ from etcdtui.ops.arguments.nodes import (
     StopNode,
 )
 from etcdtui.ops.arguments.rolling import MoveLeader
+from etcdtui.ops.engine.answers import Answer
 from etcdtui.ops.engine.cancelling import left_down
 from etcdtui.ops.engine.executors import only_reads
-from etcdtui.ops.engine.guards import GuardResult
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.safety.closing import gives_up_quorum
 
@@ -41,9 +41,7 @@ _TRANSIENT = (
 """The verbs that change no key, setting or membership."""
 
 
-def impact(
-    plan: Plan, verdicts: Sequence[GuardResult], state: ClusterState | None
-) -> dict[Topic, list[Note]]:
+def impact(plan: Plan, verdicts: Sequence[Answer], state: ClusterState | None) -> dict[Topic, list[Note]]:
     """Return notes for each topic of `LABELS`, unless the plan only reads. Their texts are untrusted."""
     stated = {topic: [note for note in plan.notes if note.topic is topic] for topic in LABELS}
     if only_reads(plan.steps):
@@ -57,7 +55,7 @@ def impact(
     }
 
 
-def _protects_data(verdict: GuardResult) -> bool:
+def _protects_data(verdict: Answer) -> bool:
     if verdict.check.is_a(WritesKept):
         # The comparison has stated the loss in a note.
         return False

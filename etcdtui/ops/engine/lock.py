@@ -11,7 +11,7 @@ import json
 import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import Future
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import TypeVar
 
 from etcdtui.config.profiles import ChangeLock
@@ -31,9 +31,9 @@ from etcdtui.etcd.values import KeyValue
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import sanitize
+from etcdtui.ops.engine.answers import Answer, allow, refuse
 from etcdtui.ops.engine.consent import CHANGE_LOCK
 from etcdtui.ops.engine.executors import Context, Lock, required_lock
-from etcdtui.ops.engine.guards import GuardResult
 from etcdtui.ops.engine.plan import Check, Plan
 from etcdtui.ops.engine.records import store
 from etcdtui.ops.engine.records.audit import who
@@ -251,28 +251,35 @@ class _Taken(GuardRefused):
     """Another owner holds the lock."""
 
 
-def check_lock(lock: ChangeLock, context: Context) -> GuardResult:
+def check_lock(lock: ChangeLock, context: Context) -> Answer:
     """Check for the review whether a plan could take the lock. Read-only; may block for a few seconds."""
-    check = Check(CHANGE_LOCK, {"key": lock.key})
+    return replace(_judge_lock(lock, context), check=Check(CHANGE_LOCK, {"key": lock.key}))
+
+
+def _judge_lock(lock: ChangeLock, context: Context) -> Answer:
     if not lock.enabled:
-        return GuardResult(check, True, f"{UNPROTECTED}: the change lock is disabled", warning=True)
+        return _unprotected("the change lock is disabled")
     if problem := _unwritable(context.state()):
         if taken := node_lock_refusal(context.provider):
-            return GuardResult(check, False, str(taken), taken.overridable)
+            return refuse(str(taken), overridable=taken.overridable)
         if context.provider.locking is not None:
-            return GuardResult(check, True, "no other console is changing the nodes")
-        return GuardResult(check, True, f"{UNPROTECTED}: {problem}", warning=True)
+            return allow("no other console is changing the nodes")
+        return _unprotected(problem)
     try:
         kv, holder = _retry_during_election(context, lambda: find(context, lock.key))
     except LockUnknown as error:
-        return GuardResult(check, False, error.message, overridable=True)
+        return refuse(error.message, overridable=True)
     except EtcdError as error:
-        return GuardResult(check, True, f"{UNPROTECTED}: {_cannot_write(lock, error)}", warning=True)
+        return _unprotected(_cannot_write(lock, error))
     if kv is None or holder is None:
-        return GuardResult(check, True, "no other console is changing this cluster")
+        return allow("no other console is changing this cluster")
     if holder.is_stale:
-        return GuardResult(check, True, f"taking over a stale lock: {holder.sentence()}")
-    return GuardResult(check, False, holder.sentence(remaining(context, kv)))
+        return allow(f"taking over a stale lock: {holder.sentence()}")
+    return refuse(holder.sentence(remaining(context, kv)))
+
+
+def _unprotected(reason: str) -> Answer:
+    return Answer(ok=True, reason=f"{UNPROTECTED}: {reason}", warning=True)
 
 
 def _unwritable(state: ClusterState) -> str:

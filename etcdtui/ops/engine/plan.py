@@ -1,10 +1,10 @@
 """Plans, their steps and checks, and their JSON form.
 
-The pure ``plan_...`` functions create plans, the operator reviews them, `engine.guards` checks them again and
-`engine.runner` executes them.
+The ``plan_...`` functions create plans, the operator reviews them, and `engine.runner` executes them.
 
 Stored plans and audit logs keep some terms that the code and the documentation no longer use:
 
+- ``guards``, ``expects``: the arguments for the preconditions of a step
 - ``found.*``, ``founds``, ``founded``: create a cluster. ``found.look`` is a read-only step.
 - ``piece``: one of the provider's bootstrap steps
 - ``data.shelve``, ``data.unshelve``: archive a node's data for a restore or recovery, and move it back
@@ -41,39 +41,15 @@ from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.base import CHECKS, VERBS, Arguments, CheckArgs, StepArgs, Trait
 from etcdtui.ops.arguments.base import Args as Args
 from etcdtui.ops.arguments.cluster import Wait
+from etcdtui.ops.engine.answers import Answer
+from etcdtui.ops.engine.answers import AnyCheck as AnyCheck
+from etcdtui.ops.engine.answers import Check as Check
 from etcdtui.ops.engine.data_seen import DataSeen
 from etcdtui.ops.engine.plan_migration import notes_of, saved_plan
 from etcdtui.paths import read_private
 from etcdtui.providers.operation import Operation
 
 A = TypeVar("A", bound=StepArgs)
-C = TypeVar("C", bound=CheckArgs)
-
-
-@dataclass(frozen=True, slots=True)
-class Check:
-    """A guard or verification by its name in `GUARDS` or `VERIFICATIONS`, with its arguments."""
-
-    name: str
-    args: Args = field(default_factory=dict)
-
-    @classmethod
-    def of(cls, args: CheckArgs | Check) -> Check:
-        return args if isinstance(args, Check) else cls(args.check, args.stored())
-
-    def is_a(self, *kinds: type[CheckArgs]) -> bool:
-        return any(self.name == kind.check for kind in kinds)
-
-    def args_of(self, kind: type[C]) -> C | None:
-        """Return the typed arguments, or None if this is another kind of check."""
-        return kind.read(self.args) if self.is_a(kind) else None
-
-    def has(self, traits: Trait) -> bool:
-        """Return whether the check has any of these traits."""
-        return any(kind.traits & traits for kind in CHECKS.get(self.name, ()))
-
-
-AnyCheck = Check | CheckArgs
 
 
 def checks(*items: AnyCheck) -> tuple[Check, ...]:
@@ -102,7 +78,7 @@ class Step:
     call: str
     """One readable line: the request to etcd, or `Operation.summary`."""
     guards: tuple[Check, ...] = ()
-    """Evaluated on a fresh cluster state right before the step."""
+    """The preconditions that need the planner's arguments. Others apply by the step's verb."""
     verify: Check | None = None
     """Evaluated on fresh cluster states after the step, until it passes."""
     verify_timeout: float = 30.0
@@ -117,7 +93,7 @@ class Step:
     commands: tuple[str, ...] = ()
     """The `Operation.commands`, for the details of the review. The runner reports other commands."""
     expects: Expected = Expected()
-    """Set by the pipeline. It is checked in the review of a stored step, and right before any step."""
+    """The arguments of the precondition ``as-expected``, which the pipeline records."""
 
     @classmethod
     def of(
@@ -224,17 +200,6 @@ class Mode(StrEnum):
         return self in (Mode.RESUMED, Mode.UNDO, Mode.RESUMED_UNDO)
 
 
-@dataclass(frozen=True, slots=True)
-class Refusal:
-    """The answer of a precondition that is not met. See `guards.GuardResult` for the fields."""
-
-    check: str
-    reason: str
-    overridable: bool = False
-    loses_data: bool = False
-    final: bool = False
-
-
 REBUILDS = ("restore", "recover-quorum", "salvage")
 
 
@@ -290,8 +255,8 @@ class Plan:
     """`ClusterState.location`, which distinguishes clusters with the same ID."""
     data_seen: DataSeen | None = None
     """The old data that a rebuild gives up."""
-    refusals: tuple[Refusal, ...] = ()
-    """The preconditions that were not met in the review. The runner asks them again."""
+    refusals: tuple[Answer, ...] = ()
+    """The refusals from reading the nodes for the review. The runner asks those preconditions again."""
     changed_since: tuple[str, ...] = ()
     """If a stale plan was planned again: how the cluster differed from the state that it had left."""
     starts_over: bool = False
@@ -338,19 +303,37 @@ class Plan:
         """Whether it creates or removes the cluster, so that its StatefulSet or nodes may not exist."""
         return self.action in ("bootstrap", "destroy")
 
+    def restarts_with_data(self, step: Step) -> bool:
+        """Return whether a step may start etcd on data that has to be compared again first."""
+        return not self.rebuilds and step.has(Trait.MAY_RESTART)
+
     def has(self, traits: Trait) -> bool:
         """Return whether any step has any of these traits."""
         return any(step.has(traits) for step in self.steps)
 
     def to_json(self) -> dict[str, Any]:
-        return asdict(self)
+        return {**asdict(self), "refusals": [_stored_refusal(refusal) for refusal in self.refusals]}
 
     @classmethod
     def from_json(cls, data: Mapping[str, Any]) -> Plan:
         """Return a plan from untrusted JSON in the current format. Raises ValueError."""
-        plan = msgspec.convert(data, cls)
+        stored = msgspec.convert(data, dict[str, Any])
+        refusals = msgspec.convert(stored.get("refusals", ()), list[dict[str, Any]])
+        answers = [{**refusal, "ok": False, "check": {"name": refusal.get("check")}} for refusal in refusals]
+
+        plan = msgspec.convert({**stored, "refusals": answers}, cls)
         msgspec.convert({"options": plan.options}, dict[str, dict[str, str | int | float | bool]])
         return plan
+
+
+def _stored_refusal(refusal: Answer) -> dict[str, Any]:
+    return {
+        "check": refusal.check.name,
+        "reason": refusal.reason,
+        "overridable": refusal.overridable,
+        "loses_data": refusal.loses_data,
+        "final": refusal.final,
+    }
 
 
 def _lines(note: Note) -> tuple[str, ...]:
@@ -401,7 +384,7 @@ class Outcome(StrEnum):
     UNKNOWN = "unknown"
     """A change was sent, and its result is unknown."""
     REFUSED = "refused"
-    """A guard refused it before anything was done."""
+    """A precondition refused it before anything was done."""
     CANCELLED = "cancelled"
     """The operator cancelled it between two steps."""
 

@@ -1,30 +1,30 @@
-"""Evaluates preconditions: the checks that belong to a type of step, in new and in stored plans.
+"""Asks preconditions: the checks before a step, in new and in stored plans.
 
-Unlike a guard, a precondition is not stored with its step, and it may read the nodes.
-`etcdtui.ops.preconditions` lists them all.
+`etcdtui.ops.preconditions` lists them all. Each is asked for the review, and again with the change lock held.
 """
 
 from __future__ import annotations
 
 import time
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from enum import Enum, auto
-from typing import NamedTuple
+from typing import Any, NamedTuple, TypeVar
 
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import Note, NoteKind, warning
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown
-from etcdtui.ops.arguments.base import StepArgs
+from etcdtui.ops.arguments.base import Args, StepArgs
 from etcdtui.ops.engine.action import Request
+from etcdtui.ops.engine.answers import Answer, C, Check, refuse
 from etcdtui.ops.engine.cancelling import down_after
-from etcdtui.ops.engine.guards import Answer
-from etcdtui.ops.engine.plan import Plan, Refusal, Step
+from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.resume import InterruptedPlan
-from etcdtui.ops.shared.copies.reading import CopyReader
 from etcdtui.providers.base import Provider
+
+R = TypeVar("R")
 
 REUSE_PERIOD = 10.0
 """Seconds for which the answers of a slow precondition count as fresh."""
@@ -41,13 +41,15 @@ class Moment(Enum):
 
 
 class Repeat(Enum):
-    """When a precondition is evaluated again after the plan's start."""
+    """When a precondition is asked again. The review and the plan's start ask it about all steps."""
 
     NEVER = auto()
     """The plan's own steps change the answer."""
     BEFORE_STOP = auto()
     """Before its step, or before the stop that leads up to it, so that a refusal leaves no node down."""
     BEFORE_STEP = auto()
+    ONLY_BEFORE_STEP = auto()
+    """Earlier steps establish it, so the review and the start ask it only about the first step."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -58,12 +60,17 @@ class Facts:
     steps: tuple[Step, ...]
     """The steps to judge: at first all of them, and later those that come next."""
     request: Request
-    copies: CopyReader
     moment: Moment = Moment.REVIEW
     interrupted: InterruptedPlan | None = None
     """The plan that is resumed, undone or planned again."""
     executed: tuple[Step, ...] = ()
     """The steps that have run before `steps`, also in the plan that is resumed."""
+    index: int = 0
+    """The number of steps of `plan` that have run."""
+    unreadable_records: tuple[str, ...] = ()
+    """The errors from reading the records of the cluster's earlier data."""
+    readers: dict[Any, Any] = field(default_factory=dict)
+    """The cache of `reader`, by class."""
 
     @property
     def state(self) -> ClusterState:
@@ -82,6 +89,13 @@ class Facts:
     def may_read_data(self) -> bool:
         return not (self.is_diagnosis and self.provider.inspector.needs_helper_pod)
 
+    def reader(self, kind: Callable[[Provider, ClusterState], R]) -> R:
+        """Return the one reader of a class that all preconditions share, so that nothing is read twice."""
+        if kind not in self.readers:
+            self.readers[kind] = kind(self.provider, self.state)
+        reader: R = self.readers[kind]
+        return reader
+
 
 @dataclass(frozen=True, slots=True)
 class Precondition:
@@ -96,106 +110,63 @@ class Precondition:
     """Whether it takes seconds, so that it is not repeated within `REUSE_PERIOD`."""
     leads: bool = False
     """Whether its warnings come first, so that they are printed even with ``--yes``."""
+    is_live: bool = False
+    """Whether it reads only the polled state. An open review then keeps its answer current."""
 
     def applies_to(self, steps: Iterable[Step]) -> bool:
         return not self.verbs or any(step.is_a(*self.verbs) for step in steps)
 
 
+Table = Sequence[Precondition]
+
+
+def listed(
+    kind: type[C], judge: Callable[[C, ClusterState], Answer], repeat: Repeat = Repeat.ONLY_BEFORE_STEP
+) -> Precondition:
+    """Return a live precondition that needs the planner's arguments, which a step lists in `Step.guards`."""
+    return listed_by_name(kind.check, lambda args, state: judge(kind.read(args), state), repeat)
+
+
+def listed_by_name(
+    name: str, judge: Callable[[Args, ClusterState], Answer], repeat: Repeat = Repeat.ONLY_BEFORE_STEP
+) -> Precondition:
+    def check(facts: Facts) -> Answers:
+        for arguments in _listed_in(facts.steps):
+            if arguments.name == name:
+                yield replace(judge(arguments.args, facts.state), check=arguments)
+
+    return Precondition(name, (), check, repeat, is_live=True)
+
+
+def _listed_in(steps: Iterable[Step]) -> list[Check]:
+    return [check for step in steps for check in step.guards]
+
+
+# -- asking --------------------------------------------------------------------------------
+
+
 class Evaluation(NamedTuple):
-    refusals: tuple[Refusal, ...] = ()
+    answers: tuple[Answer, ...] = ()
     notes: tuple[Note, ...] = ()
 
-
-def _evaluate(precondition: Precondition, facts: Facts) -> Evaluation:
-    refusals = []
-    notes = []
-    for answer in precondition.check(facts):
-        if isinstance(answer, Unknown):
-            notes.append(warning(sanitize(f"not checked: {answer.reason}", 500)))
-        elif isinstance(answer, Note):
-            if facts.moment is Moment.REVIEW:
-                notes.append(answer)
-        elif not answer.ok:
-            reason = sanitize(answer.reason)
-            refusals.append(
-                Refusal(precondition.name, reason, answer.overridable, answer.loses_data, answer.final)
-            )
-    return Evaluation(tuple(dict.fromkeys(refusals)), tuple(notes))
+    @property
+    def refusals(self) -> tuple[Answer, ...]:
+        return tuple(answer for answer in self.answers if not answer.ok)
 
 
-def review(table: Iterable[Precondition], facts: Facts) -> Plan:
-    """Return the plan with the answers for its review. Raises GuardRefused, UsageError or ProviderError."""
-    refusals: list[Refusal] = []
-    notes = list(facts.plan.notes)
-    for precondition in table:
-        if precondition.applies_to(facts.steps):
-            evaluation = _evaluate(precondition, facts)
-            refusals += evaluation.refusals
-            notes += evaluation.notes
-            if precondition.leads:
-                notes[:0] = (note for note in evaluation.notes if note.kind is NoteKind.WARNING)
-    return replace(facts.plan, refusals=tuple(refusals), notes=tuple(dict.fromkeys(notes)))
-
-
-class RunningChecks:
-    """Evaluates the preconditions of one plan while it runs.
-
-    Args:
-        facts_of: returns the facts for all steps of a plan.
-        reviewed_at: the monotonic time of the review; None if another process has made it.
-    """
-
-    def __init__(
-        self,
-        table: Sequence[Precondition],
-        facts_of: Callable[[Plan, ClusterState], Facts],
-        reviewed_at: float | None,
-    ) -> None:
-        self._table = table
-        self._facts_of = facts_of
-        self._passed_at: dict[Precondition, float | None] = dict.fromkeys(table, reviewed_at)
-
-    def before_step(self, plan: Plan, index: int, state: ClusterState) -> Evaluation:
-        """Judge all steps before the first one, and later the steps that come next."""
-        facts = self._facts_of(plan, state)
-        facts = replace(
-            facts,
-            moment=Moment.STEP if index else Moment.START,
-            executed=(*facts.executed, *plan.steps[:index]),
-        )
-
-        refusals: list[Refusal] = []
-        notes: list[Note] = []
-        for precondition in self._table:
-            steps = _due_steps(precondition.repeat, plan, index)
-            if not steps or not precondition.applies_to(steps) or self._has_just_passed(precondition, facts):
-                continue
-            evaluation = self._attempt(precondition, replace(facts, steps=steps))
-            self._passed_at[precondition] = time.monotonic() if not (index or evaluation.refusals) else None
-            refusals += evaluation.refusals
-            notes += (note for note in evaluation.notes if note not in plan.notes)
-        return Evaluation(tuple(refusals), tuple(notes))
-
-    def _has_just_passed(self, precondition: Precondition, facts: Facts) -> bool:
-        passed_at = self._passed_at[precondition]
-        if not precondition.is_slow(facts.provider) or passed_at is None:
-            return False
-        has_refused = any(refusal.check == precondition.name for refusal in facts.plan.refusals)
-        return not has_refused and time.monotonic() - passed_at < REUSE_PERIOD
-
-    def _attempt(self, precondition: Precondition, facts: Facts) -> Evaluation:
-        try:
-            return _evaluate(precondition, facts)
-        except EtcdtuiError as error:
-            # The same error would have refused a new plan.
-            return Evaluation((Refusal(precondition.name, sanitize(str(error))),))
+def _when_due(precondition: Precondition, facts: Facts) -> Facts | None:
+    """Return the facts with the steps that a precondition must judge now; None if there are none."""
+    steps = _due_steps(precondition.repeat, facts.plan, facts.index)
+    return (
+        replace(facts, steps=steps) if precondition.applies_to(steps) and (steps or not facts.index) else None
+    )
 
 
 def _due_steps(repeat: Repeat, plan: Plan, index: int) -> tuple[Step, ...]:
-    if index == 0:
+    if index == 0 and repeat is not Repeat.ONLY_BEFORE_STEP:
         return plan.steps
-    if repeat is Repeat.BEFORE_STEP:
-        return (plan.steps[index],)
+    if repeat in (Repeat.BEFORE_STEP, Repeat.ONLY_BEFORE_STEP):
+        return plan.steps[index : index + 1]
     if repeat is Repeat.NEVER or down_after(plan, index, ()):
         return ()
 
@@ -203,3 +174,118 @@ def _due_steps(repeat: Repeat, plan: Plan, index: int) -> tuple[Step, ...]:
     while down_after(plan, end, ()):
         end += 1
     return plan.steps[index:end]
+
+
+def _ask(precondition: Precondition, facts: Facts) -> Evaluation:
+    answers = []
+    notes = []
+    for answer in precondition.check(facts):
+        if isinstance(answer, Unknown):
+            notes.append(warning(sanitize(f"not checked: {answer.reason}", 500)))
+        elif isinstance(answer, Note):
+            if facts.moment is Moment.REVIEW:
+                notes.append(answer)
+        else:
+            check = answer.check if answer.check.name else Check(precondition.name)
+            named = replace(answer, reason=sanitize(answer.reason), check=check)
+            if named not in answers:
+                answers.append(named)
+    return Evaluation(tuple(answers), tuple(notes))
+
+
+def _ask_live(table: Table, facts: Facts) -> list[Answer]:
+    """Return the answers of the live preconditions. Those of a step come last, in the planner's order."""
+    live = [precondition for precondition in table if precondition.is_live]
+    answers: list[Answer] = []
+    for precondition in live:
+        if due := _when_due(precondition, facts):
+            answers += _ask(precondition, due).answers
+
+    remaining = facts.plan.steps[facts.index :]
+    known = {precondition.name for precondition in live}
+    for check in _listed_in(remaining[:1]):
+        if check.name not in known:
+            text = f"unknown safety check {sanitize(check.name)!r}: the plan is from another etcdtui version"
+            answers.append(replace(refuse(text), check=check))
+
+    order = _listed_in(remaining)
+    return sorted(answers, key=lambda answer: order.index(answer.check) if answer.check in order else -1)
+
+
+def review(table: Table, facts: Facts) -> Plan:
+    """Ask the preconditions that read the nodes, and return the plan with their refusals and notes.
+
+    Raises GuardRefused, UsageError or ProviderError.
+    """
+    refusals: list[Answer] = []
+    notes = list(facts.plan.notes)
+    for precondition in table:
+        if not precondition.is_live and (due := _when_due(precondition, facts)):
+            evaluation = _ask(precondition, due)
+            refusals += evaluation.refusals
+            notes += evaluation.notes
+            if precondition.leads:
+                notes[:0] = (note for note in evaluation.notes if note.kind is NoteKind.WARNING)
+    return replace(facts.plan, refusals=tuple(refusals), notes=tuple(dict.fromkeys(notes)))
+
+
+def current_answers(table: Table, facts: Facts, *further: Answer) -> tuple[Answer, ...]:
+    """Return the answers to show with a reviewed plan, refusals first. Reads nothing."""
+    answers = (*_ask_live(table, facts), *facts.plan.refusals, *further)
+    shown = (answer for answer in answers if answer.reason)
+    return tuple(sorted(shown, key=lambda answer: (answer.ok, not answer.warning)))
+
+
+class RunningChecks:
+    """Asks the preconditions of one plan while it runs: first `ask_nodes`, then `ask_live` on a fresh poll.
+
+    Args:
+        facts_of: returns the facts for all steps of a plan.
+        reviewed_at: the monotonic time of the review; None if another process has made it.
+    """
+
+    def __init__(
+        self, table: Table, facts_of: Callable[[Plan, ClusterState], Facts], reviewed_at: float | None
+    ) -> None:
+        self._table = table
+        self._facts_of = facts_of
+        self._passed_at: dict[Precondition, float | None] = dict.fromkeys(table, reviewed_at)
+
+    def ask_nodes(self, plan: Plan, index: int, state: ClusterState) -> Evaluation:
+        """Ask the preconditions that read the nodes and are due before a step."""
+        facts = self._facts_before(plan, index, state)
+        refusals: list[Answer] = []
+        notes: list[Note] = []
+        for precondition in self._table:
+            due = None if precondition.is_live else _when_due(precondition, facts)
+            if due is None or self._has_just_passed(precondition, facts):
+                continue
+
+            evaluation = self._attempt(precondition, due)
+            self._passed_at[precondition] = time.monotonic() if not (index or evaluation.refusals) else None
+            refusals += evaluation.refusals
+            notes += (note for note in evaluation.notes if note not in plan.notes)
+        return Evaluation(tuple(refusals), tuple(notes))
+
+    def ask_live(self, plan: Plan, index: int, state: ClusterState) -> Evaluation:
+        """Ask the live preconditions that are due before a step."""
+        return Evaluation(tuple(_ask_live(self._table, self._facts_before(plan, index, state))))
+
+    def _facts_before(self, plan: Plan, index: int, state: ClusterState) -> Facts:
+        facts = self._facts_of(plan, state)
+        moment = Moment.STEP if index else Moment.START
+        return replace(facts, moment=moment, index=index, executed=(*facts.executed, *plan.steps[:index]))
+
+    def _has_just_passed(self, precondition: Precondition, facts: Facts) -> bool:
+        passed_at = self._passed_at[precondition]
+        if not precondition.is_slow(facts.provider) or passed_at is None:
+            return False
+        has_refused = any(refusal.check.name == precondition.name for refusal in facts.plan.refusals)
+        return not has_refused and time.monotonic() - passed_at < REUSE_PERIOD
+
+    def _attempt(self, precondition: Precondition, facts: Facts) -> Evaluation:
+        try:
+            return _ask(precondition, facts)
+        except EtcdtuiError as error:
+            # The same error would have refused a new plan.
+            return Evaluation((replace(refuse(sanitize(str(error))), check=Check(precondition.name)),))

@@ -32,7 +32,7 @@ from etcdtui.ops.arguments.recovery import (
     UnarchiveData,
 )
 from etcdtui.ops.arguments.rolling import CheckV2Store, RestartWithVersion, SwitchVersion
-from etcdtui.ops.engine import executors, guards
+from etcdtui.ops.engine import executors
 from etcdtui.ops.engine.action import member_ids
 from etcdtui.ops.engine.node_names import with_current_node_names
 from etcdtui.ops.engine.plan import (
@@ -49,6 +49,7 @@ from etcdtui.ops.engine.plan import (
 from etcdtui.ops.engine.records.lookup import belongs_to, is_same_place, moved_to
 from etcdtui.ops.engine.records.store import PlanStore, StepStatus, StoredPlan
 from etcdtui.ops.engine.safety.expectations import expect_members, replacement
+from etcdtui.ops.engine.safety.identity import is_same_cluster, removed_by
 from etcdtui.ops.engine.verifications import run_check
 from etcdtui.suggestions import Command
 
@@ -216,8 +217,8 @@ def _updated(entry: StoredPlan, state: ClusterState) -> StoredPlan:
 
 
 def _without_answers(step: Step) -> Step:
-    """Drop the answers of preconditions, which earlier releases have stored as guards."""
-    kept = tuple(check for check in step.guards if not check.has(Trait.PRECONDITION))
+    """Drop the answers of preconditions, which earlier releases have stored with the step."""
+    kept = tuple(check for check in step.guards if not check.has(Trait.NO_LONGER_LISTED))
     return replace(step, guards=kept, undo=step.undo and _without_answers(step.undo))
 
 
@@ -317,7 +318,7 @@ def finish_plan(interrupted: InterruptedPlan, state: ClusterState, plan_id: str)
         *_check_v2_again(interrupted),
         *steps,
     ]
-    gone = guards.removed_by((*interrupted.done, *happened))
+    gone = removed_by((*interrupted.done, *happened))
     return replace(
         plan,
         id=plan_id,
@@ -353,8 +354,7 @@ def can_finish(interrupted: InterruptedPlan, state: ClusterState) -> bool:
         rest = finish_plan(interrupted, state, interrupted.id)
     except UsageError:
         return False
-    is_same_cluster = all(guards.evaluate(check, state).ok for check in guards.cluster_checks(rest))
-    return is_same_cluster and not interrupted.entry.final
+    return is_same_cluster(rest, state) and not interrupted.entry.final
 
 
 def can_undo(interrupted: InterruptedPlan, state: ClusterState) -> bool:

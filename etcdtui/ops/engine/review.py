@@ -10,7 +10,7 @@ from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import Note, NoteKind, Topic
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.arguments.base import Trait
-from etcdtui.ops.engine.guards import GuardResult
+from etcdtui.ops.engine.answers import Answer
 from etcdtui.ops.engine.impact import LABELS, impact
 from etcdtui.ops.engine.plan import Plan, Step
 
@@ -42,7 +42,7 @@ class Remark(NamedTuple):
 
 
 def summary(
-    plan: Plan, verdicts: Sequence[GuardResult], target: Sequence[str] = (), state: ClusterState | None = None
+    plan: Plan, verdicts: Sequence[Answer], target: Sequence[str] = (), state: ClusterState | None = None
 ) -> list[Remark]:
     """Return refusals, the plan's impact, warnings, effects, tasks and passed checks.
 
@@ -74,7 +74,7 @@ def summary(
     return list(dict.fromkeys(remarks))
 
 
-def _refusal(verdict: GuardResult) -> Remark:
+def _refusal(verdict: Answer) -> Remark:
     check = verdict.check.name if verdict.overridable else ""
     return Remark("refused", sanitize(verdict.reason), check=sanitize(check))
 
@@ -84,7 +84,7 @@ def leading_warnings(plan: Plan) -> list[Note]:
     return list(takewhile(lambda note: note.kind is NoteKind.WARNING, plan.notes))
 
 
-def passed_checks(verdicts: Sequence[GuardResult]) -> list[str]:
+def passed_checks(verdicts: Sequence[Answer]) -> list[str]:
     """Return the sanitized reasons of the checks that passed without a warning."""
     reasons = (sanitize(v.reason) for v in verdicts if v.ok and not v.warning and v.reason)
     return list(dict.fromkeys(reasons))

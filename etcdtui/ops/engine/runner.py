@@ -34,7 +34,7 @@ from etcdtui.model.text import natural_order, sanitize
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.cluster import RepeatClosingCheck, WaitForDependents
-from etcdtui.ops.engine import guards
+from etcdtui.ops.engine.answers import Answer, refuse
 from etcdtui.ops.engine.cancelling import (
     FIRST,
     End,
@@ -57,8 +57,8 @@ from etcdtui.ops.engine.fan_out import companions
 from etcdtui.ops.engine.idle import IdleBreaker
 from etcdtui.ops.engine.link import MAX_LOSSES, Link, LinkTimeout
 from etcdtui.ops.engine.lock import HeldLock, held
+from etcdtui.ops.engine.node_text import node_detail
 from etcdtui.ops.engine.plan import (
-    AnyCheck,
     Check,
     Outcome,
     Plan,
@@ -73,7 +73,9 @@ from etcdtui.ops.engine.records.audit import Phase
 from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.engine.safety import node_records
 from etcdtui.ops.engine.safety.closing import Closing, ClosingCheck, check_step
+from etcdtui.ops.engine.safety.identity import identity_answers
 from etcdtui.ops.engine.safety.split_brain import stop_foreign_nodes
+from etcdtui.ops.engine.safety.transition import is_in_transition
 from etcdtui.ops.engine.verifications import CheckResult, run_check
 from etcdtui.ops.engine.waiting import CHECK_INTERVAL, WaitEnd, wait_for
 from etcdtui.ops.shared.cleanup.removal import sweep_after
@@ -111,11 +113,11 @@ def one_plan_per_cluster(plan: Plan) -> Iterator[None]:
 
 
 MAX_POLL_AGE = 0.5
-"""If the preconditions take more seconds than this, the guards get a new poll."""
+"""If reading the nodes takes more seconds than this, the live ones get a new poll."""
 MAX_STEP_GAP = 0.05
-"""If the guards follow a verification within this many seconds, they use its poll of a remote cluster."""
+"""If checks follow a verification within this many seconds, they use its poll of a remote cluster."""
 GUARD_WAIT = 8.0
-"""Seconds to keep retrying guards that fail for a temporary reason, such as a leader election."""
+"""Seconds to keep retrying preconditions that fail for a temporary reason, such as a leader election."""
 GUARD_WAIT_MIDWAY = 30.0
 """Like `GUARD_WAIT`, for later steps. It is longer because a slow plan is better than a half-done one."""
 
@@ -144,7 +146,7 @@ class Progress:
     plan_title: str = ""
     """Changes when a failed plan is undone automatically."""
     is_routine: bool = False
-    """Whether the text only announces the guards or repeats the step's call."""
+    """Whether the text only announces the checks or repeats the step's call."""
     fraction: float | None = None
     """The completed share of the step, from 0 to 1, if the step reports it."""
     is_notice: bool = False
@@ -173,6 +175,7 @@ class _PlanStopped(Exception):
 def run(
     plan: Plan,
     context: Context,
+    preconditions: RunningChecks,
     *,
     consent: Consent | None = None,
     override: str | None = None,
@@ -183,7 +186,6 @@ def run(
     lock: ChangeLock | None = None,
     store: PlanStore | None = None,
     check_data: Callable[[ClusterState], ClusterState] | None = None,
-    preconditions: RunningChecks | None = None,
     after_steps: AfterSteps | None = None,
 ) -> Result:
     """Execute a reviewed plan, blocking until it finishes.
@@ -199,7 +201,6 @@ def run(
         lock: prevents other consoles from changing the cluster at the same time. None disables locking.
         store: persists the plan so that it can be resumed after an interruption. None disables this.
         check_data: updates `ClusterState.data_loss` before the first step and before each restart.
-        preconditions: evaluates them again. Without it, the answers of the review count.
         after_steps: is called after the closing check, while the lock is still held.
             After a cancellation, its progress reports raise StepCancelled, which it must catch.
 
@@ -216,7 +217,7 @@ def run(
             stop = cancel or threading.Event()
             consent = consent or Consent(override, accept_data_loss)
             run = _Run(
-                plan, context, log, consent, progress, stop, executors, check_data, preconditions, after_steps
+                plan, context, preconditions, log, consent, progress, stop, executors, check_data, after_steps
             )
             result = run.all(None if only_reads(plan.steps) else lock)
             result = log.end(replace(result, waivable=run.waivable, waived=tuple(run.waived)))
@@ -232,13 +233,13 @@ class _Run:
 
     plan: Plan
     context: Context
+    preconditions: RunningChecks
     log: PlanLog
     consent: Consent
     progress: Callable[[Progress], None] | None
     cancel: threading.Event
     executors: Mapping[str, Executor]
     check_data: Callable[[ClusterState], ClusterState] | None = None
-    preconditions: RunningChecks | None = None
     after_steps: AfterSteps | None = None
     lock: HeldLock | None = None
     index: int = 0
@@ -261,7 +262,7 @@ class _Run:
     polled_at: float = 0.0
     """The monotonic time at which the last poll was requested."""
     verified_at: float | None = None
-    """The monotonic time at which `state` has passed a verification; None once a guard has considered it."""
+    """The monotonic time at which `state` has passed a verification; None once a step has considered it."""
 
     def __post_init__(self) -> None:
         self.state = self.context.state()
@@ -277,7 +278,7 @@ class _Run:
             is_waived = self.consent.waives(CHANGE_LOCK)
             with held(lock, self.plan, self.context, self._note_lock, overridden=is_waived) as self.lock:
                 for reason in self.lock.waived:
-                    self._waive([guards.GuardResult(Check(CHANGE_LOCK), False, reason)])
+                    self._waive([replace(refuse(reason), check=Check(CHANGE_LOCK))])
                 self._run_steps()
         except GuardRefused as error:
             self.log.write(Phase.REFUSED, result=str(error))
@@ -414,7 +415,7 @@ class _Run:
         self.log.is_optional = self._owes_start(self.index)
         self._check_cancel(step)
         with self._logged("guards"):
-            self._guard(step)
+            self._require_preconditions(step)
         self._check_cancel(step)
 
         if self.closing_check is not None and self.index == 0:
@@ -507,13 +508,13 @@ class _Run:
             self.log.write(Phase.CANCELLED, self.index, result=text)
             raise _PlanStopped(Outcome.CANCELLED, text)
 
-    def _guard(self, step: Step, *, can_cancel: bool = True) -> None:
-        """Evaluate the guards until they pass, the retry time runs out, or the operator overrides them."""
+    def _require_preconditions(self, step: Step, *, can_cancel: bool = True) -> None:
+        """Ask the preconditions until they pass, the retry time runs out, or the operator overrides them."""
         self._report(StepPhase.GUARD, "reading the cluster", is_routine=True)
         deadline = self.link.clock() + (GUARD_WAIT_MIDWAY if self.index else GUARD_WAIT)
         while refused := self._refused_while_connected(step):
             is_decided = all(v.loses_data or self.consent.waives(v.check.name) for v in refused)
-            can_retry = not is_decided and guards.is_in_transition(self.state)
+            can_retry = not is_decided and is_in_transition(self.state)
             if not can_retry or self.link.clock() >= deadline:
                 self._refuse_or_override(step, refused)
                 return
@@ -522,8 +523,8 @@ class _Run:
                 return
             self._report(StepPhase.GUARD, f"checking again: {refused[0].reason}")
 
-    def _refused_while_connected(self, step: Step) -> list[guards.GuardResult]:
-        """Like `_refused`, but the guards run again if they have run without a connection."""
+    def _refused_while_connected(self, step: Step) -> list[Answer]:
+        """Like `_refused`, but asks again if it has asked without a connection."""
         for _ in range(MAX_LOSSES):
             try:
                 refused = self._refused(step)
@@ -537,32 +538,23 @@ class _Run:
                 return refused
         return self._refused(step)
 
-    def _refused(self, step: Step) -> list[guards.GuardResult]:
-        """Return the guards that fail on a fresh state. Raises if the plan cannot continue at all."""
+    def _refused(self, step: Step) -> list[Answer]:
+        """Return the refusals on a fresh state. Raises if the plan cannot continue at all."""
         if not self._is_just_verified():
             self._poll(step)
         self._require_own_cluster(step)
-        unmet = self._unmet_preconditions(step)
+        unmet = self._ask_nodes(step)
 
-        is_first = self.index == 0
-        checks = guards.step_checks(self.plan, self.index)
-        if self.check_data and (is_first or guards.restarts_with_data(self.plan, step)):
+        if self.check_data and (self.index == 0 or self.plan.restarts_with_data(step)):
             self.state = self.check_data(self.state)
-            if not is_first:
-                checks += guards.data_loss_checks(self.plan, self.state)
-        if is_first:
-            checks = (*guards.state_checks(self.plan, self.state), *checks)
-
-        verdicts = [self._evaluate(check) for check in checks]
-        return [verdict for verdict in verdicts if not verdict.ok] + unmet
+        return [*self._ask_live(self.index), *unmet]
 
     def _require_own_cluster(self, step: Step) -> None:
         """Stop the plan if the cluster, the change lock or the node's data belongs to someone else now."""
         if split := stop_foreign_nodes(self.context.provider, self.plan, self.index, self.state):
             self._refuse(step, split, final=True)
 
-        for check in guards.cluster_checks(self.plan, self.index):
-            verdict = self._evaluate(check)
+        for verdict in identity_answers(self.plan, self.state, self.index):
             if not verdict.ok and not self.index:
                 self.log.write(Phase.REFUSED, self.index, result=verdict.reason)
                 raise PlanStale(verdict.reason, "make a new plan")
@@ -597,23 +589,23 @@ class _Run:
         except EtcdtuiError as error:
             self._refuse(step, f"the cluster could not be read: {error}")
 
-    def _unmet_preconditions(self, step: Step) -> list[guards.GuardResult]:
-        if self.preconditions is None:
-            return [guards.GuardResult.of(refusal) for refusal in self.plan.refusals if not self.index]
-
+    def _ask_nodes(self, step: Step) -> tuple[Answer, ...]:
+        """Return the refusals of the preconditions that read the nodes. If that takes long, poll again."""
         began = time.monotonic()
-        refusals, warnings = self.preconditions.before_step(self.plan, self.index, self.state)
-        self.notes += (note for note in warnings if note not in self.notes)
+        evaluation = self.preconditions.ask_nodes(self.plan, self.index, self.state)
+        self.notes += (note for note in evaluation.notes if note not in self.notes)
         if time.monotonic() - began > MAX_POLL_AGE:
             self._poll(step)
-        return [guards.GuardResult.of(refusal) for refusal in refusals]
+        return evaluation.refusals
 
-    def _evaluate(self, check: AnyCheck) -> guards.GuardResult:
-        verdict = guards.evaluate(check, self.state)
-        _LOG.debug("%s guard %s: %s", self.plan.id, verdict.check.name, "ok" if verdict.ok else "refused")
-        return verdict
+    def _ask_live(self, index: int) -> tuple[Answer, ...]:
+        """Return the refusals of the preconditions that read only the polled state."""
+        evaluation = self.preconditions.ask_live(self.plan, index, self.state)
+        for answer in evaluation.answers:
+            _LOG.debug("%s guard %s: %s", self.plan.id, answer.check.name, "ok" if answer.ok else "refused")
+        return evaluation.refusals
 
-    def _refuse_or_override(self, step: Step, refused: list[guards.GuardResult]) -> None:
+    def _refuse_or_override(self, step: Step, refused: list[Answer]) -> None:
         """Stop the plan, unless the operator's consent covers all of these refusals."""
         left = [verdict for verdict in refused if not self.consent.allows(verdict)]
         if not left:
@@ -625,9 +617,12 @@ class _Run:
         if can_pass:
             self.waivable = waivable(left)
         reasons = "; ".join(verdict.reason for verdict in refused)
-        self._refuse(step, reasons, can_pass and not loses_data, loses_data, any(v.final for v in left))
+        is_final = any(verdict.final for verdict in left)
+        self._refuse(
+            step, reasons, overridable=can_pass and not loses_data, loses_data=loses_data, final=is_final
+        )
 
-    def _waive(self, refused: Sequence[guards.GuardResult]) -> None:
+    def _waive(self, refused: Sequence[Answer]) -> None:
         """Log refusals that the operator has consented to, and report each one once."""
         names = list(dict.fromkeys(verdict.check.name for verdict in refused))
         if any(verdict.loses_data for verdict in refused):
@@ -649,13 +644,14 @@ class _Run:
         self,
         step: Step,
         reason: str,
+        *,
         overridable: bool = False,
         loses_data: bool = False,
         final: bool = False,
     ) -> None:
         self.log.write(Phase.REFUSED, self.index, result=reason, before=self.state)
         if not self.index:
-            raise _PlanStopped(Outcome.REFUSED, reason, overridable, loses_data)
+            raise _PlanStopped(Outcome.REFUSED, reason, overridable=overridable, loses_data=loses_data)
         text = f"stopped before step {self.index + 1} of {len(self.plan.steps)} ({step.title}): {reason}"
         raise _PlanStopped(Outcome.FAILED, text, final=final)
 
@@ -705,7 +701,7 @@ class _Run:
         step = replace(step, guards=tuple(g for g in step.guards if not g.has(Trait.FAILS_WHEN_DONE)))
         self._update((*self.plan.steps[: self.index], step, *self.plan.steps[self.index + 1 :]))
         try:
-            self._guard(step, can_cancel=False)
+            self._require_preconditions(step, can_cancel=False)
         except (_PlanStopped, PlanStale) as refusal:
             # A refusal of the first step would claim that nothing was changed.
             cause = refusal.cause if isinstance(refusal, _PlanStopped) else refusal.message
@@ -740,7 +736,7 @@ class _Run:
         foreign = foreign_data(self.context.provider, self.plan, self.plan.steps[index], self.state)
         if isinstance(foreign, Unknown) or foreign:
             return False
-        return all(self._evaluate(check).ok for check in guards.step_checks(self.plan, index))
+        return not self._ask_live(index)
 
     def _run_silently(self, index: int) -> StepResult:
         with reporting_to(lambda _text, _fraction: None):
@@ -879,7 +875,7 @@ class _Run:
         node = self.state.node(step.node)
         if node is None:
             return ""
-        return f"; {sanitize(node.name)} is {node.run_state} now{guards.node_detail(node)}"
+        return f"; {sanitize(node.name)} is {node.run_state} now{node_detail(node)}"
 
     def _report(
         self,

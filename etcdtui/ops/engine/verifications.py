@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, replace
-from functools import partial
+from functools import wraps
 from typing import Any, overload
 
 from msgspec import UNSET
@@ -19,7 +19,8 @@ from etcdtui.model.text import count_are, sanitize
 from etcdtui.ops.arguments.base import CheckArgs
 from etcdtui.ops.arguments.cluster import ClusterHealthy, HasQuorum
 from etcdtui.ops.arguments.nodes import MemberDown, MemberHealthy, NodeRunState, NodesDown, OfNode
-from etcdtui.ops.engine.guards import C, describe_node, node_detail, register
+from etcdtui.ops.engine.answers import C
+from etcdtui.ops.engine.node_text import describe_node, node_detail
 from etcdtui.ops.engine.plan import AnyCheck, Args, Check
 
 RESPAWN_WATCH = 5.0
@@ -54,8 +55,16 @@ def verification(
 @overload
 def verification(name: str) -> Callable[[Verification], Verification]: ...
 def verification(name: type[CheckArgs] | str) -> Callable[[Any], Any]:
-    """Register a verification, in the same ways as a `guard`."""
-    return partial(register, VERIFICATIONS, name)
+    """Register a verification by the class of its arguments. With a name, it gets the stored mapping."""
+
+    def register(function: Any) -> Any:
+        if isinstance(name, str):
+            VERIFICATIONS[name] = function
+        else:
+            VERIFICATIONS[name.check] = wraps(function)(lambda args, state: function(name.read(args), state))
+        return function
+
+    return register
 
 
 def run_check(check: AnyCheck, state: ClusterState) -> CheckResult:

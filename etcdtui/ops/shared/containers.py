@@ -13,20 +13,21 @@ from etcdtui.model.state.membership import initial_cluster_flag
 from etcdtui.model.state.quorum import is_healthy_voter
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.plan import Plan
+from etcdtui.ops.engine.answers import refuse
+from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.providers.capabilities import data_of, on_hosts
 from etcdtui.providers.offline.data_dir import stored_ids
 from etcdtui.suggestions import Command
 
 
-def require_same_members(request: Request, plan: Plan) -> None:
-    """Raise GuardRefused if an endpoint answers as another member than the data in its container."""
-    names = {step.node for step in plan.steps}
-    # A diagnosis has no reader, and must not ask for a password.
-    if request.reader is None:
+def check_same_member(facts: Facts) -> Answers:
+    """Refuse if an endpoint answers as another member than the data in its container."""
+    if facts.is_diagnosis:
+        # A diagnosis must not ask for a password.
         return
 
-    for row in request.state.rows:
+    names = {step.node for step in facts.steps}
+    for row in facts.state.rows:
         node = row.node
         status = row.reading.answer
         stored = (0, 0)
@@ -34,13 +35,13 @@ def require_same_members(request: Request, plan: Plan) -> None:
             continue
         # Without readable data, the evidence is that the endpoint was reached at the container's address.
         with suppress(ProviderError):
-            stored = stored_ids(data_of(request.provider).data_files(node.name))
+            stored = stored_ids(data_of(facts.provider).data_files(node.name))
         if all(stored) and stored != (status.cluster_id, status.member_id):
-            raise GuardRefused(
+            yield refuse(
                 f"{sanitize(row.endpoint)} answers as member {status.member_id:x} of cluster "
                 f"{status.cluster_id:x}, but the container {sanitize(node.container)} has the data of member "
-                f"{stored[1]:x} of cluster {stored[0]:x}",
-                "check its ports and mounts; if its data was replaced while it ran, save a snapshot first",
+                f"{stored[1]:x} of cluster {stored[0]:x}; "
+                "check its ports and mounts; if its data was replaced while it ran, save a snapshot first"
             )
 
 

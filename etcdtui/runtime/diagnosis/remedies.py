@@ -17,9 +17,10 @@ from etcdtui.model.text import duration, sanitize
 from etcdtui.ops.arguments.cluster import OnlyCopy
 from etcdtui.ops.arguments.expectations import WritesKept
 from etcdtui.ops.arguments.nodes import DataIsOlder, KeepsData
-from etcdtui.ops.engine import guards
 from etcdtui.ops.engine.action import Kind, Request, Scope, prompts, values
 from etcdtui.ops.engine.consent import waivable
+from etcdtui.ops.engine.preconditions import Facts, current_answers
+from etcdtui.ops.preconditions import all_preconditions
 from etcdtui.ops.reach import plan_within_reach
 from etcdtui.ops.registry import ACTIONS, actions_for
 from etcdtui.ops.shared.nodes.restart_check import without_trials
@@ -31,7 +32,7 @@ from etcdtui.tasks import run_all
 PLANNING_TIMEOUT = 30.0
 """Seconds for planning the remedies of all findings. Some plans read data directories over SSH."""
 _ACTION_IDS = {action.id.removesuffix("-node"): action.id for action in ACTIONS}
-_DATA_GUARDS = (DataIsOlder, KeepsData, OnlyCopy, WritesKept)
+_DATA_CHECKS = (DataIsOlder, KeepsData, OnlyCopy, WritesKept)
 
 
 class _DataAtRisk(GuardRefused):
@@ -84,10 +85,11 @@ class RemedyPlanner:
             options |= {prompt.name: prompt.proposal for prompt in form if prompt.name in missing}
         with without_trials():
             plan = plan_within_reach(action, replace(request, options=values(action, options)))
-        refusals = [verdict for verdict in guards.review(plan, state) if not verdict.ok]
+        answers = current_answers(all_preconditions(), Facts(plan, plan.steps, request))
+        refusals = [answer for answer in answers if not answer.ok]
         final = [verdict for verdict in refusals if not (remedy.override and verdict.overridable)]
         for verdict in final:
-            if verdict.loses_data or verdict.check.is_a(*_DATA_GUARDS):
+            if verdict.loses_data or verdict.check.is_a(*_DATA_CHECKS):
                 raise _DataAtRisk(verdict.reason)
         if final:
             raise GuardRefused(final[0].reason)

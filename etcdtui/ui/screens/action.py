@@ -15,9 +15,9 @@ from textual.widgets import Button, Input, Label, Static
 
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.text import plural, sanitize, upper_first
+from etcdtui.ops.engine.answers import Answer
 from etcdtui.ops.engine.cancelling import FIRST, End
 from etcdtui.ops.engine.consent import NO_CONSENT, Consent
-from etcdtui.ops.engine.guards import GuardResult
 from etcdtui.ops.engine.impact import impact
 from etcdtui.ops.engine.plan import Outcome, Plan, Result
 from etcdtui.ops.engine.review import MAX_LISTED_STEPS, command_lines, passed_checks, summary
@@ -153,7 +153,7 @@ def _members_on_nodes(plan: Plan, state: ClusterState) -> str:
 
 def review_lines(
     plan: Plan,
-    verdicts: Sequence[GuardResult],
+    verdicts: Sequence[Answer],
     state: ClusterState | None,
     key: str,
     *,
@@ -221,7 +221,7 @@ class Review(Panel[Approval]):
     def __init__(
         self,
         plan: Plan,
-        verdicts: Sequence[GuardResult],
+        verdicts: Sequence[Answer],
         state: ClusterState | None = None,
         *,
         options: bool = False,
@@ -233,7 +233,7 @@ class Review(Panel[Approval]):
         self._target = target
         self._options = options
         self._details = False
-        self._verdicts: tuple[GuardResult, ...] = tuple(verdicts)
+        self._verdicts: tuple[Answer, ...] = tuple(verdicts)
 
     def extra(self) -> ComposeResult:
         """Return the buttons and the field for the cluster name."""
@@ -275,7 +275,7 @@ class Review(Panel[Approval]):
         overridden = self.overridable and typed == self._answer
         return self.ready and (overridden or not self.refused)
 
-    def show_state(self, state: ClusterState, verdicts: Sequence[GuardResult]) -> None:
+    def show_state(self, state: ClusterState, verdicts: Sequence[Answer]) -> None:
         """Update the impact and the checks after a poll."""
         has_changed = impact(self.plan, verdicts, state) != impact(self.plan, verdicts, self._state)
         self._state = state
@@ -283,7 +283,7 @@ class Review(Panel[Approval]):
             self._draw()
         self.show_verdicts(verdicts)
 
-    def show_verdicts(self, verdicts: Sequence[GuardResult], *, force: bool = False) -> None:
+    def show_verdicts(self, verdicts: Sequence[Answer], *, force: bool = False) -> None:
         """Update the results of the checks."""
         if not self.is_attached or (tuple(verdicts) == self._verdicts and not force):
             return

@@ -12,9 +12,9 @@ from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.cancelling import ALL_NODES, can_end_wait, down_after, end_if_cancelled
 from etcdtui.ops.engine.plan import Outcome, Plan, Step
 from etcdtui.ops.engine.records.audit import AuditLog
-from etcdtui.ops.engine.runner import run
 from etcdtui.ops.registry import ACTIONS
 from tests.ops.random_worlds import Seat, World
+from tests.ops.reviews import run
 from tests.ops.scripted import Clock, Cluster, Signal, clock
 
 __all__ = ["clock"]

@@ -8,9 +8,13 @@ from typing import Any
 import pytest
 
 from etcdtui.model.cluster import ClusterState, Member, Node, Reading, RunState, State
-from etcdtui.ops.engine import guards
-from etcdtui.ops.engine.guards import GuardResult, evaluate, is_down, is_in_transition
+from etcdtui.ops.engine.action import Request
+from etcdtui.ops.engine.answers import Answer
 from etcdtui.ops.engine.plan import Check, Plan, Step
+from etcdtui.ops.engine.preconditions import Precondition, current_answers
+from etcdtui.ops.engine.safety.identity import identity_answers
+from etcdtui.ops.engine.safety.transition import is_down, is_in_transition
+from tests.ops.reviews import asked_before, evaluate, facts_of, review
 from tests.ops.worlds import CLUSTER, NOW, answer, member, node, picture, silent, simple, url
 
 NOBODY = ClusterState("lab", nodes=(node(1),))
@@ -38,7 +42,7 @@ def planned(*verbs: str, members: tuple[int, ...] | None = (1, 2, 3)) -> Plan:
 
 def test_cluster_checks_depend_on_steps_and_progress() -> None:
     def names(plan: Plan, done: int = 0) -> list[str]:
-        return [check.name for check in guards.cluster_checks(plan, done)]
+        return [answer.check.name for answer in identity_answers(plan, NOBODY, done)]
 
     always = ["same-cluster", "member-present"]
     assert names(planned("wait", "member.remove")) == [*always, "same-members"]
@@ -47,7 +51,7 @@ def test_cluster_checks_depend_on_steps_and_progress() -> None:
     assert names(planned("wait", "node.stop")) == always
     assert names(planned("member.remove", members=None)) == always
     plan = planned("node.stop", "member.remove", "wait")
-    expected = [guards.cluster_checks(plan, done)[1].args["members"] for done in (1, 2)]
+    expected = [identity_answers(plan, NOBODY, done)[1].check.args["members"] for done in (1, 2)]
     assert expected == [[2, 3], [2]]
 
 
@@ -59,21 +63,21 @@ def test_refusal_of_a_later_step_is_reported_before_the_first() -> None:
     )
     plan = planned("node.start", "node.start")
     plan = replace(plan, steps=(plan.steps[0], replace(plan.steps[1], guards=(running, older))))
-    assert guards.initial_checks(plan)[-1] == older
-    assert [verdict.reason for verdict in guards.review(plan, simple(3)) if not verdict.ok] == ["old"]
-    assert guards.step_checks(plan, 1) == (running, older)
+    assert running not in [verdict.check for verdict in review(plan, simple(3))]
+    assert [verdict.reason for verdict in review(plan, simple(3)) if not verdict.ok] == ["old"]
+    assert [answer.check for answer in asked_before(plan, 1, simple(3))][-2:] == [running, older]
 
 
-def test_review_lists_refusals_then_warnings_then_passes(monkeypatch: pytest.MonkeyPatch) -> None:
+def test_review_lists_refusals_then_warnings_then_passes() -> None:
     verdicts = {
-        "fine": GuardResult(Check("fine"), True, "fine"),
-        "warned": GuardResult(Check("warned"), True, "warned", warning=True),
-        "refused": GuardResult(Check("refused"), False, "refused"),
-        "silent": GuardResult(Check("silent"), True, ""),
+        "fine": Answer(True, "fine", check=Check("fine")),
+        "warned": Answer(True, "warned", warning=True, check=Check("warned")),
+        "refused": Answer(False, "refused", check=Check("refused")),
+        "silent": Answer(True, "", check=Check("silent")),
     }
-    monkeypatch.setattr(guards, "initial_checks", lambda plan: [Check(name) for name in verdicts])
-    monkeypatch.setattr(guards, "evaluate", lambda check, state: verdicts[check.name])
-    assert [v.reason for v in guards.review(planned(), NOBODY)] == ["refused", "warned", "fine"]
+    table = [Precondition("test", (), lambda _: verdicts.values(), is_live=True)]
+    answers = current_answers(table, facts_of(planned(), Request(NOBODY, None)))
+    assert [answer.reason for answer in answers] == ["refused", "warned", "fine"]
 
 
 def cluster_of(cluster_id: int | None, founds: int | None = None, place: str = "") -> Check:

@@ -12,10 +12,12 @@ from hypothesis import strategies as st
 from etcdtui.errors import UsageError
 from etcdtui.model.cluster import ClusterState, Member, Node, RunState, State
 from etcdtui.ops.engine.action import Action, Request, Scope
-from etcdtui.ops.engine.guards import GuardResult, evaluate, initial_checks, is_in_transition, review
+from etcdtui.ops.engine.answers import Answer
 from etcdtui.ops.engine.plan import Check, Plan
+from etcdtui.ops.engine.safety.transition import is_in_transition
 from etcdtui.ops.registry import ACTIONS
 from tests.model import build
+from tests.ops.reviews import evaluate, review
 from tests.ops.worlds import (
     NOW,
     PlanningProvider,
@@ -33,7 +35,7 @@ from tests.ops.worlds import (
 BY_ID = {a.id: a for a in ACTIONS}
 
 
-def stopping(state: ClusterState, *numbers: int) -> GuardResult:
+def stopping(state: ClusterState, *numbers: int) -> Answer:
     args = {"members": list(numbers), "nodes": [f"n{n}" for n in numbers], "doing": "stopping"}
     return evaluate(Check("quorum-after-loss", args), state)
 
@@ -60,7 +62,7 @@ def test_no_accepted_plan_breaks_quorum(world: World, action: Action, data: st.D
     except UsageError:
         assume(False)
     assert Plan.from_json(json.loads(json.dumps(plan.to_json()))) == plan
-    accepted = all(evaluate(check, world.state).ok for check in initial_checks(plan))
+    accepted = all(answer.ok for answer in review(plan, world.state))
     lost = {int(step.args["node"][1:]) for step in plan.steps if step.verb in ("node.stop", "node.kill")}
     if accepted and len(world.voting) >= world.quorum:
         assert len(world.voting - lost) >= world.quorum

@@ -6,9 +6,9 @@ from etcdtui.errors import NodeError, OutcomeUnknown
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.link import LINK_TIMEOUT, MAX_LOSSES
 from etcdtui.ops.engine.plan import Outcome
-from etcdtui.ops.engine.runner import run
 from etcdtui.ops.registry import ACTIONS
 from etcdtui.providers.parts.reading import Observer
+from tests.ops.reviews import run
 from tests.ops.scripted import clock, cluster
 
 __all__ = ["clock", "cluster"]

@@ -17,10 +17,10 @@ from etcdtui.ops.engine.lock import UNPROTECTED, LockOwner, candidates, check_lo
 from etcdtui.ops.engine.plan import Outcome
 from etcdtui.ops.engine.records import store
 from etcdtui.ops.engine.records.audit import who
-from etcdtui.ops.engine.runner import run
 from etcdtui.providers.process_identity import _start_time
 from tests.ops.actions.rolling.planning import lost
 from tests.ops.engine.timing import HERE, KEY, LOCK, planned, taken
+from tests.ops.reviews import run
 from tests.ops.scripted import TTL, Cluster, clock, cluster
 from tests.ops.worlds import answer, member, node, picture, simple, url
 

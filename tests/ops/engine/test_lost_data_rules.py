@@ -8,14 +8,16 @@ from etcdtui.errors import Unreachable
 from etcdtui.model.cluster import DataLoss
 from etcdtui.ops.arguments.cluster import OnlyCopy, Settled
 from etcdtui.ops.arguments.recovery import NewClusterHealthy, QuorumLost
-from etcdtui.ops.engine import guards
+from etcdtui.ops.engine.answers import Answer
 from etcdtui.ops.engine.plan import Check, Mode, Outcome, Plan, Step
 from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.engine.resume import can_undo, finish_plan, interrupted_plans
-from etcdtui.ops.engine.runner import run
+from etcdtui.ops.shared.checks import only_copy
+from etcdtui.ops.shared.checks.observed import record_timeout
 from tests.ops.actions.rolling.planning import says
 from tests.ops.engine.interrupted import DOWN, START, STOP, UP, left
 from tests.ops.engine.timing import planned
+from tests.ops.reviews import evaluate, review, run
 from tests.ops.scripted import clock, cluster
 from tests.ops.stored_args import stored_args
 from tests.ops.worlds import CLUSTER
@@ -31,6 +33,10 @@ def step(verb, **args):
 
 
 SAVE, COPY_N1, COPY_N2 = step("backup.save"), step("data.copy", node="n1"), step("data.copy", node="n2")
+
+
+def only_copy_answers(plan, state):
+    return [answer for answer in review(plan, state) if answer.check.is_a(OnlyCopy)]
 
 
 @pytest.mark.parametrize(
@@ -49,12 +55,12 @@ SAVE, COPY_N1, COPY_N2 = step("backup.save"), step("data.copy", node="n1"), step
 )
 def test_only_harmful_plans_are_refused_after_a_loss(loss, action, steps, is_refused):
     state = replace(UP, data_loss=loss)
-    found = guards.data_loss_checks(Plan("p", action, action, "lab", CLUSTER, steps), state)
-    assert [check.is_a(OnlyCopy) for check in found] == [True] * is_refused
-    assert not any(guards.evaluate(check, state).ok for check in found)
+    found = only_copy_answers(Plan("p", action, action, "lab", CLUSTER, steps), state)
+    assert [answer.ok for answer in found] == [False] * is_refused
 
 
-def test_loss_that_appears_during_a_plan_stops_it_before_a_step_that_may_restart_etcd(cluster):
+def test_loss_that_appears_during_a_plan_stops_it_before_a_step_that_may_restart_etcd(cluster, monkeypatch):
+    monkeypatch.setattr(only_copy, "has_member_scripts", lambda _provider: True)
     losses = iter([None])
 
     def check_data(state):
@@ -69,8 +75,8 @@ def test_loss_that_appears_during_a_plan_stops_it_before_a_step_that_may_restart
 @pytest.mark.parametrize("own_guards", [(), (Check.of(Settled()),)])
 def test_plan_checks_once_that_no_result_is_overdue(own_guards):
     plan = Plan("p", "stop-node", "stop", "lab", CLUSTER, (replace(STOP, guards=own_guards), START))
-    added = guards.state_checks(plan, replace(UP, timed_out=("the member list",)))
-    assert sum(check.is_a(Settled) for check in (*added, *own_guards)) == 1
+    answers = review(plan, replace(UP, timed_out=("the member list",)))
+    assert sum(answer.check.is_a(Settled) for answer in answers) == 1
 
 
 def test_step_is_not_done_while_the_cluster_cannot_be_read(cluster):
@@ -129,38 +135,38 @@ def test_only_plans_that_can_touch_data_are_refused_for_the_sake_of_its_keeper(
 ):
     plan = Plan("p", action, action, "lab", CLUSTER, steps, origin=origin)
     state = replace(UP, data_loss=ON_N1)
-    verdicts = [guards.evaluate(check, state) for check in guards.data_loss_checks(plan, state)]
+    verdicts = only_copy_answers(plan, state)
     assert [(verdict.ok, verdict.loses_data) for verdict in verdicts] == [(False, True)] * depends
-    assert guards.evaluate(OnlyCopy(), UP).ok
+    assert not only_copy_answers(plan, UP)
 
 
 @pytest.mark.parametrize(("marks", "is_checked"), [("d--", True), ("dr-", False), ("dd-", False)])
 def test_resumed_rebuild_is_checked_for_the_only_copy_until_it_moves_data(marks, is_checked):
     interrupted = left(marks, STOP, step("data.shelve"), START, clusters=(CLUSTER,))
     rest = finish_plan(interrupted, UP, "p2")
-    assert bool(guards.data_loss_checks(rest, replace(UP, data_loss=ON_N1))) is is_checked
+    assert bool(only_copy_answers(rest, replace(UP, data_loss=ON_N1))) is is_checked
 
 
 def test_cluster_without_a_leader_or_data_may_still_lose_a_member():
     plan = Plan("p", "remove-member", "remove", "lab", CLUSTER, (step("member.remove"),))
-    assert not guards.data_loss_checks(plan, replace(UP, data_loss=NO_LEADER))
+    assert not only_copy_answers(plan, replace(UP, data_loss=NO_LEADER))
 
 
 @pytest.mark.parametrize(("action", "is_checked"), [("rolling-restart", True), ("restore", False)])
 def test_rebuild_is_not_checked_for_the_loss_that_it_repairs(action, is_checked):
     plan = Plan("p", action, action, "lab", CLUSTER, (step("node.restart"),))
-    assert guards.restarts_with_data(plan, plan.steps[0]) is is_checked
+    assert plan.restarts_with_data(plan.steps[0]) is is_checked
 
 
 def test_accepting_a_loss_of_data_overrides_no_other_guard():
-    refusal = guards.GuardResult(Check("any"), False, "no")
+    refusal = Answer(False, "no", check=Check("any"))
     assert not refusal.yields(override=True, accept_data_loss=True)
     assert replace(refusal, ok=True).yields(override=False, accept_data_loss=False)
 
 
 @pytest.mark.parametrize(("loss", "overridable"), [(ON_N1, True), (NO_COPY, False)])
 def test_cluster_with_a_quorum_is_recovered_only_from_a_keeper_of_lost_data(loss, overridable):
-    verdict = guards.evaluate(QuorumLost(), replace(UP, data_loss=loss))
+    verdict = evaluate(QuorumLost(), replace(UP, data_loss=loss))
     assert (verdict.ok, verdict.overridable) == (False, overridable)
 
 
@@ -172,15 +178,15 @@ LATE = replace(UP, timed_out=("the member list",))
     [(LATE, (STOP,), True), (LATE, (SAVE, STOP), True), (LATE, (SAVE,), False), (UP, (STOP,), False)],
 )
 def test_plan_from_an_incomplete_state_needs_an_override_even_later(state, steps, is_guarded):
-    plan = guards.record_timeout(Plan("p", "any", "any", "lab", CLUSTER, steps), state)
-    verdicts = [guards.evaluate(check, UP) for check in plan.steps[0].guards]
+    plan = record_timeout(Plan("p", "any", "any", "lab", CLUSTER, steps), state)
+    verdicts = [evaluate(check, UP) for check in plan.steps[0].guards]
     assert [(verdict.ok, verdict.overridable) for verdict in verdicts] == [(False, True)] * is_guarded
 
 
 def test_overdue_result_needs_an_override_until_it_arrives():
-    verdict = guards.evaluate(Settled(), LATE)
+    verdict = evaluate(Settled(), LATE)
     assert (verdict.ok, verdict.overridable) == (False, True)
-    assert guards.evaluate(Settled(), UP).ok
+    assert all(answer.ok for answer in review(Plan("p", "stop-node", "stop", "lab", CLUSTER, (STOP,)), UP))
 
 
 def kept_plans(tmp_path, *later, action="test", state=UP):

@@ -18,10 +18,10 @@ from etcdtui.ops.engine.lock import UNPROTECTED, LockOwner, check_lock, find, he
 from etcdtui.ops.engine.plan import Outcome, Step
 from etcdtui.ops.engine.records import store
 from etcdtui.ops.engine.records.audit import AuditLog
-from etcdtui.ops.engine.runner import run
 from tests.ops.engine.timing import planned
 from tests.ops.engine.timing import taken as takes_the_key
 from tests.ops.random_worlds import Seat, World
+from tests.ops.reviews import run
 from tests.ops.scripted import TTL, Clock, Cluster, clock
 from tests.support.fake import ITSELF
 

@@ -1,6 +1,9 @@
 """When the engine asks a precondition. The checks are stand-ins, and prove nothing about real nodes."""
 
+import json
 import time
+from dataclasses import replace
+from unittest import mock
 
 import pytest
 
@@ -9,11 +12,20 @@ from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.base import VERBS, Trait
 from etcdtui.ops.arguments.nodes import StartNode
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.guards import Answer
-from etcdtui.ops.engine.preconditions import REUSE_PERIOD, Precondition, Repeat, RunningChecks, review
+from etcdtui.ops.engine.answers import Answer
+from etcdtui.ops.engine.guards import GUARDS, guard
+from etcdtui.ops.engine.plan import Check, Plan
+from etcdtui.ops.engine.preconditions import (
+    REUSE_PERIOD,
+    Precondition,
+    Repeat,
+    RunningChecks,
+    current_answers,
+    review,
+)
 from etcdtui.ops.preconditions import TAKE_DATA_OUT_OF_SERVICE
-from tests.ops.engine.interrupted import UP, left, node
-from tests.ops.reviews import facts_of
+from tests.ops.engine.interrupted import DOWN, UP, left, node
+from tests.ops.reviews import evaluate, facts_of
 from tests.ops.worlds import PlanningProvider
 
 PLAN = left("----", node("stop", 1), node("start", 1), node("stop", 2), node("start", 2)).entry.plan
@@ -29,6 +41,7 @@ def facts(plan=PLAN, state=UP):
         (Repeat.NEVER, [(0, 4)]),
         (Repeat.BEFORE_STOP, [(0, 4), (2, 2)]),
         (Repeat.BEFORE_STEP, [(0, 4), (1, 1), (3, 1)]),
+        (Repeat.ONLY_BEFORE_STEP, [(1, 1), (3, 1)]),
     ],
 )
 def test_all_steps_are_checked_first_and_each_again_later(repeat, asked):
@@ -40,7 +53,7 @@ def test_all_steps_are_checked_first_and_each_again_later(repeat, asked):
 
     running = RunningChecks([Precondition("test", (StartNode,), check, repeat)], facts, None)
     for index in range(len(PLAN.steps)):
-        running.before_step(PLAN, index, UP)
+        running.ask_nodes(PLAN, index, UP)
     assert calls == asked
 
 
@@ -56,17 +69,40 @@ def test_only_a_recent_pass_of_a_slow_check_is_reused(age, was_refused, is_asked
     table = [Precondition("test", (), lambda _: [Answer(False, "no")], is_slow=lambda _: True)]
     plan = review(table, facts()) if was_refused else PLAN
     running = RunningChecks(table, facts, time.monotonic() - age)
-    assert bool(running.before_step(plan, 0, UP).refusals) is is_asked
+    assert bool(running.ask_nodes(plan, 0, UP).refusals) is is_asked
 
 
 def test_error_during_the_plan_is_a_refusal():
     def check(_):
         raise NodeError("n1: I/O error")
 
-    (refusal,) = (
-        RunningChecks([Precondition("test", (), check)], facts, None).before_step(PLAN, 2, UP).refusals
-    )
+    (refusal,) = RunningChecks([Precondition("test", (), check)], facts, None).ask_nodes(PLAN, 2, UP).refusals
     assert (refusal.reason, refusal.overridable) == ("n1: I/O error", False)
+
+
+def test_live_precondition_is_asked_for_each_state_and_stores_no_answer():
+    table = [Precondition("test", (), lambda given: [Answer(given.state is UP, "a reason")], is_live=True)]
+    plan = review(table, facts(state=DOWN))
+    assert plan.refusals == ()
+    assert [current_answers(table, facts(plan, state))[0].ok for state in (DOWN, UP)] == [False, True]
+
+
+def test_refusal_is_stored_in_the_released_form():
+    plan = review([Precondition("test", (), lambda _: [Answer(False, "no", loses_data=True)])], facts())
+    stored = json.loads(json.dumps(plan.to_json()))
+    assert stored["refusals"] == [
+        {"check": "test", "reason": "no", "overridable": False, "loses_data": True, "final": False}
+    ]
+    assert Plan.from_json(stored) == plan
+
+
+def test_guard_decorator_adds_a_precondition_that_a_step_can_list():
+    check = Check("is-named", {"name": "lab"})
+    assert "unknown safety check" in evaluate(check, UP).reason
+    with mock.patch.dict(GUARDS):
+        guard("is-named")(lambda args, state: Answer(state.name == args["name"], "the name", True))
+        assert evaluate(check, replace(UP, name="lab")).ok
+        assert evaluate(check, replace(UP, name="other")) == Answer(False, "the name", True, check=check)
 
 
 def test_each_step_that_drops_the_data_of_a_node_is_compared():

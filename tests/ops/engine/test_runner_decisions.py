@@ -7,14 +7,17 @@ import pytest
 from etcdtui.errors import GuardRefused, NodeError
 from etcdtui.model.cluster import RunState
 from etcdtui.model.notes import StepResult, effect, task
-from etcdtui.ops.engine import guards, runner
+from etcdtui.ops.engine import runner
+from etcdtui.ops.engine.answers import Answer
 from etcdtui.ops.engine.consent import Consent
-from etcdtui.ops.engine.guards import GUARDS, Answer
-from etcdtui.ops.engine.plan import Check, Outcome
+from etcdtui.ops.engine.guards import GUARDS
+from etcdtui.ops.engine.plan import Check, Outcome, Plan
+from etcdtui.ops.engine.preconditions import listed_by_name
 from etcdtui.ops.engine.records.store import PlanStore
-from etcdtui.ops.engine.runner import GUARD_WAIT, StepPhase, run
+from etcdtui.ops.engine.runner import GUARD_WAIT, StepPhase
 from etcdtui.ops.engine.verifications import VERIFICATIONS, CheckResult
 from tests.ops.engine.timing import START, STOP, WAIT, Cancel, Owned, planned
+from tests.ops.reviews import review, run
 from tests.ops.scripted import clock, cluster
 
 __all__ = ["clock", "cluster"]
@@ -33,7 +36,7 @@ ANSWERS = {
 def guarded(cluster, monkeypatch):
     """Return a function that makes a plan whose last step has the guards of `ANSWERS` with these names."""
     for name, answer in ANSWERS.items():
-        monkeypatch.setitem(GUARDS, name, lambda *_, answer=answer: answer)
+        monkeypatch.setitem(GUARDS, name, listed_by_name(name, lambda *_, answer=answer: answer))
     plan = planned(cluster)
 
     def make(names, before=()):
@@ -96,7 +99,7 @@ def test_each_waived_refusal_is_reported_and_logged(cluster, guarded, consent):
 
 @pytest.mark.parametrize(("later", "outcome"), [("", "done"), ("space", "refused"), ("writes", "refused")])
 def test_consent_to_a_review_covers_only_its_refusals(cluster, guarded, later, outcome):
-    consent = Consent.to_review(guards.review(guarded("quorum data"), cluster.state()))
+    consent = Consent.to_review(review(guarded("quorum data"), cluster.state()))
     assert run(guarded(f"quorum data {later}"), cluster, consent=consent).outcome == outcome
 
 
@@ -138,16 +141,16 @@ def test_data_is_checked_before_the_first_step_and_before_each_restart(
     cluster, monkeypatch, restarts, expected
 ):
     monkeypatch.setattr(
-        guards, "restarts_with_data", lambda _plan, step: restarts and step.verb == "node.start"
+        Plan, "restarts_with_data", lambda _plan, step: restarts and step.verb == "node.start"
     )
     seen = []
     result = run(planned(cluster), cluster, check_data=lambda state: seen.append(cluster.sent[:]) or state)
     assert (result.outcome, seen) == (Outcome.DONE, expected)
 
 
-def test_incomplete_state_refuses_the_first_step(cluster, guarded, monkeypatch):
-    monkeypatch.setattr(guards, "state_checks", lambda *_: (Check("never"),))
-    assert run(guarded(""), cluster).outcome is Outcome.REFUSED
+def test_incomplete_state_refuses_the_first_step(cluster, guarded):
+    result = run(guarded(""), cluster, check_data=lambda state: replace(state, timed_out=("the members",)))
+    assert (result.outcome, result.waivable) == (Outcome.REFUSED, ("settled",))
 
 
 def test_plan_that_is_cancelled_beforehand_polls_nothing_and_is_logged(cluster, clock):

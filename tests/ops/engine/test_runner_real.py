@@ -19,8 +19,9 @@ from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import EXECUTORS, Context
 from etcdtui.ops.engine.plan import Args, Check, Outcome, Plan, Result, Step, wait_step
 from etcdtui.ops.engine.records.audit import AuditLog
-from etcdtui.ops.engine.runner import Progress, StepPhase, run
+from etcdtui.ops.engine.runner import Progress, StepPhase
 from etcdtui.ops.registry import ACTIONS
+from tests.ops.reviews import run
 from tests.support.etcd import EtcdCluster, Proc, make_cluster, running
 from tests.support.provider import DirectContext, EndpointProvider, ProcProvider
 from tests.support.tools import CURRENT, OLD_TOO

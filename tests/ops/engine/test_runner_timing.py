@@ -18,10 +18,11 @@ from etcdtui.ops.engine import runner
 from etcdtui.ops.engine.plan import Check, Outcome, Result, Step
 from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ops.engine.records.store import PlanStore, StepStatus
-from etcdtui.ops.engine.runner import Progress, StepPhase, one_plan_per_cluster, run
+from etcdtui.ops.engine.runner import Progress, StepPhase, one_plan_per_cluster
 from etcdtui.ops.engine.verifications import VERIFICATIONS, CheckResult
 from etcdtui.providers.operation import Operation
 from tests.ops.engine.timing import START, STOP, WAIT, Cancel, Owned, planned
+from tests.ops.reviews import run
 from tests.ops.scripted import Clock, Cluster, clock, cluster
 
 __all__ = ["clock", "cluster"]

@@ -31,8 +31,8 @@ from etcdtui.ops.arguments.access import CanChangeUsers, CreateRoot, CreateUser,
 from etcdtui.ops.arguments.cluster import ClusterHealthy
 from etcdtui.ops.engine import executors
 from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, make_plan, option
+from etcdtui.ops.engine.answers import Answer, allow, refuse
 from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor
-from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Check, Plan, Step, checks
 from etcdtui.ops.shared.clients import lockout
 from etcdtui.ops.shared.maintenance.executors import voter
@@ -70,13 +70,12 @@ def _switch_step(step: Step, undo: Step | None) -> Step:
     return replace(step, guards=guards, verify=healthy, verify_timeout=SETTLE_TIMEOUT, undo=undo, again=True)
 
 
-@guard(CanChangeUsers)
-def _voters_decide(_args: CanChangeUsers, state: ClusterState) -> Answer:
+def check_can_change_users(_args: CanChangeUsers, state: ClusterState) -> Answer:
     """Check that the cluster has a quorum. User changes go through Raft like any other write."""
     status = quorum_status(state)
     if status.has_quorum:
-        return Answer(True, status.sentence())
-    return Answer(False, f"users cannot be changed without a quorum: {status.sentence()}")
+        return allow(status.sentence())
+    return refuse(f"users cannot be changed without a quorum: {status.sentence()}")
 
 
 @executor(CreateRoot)

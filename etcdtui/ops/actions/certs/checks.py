@@ -1,10 +1,9 @@
-"""Registers the checks of new certificates, and the guard for supplied certificates."""
+"""Registers the checks of new certificates."""
 
 from __future__ import annotations
 
-from etcdtui.ops.arguments.certs import CertificateDiffers, NewFiles
+from etcdtui.ops.arguments.certs import NewFiles
 from etcdtui.ops.engine.executors import Context
-from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Args
 from etcdtui.ops.engine.verifications import CheckResult
 from etcdtui.ops.shared.reconfigure import verifier
@@ -22,9 +21,3 @@ def _kubeadm_valid(node: str, args: Args, context: Context) -> CheckResult:
     from etcdtui.ops.actions.certs.files import are_kubeadm_files_valid
 
     return are_kubeadm_files_valid(node, NewFiles.read(args), context)
-
-
-@guard(CertificateDiffers)
-def _differ(args: CertificateDiffers, _state: object) -> Answer:
-    """Refuse a certificate that other clients may reject, unless the operator overrides."""
-    return Answer(False, args.reason, True)

@@ -13,7 +13,7 @@ from etcdtui.model.notes import Topic, effect, warning
 from etcdtui.model.text import name_list
 from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.ops.arguments.cleanup import RemoveLeftovers
-from etcdtui.ops.engine.guards import Answer
+from etcdtui.ops.engine.answers import refuse
 from etcdtui.ops.engine.plan import all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts, Moment
 from etcdtui.ops.shared.cleanup.removal import leftovers_of, selected_in
@@ -22,6 +22,7 @@ from etcdtui.ops.shared.copies.comparison import Effort
 from etcdtui.ops.shared.copies.given_up import compare_former_member
 from etcdtui.ops.shared.copies.mark import ClusterMark
 from etcdtui.ops.shared.copies.notes import ArchiveNote, stored_note
+from etcdtui.ops.shared.copies.reading import CopyReader
 from etcdtui.providers.kube.statefulset.data.fence import is_blank
 from etcdtui.providers.orchestrated import orchestrated
 
@@ -38,7 +39,7 @@ def check_not_needed(facts: Facts) -> Answers:
     """Refuse if an operation has begun, or the cluster has failed, since the leftovers were selected."""
     for leftover in _selected(facts):
         if reason := reason_to_keep(leftover, facts.state):
-            yield Answer(False, f"{leftover.path} is needed: {reason}")
+            yield refuse(f"{leftover.path} is needed: {reason}")
             return
 
 
@@ -47,7 +48,7 @@ def check_staged_data(facts: Facts) -> Answers:
     staged = [leftover for leftover in _selected(facts) if leftover.kind is STAGED]
     if staged and facts.state.leader_id is None:
         text = f"the cluster has no leader, and {staged[0].path} may have data that no member has"
-        yield Answer(False, text, loses_data=True)
+        yield refuse(text, loses_data=True)
 
 
 def check_archives(facts: Facts) -> Answers:
@@ -72,7 +73,7 @@ def check_archives(facts: Facts) -> Answers:
     ]
     yield from (warning(text, topic=Topic.LOSS) for text in texts)
     first = next(iter(lossy.values()))[0]
-    yield Answer(False, f"{texts[0]}: {describe_fetching(f'{first.node}:{first.data_dir}')}", loses_data=True)
+    yield refuse(f"{texts[0]}: {describe_fetching(f'{first.node}:{first.data_dir}')}", loses_data=True)
 
 
 def check_volumes(facts: Facts) -> Answers:
@@ -86,7 +87,7 @@ def check_volumes(facts: Facts) -> Answers:
     ]
     yield from (warning(text, topic=Topic.LOSS) for text in losses)
     if losses:
-        yield Answer(False, losses[0], loses_data=True)
+        yield refuse(losses[0], loses_data=True)
     elif volumes and not any(leftover.data_dir for leftover in selected):
         yield effect("none expected: no volume has writes of its own", topic=Topic.LOSS)
 
@@ -102,11 +103,11 @@ def _compare_volume(pod: str, selected: Sequence[Leftover], facts: Facts) -> Sid
     if new := [leftover for leftover in found.leftovers if leftover.id not in reviewed]:
         return Unknown(f"{new[0].label} was not reviewed")
 
-    copy = facts.copies.directory(pod)
+    copy = facts.reader(CopyReader).directory(pod)
     if not isinstance(copy.copy, Unknown) and copy.copy.data.empty:
         return attempt(partial(_without_wal, pod, facts))
     effort = Effort.THOROUGH if facts.moment is Moment.REVIEW else Effort.NORMAL
-    return compare_former_member(facts.copies, copy, effort).copy
+    return compare_former_member(facts.reader(CopyReader), copy, effort).copy
 
 
 def _without_wal(pod: str, facts: Facts) -> Side:
@@ -136,7 +137,7 @@ def _with_notes(selected: Sequence[Leftover], facts: Facts) -> list[Leftover]:
 
 def _compare(archive: Leftover, facts: Facts) -> ArchiveNote | Side:
     """Return the stored answer if it still holds, and otherwise compare the archive now."""
-    reader = facts.copies
+    reader = facts.reader(CopyReader)
     copy = reader.archive(archive)
     note = _REVIEWED.get((archive.id, archive.stamp)) or stored_note(archive)
 

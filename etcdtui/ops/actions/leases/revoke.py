@@ -34,8 +34,8 @@ from etcdtui.ops.actions.undelete.review import join_names
 from etcdtui.ops.arguments.keys import WritesAccepted
 from etcdtui.ops.arguments.leases import RevokeIsSafe, RevokeLease
 from etcdtui.ops.engine.action import Request, make_plan
+from etcdtui.ops.engine.answers import Answer, allow, refuse
 from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor, raise_if_cancelled, report_progress
-from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.shared.keys import deleted_keys, undelete_flags
 from etcdtui.ops.shared.maintenance.executors import voter
@@ -124,11 +124,10 @@ def _effects(lease: Lease) -> Iterator[Note | str]:
         yield effect("the keys are saved first; undelete restores them without a lease", topic=Topic.UNDO)
 
 
-@guard(RevokeIsSafe)
-def _is_safe(args: RevokeIsSafe, _state: ClusterState) -> Answer:
+def check_revoke_is_safe(args: RevokeIsSafe, _state: ClusterState) -> Answer:
     if args.risks:
-        return Answer(False, "; ".join(args.risks), True)
-    return Answer(True, "no leader key of Patroni, and no API server of Kubernetes")
+        return refuse("; ".join(args.risks), overridable=True)
+    return allow("no leader key of Patroni, and no API server of Kubernetes")
 
 
 @executor(RevokeLease)

@@ -26,8 +26,10 @@ from etcdtui.ops.arguments.members import (
     QuorumIfCutOff,
     VotersAsPlanned,
 )
-from etcdtui.ops.engine.guards import Answer, describe_node, guard, quorum_unknown
+from etcdtui.ops.engine.answers import Answer, allow, refuse
+from etcdtui.ops.engine.node_text import describe_node
 from etcdtui.ops.engine.verifications import CheckResult, verification
+from etcdtui.ops.shared.checks.quorum import quorum_unknown
 from etcdtui.ops.shared.rolling.checks import is_healthy, unhealthy_members
 
 RESTART_GRACE = 3.0
@@ -83,18 +85,17 @@ def refusal(prediction: Prediction) -> str:
     return f'etcd says "{prediction.message}": {prediction.explanation}{remedy}'
 
 
-@guard(EtcdAllows)
-def _etcd_allows(args: EtcdAllows, state: ClusterState) -> Answer:
+def check_etcd_allows(args: EtcdAllows, state: ClusterState) -> Answer:
     """Check that etcd would allow a change, now or after a wait."""
     if not state.members_known:
-        return Answer(False, f"the member list is not known: {sanitize(state.members_error) or 'no answer'}")
+        return refuse(f"the member list is not known: {sanitize(state.members_error) or 'no answer'}")
     prediction = predict(args, state)
     if not prediction.refused:
-        return Answer(True, f"etcd will {args.change} {member_name_in(args, state)}")
+        return allow(f"etcd will {args.change} {member_name_in(args, state)}")
     if prediction.wait > 0 or (args.change == "promote" and _is_catching_up(args, state)):
-        return Answer(True, f"{prediction.explanation}: the plan will wait")
+        return allow(f"{prediction.explanation}: the plan will wait")
     # A member that etcdtui cannot reach may still be connected to its peers.
-    return Answer(False, refusal(prediction), prediction.too_few_connected)
+    return refuse(refusal(prediction), overridable=prediction.too_few_connected)
 
 
 def _is_catching_up(args: OfMember, state: ClusterState) -> bool:
@@ -140,16 +141,15 @@ def after_change(args: MembershipChange, state: ClusterState) -> QuorumStatus:
     return QuorumStatus(voters, healthy, now.known)
 
 
-@guard(QuorumAfterChange)
-def _quorum_after_change(args: QuorumAfterChange, state: ClusterState) -> Answer:
+def check_quorum_after_change(args: QuorumAfterChange, state: ClusterState) -> Answer:
     if problem := quorum_unknown(state):
         return problem
     after = after_change(args, state)
     name = member_name_in(args, state)
     if not after.voters:
-        return Answer(False, f"{name} is the last voter and cannot be removed")
+        return refuse(f"{name} is the last voter and cannot be removed")
     if after.has_quorum:
-        return Answer(True, f"afterwards: {after.sentence()}")
+        return allow(f"afterwards: {after.sentence()}")
     until = f": the cluster rejects writes until {name} has started" if args.change == "add" else ""
     descriptions = {
         "add": f"adding {name} as a voter",
@@ -157,49 +157,46 @@ def _quorum_after_change(args: QuorumAfterChange, state: ClusterState) -> Answer
         "remove": f"removing {name}",
     }
     text = f"{after.healthy} of {after.voters} voters healthy, quorum is {after.quorum}{until}"
-    return Answer(False, f"{descriptions[args.change]} would leave {text}", True)
+    return refuse(f"{descriptions[args.change]} would leave {text}", overridable=True)
 
 
-@guard(VotersAsPlanned)
-def _voters_as_planned(args: VotersAsPlanned, state: ClusterState) -> Answer:
+def check_voters_as_planned(args: VotersAsPlanned, state: ClusterState) -> Answer:
     if problem := quorum_unknown(state):
         return problem
     now = len(state.voters)
     planned = args.voters
     if args.change == "remove" and find(args, state.members) is None:
-        return Answer(True, f"{member_name_in(args, state)} has already been removed")
+        return allow(f"{member_name_in(args, state)} has already been removed")
     if now == planned:
-        return Answer(True, f"{plural(now, 'voter')}, as planned")
+        return allow(f"{plural(now, 'voter')}, as planned")
     text = f"{plural(now, 'voter')} instead of {planned}: the membership changed after this plan was created"
-    return Answer(False, f"{text}; dismiss it and scale again", final=True)
+    return refuse(f"{text}; dismiss it and scale again", final=True)
 
 
-@guard(QuorumIfCutOff)
-def _quorum_if_cut_off(args: QuorumIfCutOff, state: ClusterState) -> Answer:
+def check_quorum_if_cut_off(args: QuorumIfCutOff, state: ClusterState) -> Answer:
     """Check that the other voters keep quorum if they cannot reach this member."""
     if problem := quorum_unknown(state):
         return problem
     row = state.row_of_member(args.member)
     now = quorum_status(state)
     if now.voters <= 1 or row is None or not row.is_voter:
-        return Answer(True, f"quorum does not depend on this member: {now.sentence()}")
+        return allow(f"quorum does not depend on this member: {now.sentence()}")
     after = QuorumStatus(now.voters, now.healthy - is_healthy_voter(state, row), now.known)
     text = f"if its peers cannot reach {sanitize(row.name)} at these URLs: {after.sentence()}"
-    return Answer(after.has_quorum, text, True)
+    return Answer(after.has_quorum, text, overridable=True)
 
 
-@guard(HoldsNoVote)
-def _not_a_voter(args: HoldsNoVote, state: ClusterState) -> Answer:
+def check_holds_no_vote(args: HoldsNoVote, state: ClusterState) -> Answer:
     """Check that a node's member is removed, a learner or unstarted, so it does not vote."""
     member = find(args, state.members)
     name = member_name_in(args, state)
     if member is None and state.members_error and state.answers:
-        return Answer(False, f"the member list is outdated: {sanitize(state.members_error)}", True)
+        return refuse(f"the member list is outdated: {sanitize(state.members_error)}", overridable=True)
     if member is None:
-        return Answer(True, f"{name} is no longer a member")
+        return allow(f"{name} is no longer a member")
     if member.is_learner or not member.started:
-        return Answer(True, f"{name} does not count for quorum")
-    return Answer(False, f"{name} is a voter: remove it before its node is decommissioned")
+        return allow(f"{name} does not count for quorum")
+    return refuse(f"{name} is a voter: remove it before its node is decommissioned")
 
 
 # -- verifications -------------------------------------------------------------------------

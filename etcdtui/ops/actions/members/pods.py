@@ -31,8 +31,8 @@ from etcdtui.ops.arguments.members import (
     SetSize,
     StaysHealthy,
 )
+from etcdtui.ops.engine.answers import Answer, allow, refuse
 from etcdtui.ops.engine.executors import Context, Done, executor
-from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Step, guarded_like, with_guard
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.engine.verifications import CheckResult, verification
@@ -151,23 +151,17 @@ def check_pods_join(facts: Facts) -> Answers:
     for step in facts.steps:
         starts_empty = step.is_a(ReplaceVolume) or (step.is_a(SetSize) and not retires_node(step))
         if starts_empty and (doubt := orchestrated(facts.provider).replicas.join_doubt(step.node)):
-            yield Answer(False, doubt, overridable=True)
+            yield refuse(doubt, overridable=True)
 
 
-@guard(HaltIsCertain)
-def _halt_is_certain(args: HaltIsCertain, _state: ClusterState) -> Answer:
-    return Answer(False, args.reason, True)
-
-
-@guard(NoMember)
-def _no_member(args: NoMember, state: ClusterState) -> Answer:
+def check_no_member(args: NoMember, state: ClusterState) -> Answer:
     member = member_by_urls(state.members, args.peer_urls)
     if not state.members_known or state.members_error:
-        return Answer(False, "the member list is not known")
+        return refuse("the member list is not known")
     if member is not None:
         text = f"a previous {sanitize(args.node)} is still member {member.hex_id}: remove it first"
-        return Answer(False, text)
-    return Answer(True, f"{sanitize(args.node)} is not a member yet")
+        return refuse(text)
+    return allow(f"{sanitize(args.node)} is not a member yet")
 
 
 # -- verifications ---------------------------------------------------------------------------

@@ -20,7 +20,7 @@ from etcdtui.ops.actions.members.pod_plans import new_member_on, replacement_ste
 from etcdtui.ops.arguments.members import ArchiveOldData, HoldsNoVote, OfMember, StartDependencies
 from etcdtui.ops.arguments.nodes import NodeRunState
 from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, make_plan, option
-from etcdtui.ops.engine.guards import node_detail
+from etcdtui.ops.engine.node_text import node_detail
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.safety.service import read_dependents
 from etcdtui.ops.shared.containers import leave_replacement

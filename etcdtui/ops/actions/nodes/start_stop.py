@@ -27,9 +27,12 @@ from etcdtui.ops.arguments.recovery import (
     UnarchiveData,
 )
 from etcdtui.ops.engine.action import Action, Request, Scope, make_plan, target
+from etcdtui.ops.engine.answers import Answer, refuse
 from etcdtui.ops.engine.cancelling import stopped_nodes
-from etcdtui.ops.engine.guards import Answer, guard, is_down, lost_rows, node_detail
+from etcdtui.ops.engine.node_text import node_detail
 from etcdtui.ops.engine.plan import Plan, Step, checks
+from etcdtui.ops.engine.safety.transition import is_down
+from etcdtui.ops.shared.checks.quorum import lost_rows
 from etcdtui.ops.shared.nodes import pods
 from etcdtui.ops.shared.nodes.data_checks import awaits_kubelet, check_start, check_votes
 from etcdtui.ops.shared.nodes.steps import (
@@ -52,14 +55,13 @@ from etcdtui.providers.offline.data_dir import largest
 from etcdtui.suggestions import Command, is_plain_word
 
 
-@guard(KeepsData)
-def _keeps_data(args: KeepsData, state: ClusterState) -> Answer:
+def check_keeps_data(args: KeepsData, state: ClusterState) -> Answer:
     """Refuse to stop nodes that may lose their data. Can be overridden if the others form a quorum."""
     after = after_losing(state, lost_rows(args, state))
     if state.members_known and after.has_quorum:
-        return Answer(False, args.reason, True)
+        return refuse(args.reason, overridable=True)
     text = f"{args.reason}; {after.healthy} of {after.voters} voters would keep their data"
-    return Answer(False, f"{text}, quorum is {after.quorum}")
+    return refuse(f"{text}, quorum is {after.quorum}")
 
 
 def stopped_first(plan: Plan, state: ClusterState, provider: Provider) -> Plan:

@@ -11,7 +11,7 @@ from etcdtui.ops.actions.purge.executors import count_keys
 from etcdtui.ops.actions.purge.selection import Selection
 from etcdtui.ops.actions.undelete.review import join_names
 from etcdtui.ops.arguments.keys import PurgeIsSafe
-from etcdtui.ops.engine.guards import Answer, guard
+from etcdtui.ops.engine.answers import Answer, allow, refuse
 from etcdtui.ops.shared.keys import undelete_flags
 
 _SHOWN_GROUPS = 8
@@ -63,9 +63,8 @@ def _effects(selection: Selection) -> Iterator[Note | str]:
     yield effect("the keys are saved first, and undelete restores them", topic=Topic.UNDO)
 
 
-@guard(PurgeIsSafe)
-def _is_safe(args: PurgeIsSafe, _state: ClusterState) -> Answer:
+def check_purge_is_safe(args: PurgeIsSafe, _state: ClusterState) -> Answer:
     """Refuse a purge that can damage more than its keys."""
     if args.risks:
-        return Answer(False, "; ".join(args.risks), True)
-    return Answer(True, "no protected kinds, finalizers or dependents")
+        return refuse("; ".join(args.risks), overridable=True)
+    return allow("no protected kinds, finalizers or dependents")

@@ -34,7 +34,7 @@ from etcdtui.ops.arguments.recovery import (
     ServesAlone,
 )
 from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, make_plan, option
-from etcdtui.ops.engine.guards import Answer
+from etcdtui.ops.engine.answers import refuse
 from etcdtui.ops.engine.plan import Plan, Step, all_args, wait_step, with_guard
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.shared.backups import save_snapshot, snapshots
@@ -422,7 +422,7 @@ def check_rebuilt_nodes(facts: Facts) -> Answers:
         if name in (*restored, source_node(facts.steps)):
             raise refusal
         # Such a disk may have newer data, or the vote that the quorum lacks.
-        yield Answer(False, str(refusal), loses_data=True)
+        yield refuse(str(refusal), loses_data=True)
 
 
 def find_survivor(pairs: tuple[Pair, ...], held: Mapping[str, StoredData], name: str) -> Pair:

@@ -24,8 +24,8 @@ from etcdtui.ops.actions.recovery import salvage_file
 from etcdtui.ops.actions.recovery.salvage_choice import NodeCopies
 from etcdtui.ops.arguments.recovery import REVISION_BUMP, ConfirmSalvage, SalvageNeeded
 from etcdtui.ops.engine.action import Action, Kind, Request, Scope, make_plan, option, target
+from etcdtui.ops.engine.answers import Answer, allow, refuse
 from etcdtui.ops.engine.executors import Context, executor
-from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Plan, Step, with_guard
 from etcdtui.ops.shared.backups import snapshots
 from etcdtui.ops.shared.checks.archived_data import require_finished
@@ -42,15 +42,16 @@ from etcdtui.providers.capabilities import data_of, is_managed
 from etcdtui.suggestions import Command
 
 
-@guard(SalvageNeeded)
-def _salvage_needed(args: SalvageNeeded, state: ClusterState) -> Answer:
+def check_salvage_needed(args: SalvageNeeded, state: ClusterState) -> Answer:
     quorum = quorum_to_elect(state)
     command = Command.action("replace-member", sanitize(args.node))
     healthy = [row for row in state.voters if is_healthy_voter(state, row)]
     if sum(row.node is None or row.node.name != args.node for row in healthy) >= quorum:
-        return Answer(False, f"the other members have quorum: {command} loses nothing")
+        return refuse(f"the other members have quorum: {command} loses nothing")
     if len(healthy) >= quorum:
-        return Answer(False, "the cluster is serving clients: salvage it only if its data is wrong", True)
+        return refuse(
+            "the cluster is serving clients: salvage it only if its data is wrong", overridable=True
+        )
     hidden = (State.UNKNOWN, State.NOT_PERMITTED)
     usable = [
         row.name
@@ -61,8 +62,8 @@ def _salvage_needed(args: SalvageNeeded, state: ClusterState) -> Answer:
     ]
     if len(usable) >= quorum:
         text = f"{sanitize(', '.join(usable))} may be able to form a quorum without any loss"
-        return Answer(False, f"{text}: start them, then use {command}", True)
-    return Answer(True, "too few undamaged members are left for a quorum")
+        return refuse(f"{text}: start them, then use {command}", overridable=True)
+    return allow("too few undamaged members are left for a quorum")
 
 
 def _startable(pairs: Sequence[Pair], damaged: str) -> list[str]:
@@ -81,7 +82,7 @@ def plan_salvage(request: Request) -> Plan:
     provider = request.provider
     name = target(request, "salvage")[1].name
     needed = SalvageNeeded(name)
-    answer = _salvage_needed(needed, request.state)
+    answer = check_salvage_needed(needed, request.state)
     if not answer.ok and not answer.overridable:
         raise GuardRefused(answer.reason)
     require_finished(request)

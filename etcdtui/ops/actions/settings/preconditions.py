@@ -20,7 +20,7 @@ from etcdtui.model.text import describe_v2_keys, sanitize, si_bytes
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.settings import SETTINGS_ACTIONS, Reconfigure
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.guards import Answer
+from etcdtui.ops.engine.answers import refuse
 from etcdtui.ops.engine.plan import all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.shared.clients import lockout
@@ -44,7 +44,7 @@ def check_changes(request: Request, current: Mapping[str, MemberSettings], chang
     yield from _check_v2_keys(request, current.values(), changes)
     if risk := lockout.require_gateway(request, changes):
         yield warning(risk)
-        yield Answer(False, risk, overridable=True)
+        yield refuse(risk, overridable=True)
 
     for node, settings in current.items():
         if (row := request.state.row_of_node(node)) is not None:
@@ -54,7 +54,7 @@ def check_changes(request: Request, current: Mapping[str, MemberSettings], chang
         lockout.settings_lockouts(request, current, changes), "choose another value"
     ):
         yield warning(risk)
-        yield Answer(False, risk, overridable=True)
+        yield refuse(risk, overridable=True)
 
 
 def read_settings(provider: Provider, node: str) -> MemberSettings:

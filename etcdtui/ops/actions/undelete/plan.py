@@ -18,8 +18,8 @@ from etcdtui.ops.actions.undelete.writer import Writer
 from etcdtui.ops.arguments.backups import UndeleteFits, UndeleteKeys
 from etcdtui.ops.arguments.keys import WritesAccepted
 from etcdtui.ops.engine.action import Request, make_plan
+from etcdtui.ops.engine.answers import Answer, allow, refuse
 from etcdtui.ops.engine.executors import Context, executor, report_progress
-from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Plan, Step, all_args
 from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.shared.keys.compare import LiveCluster, Source
@@ -90,16 +90,15 @@ def _plan(
     return make_plan(request, "undelete", f"bring {change}", (step,), notes, (), closing=f"Brought {change}")
 
 
-@guard(UndeleteFits)
-def _fits(args: UndeleteFits, state: ClusterState) -> Answer:
+def check_undelete_fits(args: UndeleteFits, state: ClusterState) -> Answer:
     for row, space in spaces(state):
         grown = max(space.size, (space.in_use or space.size) + args.bytes)
         if space.quota and grown * 100 >= space.quota * QUOTA_FULL_PERCENT and grown > space.size:
             text = (
                 f"{sanitize(row.name)} would have {si_bytes(grown)} of its quota of {si_bytes(space.quota)}"
             )
-            return Answer(False, f"{text}: then the cluster rejects all writes", True)
-    return Answer(True, f"{si_bytes(args.bytes)} fit into the database")
+            return refuse(f"{text}: then the cluster rejects all writes", overridable=True)
+    return allow(f"{si_bytes(args.bytes)} fit into the database")
 
 
 @executor(UndeleteKeys)

@@ -21,9 +21,9 @@ from etcdtui.ops.arguments.members import AddMember
 from etcdtui.ops.arguments.recovery import CopyData, UnarchiveData
 from etcdtui.ops.engine.cancelling import ALL_NODES, left_down
 from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor
-from etcdtui.ops.engine.guards import removed_by
 from etcdtui.ops.engine.lock import REQUEST_TIMEOUT
 from etcdtui.ops.engine.plan import Plan, Step, all_args
+from etcdtui.ops.engine.safety.identity import removed_by
 from etcdtui.ops.engine.safety.service import DIAGNOSE, UNREAD, check_service, subject_of
 
 RECOVERY_TIMEOUT = 45.0

@@ -19,7 +19,7 @@ from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.rolling import RestartWithVersion, SwitchVersion
 from etcdtui.ops.arguments.settings import Reconfigure
-from etcdtui.ops.engine.guards import Answer
+from etcdtui.ops.engine.answers import Answer, refuse
 from etcdtui.ops.engine.plan import Expected, Plan, Step, all_args
 from etcdtui.ops.shared.nodes.pods import has_member_scripts
 from etcdtui.providers.base import Provider
@@ -119,22 +119,20 @@ def differences(step: Step, state: ClusterState, provider: Provider) -> Iterator
     node = sanitize(step.node)
     # The scripts of some pods replace their member whenever the plan restarts them.
     if (member := replacement(step, state)) and not has_member_scripts(provider):
-        yield Answer(
-            False, f"{node} was replaced by member {member.hex_id} since the plan was made", final=True
-        )
+        yield refuse(f"{node} was replaced by member {member.hex_id} since the plan was made", final=True)
 
     versions = step.expects.versions
     if versions and (version := _running_version(step, state)) and version not in versions:
         text = f"{node} runs etcd {version} now, and the plan expects {' or '.join(versions)}"
-        yield Answer(False, text, overridable=True)
+        yield refuse(text, overridable=True)
 
     if (edit := _edit(step)) is None or (allowed := step.expects.settings) is None:
         return
     if isinstance(settings := _read_settings(provider, step.node), Unknown):
-        yield Answer(False, f"the settings of {node} are unknown: {settings.reason}", overridable=True)
+        yield refuse(f"the settings of {node} are unknown: {settings.reason}", overridable=True)
     elif changed := ", ".join(_later_changes(edit, allowed, settings)):
         text = f"the plan would overwrite a later change on {node} ({sanitize(changed, 400)})"
-        yield Answer(False, text, overridable=True)
+        yield refuse(text, overridable=True)
 
 
 def reverted(step: Step, state: ClusterState, provider: Provider) -> Iterator[str]:

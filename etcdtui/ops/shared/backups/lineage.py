@@ -12,7 +12,6 @@ from etcdtui.model.identity import Identity, Relation, sites_differ
 from etcdtui.model.notes import Note, effect, warning
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.arguments.backups import SnapshotOfCluster
-from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Check
 from etcdtui.ops.shared.backups.snapshots import Origin, SnapshotStatus
 from etcdtui.ops.shared.backups.store import SnapshotStore
@@ -109,11 +108,6 @@ def foreign_checks(status: SnapshotStatus, origin: Origin | None, related: Linea
     if related is not Lineage.OTHER:
         return ()
     return (Check.of(SnapshotOfCluster(_foreign(status, origin))),)
-
-
-@guard(SnapshotOfCluster)
-def _snapshot_of_cluster(args: SnapshotOfCluster, _state: ClusterState) -> Answer:
-    return Answer(False, args.reason, True)
 
 
 def _foreign(status: SnapshotStatus, origin: Origin | None) -> str:

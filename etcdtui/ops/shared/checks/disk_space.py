@@ -6,7 +6,7 @@ from etcdtui.model.state.space import WAL_SEGMENT_BYTES, largest_database, space
 from etcdtui.model.text import si_bytes
 from etcdtui.ops.arguments.maintenance import Compact, Defragment
 from etcdtui.ops.arguments.members import PrepareNode
-from etcdtui.ops.engine.guards import Answer
+from etcdtui.ops.engine.answers import Answer, refuse
 from etcdtui.ops.engine.plan import all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.suggestions import Command
@@ -15,7 +15,7 @@ from etcdtui.suggestions import Command
 def no_space(reason: str) -> Answer:
     text = f"{reason}: the old data is kept in addition to the new data, so free some space first"
     text += f"; {Command('cleanup')} lists etcdtui's archives"
-    return Answer(False, text, overridable=True)
+    return refuse(text, overridable=True)
 
 
 def check_database_space(facts: Facts) -> Answers:

@@ -8,8 +8,8 @@ from etcdtui.ops.arguments.maintenance import Defragment
 from etcdtui.ops.arguments.members import AddMember, PromoteMember, RemoveMember, UpdatePeerUrls
 from etcdtui.ops.arguments.recovery import ForceNewCluster, RestoreNode
 from etcdtui.ops.arguments.rolling import EnableDowngrade
+from etcdtui.ops.engine.answers import refuse
 from etcdtui.ops.engine.executors import CALL_TIMEOUT
-from etcdtui.ops.engine.guards import Answer
 from etcdtui.ops.engine.preconditions import Answers, Facts
 
 NEED_ROOT_ROLE = (Defragment, AddMember, PromoteMember, RemoveMember, UpdatePeerUrls, EnableDowngrade)
@@ -34,4 +34,4 @@ def check_root_role(facts: Facts) -> Answers:
             reader(leader.endpoint).hash_kv(CALL_TIMEOUT, revision=_FUTURE_REVISION)
         except NotPermitted as error:
             step = next(step for step in facts.steps if step.is_a(*NEED_ROOT_ROLE))
-            yield Answer(False, f"only a user with etcd's root role may {step.title}: {error}")
+            yield refuse(f"only a user with etcd's root role may {step.title}: {error}")

@@ -24,7 +24,6 @@ from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.access import ClientsKeepAccess
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import CALL_TIMEOUT
-from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Plan, with_guard
 from etcdtui.providers.base import Provider
 from etcdtui.suggestions import Command
@@ -173,9 +172,3 @@ def with_override(plan: Plan, reason: str) -> Plan:
     steps = with_guard(plan.steps, ClientsKeepAccess(reason))
     # The override may have been typed for another guard, so the warning is shown with --yes too.
     return replace(plan, steps=steps, notes=(warning(reason), *plan.notes))
-
-
-@guard(ClientsKeepAccess)
-def _clients_keep_access(args: ClientsKeepAccess, _state: ClusterState) -> Answer:
-    """Refuse unless the operator knows better."""
-    return Answer(False, sanitize(args.reason), overridable=True)

@@ -60,7 +60,7 @@ def record_consent(plan: Plan, reader: CopyReader) -> None:
 
 
 def _was_refused(plan: Plan) -> bool:
-    return any(refusal.check == WritesKept.check for refusal in plan.refusals)
+    return any(refusal.check.is_a(WritesKept) for refusal in plan.refusals)
 
 
 @contextlib.contextmanager

@@ -40,7 +40,7 @@ from etcdtui.ops.arguments.recovery import (
     EndOperation,
     UnarchiveData,
 )
-from etcdtui.ops.engine.guards import Answer
+from etcdtui.ops.engine.answers import Answer, refuse
 from etcdtui.ops.engine.plan import Mode, Step, all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts, Moment
 from etcdtui.ops.engine.records.last_seen import last_seen
@@ -104,9 +104,9 @@ def check_writes_kept(facts: Facts) -> Answers:
             yield effect(discarded.remark)
         if needs_consent:
             reason = f"{text}, which would be lost: {discarded.way_out}"
-            refusals.setdefault(discarded.way_out, Answer(False, reason, loses_data=True))
+            refusals.setdefault(discarded.way_out, refuse(reason, loses_data=True))
         elif discarded.is_suspect:
-            yield Answer(False, f"{text}: {discarded.way_out}", overridable=True)
+            yield refuse(f"{text}: {discarded.way_out}", overridable=True)
     yield from refusals.values()
 
 
@@ -151,7 +151,7 @@ def _fetch_from(copy: Directory) -> str:
 
 def _against_cluster(facts: Facts, copy: Directory) -> Discarded:
     """Advise going back to a copy only if that loses nothing, or if the cluster has lost all its data."""
-    comparison = compare_former_member(facts.copies, copy)
+    comparison = compare_former_member(facts.reader(CopyReader), copy)
     discarded = Discarded(copy.node, comparison.copy, "that the cluster lacks")
     if not isinstance(comparison.copy, OwnWrites):
         return discarded
@@ -189,7 +189,7 @@ def _of_members(facts: Facts) -> Iterator[Discarded]:
             continue
 
         if row.node is not None and facts.may_read_data:
-            copy = facts.copies.directory(row.node.name)
+            copy = facts.reader(CopyReader).directory(row.node.name)
             discarded = _against_cluster(facts, copy)
             if not isinstance(discarded.writes, Unknown):
                 yield _unless_given_up(facts, copy, discarded)
@@ -216,10 +216,10 @@ def _with_other_log(facts: Facts, row: EndpointRow) -> Directory | None:
     if facts.plan.undoes or facts.provider.data is None:
         return None
 
-    copy = facts.copies.directory(row.node.name)
+    copy = facts.reader(CopyReader).directory(row.node.name)
     if isinstance(copy.copy, Unknown) or copy.copy.data.cluster_id != facts.state.cluster_id:
         return None
-    leader = _leader_data(facts.copies)
+    leader = _leader_data(facts.reader(CopyReader))
     return copy if leader is not None and not has_same_log(copy.copy.data, leader) else None
 
 
@@ -233,10 +233,10 @@ def _of_former_members(facts: Facts) -> Iterator[Discarded]:
         if step.is_a(ArchiveOldData, DecommissionNode, DiscardData, ReplaceVolume)
         and not _was_member(facts, step.node)
     ]
-    for node in facts.copies.read(nodes):
-        copy = facts.copies.directory(node)
+    for node in facts.reader(CopyReader).read(nodes):
+        copy = facts.reader(CopyReader).directory(node)
         if facts.state.leader_id is None:
-            writes = _against_other_nodes(copy, facts.copies)
+            writes = _against_other_nodes(copy, facts.reader(CopyReader))
             discarded = Discarded(node, writes, "that the cluster lacks", _recover_from(node))
         else:
             discarded = _against_cluster(facts, copy)
@@ -293,7 +293,7 @@ def _of_archives(facts: Facts) -> Iterator[Discarded]:
 
 
 def _of_operation(facts: Facts, record: OperationRecord) -> Iterator[Discarded]:
-    reader = facts.copies
+    reader = facts.reader(CopyReader)
     archives = [
         reader.directory(node, record.id)
         for node in reader.read((node.name for node in facts.state.nodes), record.id)
@@ -351,7 +351,7 @@ def _leader_data(reader: CopyReader) -> StoredData | None:
 
 def _of_new_cluster(facts: Facts) -> Iterator[Discarded]:
     moves = [move for move in all_args(facts.steps, ArchiveData) if move.makes_way_for or facts.plan.undoes]
-    copies = facts.copies.read(move.node for move in moves)
+    copies = facts.reader(CopyReader).read(move.node for move in moves)
     for move in moves:
         copy = copies[move.node]
         writes = copy if isinstance(copy, Unknown) else _against_archive(facts, move, copy)
@@ -411,12 +411,12 @@ def _against_archive(facts: Facts, move: ArchiveData, copy: DataCopy) -> Side | 
     if not archive_id:
         return OwnWrites()
 
-    archive = facts.copies.directory(move.node, archive_id)
+    archive = facts.reader(CopyReader).directory(move.node, archive_id)
     is_back = isinstance(archive.copy, DataCopy) and archive.copy.data.empty
     if move.makes_way_for and is_back and copy.data.cluster_id != move.founds:
         # The step leaves the old data in place.
         return None
-    return facts.copies.own_writes(facts.copies.directory(move.node), archive)
+    return facts.reader(CopyReader).own_writes(facts.reader(CopyReader).directory(move.node), archive)
 
 
 # -- a snapshot or one survivor remains ------------------------------------------------------
@@ -435,7 +435,7 @@ def _of_old_cluster(facts: Facts) -> Iterator[Discarded]:
         return
 
     former = [archive.node for archive in all_args(facts.steps, ArchiveFormerNode) if source]
-    copies = facts.copies.read((*nodes, *former))
+    copies = facts.reader(CopyReader).read((*nodes, *former))
     survivor = copies.get(source)
     for node, copy in copies.items():
         if node == source:
@@ -443,7 +443,9 @@ def _of_old_cluster(facts: Facts) -> Iterator[Discarded]:
         if survivor is not None and isinstance(copy, DataCopy):
             if copy.data.empty and node in nodes and not plan.mode.continues:
                 yield from _of_earlier_archive(facts, node, source, survivor)
-            writes = facts.copies.own_writes(facts.copies.directory(node), facts.copies.directory(source))
+            writes = facts.reader(CopyReader).own_writes(
+                facts.reader(CopyReader).directory(node), facts.reader(CopyReader).directory(source)
+            )
             if isinstance(writes, Proof):
                 continue
             yield _against_source(facts, node, copy, source, writes)
@@ -454,7 +456,7 @@ def _of_old_cluster(facts: Facts) -> Iterator[Discarded]:
 def _against_source(facts: Facts, node: str, copy: DataCopy, source: str, writes: Side) -> Discarded:
     """Losing the newer writes of the same cluster is the purpose of a recovery. Another cluster's is not."""
     discarded = Discarded(node, writes, f"that {source} lacks")
-    survivor = facts.copies.read([source])[source]
+    survivor = facts.reader(CopyReader).read([source])[source]
     if isinstance(survivor, Unknown) or has_same_log(copy.data, survivor.data):
         return discarded
 
@@ -481,9 +483,11 @@ def _since_snapshot(facts: Facts) -> Iterator[Note]:
     if not (counts and archives and facts.plan.has(Trait.FOUNDS)):
         return
 
-    copies = list(facts.copies.read(archive.node for archive in old_data_steps(facts.steps)).values())
+    copies = list(
+        facts.reader(CopyReader).read(archive.node for archive in old_data_steps(facts.steps)).values()
+    )
     moved = old_data_steps(facts.executed)
-    copies += facts.copies.read((archive.node for archive in moved), archives[-1].shelf).values()
+    copies += facts.reader(CopyReader).read((archive.node for archive in moved), archives[-1].shelf).values()
     old = [copy.data for copy in copies if isinstance(copy, DataCopy) and not copy.data.empty]
     saved = counts[0].revisions[-1]
     amount = "how many is unknown, because the old data could not be read"
@@ -543,7 +547,7 @@ def _of_earlier_archive(
     facts: Facts, node: str, source: str, survivor: DataCopy | Unknown
 ) -> Iterator[Discarded]:
     """A node can be empty because an earlier plan has archived the newest data."""
-    data = facts.copies.empty_volumes.get(node)
+    data = facts.reader(CopyReader).empty_volumes.get(node)
     if data is None:
         data = stored_data(facts.provider, node)
     if isinstance(data, Unknown):
@@ -563,8 +567,10 @@ def _of_earlier_archive(
         yield Discarded(node, kept, context)
     elif archive.cluster_id == kept.cluster_id:
         # The archives of a replaced cluster were given up by the plan that made them.
-        archived = facts.copies.archive(Leftover(ARCHIVE, node, data.archived, data_dir=archive.path))
-        writes = facts.copies.own_writes(archived, facts.copies.directory(source))
+        archived = facts.reader(CopyReader).archive(
+            Leftover(ARCHIVE, node, data.archived, data_dir=archive.path)
+        )
+        writes = facts.reader(CopyReader).own_writes(archived, facts.reader(CopyReader).directory(source))
         way_out = f"resume or undo the plan that archived it, or move {archive.path}/member to {data.path}/"
         way_out += " (and the files in member/wal to its wal-dir, if that is set)"
         is_ahead = archive.raft_index > kept.raft_index and archive.latest_revision > kept.latest_revision

@@ -1,9 +1,9 @@
-"""Adds notes and guards to a plan for the side effects of its steps on k3s, RKE2 and k0s."""
+"""The side effects of steps on k3s, RKE2 and k0s, as notes and as preconditions."""
 
 from __future__ import annotations
 
 import shlex
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from etcdtui.model.cluster import ClusterState, EndpointRow
@@ -13,36 +13,64 @@ from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.maintenance import Defragment, DisarmAlarm
 from etcdtui.ops.arguments.members import AddMember, RemoveMember
-from etcdtui.ops.arguments.nodes import DataIsOlder, KillNode, NoCorruptAlarm, StartNode, StopNode
-from etcdtui.ops.engine.guards import Answer, guard
-from etcdtui.ops.engine.plan import Plan, all_args, with_guard
+from etcdtui.ops.arguments.nodes import KillNode, StartNode, StopNode
+from etcdtui.ops.engine.answers import allow, refuse
+from etcdtui.ops.engine.plan import Plan, Step, all_args
+from etcdtui.ops.engine.preconditions import Answers, Facts
 
 
 def with_distribution(plan: Plan, state: ClusterState) -> Plan:
-    """Return the plan with the notes and guards for the cluster's distribution, if it has one."""
+    """Return the plan with the notes for the cluster's distribution, if it has one."""
     if (server := state.server) is None or not plan.steps:
         return plan
     name = server.distribution
     steps = plan.steps
     notes = list[Note]()
-    started = [step.node for step in steps if step.is_a(StartNode)]
-    killed = [kill.node for kill in all_args(steps, KillNode)]
-    # k3s is one process, so killing etcd restarts all of it. RKE2 exits when it loses its leader lease.
-    if name.is_rancher and (started or killed):
+    if _disarms_alarms(steps, name):
         notes.append(effect(f"whenever {name} starts, it defragments its member and disarms all alarms"))
-        if not any(step.is_a(DisarmAlarm) for step in steps):
-            steps = with_guard(steps, NoCorruptAlarm(name))
-    for node in started:
-        if state.members_known and (row := state.row_of_node(node)) is not None and row.member is None:
-            text = f"{sanitize(node)} has no member: {name} may discard its data, and found a second cluster"
-            steps = with_guard(steps, DataIsOlder(node, f"{text} unless it is set up to join this one"))
     notes += _outages(plan, state, name)
     if name.is_rancher and any(step.is_a(AddMember) for step in steps):
         notes.append(warning(f"{name} promotes a learner by itself, and removes it after 5 stalled minutes"))
     for removal in all_args(steps, RemoveMember):
         if removal.member is not None and (row := state.row_of_member(removal.member)) is not None:
             notes += _after_removal(row, (row.node and row.node.server) or server)
-    return replace(plan, steps=steps, notes=(*plan.notes, *notes))
+    return replace(plan, notes=(*plan.notes, *notes))
+
+
+def _disarms_alarms(steps: Sequence[Step], name: Distribution) -> bool:
+    # k3s is one process, so killing etcd restarts all of it. RKE2 exits when it loses its leader lease.
+    return name.is_rancher and any(step.is_a(StartNode, KillNode) for step in steps)
+
+
+def check_no_corrupt_alarm(facts: Facts) -> Answers:
+    """Refuse a start that would disarm the alarm, after which the diverged member serves again."""
+    state = facts.state
+    if state.server is None or not _disarms_alarms(facts.steps, state.server.distribution):
+        return
+    if any(step.is_a(DisarmAlarm) for step in facts.steps):
+        return
+
+    name = state.server.distribution
+    reported = any("CORRUPT" in error for status in state.answers for error in status.errors)  # text of etcd
+    if reported or any(alarm.kind == "CORRUPT" for alarm in state.alarms or ()):
+        text = f"{name} disarms the CORRUPT alarm when it starts, although the data still differs"
+        yield refuse(f"{text}: find and remove the diverged member first", overridable=True)
+    else:
+        yield allow("no CORRUPT alarm is known that a start would hide")
+
+
+def check_has_member(facts: Facts) -> Answers:
+    """Refuse to start the server of a removed member."""
+    state = facts.state
+    if state.server is None or not state.members_known:
+        return
+
+    name = state.server.distribution
+    for start in all_args(facts.steps, StartNode):
+        if (row := state.row_of_node(start.node)) is not None and row.member is None:
+            text = f"{sanitize(start.node)} has no member: {name} may discard its data"
+            text += ", and found a second cluster unless it is set up to join this one"
+            yield refuse(text, overridable=True)
 
 
 def _outages(plan: Plan, state: ClusterState, name: Distribution) -> Iterator[Note]:
@@ -86,15 +114,3 @@ def _after_removal(row: EndpointRow, server: Server) -> Iterator[Note]:
         yield task(f"to let {host} rejoin, first set `server:` to a running server in its {server.config}")
     else:
         yield task(f"to let {host} rejoin, move {server.root} away there, and join it with a new token")
-
-
-@guard(NoCorruptAlarm)
-def _no_corrupt_alarm(args: NoCorruptAlarm, state: ClusterState) -> Answer:
-    """Refuse a start that would disarm the alarm, after which the diverged member serves again."""
-    reported = any("CORRUPT" in error for status in state.answers for error in status.errors)  # text of etcd
-    if reported or any(alarm.kind == "CORRUPT" for alarm in state.alarms or ()):
-        text = (
-            f"{args.distribution} disarms the CORRUPT alarm when it starts, although the data still differs"
-        )
-        return Answer(False, f"{text}: find and remove the diverged member first", True)
-    return Answer(True, "no CORRUPT alarm is known that a start would hide")

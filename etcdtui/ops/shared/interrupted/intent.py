@@ -16,10 +16,10 @@ from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.cluster import Wait
 from etcdtui.ops.arguments.members import AddMember
 from etcdtui.ops.arguments.recovery import CheckSnapshot, EndOperation, RestoreNode
-from etcdtui.ops.engine import guards
 from etcdtui.ops.engine.action import Request, make_plan
 from etcdtui.ops.engine.plan import Mode, Plan, Step, all_args
 from etcdtui.ops.engine.resume import InterruptedPlan
+from etcdtui.ops.engine.safety.identity import removed_by
 from etcdtui.ops.shared.cleanup.removal import with_hand_back
 from etcdtui.ops.shared.copies.comparison import Effort
 from etcdtui.ops.shared.copies.reading import CopyReader
@@ -54,7 +54,7 @@ def reached_goal(interrupted: InterruptedPlan, request: Request, reader: CopyRea
 
 
 def _has_members(steps: tuple[Step, ...], state: ClusterState) -> bool:
-    if any(member.id in guards.removed_by(steps) for member in state.members):
+    if any(member.id in removed_by(steps) for member in state.members):
         return False
     for add in all_args(steps, AddMember):
         member = member_by_urls(state.members, add.peer_urls)
@@ -63,7 +63,7 @@ def _has_members(steps: tuple[Step, ...], state: ClusterState) -> bool:
             return False
     # A node without a member still has to join, or to be decommissioned.
     rows = (state.row_of_node(step.node) for step in steps if step.node)
-    has_ids = bool(guards.removed_by(steps) or all_args(steps, AddMember))
+    has_ids = bool(removed_by(steps) or all_args(steps, AddMember))
     return has_ids and all(row is None or row.member is not None for row in rows)
 
 

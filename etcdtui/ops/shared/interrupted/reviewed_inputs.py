@@ -22,10 +22,11 @@ from etcdtui.ops.arguments.members import AddMember, PrepareNode
 from etcdtui.ops.arguments.recovery import CheckSnapshot, RestoreNode, SaveV2Keys, StageRestore
 from etcdtui.ops.arguments.rolling import InstallVersion
 from etcdtui.ops.arguments.settings import Reconfigure
-from etcdtui.ops.engine import guards
 from etcdtui.ops.engine.plan import Mode, Plan, Step, all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.engine.resume import InterruptedPlan, way_back
+from etcdtui.ops.engine.safety.identity import removed_by
+from etcdtui.ops.shared.copies.reading import CopyReader
 from etcdtui.ops.shared.copies.retirement import source_node
 from etcdtui.ops.shared.copies.reviewed import old_data_steps
 from etcdtui.ops.shared.recovery.restore_source import has_checksum
@@ -147,7 +148,7 @@ def _other_targets(
     reviewed: Sequence[Step], steps: Sequence[Step], state: ClusterState, provider: Provider
 ) -> Iterator[str]:
     own = {add.member for add in all_args(reviewed, AddMember)}
-    leaving = guards.removed_by(tuple(steps)) - guards.removed_by(tuple(reviewed)) - own
+    leaving = removed_by(tuple(steps)) - removed_by(tuple(reviewed)) - own
     for member in state.members:
         if member.id in leaving:
             yield f"remove {member.label} (member {member.hex_id})"
@@ -204,6 +205,6 @@ def _may_read_snapshot(facts: Facts) -> bool:
     staged = {leftover.node for leftover in survey.leftovers if leftover.kind is STAGED}
     unstaged = {restore.node for restore in restores} - staged
 
-    copies, unread = split(facts.copies.read(unstaged))
+    copies, unread = split(facts.reader(CopyReader).read(unstaged))
     has_old_data = any(archive.node in unstaged for archive in old_data_steps(facts.steps))
     return has_old_data or bool(unread) or any(copy.data.empty for copy in copies.values())

@@ -15,10 +15,10 @@ from etcdtui.model.unknown import Unknown, split
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.members import AddMember
 from etcdtui.ops.arguments.recovery import ArchiveData, RestoreNode
-from etcdtui.ops.engine import guards
 from etcdtui.ops.engine.plan import REBUILDS, all_args
 from etcdtui.ops.engine.resume import InterruptedPlan, serves_again, with_member_id
 from etcdtui.ops.engine.safety.expectations import differences, reverted
+from etcdtui.ops.engine.safety.identity import removed_by
 from etcdtui.ops.shared.copies.reading import CopyReader
 from etcdtui.ops.shared.copies.retirement import is_newly_unread, source_node
 from etcdtui.ops.shared.copies.reviewed import ReviewedData, old_data_steps
@@ -72,9 +72,9 @@ def _member_changes(interrupted: InterruptedPlan, state: ClusterState, provider:
 
     executed = interrupted.executed
     added = {add.member for add in all_args(executed, AddMember) if add.member is not None}
-    expected = (set(planned) | added) - guards.removed_by(interrupted.done)
+    expected = (set(planned) | added) - removed_by(interrupted.done)
     new = [member for member in state.members if member.id not in expected]
-    gone = expected - {member.id for member in state.members} - guards.removed_by(executed)
+    gone = expected - {member.id for member in state.members} - removed_by(executed)
 
     if has_member_scripts(provider):
         # A script adds, removes or replaces the member of each pod that the plan touches.

@@ -15,7 +15,7 @@ from etcdtui.ops.arguments.maintenance import (
     SpaceReclaimed,
 )
 from etcdtui.ops.arguments.rolling import HealthyAgain
-from etcdtui.ops.engine.guards import Answer, guard
+from etcdtui.ops.engine.answers import Answer, allow, refuse
 from etcdtui.ops.engine.verifications import CheckResult, run_check, verification
 
 NEGLIGIBLE_FREE_BYTES = 1_000_000
@@ -30,15 +30,14 @@ FUTURE_REVISION_ERROR = "mvcc: required revision is a future revision"
 # -- compacting ------------------------------------------------------------------------------
 
 
-@guard(RevisionExists)
-def _revision_exists(args: RevisionExists, state: ClusterState) -> Answer:
+def check_revision_exists(args: RevisionExists, state: ClusterState) -> Answer:
     now = max((status.revision for status in state.answers), default=None)
     if now is None:
-        return Answer(False, "no member answers, so the revision is unknown")
+        return refuse("no member answers, so the revision is unknown")
     if args.revision > now:
         text = f"revision {args.revision} does not exist yet, the current one is {now}"
-        return Answer(False, f"{text}: etcd refuses it ({FUTURE_REVISION_ERROR})")
-    return Answer(True, f"revision {now} is the current one")
+        return refuse(f"{text}: etcd refuses it ({FUTURE_REVISION_ERROR})")
+    return allow(f"revision {now} is the current one")
 
 
 # -- defragmenting ---------------------------------------------------------------------------
@@ -50,27 +49,24 @@ def describe_reclaimed(name: str, before: int, after: int) -> str:
     return f"{name}: {si_bytes(before)} -> {si_bytes(after)}, {given} reclaimed"
 
 
-@guard(CanDefragment)
-def _defrag_target(args: CanDefragment, state: ClusterState) -> Answer:
+def check_can_defragment(args: CanDefragment, state: ClusterState) -> Answer:
     """Check that a member can be defragmented while the others keep serving."""
     row = state.row_of_member(args.member)
     name = sanitize(state.label(args.member))
     if row is None or not row.reading.answered or row.reading.status is None:
-        return Answer(False, f"{name} does not answer: it cannot be defragmented")
+        return refuse(f"{name} does not answer: it cannot be defragmented")
     if not row.is_voter:
-        return Answer(False, f"{name} is a learner, which etcd cannot defragment")
+        return refuse(f"{name} is a learner, which etcd cannot defragment")
     if len(state.voters) == 1:
         text = f"{name} is the only voter: no reads or writes while its database is rewritten"
-        return Answer(False, f"{text}, {about(space_of(row.reading.status))}", True)
+        return refuse(f"{text}, {about(space_of(row.reading.status))}", overridable=True)
     if state.leader_id == args.member:
         target = transferee(state)
         if target is None:
-            return Answer(False, f"{name} is the leader and no other voter can take over", True)
-        return Answer(
-            True, f"{name} is the leader: leadership is transferred to {sanitize(target.name)} first"
-        )
+            return refuse(f"{name} is the leader and no other voter can take over", overridable=True)
+        return allow(f"{name} is the leader: leadership is transferred to {sanitize(target.name)} first")
     others = "the other members keep the quorum" if state.server else "the others keep serving"
-    return Answer(True, f"{name} is not the leader: {others}")
+    return allow(f"{name} is not the leader: {others}")
 
 
 def about(space: Space) -> str:
@@ -108,19 +104,18 @@ def _space_reclaimed(args: SpaceReclaimed, state: ClusterState) -> CheckResult:
 # -- alarms ----------------------------------------------------------------------------------
 
 
-@guard(AlarmCauseResolved)
-def _alarm_cause(args: AlarmCauseResolved, state: ClusterState) -> Answer:
+def check_alarm_cause_resolved(args: AlarmCauseResolved, state: ClusterState) -> Answer:
     """Check that an alarm's cause is resolved. Only NOSPACE can be checked."""
     if args.kind != "NOSPACE":
-        return Answer(True, "")
+        return allow()
     usage = spaces(state, args.quota)
     for row, space in usage:
         if space.quota and space.size * 100 >= space.quota * QUOTA_FULL_PERCENT:
             text = f"{sanitize(row.name)} uses {si_bytes(space.size)} of its quota of {si_bytes(space.quota)}"
-            return Answer(False, f"{text}: etcd raises the alarm again with the next write", True)
+            return refuse(f"{text}: etcd raises the alarm again with the next write", overridable=True)
     if any(not space.quota for _, space in usage):
-        return Answer(True, "the quota is unknown: etcd before 3.6 does not report it")
-    return Answer(True, "every database is below its quota")
+        return allow("the quota is unknown: etcd before 3.6 does not report it")
+    return allow("every database is below its quota")
 
 
 @verification(AlarmGone)

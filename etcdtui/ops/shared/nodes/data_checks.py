@@ -21,7 +21,6 @@ from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import ABSENT, PRESENT, Presence, Unknown, attempt, split
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.nodes import DataIsOlder
-from etcdtui.ops.engine.guards import Answer, guard
 from etcdtui.ops.engine.plan import Check, Plan, Step, checks
 from etcdtui.ops.engine.records.last_seen import LastSeen, last_seen
 from etcdtui.ops.shared.copies.comparison import Effort
@@ -166,12 +165,6 @@ class StartCheck:
     def accepted(self) -> int | UnsetType:
         """Return the `StartNode.raft_index` that records the operator's acceptance of this data."""
         return self.held.raft_index if self.held is not None and self.problem else UNSET
-
-
-@guard(DataIsOlder)
-def _data_is_older(args: DataIsOlder, _state: ClusterState) -> Answer:
-    """Always refuse."""
-    return Answer(False, args.reason, not args.loses_data, args.loses_data)
 
 
 def _leader_status(state: ClusterState) -> EndpointStatus | None:

@@ -11,13 +11,14 @@ from etcdtui.ops.arguments.base import CheckArgs, Trait
 from etcdtui.ops.arguments.nodes import QuorumAfterLoss, StopAll, StopNode
 from etcdtui.ops.arguments.recovery import NoQuorum, QuorumLost, SalvageNeeded
 from etcdtui.ops.arguments.settings import Reconfigure
-from etcdtui.ops.engine import guards
+from etcdtui.ops.engine.answers import refuse
 from etcdtui.ops.engine.cancelling import stopped_nodes
-from etcdtui.ops.engine.guards import Answer
 from etcdtui.ops.engine.plan import Plan, all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts, Moment
 from etcdtui.ops.engine.resume import serves_again
 from etcdtui.ops.engine.safety.expectations import differences
+from etcdtui.ops.engine.safety.identity import removed_by
+from etcdtui.ops.shared.checks.quorum import check_quorum_after_loss
 from etcdtui.ops.shared.nodes.data_checks import data_without_leader, quorum_to_elect
 from etcdtui.ops.shared.nodes.steps import loss
 from etcdtui.providers.offline.data_dir import find_gap
@@ -29,7 +30,7 @@ def _has_guard(plan: Plan, *kinds: type[CheckArgs]) -> bool:
 
 
 def check_stops(facts: Facts) -> Answers:
-    """Protect the quorum of a serving cluster against the stops that no guard covers."""
+    """Protect the quorum of a serving cluster against the stops that list no `QuorumAfterLoss`."""
     plan = facts.plan
     state = facts.state
     if not state.members_known or not quorum_status(state).has_quorum:
@@ -48,15 +49,14 @@ def check_stops(facts: Facts) -> Answers:
             if guarded := check.args_of(QuorumAfterLoss):
                 stopped -= set(guarded.nodes)
 
-    removed = guards.removed_by(plan.steps)
+    removed = removed_by(plan.steps)
     voters = [
         (row, row.node)
         for row in state.voters
         if row.node and row.node.name in stopped and row.member_id not in removed
     ]
     if voters:
-        verdict = guards.evaluate(loss(voters, "stopping"), state)
-        yield Answer(verdict.ok, verdict.reason, verdict.overridable)
+        yield check_quorum_after_loss(QuorumAfterLoss.read(loss(voters, "stopping").args), state)
 
 
 def check_election(facts: Facts) -> Answers:
@@ -71,7 +71,7 @@ def check_election(facts: Facts) -> Answers:
     if gap := find_gap(data_without_leader(facts.provider, state, {}), quorum_to_elect(state)):
         way = Command("start-all" if gap.can_lead else "recover-quorum")
         text = f"a leader that lacks acknowledged writes could be elected: {gap.sentence()}; use {way}"
-        yield Answer(False, text, loses_data=True)
+        yield refuse(text, loses_data=True)
 
 
 def check_quorum_returns(facts: Facts) -> Answers:
@@ -88,7 +88,7 @@ def check_quorum_returns(facts: Facts) -> Answers:
     )
     if stopped and may_vote < quorum_to_elect(state):
         text = f"the membership cannot change without a quorum: start {name_list(stopped)} first"
-        yield Answer(False, f"{text}, with {Command('start-all')}", final=True)
+        yield refuse(f"{text}, with {Command('start-all')}", final=True)
 
 
 def check_expectations(facts: Facts) -> Answers:
@@ -105,7 +105,7 @@ def check_expectations(facts: Facts) -> Answers:
     if facts.plan.undoes and facts.plan.changed_since and facts.moment is not Moment.STEP:
         changes = "; ".join(facts.plan.changed_since)
         text = f"the cluster has changed since the undo was interrupted ({changes})"
-        yield Answer(False, f"{text}: {advice}", overridable=True)
+        yield refuse(f"{text}: {advice}", overridable=True)
 
     for step in facts.steps:
         for difference in differences(step, facts.state, facts.provider):

@@ -12,7 +12,7 @@ from etcdtui.ops.arguments.recovery import (
     QuorumLost,
     ServesAlone,
 )
-from etcdtui.ops.engine.guards import Answer, guard
+from etcdtui.ops.engine.answers import Answer, allow, refuse
 from etcdtui.ops.engine.verifications import CheckResult, undone_stop, verification
 
 
@@ -66,33 +66,34 @@ def _alone(args: ServesAlone, state: ClusterState) -> CheckResult:
     )
 
 
-@guard(QuorumLost)
-def _quorum_gone(args: QuorumLost, state: ClusterState) -> Answer:
+def check_quorum_lost(args: QuorumLost, state: ClusterState) -> Answer:
     status = quorum_status(state)
     if state.data_loss is not None and state.data_loss.keeper:
-        return Answer(False, "the recovery replaces the cluster that the other members have formed", True)
+        return refuse(
+            "the recovery replaces the cluster that the other members have formed", overridable=True
+        )
     if not state.members_known:
         text = "the member list is unknown, so a lost quorum cannot be confirmed"
         if state.members_error:
             text += f": {sanitize(state.members_error, 200)}"
-        return Answer(False, text, True)
+        return refuse(text, overridable=True)
     if status.has_quorum:
-        return Answer(
-            False, f"the cluster has its quorum ({status.sentence()}): replace the failed members instead"
-        )
+        return refuse(f"the cluster has its quorum ({status.sentence()}): replace the failed members instead")
     answering = sum(row.reading.answered for row in state.voters)
     if answering >= status.quorum:
-        return Answer(False, f"{answering} of {status.voters} voters answer: wait for their election", True)
+        return refuse(
+            f"{answering} of {status.voters} voters answer: wait for their election", overridable=True
+        )
     silent = [row for row in state.voters if not row.reading.answered and may_return(row)]
     silent = [row for row in silent if row.node is None or row.node.name not in args.old]
     startable = [row for row in silent if row.node and row.node.run_state is not RunState.UNKNOWN]
     if answering + len(startable) >= quorum_of(status.voters):
         names = ", ".join(sanitize(row.name) for row in startable)
-        return Answer(
-            False, f"starting {names} may restore the quorum without data loss: try that first", True
+        return refuse(
+            f"starting {names} may restore the quorum without data loss: try that first", overridable=True
         )
     if answering + len(silent) >= status.quorum:
         names = ", ".join(sanitize(row.name) for row in silent if row not in startable)
         text = f"the data of {names} could not be checked, and may restore the quorum without data loss"
-        return Answer(False, f"{text}: recover only if it is lost for good", True)
-    return Answer(True, f"{status.sentence()}, and too few nodes are left to bring it back")
+        return refuse(f"{text}: recover only if it is lost for good", overridable=True)
+    return allow(f"{status.sentence()}, and too few nodes are left to bring it back")

@@ -63,5 +63,5 @@ def check_restore_space(facts: Facts) -> Answers:
             yield Unknown(f"the free disk space ({sanitize(lacks.reason, 200)})")
         elif lacks:
             # A live restore is always overridden, and that must not cover a disk that has filled up since.
-            was_shown = any(refusal.check == HasDiskSpace.check for refusal in facts.plan.refusals)
+            was_shown = any(refusal.check.is_a(HasDiskSpace) for refusal in facts.plan.refusals)
             yield replace(no_space(lacks), overridable=facts.moment is Moment.REVIEW or was_shown)

@@ -28,7 +28,8 @@ from etcdtui.ops.arguments.rolling import (
     Transfer,
     VersionSwitched,
 )
-from etcdtui.ops.engine.guards import Answer, describe_node, guard, node_detail
+from etcdtui.ops.engine.answers import Answer, allow, refuse
+from etcdtui.ops.engine.node_text import describe_node, node_detail
 from etcdtui.ops.engine.verifications import CheckResult, running_voters, verification
 
 NODE_FAILURE_GRACE = 20.0
@@ -53,22 +54,21 @@ def _leader_moved(args: LeaderMoved, state: ClusterState) -> CheckResult:
     return CheckResult(leads(args, state), text)
 
 
-@guard(CanLead)
-def _leader_target(args: CanLead, state: ClusterState) -> Answer:
+def check_can_lead(args: CanLead, state: ClusterState) -> Answer:
     """Check that the target is a healthy voter in sync with the leader."""
     if leads(args, state):
-        return Answer(True, f"{sanitize(state.label(state.leader_id))} leads already")
+        return allow(f"{sanitize(state.label(state.leader_id))} leads already")
     row = state.row_of_member(args.target)
     leader = state.leader_row
     name = sanitize(state.label(args.target))
     if row is None or not is_healthy_voter(state, row):
-        return Answer(False, f"{name} is not a healthy voter and cannot lead")
+        return refuse(f"{name} is not a healthy voter and cannot lead")
     if leader is None or not leader.reading.answered:
-        return Answer(False, "the leader does not answer, and only it can transfer leadership")
+        return refuse("the leader does not answer, and only it can transfer leadership")
     behind = raft_lag(row, leader)
     if behind > TRANSFER_LAG:
-        return Answer(False, f"{name} is {behind} raft entries behind the leader", True)
-    return Answer(True, f"{name} is a healthy voter and up to date")
+        return refuse(f"{name} is {behind} raft entries behind the leader", overridable=True)
+    return allow(f"{name} is a healthy voter and up to date")
 
 
 # -- releases ------------------------------------------------------------------------------
@@ -108,13 +108,14 @@ def is_healthy(state: ClusterState, row: EndpointRow) -> bool:
     return is_healthy_voter(state, row)
 
 
-@guard(OthersHealthy)
-def _others_healthy(args: OthersHealthy, state: ClusterState) -> Answer:
+def check_others_healthy(args: OthersHealthy, state: ClusterState) -> Answer:
     if not state.members_known:
-        return Answer(False, "the member list is unknown, so the members' health cannot be checked", True)
+        return refuse(
+            "the member list is unknown, so the members' health cannot be checked", overridable=True
+        )
     if unhealthy := unhealthy_members(state, set(args.apart)):
-        return Answer(False, f"not all members are healthy: {', '.join(unhealthy)}", True)
-    return Answer(True, f"all other members are healthy: {quorum_status(state).sentence()}")
+        return refuse(f"not all members are healthy: {', '.join(unhealthy)}", overridable=True)
+    return allow(f"all other members are healthy: {quorum_status(state).sentence()}")
 
 
 @verification(HealthyAgain)
@@ -243,19 +244,16 @@ def _ready(args: DowngradeReady, state: ClusterState) -> CheckResult:
 # -- gates ---------------------------------------------------------------------------------
 
 
-@guard(CanUpgrade)
-def _upgrade_gates(args: CanUpgrade, state: ClusterState) -> Answer:
+def check_can_upgrade(args: CanUpgrade, state: ClusterState) -> Answer:
     gates = version_gates if args.stopped else upgrade_gates
     return _evaluated(gates(state, _version(args)))
 
 
-@guard(CanDowngrade)
-def _downgrade_gates(args: CanDowngrade, state: ClusterState) -> Answer:
+def check_can_downgrade(args: CanDowngrade, state: ClusterState) -> Answer:
     return _evaluated(downgrade_gates(state, _version(args)))
 
 
-@guard(CanSwitchBack)
-def _can_switch_back(args: CanSwitchBack, state: ClusterState) -> Answer:
+def check_can_switch_back(args: CanSwitchBack, state: ClusterState) -> Answer:
     """Check that a member can go back to an older version.
 
     The cluster version is raised a few seconds after all members run a higher minor version. From then on,
@@ -269,13 +267,12 @@ def _can_switch_back(args: CanSwitchBack, state: ClusterState) -> Answer:
     stored = (parse_version(status.storage_version or "") for status in state.answers)
     is_raised = any(version is not None and version.minor > wanted.minor for version in stored)
     if low is None or (silent and not is_raised) or low.minor <= wanted.minor:
-        return Answer(True, f"the cluster still accepts members with etcd {sanitize(args.version)}")
+        return allow(f"the cluster still accepts members with etcd {sanitize(args.version)}")
     if enabled is not None and enabled.minor == wanted.minor:
-        return Answer(True, f"a downgrade to etcd {wanted.minor} is enabled")
-    return Answer(
-        False,
+        return allow(f"a downgrade to etcd {wanted.minor} is enabled")
+    return refuse(
         f"every member runs etcd {low.minor}, so the cluster no longer accepts {sanitize(args.version)}: "
-        "finish the upgrade, or restore a snapshot into a new cluster",
+        "finish the upgrade, or restore a snapshot into a new cluster"
     )
 
 
@@ -286,5 +283,7 @@ def _version(args: CanUpgrade | CanDowngrade | CanSwitchBack) -> Version:
 def _evaluated(gates: tuple[Gate, ...]) -> Answer:
     closed = [gate for gate in gates if not gate.ok]
     if closed:
-        return Answer(False, "; ".join(gate.text for gate in closed), not any(gate.hard for gate in closed))
-    return Answer(True, "; ".join(gate.text for gate in gates))
+        return refuse(
+            "; ".join(gate.text for gate in closed), overridable=not any(gate.hard for gate in closed)
+        )
+    return allow("; ".join(gate.text for gate in gates))

@@ -39,7 +39,7 @@ from etcdtui.ops.engine.executors import (
     report_progress,
     stop,
 )
-from etcdtui.ops.engine.guards import evaluate
+from etcdtui.ops.shared.checks.quorum import check_quorum_after_loss
 from etcdtui.ops.shared.nodes.restart_check import check_restart
 from etcdtui.ops.shared.nodes.steps import start_again
 from etcdtui.ops.shared.rolling.checks import leads
@@ -97,7 +97,10 @@ def _upgrade_with_command(args: RestartWithVersion, context: Context) -> StepRes
     node = args.node
     installation = on_hosts(context.provider).installation(node)
     quorum = QuorumAfterLoss(nodes=(node,), doing="restarting")
-    is_overridden = not evaluate(quorum, context.state()).ok
+    is_overridden = not check_quorum_after_loss(quorum, context.state()).ok
+
+    def keeps_quorum() -> bool:
+        return check_quorum_after_loss(quorum, context.fresh()).ok
 
     def waiting(text: str) -> None:
         report_progress(text)
@@ -112,8 +115,8 @@ def _upgrade_with_command(args: RestartWithVersion, context: Context) -> StepRes
         return replace(installed, text=f"{installed.text}, which is running already")
     # The command may have changed the settings, and another member may have failed while it ran.
     check_restart(context.provider, context.settled(fresh=True), [node])
-    if not is_overridden and not wait_until(lambda: evaluate(quorum, context.fresh()).ok, CALL_TIMEOUT, 0.5):
-        reason = evaluate(quorum, context.state()).reason
+    if not is_overridden and not wait_until(keeps_quorum, CALL_TIMEOUT, 0.5):
+        reason = check_quorum_after_loss(quorum, context.state()).reason
         raise GuardRefused(f"{installed.text}, but {reason}", "resume the plan when the others are healthy")
     stop(lifecycle_of(context.provider), node, STOP_TIMEOUT)
     return installed.then(start_again(node, context))

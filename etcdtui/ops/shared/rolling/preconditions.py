@@ -27,7 +27,7 @@ from etcdtui.ops.arguments.rolling import (
     SwitchVersion,
 )
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.guards import Answer
+from etcdtui.ops.engine.answers import refuse
 from etcdtui.ops.engine.plan import all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.providers.capabilities import settings_of
@@ -60,7 +60,7 @@ def check_version_change(facts: Facts) -> Answers:
     )
     if not has_gates:
         for gate in storage_gates(facts.state):
-            yield Answer(False, gate.text, overridable=True)
+            yield refuse(gate.text, overridable=True)
 
 
 def _check_settings(target: Version, given: NodeSettings) -> tuple[Note, ...]:

@@ -11,7 +11,7 @@ from etcdtui.model.releases.upgrade import lowest
 from etcdtui.model.text import name_list, sanitize
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.rolling import RestartWithVersion, SwitchVersion
-from etcdtui.ops.engine.guards import Answer
+from etcdtui.ops.engine.answers import refuse
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.shared.nodes.data_checks import read_data
 from etcdtui.ops.shared.rolling.preconditions import target_version
@@ -46,7 +46,7 @@ def check_removal_marks(facts: Facts) -> Answers:
     if affected:
         problem = f"the data of {name_list(affected)} marks current members as removed"
         advice = f"stop the clients, and clear the marks with {Command('snapshot save')} and a restore"
-        yield Answer(False, f"{problem}, so etcd 3.6 would evict them: {advice}")
+        yield refuse(f"{problem}, so etcd 3.6 would evict them: {advice}")
 
 
 def _marks_current_member(data: StoredData, state: ClusterState) -> bool:

@@ -14,8 +14,8 @@ from etcdtui.ops.arguments.members import PromoteMember
 from etcdtui.ops.arguments.nodes import StartAll, StartNode, StopAll, StopNode
 from etcdtui.ops.arguments.rolling import RestartWithVersion, SwitchVersion
 from etcdtui.ops.arguments.settings import Reconfigure
+from etcdtui.ops.engine.answers import refuse
 from etcdtui.ops.engine.executors import only_reads
-from etcdtui.ops.engine.guards import Answer
 from etcdtui.ops.engine.plan import Plan, all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts, Moment
 from etcdtui.ops.shared.clients.dependent_plans import retires_node, started_nodes
@@ -129,9 +129,7 @@ def check_not_reverted(facts: Facts) -> Answers:
     if parts is None or is_exempt or facts.moment is Moment.REVIEW:
         return
     if reason := parts.owner.reverted_reason():
-        yield Answer(
-            False, f"{reason}: pause it, follow {Command('diagnose')}, and make a new plan", final=True
-        )
+        yield refuse(f"{reason}: pause it, follow {Command('diagnose')}, and make a new plan", final=True)
 
 
 def check_owner_paused(facts: Facts) -> Answers:
@@ -146,4 +144,4 @@ def check_owner_paused(facts: Facts) -> Answers:
     for manager in parts.owner.managers(with_policy=True):
         text, is_dangerous = _risk(manager, changes)
         if is_dangerous and not manager.advice:
-            yield Answer(False, text, overridable=True)
+            yield refuse(text, overridable=True)

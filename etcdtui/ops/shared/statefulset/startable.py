@@ -13,7 +13,7 @@ from etcdtui.ops.arguments.members import PromoteMember
 from etcdtui.ops.arguments.nodes import KillNode, RestartNode, StopAll, StopNode
 from etcdtui.ops.arguments.recovery import EndOperation
 from etcdtui.ops.arguments.rolling import RestartWithVersion
-from etcdtui.ops.engine.guards import Answer
+from etcdtui.ops.engine.answers import refuse
 from etcdtui.ops.engine.plan import Step, all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.shared.checks.archived_data import require_finished
@@ -55,7 +55,7 @@ def check_pods_return(facts: Facts) -> Answers:
             )
         reasons.append(text)
     for reason in reasons:
-        yield Answer(False, reason, overridable=True)
+        yield refuse(reason, overridable=True)
 
 
 def check_hold_can_end(facts: Facts) -> Answers:

@@ -18,11 +18,11 @@ from etcdtui.etcd.access import Credentials, Target
 from etcdtui.etcd.errors import explain
 from etcdtui.etcd.rpc.endpoint import Endpoint
 from etcdtui.ops.actions.access.auth import root_step
-from etcdtui.ops.engine import runner
 from etcdtui.ops.engine.executors import EXECUTORS, Context
 from etcdtui.ops.engine.plan import Args, Outcome, Step
 from etcdtui.providers.endpoints import EndpointsProvider
 from etcdtui.runtime.session import Session
+from tests.ops.reviews import run
 from tests.support.consoles import do, done, ready, session_on
 from tests.support.etcd import EtcdCluster, running
 from tests.support.tools import CURRENT, OLD_TOO
@@ -86,9 +86,7 @@ def test_enable_and_disable_authentication(cluster: EtcdCluster, tmp_path: Path,
         # A second run changes nothing, so there is nothing to undo.
         plan = session.prepare("auth-enable", None, GIVEN)
         cut = replace(plan, steps=(*plan.steps, Step("no.such", {}, "fail", "fail")))
-        failed = runner.run(
-            cut, session, store=session.changes.store, executors=EXECUTORS | {"no.such": _fail}
-        )
+        failed = run(cut, session, store=session.changes.store, executors=EXECUTORS | {"no.such": _fail})
         assert failed.outcome is Outcome.FAILED
         (left,) = session.interrupted()
         with pytest.raises(UsageError, match="can be undone"):
@@ -147,7 +145,7 @@ def test_auth_enable_interrupted_by_an_election_has_an_unknown_outcome(
         resumed = session.resume(left)
         cut = replace(resumed, steps=(*resumed.steps, Step("no.such", {}, "fail", "fail")))
         table = EXECUTORS | {"no.such": _fail}
-        assert runner.run(cut, session, store=session.changes.store, executors=table).steps_done == 1
+        assert run(cut, session, store=session.changes.store, executors=table).steps_done == 1
         with pytest.raises(CalledProcessError):
             cluster.etcdctl("user", "list")
         (left,) = session.interrupted()

@@ -12,12 +12,13 @@ from etcdtui.model.leftovers import ARCHIVE, STAGED, Leftover, Survey
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.actions.cleanup import preconditions
 from etcdtui.ops.arguments.cleanup import RemoveLeftovers, Selected
-from etcdtui.ops.engine.guards import Answer
+from etcdtui.ops.engine.answers import Answer
 from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.engine.preconditions import Facts, Moment
 from etcdtui.ops.shared.copies.comparison import Effort
 from etcdtui.ops.shared.copies.mark import ClusterMark
 from etcdtui.ops.shared.copies.notes import ArchiveNote
+from etcdtui.ops.shared.copies.reading import CopyReader
 from etcdtui.providers.offline.data_dir import StoredData
 from etcdtui.providers.offline.recent_writes import DataCopy
 from tests.ops.engine.interrupted import left
@@ -60,7 +61,7 @@ def refusal(check, leftover, now=COMPACTED, *, state=SERVING, thorough=None, mom
     provider = SimpleNamespace(name="p", leftovers=SimpleNamespace(find=lambda _node: Survey((leftover,))))
 
     request = SimpleNamespace(state=state, provider=provider)
-    facts = Facts(plan, plan.steps, request, Reader(state, now, thorough), moment)
+    facts = Facts(plan, plan.steps, request, moment, readers={CopyReader: Reader(state, now, thorough)})
     refusals = [answer for answer in check(facts) if isinstance(answer, Answer)]
     assert all(answer.loses_data and not answer.ok for answer in refusals)
     return "; ".join(answer.reason for answer in refusals)

@@ -9,10 +9,11 @@ from etcdtui.model.leftovers import ARCHIVE, VOLUME, Leftover, Survey
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.actions.cleanup.preconditions import check_volumes
 from etcdtui.ops.arguments.cleanup import RemoveLeftovers, Selected
-from etcdtui.ops.engine.guards import Answer
+from etcdtui.ops.engine.answers import Answer
 from etcdtui.ops.engine.plan import Step
-from etcdtui.ops.engine.preconditions import Facts, Moment
+from etcdtui.ops.engine.preconditions import Facts
 from etcdtui.ops.shared.cleanup.survey import reason_to_keep
+from etcdtui.ops.shared.copies.reading import CopyReader
 from tests.ops.engine.interrupted import left
 from tests.ops.worlds import simple
 
@@ -31,7 +32,7 @@ def refusal(writes, found=ONLY_CLAIM):
     )
 
     facts = Facts(
-        plan, plan.steps, SimpleNamespace(state=simple(3), provider=provider), reader, Moment.REVIEW
+        plan, plan.steps, SimpleNamespace(state=simple(3), provider=provider), readers={CopyReader: reader}
     )
     refusals = [answer for answer in check_volumes(facts) if isinstance(answer, Answer)]
     assert all(answer.loses_data and not answer.ok for answer in refusals)

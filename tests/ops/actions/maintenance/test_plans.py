@@ -11,7 +11,6 @@ from etcdtui.model.cluster import ClusterState, revision_at, with_revision
 from etcdtui.model.state.quorum import is_healthy_voter
 from etcdtui.ops.actions.maintenance import actions
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.guards import evaluate
 from etcdtui.ops.engine.plan import Check, Plan
 from etcdtui.ops.engine.records import store
 from etcdtui.ops.engine.records.store import StepState, StepStatus, StoredPlan
@@ -19,6 +18,7 @@ from etcdtui.ops.engine.resume import InterruptedPlan, finish_plan
 from etcdtui.ops.engine.verifications import run_check
 from etcdtui.ops.shared.maintenance.executors import still_compacts
 from tests.model.build import snapshot, up
+from tests.ops.reviews import evaluate
 from tests.ops.worlds import PlanningProvider, World, simple, worlds
 
 

@@ -18,7 +18,6 @@ from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.recovery import StageRestore
 from etcdtui.ops.engine.action import Request, make_plan
 from etcdtui.ops.engine.executors import EXECUTORS, Context
-from etcdtui.ops.engine.guards import evaluate
 from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.engine.preconditions import RunningChecks
 from etcdtui.ops.preconditions import PRECONDITIONS
@@ -29,7 +28,7 @@ from etcdtui.ops.shared.recovery.disk_space import missing_space
 from etcdtui.ops.shared.recovery.restore_source import RestoreSource, restore_source
 from etcdtui.providers.offline.data_dir import Disk, StoredData, measure
 from tests.ops.actions.rolling.planning import says
-from tests.ops.reviews import facts_of, reviewed
+from tests.ops.reviews import evaluate, facts_of, reviewed
 from tests.ops.worlds import CLUSTER, ManagingProvider, PlanningProvider, simple
 
 NODES = ("n1", "n2", "n3")

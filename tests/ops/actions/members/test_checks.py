@@ -12,7 +12,6 @@ from etcdtui.model.cluster import ClusterState, Member, RunState
 from etcdtui.model.findings.consistency import MEMBER_LAG_WARNING
 from etcdtui.ops.actions.members.checks import MAX_NODE_RESTARTS, RESTART_GRACE, member_name_in
 from etcdtui.ops.arguments.members import OfMember
-from etcdtui.ops.engine.guards import evaluate
 from etcdtui.ops.engine.plan import Check
 from etcdtui.ops.engine.verifications import run_check
 from etcdtui.providers.capabilities import is_managed, lifecycle_of
@@ -21,6 +20,7 @@ from etcdtui.providers.released.shapes import adapt
 from tests.model.state.states import at, seen, since
 from tests.ops.actions.members.planning import follows, with_node
 from tests.ops.random_worlds import peer
+from tests.ops.reviews import evaluate
 from tests.ops.worlds import ManagingProvider
 
 NOBODY = ClusterState("lab", members_error="no answer")

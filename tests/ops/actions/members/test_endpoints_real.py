@@ -12,7 +12,7 @@ import pytest
 
 from etcdtui.errors import GuardRefused, UsageError
 from etcdtui.model.notes import NoteKind
-from etcdtui.ops.engine.guards import GuardResult
+from etcdtui.ops.engine.answers import Answer
 from etcdtui.ops.engine.plan import Outcome, Plan
 from etcdtui.providers.endpoints import EndpointsProvider
 from etcdtui.runtime.session import Session
@@ -46,11 +46,11 @@ def said_by_etcd(cluster: EtcdCluster, version: str, *args: str) -> str:
     return ""
 
 
-def refusals(session: Session, plan: Plan) -> list[GuardResult]:
+def refusals(session: Session, plan: Plan) -> list[Answer]:
     return [v for v in session.verdicts(plan) if not v.ok and "etcd says" in v.reason]
 
 
-def agree(verdict: GuardResult, said: str) -> None:
+def agree(verdict: Answer, said: str) -> None:
     """Assert that the verdict quotes etcd's error. Some etcdctl versions omit the "etcdserver:" prefix."""
     words = verdict.reason.split('"')[1].removeprefix("etcdserver: ")
     assert words.lower() in said.lower(), (verdict.reason, said)

@@ -8,9 +8,9 @@ import pytest
 
 from etcdtui.errors import GuardRefused, UsageError
 from etcdtui.model.settings.arguments import of_argv
-from etcdtui.ops.engine.guards import evaluate
 from tests.ops.actions.members.planning import JOIN, make, said, verbs, world
 from tests.ops.actions.rolling.planning import ReleasesProvider
+from tests.ops.reviews import evaluate
 
 
 @pytest.mark.parametrize("version", ["3.6.0", "3.6.3"])

@@ -16,7 +16,6 @@ from etcdtui.ops.actions.members import steps
 from etcdtui.ops.engine import resume
 from etcdtui.ops.engine.action import Request, prompts
 from etcdtui.ops.engine.executors import EXECUTORS
-from etcdtui.ops.engine.guards import GUARDS, evaluate, review
 from etcdtui.ops.engine.plan import Check, Plan, Step, bind_member
 from etcdtui.ops.engine.records import store
 from etcdtui.ops.engine.records.store import StepState, StepStatus, StoredPlan
@@ -28,6 +27,7 @@ from etcdtui.providers.parts.hosts import HostAccess
 from tests.ops.actions.members.planning import BY_ID, JOIN, make, said, verbs, world
 from tests.ops.actions.nodes.planning import Bare
 from tests.ops.random_worlds import GrowingProvider, Seat, World, client, peer
+from tests.ops.reviews import evaluate, live_names, review
 from tests.ops.worlds import shown, simple, stubs
 
 KEYS = {
@@ -62,7 +62,7 @@ def test_plans_are_serializable_and_use_registered_names(plan: Plan) -> None:
     assert Plan.from_json(json.loads(json.dumps(plan.to_json()))) == plan
     for step in (s for planned in plan.steps for s in (planned, planned.undo) if s is not None):
         assert step.verb in EXECUTORS
-        assert {g.name for g in step.guards} <= GUARDS.keys()
+        assert {g.name for g in step.guards} <= live_names()
         assert step.verify is None or step.verify.name in VERIFICATIONS
         assert step.call
     assert plan.consequences

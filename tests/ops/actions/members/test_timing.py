@@ -18,9 +18,9 @@ from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import EXECUTORS, Context, reporting_to
 from etcdtui.ops.engine.plan import Outcome, Plan
 from etcdtui.ops.engine.records.store import PlanStore
-from etcdtui.ops.engine.runner import run
 from etcdtui.ops.registry import ACTIONS
 from tests.ops.random_worlds import Seat, client, peer
+from tests.ops.reviews import run
 from tests.ops.scripted import Cluster, clock, cluster
 from tests.ops.worlds import CLUSTER, answer, picture, simple, url
 

@@ -10,15 +10,14 @@ import pytest
 
 from etcdtui.errors import NotOffered, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Reading, RunState
-from etcdtui.ops.engine import guards
 from etcdtui.ops.engine.action import Request, Scope
 from etcdtui.ops.engine.executors import EXECUTORS
-from etcdtui.ops.engine.guards import GUARDS
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.verifications import VERIFICATIONS
 from etcdtui.ops.registry import ACTIONS, actions_for
 from etcdtui.providers.base import Provider
 from tests.ops.actions.nodes.planning import Bare
+from tests.ops.reviews import live_names, review
 from tests.ops.worlds import PlanningProvider, answer, member, node, picture, silent, simple, url
 
 BY_ID = {a.id: a for a in ACTIONS}
@@ -82,7 +81,7 @@ def test_plans_are_serializable_and_use_registered_names(action: str) -> None:
     assert Plan.from_json(json.loads(json.dumps(plan.to_json()))) == plan
     for step in _all_steps(plan):
         assert step.verb in EXECUTORS
-        assert {g.name for g in step.guards} <= GUARDS.keys()
+        assert {g.name for g in step.guards} <= live_names()
         assert step.verify is not None and step.verify.name in VERIFICATIONS
         assert step.call
     assert (plan.id, plan.action, plan.cluster_name, plan.cluster_id) == ("p1", action, "lab", 0xC1)
@@ -130,7 +129,7 @@ def test_move_leader_requires_a_voter_that_is_not_the_leader() -> None:
     action = BY_ID["move-leader"]
     plan = action.plan(Request(shot, PlanningProvider(), other, {}, "p1"))
     assert plan.steps[0].args == {"from": None, "target": other.member_id}
-    assert all(verdict.ok for verdict in guards.review(plan, shot))
+    assert all(verdict.ok for verdict in review(plan, shot))
     with pytest.raises(UsageError, match="leads already"):
         action.plan(Request(shot, PlanningProvider(), leads))
     with pytest.raises(UsageError, match="needs a member"):

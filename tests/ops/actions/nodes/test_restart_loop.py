@@ -11,9 +11,10 @@ from etcdtui.model.cluster import RunState
 from etcdtui.ops.actions.nodes.start_all import plan_start_all
 from etcdtui.ops.actions.nodes.start_stop import plan_start_node
 from etcdtui.ops.arguments.nodes import MemberHealthy
-from etcdtui.ops.engine import guards, waiting
+from etcdtui.ops.engine import waiting
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.verifications import run_check
+from tests.ops.reviews import evaluate
 from tests.ops.worlds import PlanningProvider, answer, member, node, picture, silent, url
 
 
@@ -42,8 +43,8 @@ def test_start_of_a_restarting_unit_runs_unless_its_member_is_back(is_back):
     plan = plan_start_node(Request(down, PlanningProvider(), down.row_of_node("n3"), {}, "p1"))
 
     (check,) = plan.steps[0].guards
-    assert guards.evaluate(check, down).ok
-    assert guards.evaluate(check, cluster(responds=is_back)).ok is not is_back
+    assert evaluate(check, down).ok
+    assert evaluate(check, cluster(responds=is_back)).ok is not is_back
 
 
 @pytest.mark.parametrize(

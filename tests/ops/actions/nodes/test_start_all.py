@@ -10,11 +10,11 @@ import pytest
 from etcdtui.errors import GuardRefused, NodeError, NotOffered
 from etcdtui.model.cluster import ClusterState, RunState
 from etcdtui.model.notes import Topic
-from etcdtui.ops.engine.guards import review
 from etcdtui.ops.engine.plan import Plan
 from etcdtui.ops.shared.nodes.data_checks import StartCheck, check_votes
 from etcdtui.providers.offline.data_dir import StoredData, find_gap
 from tests.ops.actions.nodes.planning import disk, disks, order, planned
+from tests.ops.reviews import review
 from tests.ops.shared.nodes.disks import Disks, unlisted
 from tests.ops.worlds import (
     OrchestratedProvider,

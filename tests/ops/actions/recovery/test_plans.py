@@ -15,10 +15,10 @@ from etcdtui.model.state.unfinished import OperationRecord
 from etcdtui.ops.actions.recovery import actions
 from etcdtui.ops.actions.recovery.take_over import plan_take_over
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.guards import evaluate
 from etcdtui.ops.engine.plan import Check
 from etcdtui.ops.shared.recovery.steps import pairs_of
 from etcdtui.providers.offline.data_dir import StoredData
+from tests.ops.reviews import evaluate
 from tests.ops.worlds import ManagingProvider, PlanningProvider, simple
 
 

@@ -12,12 +12,12 @@ from etcdtui.model.cluster import RunState
 from etcdtui.model.state.quorum import transferee
 from etcdtui.ops.actions.rolling import ROLLING_RESTART
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.guards import evaluate
 from etcdtui.ops.engine.plan import Check, Plan
 from etcdtui.ops.engine.verifications import run_check
 from etcdtui.ops.shared.rolling import steps
 from etcdtui.ops.shared.rolling.checks import is_healthy
 from tests.ops.actions.rolling.planning import verbs
+from tests.ops.reviews import evaluate
 from tests.ops.worlds import (
     PlanningProvider,
     World,

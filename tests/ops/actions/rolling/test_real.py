@@ -11,9 +11,9 @@ from etcdtui.ops.actions.rolling import ROLLING_RESTART
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import EXECUTORS
 from etcdtui.ops.engine.plan import Outcome
-from etcdtui.ops.engine.runner import run
 from tests.ops.actions.rolling.contexts import context_of
 from tests.ops.actions.rolling.planning import verbs
+from tests.ops.reviews import run
 from tests.providers.local.support import demo, etcdctl, healthy, wait_healthy
 from tests.support.etcd import freeze
 from tests.support.timeouts import scaled_timeout

@@ -16,13 +16,12 @@ from etcdtui.model.settings.environment import of_environment
 from etcdtui.ops.actions import rolling as actions
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import EXECUTORS
-from etcdtui.ops.engine.guards import GUARDS, evaluate
 from etcdtui.ops.engine.plan import Check, Plan
 from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ops.engine.verifications import run_check
 from tests.etcd.encoded import HEADER, number, serving, text
 from tests.ops.actions.rolling.planning import Packaged, ReleasesProvider, verbs, versions
-from tests.ops.reviews import planned_by
+from tests.ops.reviews import evaluate, live_names, planned_by
 from tests.ops.worlds import PlanningProvider, simple
 
 
@@ -95,7 +94,7 @@ def test_upgrade_gates_check_health_alarms_and_the_minimum_35_patch() -> None:
     skips = evaluate(check, replace(versions(*("3.4.23",) * 3), alarms=(Alarm(2, "NOSPACE"),)))
     assert (skips.ok, skips.overridable) == (False, False)
     assert "not healthy: n3" in evaluate(Check("upgrade-gates", {"version": "3.5.2"}), simple(3, (3,))).reason
-    assert "upgrade-gates" in GUARDS
+    assert "upgrade-gates" in live_names()
 
 
 def test_unsupported_settings_are_detected_at_planning() -> None:

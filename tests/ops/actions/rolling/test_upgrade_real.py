@@ -16,11 +16,11 @@ from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import EXECUTORS
 from etcdtui.ops.engine.plan import Outcome, Plan
 from etcdtui.ops.engine.records.audit import AuditLog
-from etcdtui.ops.engine.runner import run
 from etcdtui.providers.local.cluster import cluster_version
 from etcdtui.providers.local.demo import open_demo
 from etcdtui.providers.local.provider import LocalProvider
 from tests.ops.actions.rolling.contexts import context_of
+from tests.ops.reviews import run
 from tests.providers.local.support import QUICK, demo, wait_healthy
 from tests.support.etcd import running
 from tests.support.etcdctl_runner import etcdctl_runner

@@ -9,9 +9,9 @@ from etcdtui.model.settings.arguments import changed_flags, of_argv
 from etcdtui.model.settings.effective import resolve
 from etcdtui.ops.actions.settings.harden import plan_harden
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.guards import evaluate
 from etcdtui.providers.settings.node_config import NodeConfig
 from etcdtui.providers.settings.node_files import FileEdit
+from tests.ops.reviews import evaluate
 from tests.ops.shared.nodes.disks import never_started
 from tests.ops.worlds import ManagingProvider, simple
 

@@ -14,9 +14,9 @@ from etcdtui.ops.actions.undelete import plan
 from etcdtui.ops.actions.undelete.chosen import ChosenKey, ChosenKeys, Position
 from etcdtui.ops.arguments.backups import UndeleteKeys
 from etcdtui.ops.engine.executors import Context
-from etcdtui.ops.engine.guards import evaluate
 from etcdtui.ops.engine.plan import Check
 from tests.ops.actions.rolling.planning import says
+from tests.ops.reviews import evaluate
 from tests.ops.worlds import simple
 
 

@@ -11,8 +11,8 @@ from etcdtui.errors import StoreError
 from etcdtui.ops.engine.plan import Outcome
 from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ops.engine.records.store import PlanStore
-from etcdtui.ops.engine.runner import run
 from tests.ops.engine.timing import START, STOP, planned
+from tests.ops.reviews import run
 from tests.ops.scripted import clock, cluster
 
 __all__ = ["clock", "cluster"]

@@ -12,10 +12,10 @@ from etcdtui.model.notes import warning
 from etcdtui.model.state.dependents import Dependent, Readiness
 from etcdtui.ops.engine.plan import Outcome, Plan, Step
 from etcdtui.ops.engine.review import leading_warnings
-from etcdtui.ops.engine.runner import run
 from etcdtui.ops.engine.safety import closing
 from etcdtui.ops.shared.clients.dependent_plans import with_dependents
 from tests.ops.engine.timing import planned
+from tests.ops.reviews import run
 from tests.ops.scripted import Signal, clock, cluster
 
 __all__ = ["clock", "cluster"]

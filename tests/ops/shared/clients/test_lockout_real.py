@@ -10,7 +10,7 @@ import pytest
 
 from etcdtui.errors import GuardRefused, Refused
 from etcdtui.ops.arguments.access import ClientsKeepAccess
-from etcdtui.ops.engine.plan import Refusal
+from etcdtui.ops.engine.answers import Answer, Check
 from etcdtui.ops.shared.clients import lockout
 from tests.cli.command import Cli
 from tests.providers.local.support import etcdctl
@@ -130,4 +130,5 @@ def test_unreadable_keys_do_not_pass_the_guard(tmp_path, monkeypatch):
         for setting in ("max-request-bytes=512KiB", "enable-grpc-gateway=false"):
             plan = prepare(session, "settings-set", options={"settings": setting})
             assert "too many requests" in plan.notes[0].text
-            assert Refusal(ClientsKeepAccess.check, plan.notes[0].text, overridable=True) in plan.refusals
+            check = Check(ClientsKeepAccess.check)
+            assert Answer(False, plan.notes[0].text, overridable=True, check=check) in plan.refusals

@@ -12,8 +12,8 @@ from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.members import ArchiveOldData, DiscardData, RemoveMember
 from etcdtui.ops.arguments.recovery import ArchiveData, CopyData, EndOperation
 from etcdtui.ops.engine.action import Request
+from etcdtui.ops.engine.answers import Answer
 from etcdtui.ops.engine.data_seen import DataSeen
-from etcdtui.ops.engine.guards import Answer
 from etcdtui.ops.engine.plan import Mode, Step
 from etcdtui.ops.engine.preconditions import Facts
 from etcdtui.ops.engine.records import last_seen
@@ -155,7 +155,7 @@ class Copies(CopyReader):
 
 def refusals(plan, state, data, **fields):
     reader = Copies(PlanningProvider(), state, data)
-    facts = Facts(plan, plan.steps, Request(state, reader.provider), reader, **fields)
+    facts = Facts(plan, plan.steps, Request(state, reader.provider), readers={CopyReader: reader}, **fields)
     return [answer for answer in check_writes_kept(facts) if isinstance(answer, Answer)]
 
 
@@ -204,7 +204,11 @@ PLANNED_LOSS = effect("the planner states a loss", topic=Topic.LOSS)
 def judged(steps, reader):
     """Return whether the steps need consent to lose data, and the text of their warnings."""
     plan = replace(left("-" * len(steps), *steps).entry.plan, notes=(PLANNED_LOSS,))
-    answers = list(check_writes_kept(Facts(plan, plan.steps, Request(reader.state, reader.provider), reader)))
+    answers = list(
+        check_writes_kept(
+            Facts(plan, plan.steps, Request(reader.state, reader.provider), readers={CopyReader: reader})
+        )
+    )
     needs_consent = any(answer.loses_data for answer in answers if isinstance(answer, Answer))
     return needs_consent, "; ".join(note.text for note in answers if not isinstance(note, Answer))
 
@@ -287,7 +291,11 @@ def compared_as(comparison, state, **copies):
 
 def advice(step, reader):
     plan = left("-", step).entry.plan
-    answers = list(check_writes_kept(Facts(plan, plan.steps, Request(reader.state, reader.provider), reader)))
+    answers = list(
+        check_writes_kept(
+            Facts(plan, plan.steps, Request(reader.state, reader.provider), readers={CopyReader: reader})
+        )
+    )
     assert all(answer.loses_data and not answer.ok for answer in answers if isinstance(answer, Answer))
     return "; ".join(answer.reason for answer in answers if isinstance(answer, Answer))
 

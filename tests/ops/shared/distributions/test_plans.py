@@ -10,7 +10,6 @@ from etcdtui.model.cluster import Alarm, RunState
 from etcdtui.model.distributions import Distribution, Server
 from etcdtui.model.findings.availability import learners
 from etcdtui.model.notes import NoteKind
-from etcdtui.ops.engine import guards
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.reach import plan_within_reach
 from etcdtui.ops.registry import ACTIONS
@@ -18,6 +17,7 @@ from etcdtui.ops.shared.backups.save_snapshot import restore_needs
 from etcdtui.ops.shared.backups.snapshots import SnapshotError
 from tests.model.build import down, member, node, snapshot, up
 from tests.ops.random_worlds import GrowingProvider
+from tests.ops.reviews import review
 
 K3S, RKE2, K0S = Distribution
 ROOT = "/srv/my data"
@@ -56,7 +56,7 @@ def texts(made, kind):
 
 
 def refusals(made, state):
-    return " ".join(verdict.reason for verdict in guards.review(made, state) if not verdict.ok)
+    return " ".join(verdict.reason for verdict in review(made, state) if not verdict.ok)
 
 
 @pytest.mark.parametrize("distribution", Distribution)

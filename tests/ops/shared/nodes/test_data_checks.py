@@ -13,7 +13,6 @@ from msgspec import UNSET
 
 from etcdtui.errors import GuardRefused, NodeError, OutcomeUnknown
 from etcdtui.model.cluster import ClusterState, RunState
-from etcdtui.ops.engine.guards import evaluate
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.records import last_seen
 from etcdtui.ops.shared.nodes.data_checks import (
@@ -26,6 +25,7 @@ from etcdtui.ops.shared.nodes.data_checks import (
 from etcdtui.providers.offline.data_dir import StoredData
 from etcdtui.providers.offline.raft_log import TIME_RANGE, LogStart
 from tests.ops.actions.rolling.planning import says
+from tests.ops.reviews import evaluate
 from tests.ops.shared.nodes.disks import (
     ALL_DOWN,
     EMPTY,

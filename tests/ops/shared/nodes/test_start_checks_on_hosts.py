@@ -7,7 +7,6 @@ import pytest
 
 from etcdtui.errors import AlreadyDone, GuardRefused
 from etcdtui.model.cluster import RunState
-from etcdtui.ops.engine.guards import evaluate
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.records import last_seen
 from etcdtui.ops.shared.nodes import data_checks
@@ -22,6 +21,7 @@ from etcdtui.ops.shared.nodes.data_checks import (
 from tests.ops.actions.members.planning import with_node
 from tests.ops.actions.nodes.planning import disks, order, planned
 from tests.ops.actions.rolling.planning import lost, says
+from tests.ops.reviews import evaluate
 from tests.ops.shared.nodes.disks import (
     ALL_DOWN,
     EMPTY,

@@ -19,7 +19,6 @@ from etcdtui.ops.actions.recovery import actions
 from etcdtui.ops.arguments.recovery import REVISION_BUMP
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import EXECUTORS, Context
-from etcdtui.ops.engine.guards import evaluate
 from etcdtui.ops.engine.plan import Check
 from etcdtui.ops.engine.records import last_seen
 from etcdtui.ops.engine.verifications import run_check
@@ -37,6 +36,7 @@ from tests.ops.actions.members.planning import with_node
 from tests.ops.actions.recovery.together import TogetherProvider
 from tests.ops.actions.rolling.planning import says
 from tests.ops.random_worlds import peer
+from tests.ops.reviews import evaluate
 from tests.ops.shared.nodes.disks import EMPTY, Disks, full
 from tests.ops.worlds import CLUSTER, ManagingProvider, OrchestratedProvider, PlanningProvider, stubs
 

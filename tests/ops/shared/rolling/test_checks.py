@@ -14,13 +14,13 @@ from etcdtui.model.cluster import ClusterState, EndpointRow, Reading, RunState
 from etcdtui.model.state.quorum import TRANSFER_LAG
 from etcdtui.ops import registry  # noqa: F401  # registers the executors
 from etcdtui.ops.engine.executors import EXECUTORS
-from etcdtui.ops.engine.guards import evaluate
 from etcdtui.ops.engine.plan import Check
 from etcdtui.ops.engine.verifications import run_check
 from etcdtui.ops.shared.rolling.checks import NODE_FAILURE_GRACE, is_healthy
 from tests.model.state.states import at, seen
 from tests.ops.actions.members.planning import follows, with_node
 from tests.ops.actions.rolling.planning import lost, says
+from tests.ops.reviews import evaluate
 from tests.ops.scripted import Cluster, clock, cluster
 from tests.ops.worlds import PlanningProvider
 

@@ -16,7 +16,6 @@ from etcdtui.model.findings.rules import ranked, unchecked
 from etcdtui.model.state.topology import join_rows
 from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.guards import review
 from etcdtui.ops.shared.statefulset.lost_pods import with_lost_pods
 from etcdtui.providers.kube.connection.api import ApiError, ApiForbidden
 from etcdtui.providers.kube.statefulset.bitnami import image_scripts
@@ -27,6 +26,7 @@ from etcdtui.providers.offline.data_dir import StoredData
 from etcdtui.runtime.diagnosis.remedies import RemedyPlanner
 from etcdtui.runtime.session import Session
 from tests.model.build import up
+from tests.ops.reviews import review
 from tests.providers.kube.sets import Shape
 from tests.providers.kube.statefulset.pods.offline import BY_ID, SPACE, Objects
 from tests.providers.kube.statefulset.pods.offline import offline as offline

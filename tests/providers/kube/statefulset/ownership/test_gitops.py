@@ -238,7 +238,7 @@ def planned(open_provider, action, node="", meta=None, **options):
 
 
 def is_guarded(plan):
-    return any(refusal.check == OwnerPaused.check for refusal in plan.refusals)
+    return any(refusal.check.is_a(OwnerPaused) for refusal in plan.refusals)
 
 
 @pytest.mark.parametrize(

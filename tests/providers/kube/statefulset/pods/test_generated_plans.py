@@ -15,9 +15,9 @@ import pytest
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.guards import review
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.providers.kube.provider import KubeProvider
+from tests.ops.reviews import review
 from tests.providers.kube.sets import DEVIATIONS, SIZE, pairs, refusal, shape_of
 from tests.providers.kube.statefulset.pods.offline import BY_ID, SPACE, Objects, deletes
 from tests.providers.kube.statefulset.pods.offline import offline as offline

@@ -88,7 +88,7 @@ def test_working_pods_keep_their_template_while_the_new_one_fails(offline, reaso
     assert [finding.remedies for finding in findings if finding.code is Code.POD_OUTDATED] == [()]
     for node, expected in (("etcd-0", is_guarded), ("etcd-2", False)):
         plan = reviewed(plan_of(RestartNode(node, "")), Request(state, provider), check_pods_return)
-        assert any(refusal.check == PodReturns.check for refusal in plan.refusals) == expected
+        assert any(refusal.check.is_a(PodReturns) for refusal in plan.refusals) == expected
 
 
 def test_terminating_pod_is_not_promoted(offline):  # noqa: F811

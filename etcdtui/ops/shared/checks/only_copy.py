@@ -1,0 +1,69 @@
+"""The preconditions that protect the only copy of the data, after a cluster has lost it."""
+
+from __future__ import annotations
+
+from etcdtui.model.notes import warning
+from etcdtui.model.text import sanitize
+from etcdtui.ops.arguments.backups import SaveStoppedNode
+from etcdtui.ops.arguments.base import Trait
+from etcdtui.ops.arguments.members import UpdatePeerUrls
+from etcdtui.ops.arguments.recovery import ArchiveData, CopyData
+from etcdtui.ops.engine.answers import refuse
+from etcdtui.ops.engine.plan import Plan
+from etcdtui.ops.engine.preconditions import Answers, Facts, Moment
+from etcdtui.ops.shared.nodes.pods import has_member_scripts
+
+_ENDANGERS_DATA = Trait.SAVES_SNAPSHOT | Trait.STARTS | Trait.MAY_RESTART | Trait.CHANGES_MEMBERS
+"""Once a node starts, the leader can overwrite its data, and the start script of a pod can delete it."""
+
+
+def depends_on_data(plan: Plan) -> bool:
+    """Return whether a plan can do harm if the cluster has lost its data."""
+    # In the middle of a rebuild, `check_writes_kept` protects the data instead.
+    is_own = plan.action == "bootstrap" or plan.is_mid_rebuild
+    return not is_own and any(
+        s.has(_ENDANGERS_DATA) or s.is_a(UpdatePeerUrls, ArchiveData) for s in plan.steps
+    )
+
+
+def check_only_copy(facts: Facts) -> Answers:
+    """Refuse a plan that would make `ClusterState.data_loss` permanent."""
+    plan = facts.plan
+    loss = facts.state.data_loss
+    if loss is None or not depends_on_data(plan):
+        return
+    if facts.moment is Moment.STEP and not _may_delete_data_again(facts):
+        return
+
+    if loss.keeper:
+        sources = {step.node for step in plan.steps if step.is_a(CopyData, SaveStoppedNode)}
+        is_harmful = sources != {loss.keeper}
+    else:
+        founds_empty = loss.current is None and plan.has(Trait.STARTS)
+        is_harmful = not plan.rebuilds and (founds_empty or plan.has(Trait.SAVES_SNAPSHOT))
+
+    if is_harmful:
+        way = f"recover the quorum from {sanitize(loss.keeper)}" if loss.keeper else "restore a snapshot"
+        yield refuse(f"{loss.sentence()}; {way}", loses_data=True)
+
+
+def _may_delete_data_again(facts: Facts) -> bool:
+    """Return whether the next step restarts a pod whose script can delete its data."""
+    return facts.plan.restarts_with_data(facts.steps[0]) and has_member_scripts(facts.provider)
+
+
+def check_records_readable(facts: Facts) -> Answers:
+    """Refuse a plan whose data checks had to do without the records of the cluster's earlier data.
+
+    A warning is enough for a snapshot, and while all voters respond and can be compared with each other.
+    """
+    if not facts.unreadable_records or not depends_on_data(facts.plan):
+        return
+
+    text = sanitize("; ".join(facts.unreadable_records))
+    voters = facts.state.voters
+    all_respond = bool(voters) and all(row.reading.answered for row in voters)
+    if all_respond or all(step.has(Trait.SAVES_SNAPSHOT) for step in facts.steps):
+        yield warning(text)
+    else:
+        yield refuse(text, overridable=True)

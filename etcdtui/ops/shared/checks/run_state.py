@@ -1,0 +1,51 @@
+"""The preconditions for the process of a step's node."""
+
+from __future__ import annotations
+
+from etcdtui.model.cluster import ClusterState, Node
+from etcdtui.model.text import sanitize
+from etcdtui.ops.arguments.nodes import NodeNotBack, NodeRunning, NodeStopped
+from etcdtui.ops.engine.answers import Answer, allow, refuse
+from etcdtui.ops.engine.node_text import describe_node, node_detail
+
+
+def _node(name: str, state: ClusterState) -> Node | Answer:
+    """Return the node that a check refers to, or a refusal if it does not exist or its state is outdated."""
+    node = state.node(name)
+    if state.provider_error:
+        reason = f"the nodes could not be listed: {sanitize(state.provider_error)}"
+        return refuse(reason, overridable=node is not None)
+    return node or refuse(f"node {sanitize(name)} no longer exists")
+
+
+def check_node_running(args: NodeRunning, state: ClusterState) -> Answer:
+    """Refuse if the node's process has exited."""
+    node = _node(args.node, state)
+    if isinstance(node, Answer):
+        return node
+    if node.run_state.has_ended:
+        return refuse(f"{sanitize(node.name)} is not running{node_detail(node)}")
+    return allow(describe_node(node))
+
+
+def check_node_stopped(args: NodeStopped, state: ClusterState) -> Answer:
+    """Refuse if the node has a process, even a frozen one."""
+    node = _node(args.node, state)
+    if isinstance(node, Answer):
+        return node
+    if node.run_state.has_process:
+        return refuse(f"{sanitize(node.name)} is already {node.run_state}{node_detail(node)}")
+    return allow(describe_node(node))
+
+
+def check_node_not_back(args: NodeNotBack, state: ClusterState) -> Answer:
+    """Refuse if the node's member responds and has a leader again."""
+    node = _node(args.node, state)
+    if isinstance(node, Answer):
+        return node
+
+    row = state.row_of_node(node.name)
+    status = row.reading.answer if row is not None else None
+    if node.run_state.has_process and status is not None and status.leader:
+        return refuse(f"{sanitize(node.name)} is already running{node_detail(node)}")
+    return allow(describe_node(node))
