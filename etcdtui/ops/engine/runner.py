@@ -262,7 +262,7 @@ class _Run:
     polled_at: float = 0.0
     """The monotonic time at which the last poll was requested."""
     verified_at: float | None = None
-    """The monotonic time at which `state` has passed a verification; None once a step has considered it."""
+    """The monotonic time at which `state` was left for the next checks; None once they have considered it."""
 
     def __post_init__(self) -> None:
         self.state = self.context.state()
@@ -299,7 +299,7 @@ class _Run:
 
     def _run_steps(self) -> None:
         if not only_reads(self.plan.steps):
-            self.closing_check = ClosingCheck(self.context)
+            self.closing_check = self._begin_closing_check()
 
         try:
             for index in range(len(self.plan.steps)):
@@ -309,6 +309,22 @@ class _Run:
         finally:
             self._end_steps_ahead()
             self._end_plan(is_done=len(self.results) == len(self.plan.steps))
+
+    def _begin_closing_check(self) -> ClosingCheck:
+        """Record what works before the plan. A remote cluster is polled for the first guards meanwhile."""
+        if not self._can_share(self.context.state()):
+            return ClosingCheck(self.context)
+
+        with Tasks("plan") as tasks:
+            recording = tasks.submit("service", partial(ClosingCheck, self.context))
+            try:
+                self.state = self._fresh()
+            except EtcdtuiError:
+                # The guards poll again, and report the error.
+                return recording.result()
+
+        self.verified_at = time.monotonic()
+        return recording.result()
 
     def _cancelled(self, stopped: _PlanStopped) -> Result:
         end = end_if_cancelled(self.plan, self.index, self.idle)
@@ -572,16 +588,23 @@ class _Run:
             self._refuse(step, foreign)
 
     def _is_just_verified(self) -> bool:
-        """Return whether the state that has verified the previous step is as good as a new one, only once."""
+        """Return whether the poll that has just ended is as good as a new one, only once."""
         verified_at, self.verified_at = self.verified_at, None
-        if verified_at is None or not self.context.provider.observer.is_remote:
+        if verified_at is None or not self._can_share(self.state):
             return False
 
-        is_complete = not (self.state.pending or self.state.timed_out or self.state.provider_error)
-        has_all_answers = all(row.reading.answered for row in self.state.voters)
         now = time.monotonic()
-        is_new = now - verified_at < MAX_STEP_GAP and now - self.polled_at < MAX_POLL_AGE
-        return is_complete and has_all_answers and is_new
+        return now - verified_at < MAX_STEP_GAP and now - self.polled_at < MAX_POLL_AGE
+
+    def _can_share(self, state: ClusterState) -> bool:
+        """Return whether a poll is remote, and shows each voter as responding or as stopped."""
+        if not self.context.provider.observer.is_remote:
+            return False
+        if state.pending or state.timed_out or state.provider_error or not state.members_known:
+            return False
+
+        silent = [row.node for row in state.voters if not row.reading.answered]
+        return all(node is not None and node.run_state is RunState.STOPPED for node in silent)
 
     def _poll(self, step: Step) -> None:
         try:

@@ -167,6 +167,45 @@ def test_guards_share_only_a_new_poll_with_the_verification(
     assert counts[0] == polls
 
 
+def polls_until_run(cluster: Cluster, index: int) -> int:
+    """Restart a member, and return the number of polls before one of its steps ran."""
+    counts = []
+
+    def watch(report: Progress) -> None:
+        if report.phase is StepPhase.RUN and report.step_index == index:
+            counts.append(cluster.count("fresh"))
+
+    assert run(planned(cluster), cluster, progress=watch).outcome is DONE
+    return counts[0]
+
+
+@pytest.mark.parametrize(("poll_time", "polls"), [(0.2, 1), (0.6, 2)], ids=["shared", "slow poll"])
+def test_first_guards_use_the_poll_beside_the_test_write_only_if_it_is_new(
+    cluster, monkeypatch, poll_time, polls
+):
+    monkeypatch.setattr(type(cluster.observer), "is_remote", True, raising=False)
+    cluster.on("fresh", lambda: cluster.wait(poll_time))
+
+    assert polls_until_run(cluster, 0) == polls
+
+
+def test_first_guards_poll_again_if_the_poll_beside_the_test_write_fails(cluster, monkeypatch):
+    monkeypatch.setattr(type(cluster.observer), "is_remote", True, raising=False)
+    cluster.fail("fresh", NodeError("no route"))
+
+    assert polls_until_run(cluster, 0) == 2
+
+
+@pytest.mark.parametrize(("run_state", "polls"), [(RunState.STOPPED, 2), (RunState.FAILED, 3)])
+def test_poll_with_a_silent_voter_is_shared_only_if_its_node_is_stopped(
+    cluster, monkeypatch, run_state, polls
+):
+    monkeypatch.setattr(type(cluster.observer), "is_remote", True, raising=False)
+    cluster.on("node.stop done", lambda: cluster.crash(2, run_state))
+
+    assert polls_until_run(cluster, 1) == polls
+
+
 def test_audit_log_records_each_step_with_its_duration(cluster: Cluster) -> None:
     cluster.on("node.stop", lambda: cluster.wait(2)).on("node.start", lambda: cluster.wait(3))
     plan = replace(planned(cluster), cluster_id=None, place="")
