@@ -25,7 +25,10 @@ from bench.measure import ETCDTUI, Row, command, etcdctl, medians, port_wait_scr
 from bench.terminal import Terminal
 
 PAUSE = 2.5
-"""Seconds between two measurements, in which the console finishes its background reads."""
+"""Seconds between two measurements of either side. The console finishes its background reads meanwhile.
+
+The peer pauses too, because an etcd that has run for only a second often exits a second sooner.
+"""
 ROUNDS = 7
 """The time that etcd takes to exit varies by a second."""
 TIMEOUT = 60
@@ -139,5 +142,5 @@ def _with_ssh(config: Path, pid_file: Path, urls: Sequence[str], rounds: int) ->
     samples: Samples = defaultdict(list)
     for _ in range(rounds):
         for name, script in scripts.items():
-            samples[name].append(seconds(command, "ssh", "-F", config, "h0", script))
+            timed(samples[name], command, "ssh", "-F", config, "h0", script)
     return samples
