@@ -57,6 +57,8 @@ READS = (*(name for name in READ_CALLS if name not in _OWN), *VERBATIM_READS)
 WRITES = (*WRITE_CALLS, *VERBATIM_CHANGES)
 _PAUSE, _MAX_RETRY_DELAY = 0.5, 10.0
 """Initial and maximum seconds before retrying a refused port. The delay doubles: sshd logs every attempt."""
+_STARTING_PAUSE = 0.1
+"""The initial seconds if etcd has a process, which may be about to listen."""
 KUBEADM = "/etc/kubernetes/pki/etcd"
 """kubeadm's directory for etcd certificates. It includes a client certificate for health checks."""
 SKIP_VERIFY_FLAGS = ("--insecure-transport=false", "--insecure-skip-tls-verify")
@@ -433,7 +435,8 @@ class TunneledEndpoint:
                 why = f"connection refused: nothing listens on {name}:{port} of {host.name}"
                 # Back off only while the PID is the same. A newly started etcd is tried immediately.
                 same_process = last is not None and last.pid == pid
-                self._pause = min(2 * self._pause, _MAX_RETRY_DELAY) if same_process else _PAUSE
+                first_pause = _PAUSE if pid is None else _STARTING_PAUSE
+                self._pause = min(2 * self._pause, _MAX_RETRY_DELAY) if same_process else first_pause
                 self._refusal = _Refusal(why, pid, began + self._pause)
                 raise Unreachable(why) from None
             raise Unreachable(f"{label} cannot connect to {name}:{port}: no route or no answer") from None

@@ -7,6 +7,7 @@ import math
 import threading
 import time
 from collections.abc import Callable, Container, Mapping, Sequence
+from concurrent.futures import Future
 from dataclasses import dataclass, field, replace
 from functools import partial
 from typing import Any, Final
@@ -166,6 +167,11 @@ class Detection:
         """Whether the data directory has been probed too. Without a hint, the first probe only finds it."""
         return self.probe is not None and bool(self.probe.data or not self.etcd.data_dir)
 
+    @property
+    def is_stopped(self) -> bool:
+        """Whether the last probe has found no process."""
+        return self.probe is not None and not self.probe.processes
+
     def needs_full_probe(self, now: float) -> bool:
         """The interval between full probes is short after a change, and then doubles."""
         interval = max(MIN_FULL_PROBE_INTERVAL, self.full_probe_at - self.changed_at)
@@ -207,6 +213,8 @@ class Host:
         self.usual_files: Final = UsualFiles(shell, self.hints)
         self.last_process = LastProcess()
         """The inventory gives it a file."""
+        self.on_start: Callable[[], None] = lambda: None
+        """Called when a probe finds that etcd has started. It must not block."""
         self._name = name
         self._keeps_name = bool(address or container)
         self._detection = Detection()
@@ -286,6 +294,8 @@ class Host:
                     probe = self._detection.answer(not_before, full=full)
                     self._is_probing = False
                     self._cv.notify_all()
+            if known.is_stopped and new.probe is not None and new.probe.processes:
+                self.on_start()
             if probe is not None:
                 return probe
 
@@ -512,6 +522,7 @@ class _Detector:
         self._first_survey: _Survey | None = None
         self._read_ahead: Mapping[str, bytes | None] = {}
         self._files: dict[str, str] = {}
+        self._saved_command: Future[dict[str, Any]] | None = None
 
     def run(self, timeout: float, *, full: bool) -> Detection:
         now = time.monotonic()
@@ -527,6 +538,9 @@ class _Detector:
                 new = replace(new, changed_at=now)
             if not self._has_new_process(before, probe):
                 return replace(new, probe=probe, is_full=False, other_units=self._beside)
+        if full and self._will_need_saved_command():
+            # Only a requested probe takes a second session. A poll must not cause a further login.
+            self._saved_command = self._host.connection.tasks.submit("saved command", self._host.kept)
         probe = self._probe_fully(timeout)
         self._host.hints.subjects = subjects = self._subjects(self.etcd)
         if (first := self._first_survey) and not probe.data and first.subjects.includes(subjects):
@@ -717,6 +731,18 @@ class _Detector:
         self.etcd = DetectedService() if self._was_decommissioned(probe, detected) else detected
         return probe
 
+    def _will_need_saved_command(self) -> bool:
+        """Return whether only its saved command describes etcd, as of the last probe."""
+        is_process = self.etcd.manager is ServiceManager.PROCESS and not self.configured.command
+        return is_process and self._known.is_stopped
+
+    def _read_saved_command(self) -> dict[str, Any]:
+        """Return the command that was read beside the probe. If there was none, a stop may have saved one."""
+        read = self._saved_command
+        if read is not None and not (read.cancelled() or read.exception()) and read.result():
+            return read.result()
+        return self._host.kept()
+
     def _runs(self, probe: ProbeResult) -> bool:
         """Return whether etcd is running. If a pid file is configured, only that process is considered."""
         return bool(self._member_process(probe) if self.configured.pid_file else probe.processes)
@@ -748,7 +774,7 @@ class _Detector:
         if detected.manager is ServiceManager.STATIC_POD:
             gone = probe.manifest == "absent"
         else:
-            gone = detected.manager is ServiceManager.PROCESS and not self._host.kept()
+            gone = detected.manager is ServiceManager.PROCESS and not self._read_saved_command()
         return gone and bool(self._host.kept(RETIRED)) and self._without_member(detected.data_dir)
 
     def _without_member(self, data_dir: str) -> bool:
@@ -771,7 +797,7 @@ class _Detector:
 
     def _stopped_process(self, probe: ProbeResult, detected: DetectedService) -> DetectedService:
         """Return the saved command, unless etcd has run with other data since."""
-        if not (saved := self._host.kept()):
+        if not (saved := self._read_saved_command()):
             return self._recorded(detected, self._last_seen(probe, detected))
 
         recorded = self._recorded(detected, saved)

@@ -15,6 +15,7 @@ from etcdtui.providers.shared_calls import SharedCalls
 from etcdtui.providers.ssh.host.detect.detection import DetectedService
 from etcdtui.providers.ssh.host.detect.probe import ProbeResult
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
+from etcdtui.providers.ssh.host.host import Detection
 from etcdtui.tasks import Tasks
 
 
@@ -74,6 +75,21 @@ def test_running_probe_neither_delays_nor_undoes_a_change(tasks, keeps_service):
     host.results.put(2)
     assert probing.result(30).space == ((2, 9),)
     assert (host.etcd.settings, before.etcd.settings) == (settings, {})
+
+
+def test_only_the_probe_that_finds_a_start_reports_it():
+    host = EtcdHost("n1", mock.Mock(), mock.Mock(), SshHost())
+    host.on_start = mock.Mock()
+    counts = []
+
+    for processes in ([mock.Mock()], [], [], [mock.Mock()], [mock.Mock()]):
+        now = time.monotonic()
+        found = Detection(started_at=now, probe=ProbeResult(processes=processes), probed=True)
+        with mock.patch.object(host, "_detect", return_value=found):
+            host.probe(not_before=now)
+        counts.append(host.on_start.call_count)
+
+    assert counts == [0, 0, 0, 1, 1]
 
 
 def test_nobody_waits_for_a_closed_host(tasks):

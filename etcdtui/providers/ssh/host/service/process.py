@@ -63,7 +63,8 @@ class PlainProcess(Manager):
 
     def _confirm_start(self, state: RunState) -> ServiceState:
         """Nothing reports the exit of a plain process, so watch it. The detection runs meanwhile."""
-        deadline = time.monotonic() + EXIT_WINDOW
+        # The last probe has found the process.
+        deadline = self.host.detection.started_at + EXIT_WINDOW
         started = super()._confirm_start(state)
 
         later = self._watch_exit(state, deadline - time.monotonic())
