@@ -1,6 +1,6 @@
 """Prepares every plan for its review, whatever its `Mode`, in three stages.
 
-1. The `PASSES` add steps or notes.
+1. The `PASSES` add steps or notes. One raises an error only if it cannot plan its steps.
 2. The plan records what the review has seen, for the preconditions that compare with it later.
 3. The preconditions that read the nodes are asked.
 

@@ -54,7 +54,7 @@ class ResetDependents(StepArgs, frozen=True):
     nodes: tuple[str, ...]
 
 
-# -- guards --------------------------------------------------------------------------------
+# -- preconditions -------------------------------------------------------------------------
 
 
 class SameCluster(CheckArgs, frozen=True):

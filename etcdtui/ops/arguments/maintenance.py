@@ -65,7 +65,7 @@ class CountKeys(StepArgs, frozen=True):
     """The snapshot that was restored."""
 
 
-# -- guards --------------------------------------------------------------------------------
+# -- preconditions -------------------------------------------------------------------------
 
 
 class RevisionExists(CheckArgs, frozen=True):

@@ -180,7 +180,7 @@ class SetMinAvailable(StepArgs, frozen=True):
     keep: int
 
 
-# -- guards --------------------------------------------------------------------------------
+# -- preconditions -------------------------------------------------------------------------
 
 Change = Literal["add", "remove", "promote", "update"]
 

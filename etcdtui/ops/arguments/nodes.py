@@ -61,7 +61,7 @@ class StartAll(StepArgs, frozen=True):
     traits = Trait.STARTS | Trait.ALL_NODES
 
 
-# -- guards --------------------------------------------------------------------------------
+# -- preconditions -------------------------------------------------------------------------
 
 
 class NodeRunning(CheckArgs, frozen=True):

@@ -1,6 +1,6 @@
 """Finds interrupted plans and creates the plans that resume or undo them.
 
-These are ordinary plans with a review, guards and audit log lines. `Plan.origin` names the interrupted plan.
+These are ordinary plans with a review, preconditions and audit log lines. `Plan.origin` names the interrupted plan.
 If a step was running when its console exited, its verification shows whether it took effect. If not, the step
 is repeated. That is safe because every executor checks the cluster before it acts.
 """

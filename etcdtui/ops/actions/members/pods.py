@@ -105,7 +105,7 @@ def halt_guard(provider: Provider, node: str) -> HaltIsCertain | None:
     return HaltIsCertain(sanitize(text)) if doubt else None
 
 
-# -- executors and guards --------------------------------------------------------------------
+# -- executors and preconditions -------------------------------------------------------------
 
 
 @executor(HaltNode)
