@@ -192,7 +192,7 @@ class StoreError(AuditError):
 
 
 class GuardRefused(EtcdtuiError):
-    """A guard refused the action as unsafe. Nothing was changed."""
+    """A precondition refused the action as unsafe. Nothing was changed."""
 
     exit_code = exit_codes.REFUSED
     overridable = False

@@ -15,7 +15,7 @@ FAILED = 1
 INVALID = 2
 """Nothing was changed: invalid usage or configuration, an unsupported action, or no confirmation."""
 REFUSED = 3
-"""A guard refused the change, or the plan was made for another cluster."""
+"""A precondition refused the change, or the plan was made for another cluster."""
 UNKNOWN = 4
 """A change was sent, but its outcome is unknown. Check `etcdtui status` before you repeat it."""
 NO_QUORUM = 5

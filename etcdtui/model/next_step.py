@@ -79,7 +79,7 @@ def to_regain_quorum(state: ClusterState, missing: Sequence[Missing]) -> NextSte
     remedies = _starts(away, needed)
     is_loss_certain = len(gone) > tolerated and not doubtful
     if not remedies and is_loss_certain and survivors and state.nodes:
-        # The guard of this action assumes that every stopped node can be started.
+        # The precondition of this action assumes that every stopped node can be started.
         has_empty_node = bool(_rows(away, Absence.NO_DATA))
         remedies = (Remedy("recover-quorum", override=has_empty_node),)
 

@@ -18,7 +18,7 @@ T = TypeVar("T")
 
 @dataclass(frozen=True, slots=True)
 class Unknown:
-    """A fact that could not be read. It confirms no cause and passes no guard."""
+    """A fact that could not be read. It confirms no cause and passes no precondition."""
 
     reason: str
     """Untrusted text."""

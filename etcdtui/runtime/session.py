@@ -313,7 +313,7 @@ class Session:
         return self._store.directory if self._store else paths.plans_dir()
 
     def watch_plans(self) -> PlannedWork:
-        """Mark the outages that plans cause from now on. `fresh`, which guards use, is not affected."""
+        """Mark the outages that plans cause from now on. `fresh`, which checks use, is not affected."""
         if self._planned is None:
             from etcdtui.runtime.polling.planned_work import PlannedWork
 

@@ -9,7 +9,7 @@ from etcdtui.cli.etcdctl.go_text import quoted
 from etcdtui.errors import EtcdtuiError
 
 ERROR, BAD_CONNECTION, INVALID_INPUT, BAD_FEATURE, INTERRUPTED, BAD_ARGUMENTS = 1, 2, 3, 4, 5, 128
-"""etcdctl's exit codes (``pkg/cobrautl/error.go``). A change refused by a guard uses etcdtui's exit code."""
+"""etcdctl's exit codes (``pkg/cobrautl/error.go``). A change refused by a check uses etcdtui's exit code."""
 
 
 class LineError(EtcdtuiError):

@@ -1,4 +1,4 @@
-"""The `member`, `alarm` and `ctl` commands. Changes run as etcdtui actions, so their guards apply."""
+"""The `member`, `alarm` and `ctl` commands. Changes run as etcdtui actions, so their preconditions apply."""
 
 from __future__ import annotations
 

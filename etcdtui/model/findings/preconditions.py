@@ -1,6 +1,6 @@
 """The gate for advice that deletes or replaces data: such a remedy is offered only if its preconditions hold.
 
-The planner's guards are not enough, because a finding's manual instruction is shown when they refuse.
+The planner's preconditions are not enough, because a finding's manual instruction is shown when they refuse.
 """
 
 from __future__ import annotations

@@ -122,7 +122,7 @@ class CopyData(_Archive, frozen=True):
     v2: str = ""
     """The file with the saved v2 keys, if any."""
     revision: int | None = None
-    """The new cluster's initial revision. The executor records it for the guard of the undo."""
+    """The new cluster's initial revision. The executor records it for the precondition of the undo."""
 
 
 class _Restore(StepArgs, frozen=True, omit_defaults=True):

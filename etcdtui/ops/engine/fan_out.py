@@ -1,6 +1,6 @@
 """Finds the steps of a restore that run on all hosts or pods at once, because the cluster is down anyway.
 
-Each node keeps its own step, so that its guards, its audit lines, its status and its undo stay separate.
+Each node keeps its own step, so that its checks, its audit lines, its status and its undo stay separate.
 """
 
 from __future__ import annotations

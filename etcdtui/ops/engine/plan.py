@@ -342,14 +342,14 @@ def _lines(note: Note) -> tuple[str, ...]:
 
 
 def with_guard(steps: Sequence[Step], check: AnyCheck) -> tuple[Step, ...]:
-    """Return the steps with this guard on the first step."""
+    """Return the steps with this precondition on the first step."""
     if Check.of(check) in steps[0].guards:
         return tuple(steps)
     return (replace(steps[0], guards=checks(check, *steps[0].guards)), *steps[1:])
 
 
 def guarded_like(step: Step, following: Step) -> Step:
-    """Add the guards of the step that it prepares for, so that a refused plan has changed nothing."""
+    """Add the preconditions of the step that it prepares for, so that a refused plan has changed nothing."""
     return replace(step, guards=(*step.guards, *following.guards))
 
 

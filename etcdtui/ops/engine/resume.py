@@ -1,6 +1,6 @@
 """Finds interrupted plans and creates the plans that resume or undo them.
 
-These are ordinary plans with a review, preconditions and audit log lines. `Plan.origin` names the interrupted plan.
+These are ordinary plans with a review, checks and audit log lines. `Plan.origin` names the interrupted plan.
 If a step was running when its console exited, its verification shows whether it took effect. If not, the step
 is repeated. That is safe because every executor checks the cluster before it acts.
 """
@@ -533,5 +533,5 @@ def _verify_only(step: Step) -> Step:
 
 
 def _repeat(step: Step) -> Step:
-    """Return a step for repeating, without the guards that would refuse if it already took effect."""
+    """Return a step for repeating, without the preconditions that would refuse if it already took effect."""
     return replace(step, guards=tuple(check for check in step.guards if not check.has(Trait.FAILS_WHEN_DONE)))

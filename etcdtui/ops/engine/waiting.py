@@ -11,7 +11,7 @@ from etcdtui.errors import EtcdtuiError
 from etcdtui.ops.engine.verifications import CheckResult
 
 CHECK_INTERVAL = 0.1
-"""Interval in seconds between evaluations of guards or of a verification."""
+"""Interval in seconds between evaluations of preconditions or of a verification."""
 MAX_CHECK_INTERVAL = 0.5
 """The interval of a verification grows with the wait, up to this many seconds."""
 MAX_CRASHES = 5

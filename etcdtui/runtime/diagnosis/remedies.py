@@ -36,7 +36,7 @@ _DATA_CHECKS = (DataIsOlder, KeepsData, OnlyCopy, WritesKept)
 
 
 class _DataAtRisk(GuardRefused):
-    """A guard has refused a remedy to protect data. Its manual equivalent would destroy the same data."""
+    """A check has refused a remedy to protect data. Its manual equivalent would destroy the same data."""
 
 
 class _JustFailed(EtcdtuiError):

@@ -39,7 +39,7 @@ class Run(NamedTuple):
 def defragment_if_needed(session: Session, **options: object) -> Run:
     """Run the `defrag` action.
 
-    Nobody reviews the plan, so no guard is overridden, and a plan that would block the cluster is skipped.
+    Nobody reviews the plan, so no check is overridden, and a plan that would block the cluster is skipped.
     """
     try:
         if not judge(session.settled(fresh=True)).serves:

@@ -222,7 +222,7 @@ def _restart(incident: Incident, rows: Sequence[EndpointRow]) -> list[Step]:
     if not are_names_safe or (may_serve and not is_new_cluster):
         return [f"then restart etcd on {names(rows)}, one at a time"]
     if is_new_cluster or not quorum.has_quorum:
-        # The cluster is out of service, so the guard of the quorum cannot pass.
+        # The cluster is out of service, so the precondition of the quorum cannot pass.
         stop_all = Command("stop-all", (WAIVE_OUTAGE,), options=())
         commands = [] if all(node.run_state.has_ended for node in nodes) else [stop_all]
         # The new cluster has the IDs of the old one, whose data may look older by now.

@@ -36,7 +36,7 @@ _ROLE_WORDS = {
 def supplied_files(
     request: Request, inventory: Inventory, leaves: Sequence[Leaf]
 ) -> tuple[dict[File, NewLeaf], tuple[Check, ...], list[Note]]:
-    """Return the source of each certificate, guards against risky differences, and notes for the review.
+    """Return the source of each certificate, checks against risky differences, and notes for the review.
 
     Raises InputRefused if a member's certificate has no replacement, or if a replacement would not work.
     """

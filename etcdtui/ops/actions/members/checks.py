@@ -1,4 +1,4 @@
-"""Guards and verifications for membership changes."""
+"""Preconditions and verifications for membership changes."""
 
 from __future__ import annotations
 

@@ -46,7 +46,7 @@ def _update_step(row: EndpointRow, member: Member, urls: tuple[str, ...], undo: 
         f"Cluster.MemberUpdate({member.hex_id}, peerURLs=[{sanitize(', '.join(urls))}])",
         guards=(
             EtcdAllows(member.id, urls, change="update"),
-            # The undo step needs no guard: it restores the URLs that worked.
+            # The undo step needs no precondition: it restores the URLs that worked.
             *([QuorumIfCutOff(member.id)] if undo is not None else []),
         ),
         verify=HasPeerUrls(member.id, urls),

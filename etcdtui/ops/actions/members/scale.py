@@ -31,7 +31,7 @@ from etcdtui.suggestions import Command, Option
 
 
 def _with_voter_count_guards(state: ClusterState, steps: Iterable[Step]) -> tuple[Step, ...]:
-    """Add a guard to each membership change that checks that the voter count still matches the plan."""
+    """Require before each membership change that the voter count still matches the plan."""
     voters = len(state.voters)
     votes = {row.member_id for row in state.voters}
     out = []

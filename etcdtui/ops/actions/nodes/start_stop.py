@@ -341,7 +341,7 @@ KILL_NODE = Action(
 
 
 def plan_stop_all(request: Request) -> Plan:
-    """Plan to stop all nodes. The first step carries the quorum guard for all of them."""
+    """Plan to stop all nodes. The first step carries the quorum precondition for all of them."""
     state = request.state
     if not state.nodes:
         raise UsageError(f"{sanitize(state.name)}: no nodes are known", sanitize(state.provider_error))

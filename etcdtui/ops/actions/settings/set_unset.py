@@ -222,7 +222,7 @@ def _after_nospace(
         return (), (
             warning("the NOSPACE alarm stays, because the quota is still used up", Command("free-space")),
         )
-    # The guard would compare with the old quota as long as the metrics have not been read again.
+    # The precondition would compare with the old quota as long as the metrics have not been read again.
     disarm = replace(maintenance_steps.disarm_step("NOSPACE", quota), guards=())
     steps = (disarm, maintenance_steps.verify_writes_step(request.plan_id))
     return steps, (

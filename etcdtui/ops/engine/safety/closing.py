@@ -68,7 +68,7 @@ def _nodes_left_down(steps: Sequence[Step], state: ClusterState) -> set[str]:
 
 
 def gives_up_quorum(plan: Plan, state: ClusterState) -> bool:
-    """Return whether the steps leave too few voters running. The guards have required an override for it."""
+    """Return whether the steps leave too few voters running. The checks have required an override for it."""
     if plan.removes_cluster:
         return True
 
@@ -121,7 +121,7 @@ class ClosingCheck:
         self.required: set[Subject] = set()
 
     def expect(self, plan: Plan, state: ClusterState) -> None:
-        """Determine the required conditions, given the state in which a plan's first guards have passed."""
+        """Determine the required conditions, given the state in which a plan's first checks have passed."""
         if any(step.is_a(UnarchiveData) for step in plan.steps):
             # Archived data comes back with the problems that the cluster had. They are only reported.
             return

@@ -104,7 +104,7 @@ def _urls(*groups: tuple[str, ...]) -> frozenset[str]:
 
 
 def foreign_checks(status: SnapshotStatus, origin: Origin | None, related: Lineage) -> tuple[Check, ...]:
-    """Return a guard that requires an override for a snapshot of another cluster; otherwise no guard."""
+    """Return a check that requires an override for a snapshot of another cluster; otherwise no check."""
     if related is not Lineage.OTHER:
         return ()
     return (Check.of(SnapshotOfCluster(_foreign(status, origin))),)

@@ -102,7 +102,7 @@ def _affected(step: Step, dependents: Collection[Dependent]) -> set[Dependent]:
 
 def _insert(plan: Plan, index: int, step: Step) -> Plan:
     if not index:
-        # The review shows the guards of the first step.
+        # The review shows the preconditions of the first step.
         step = replace(step, guards=plan.steps[0].guards)
     steps = (*plan.steps[:index], step, *plan.steps[index:])
     return replace(plan, steps=steps, undone_before=plan.undone_before + (index < plan.undone_before))

@@ -170,5 +170,5 @@ def with_override(plan: Plan, reason: str) -> Plan:
     if not reason or not plan.steps:
         return plan
     steps = with_guard(plan.steps, ClientsKeepAccess(reason))
-    # The override may have been typed for another guard, so the warning is shown with --yes too.
+    # The override may have been typed for another precondition, so the warning is shown with --yes too.
     return replace(plan, steps=steps, notes=(warning(reason), *plan.notes))

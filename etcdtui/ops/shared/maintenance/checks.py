@@ -1,4 +1,4 @@
-"""Guards and verifications for compaction, defragmentation and alarms."""
+"""Preconditions and verifications for compaction, defragmentation and alarms."""
 
 from __future__ import annotations
 

@@ -1,4 +1,4 @@
-"""Guards and verifications of restores and recoveries."""
+"""Preconditions and verifications of restores and recoveries."""
 
 from __future__ import annotations
 

@@ -28,7 +28,7 @@ class RestoreSource:
     status: SnapshotStatus
     origin: Origin | None
     check: Step
-    """The first step of the restore, with the guards that concern the snapshot."""
+    """The first step of the restore, with the preconditions that concern the snapshot."""
     notes: tuple[Note, ...]
 
 

@@ -1,4 +1,4 @@
-"""Guards and verifications of leadership transfers, restarts and version changes."""
+"""Preconditions and verifications of leadership transfers, restarts and version changes."""
 
 from __future__ import annotations
 

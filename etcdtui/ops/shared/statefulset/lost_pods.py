@@ -215,7 +215,7 @@ def _index(plan: Plan, *kinds: type[StepArgs]) -> int:
 
 
 def _insert(plan: Plan, at: int, *steps: Step) -> Plan:
-    """Insert steps. The first one also gets the guards of the step that it precedes."""
+    """Insert steps. The first one also gets the preconditions of the step that it precedes."""
     steps = (replace(steps[0], guards=plan.steps[at].guards), *steps[1:])
     undone = plan.undone_before
     if at < undone:

@@ -186,7 +186,7 @@ def earlier_address(incident: Incident, row: EndpointRow, pod: Pod) -> Cause | N
     update: Step = f"run `etcdctl member update {member.hex_id} --peer-urls={url}`"
     steps: Manual = (update, pod.manifest.change(edit))
     if not quorum_status(incident.state).has_quorum:
-        # Without an answer it needs a node to start from. Its guards compare the volumes.
+        # Without an answer it needs a node to start from. Its preconditions compare the volumes.
         node = () if incident.state.answers else (f"--node={pods_of(incident)[0].name}",)
         recover = Command("recover-quorum", flags=(*node, WAIVE_ABSENT_MEMBERS), options=())
         steps = (steps[1], run("the member list cannot change without a quorum, so then run", recover))
