@@ -424,13 +424,6 @@ class EndpointRow:
         return self.node.name if self.node else self.endpoint or self.key
 
     @property
-    def full_name(self) -> str:
-        """The member with its node if their names differ: ``m2 on n2``."""
-        if self.node is None or self.node.name == self.name:
-            return self.name
-        return f"{self.name} on {self.node.name}"
-
-    @property
     def is_voter(self) -> bool:
         """Whether the member counts toward quorum, which all members except learners do."""
         if self.member is not None:

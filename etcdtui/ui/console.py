@@ -10,6 +10,7 @@ from textual.events import Key
 from textual.screen import Screen
 
 from etcdtui.model.text import sanitize
+from etcdtui.model.views.member_names import MemberNames
 from etcdtui.runtime.session import Session
 from etcdtui.ui.input import InputApp
 from etcdtui.ui.rendering.spans import Line, Span, folded
@@ -45,6 +46,10 @@ class Console(InputApp[int]):
     def main(self) -> MainScreen:
         """Return the main screen, even if a panel covers it."""
         return cast(MainScreen, self.screen_stack[0])
+
+    @property
+    def member_names(self) -> MemberNames:
+        return MemberNames.of(self.main.state)
 
     def say(self, text: str, severity: Any = "information") -> None:
         """Show a notification; the text is not parsed as markup."""

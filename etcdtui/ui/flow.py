@@ -242,7 +242,7 @@ class ActionFlow:
         from etcdtui.ops.engine.drafts import DRAFT_LISTENER
         from etcdtui.ui.widgets.preview import Preview
 
-        self._preview = preview = Preview(title)
+        self._preview = preview = Preview(title, self._app.member_names)
 
         def work() -> tuple[Plan, tuple[Answer, ...]]:
             DRAFT_LISTENER.set(lambda draft: post(self._app, partial(preview.show_draft, draft)))
@@ -324,9 +324,9 @@ class ActionFlow:
             lines = [(Span(line),) for line in (sanitize(str(error)), *error.steps)]
             self._app.push_screen(Panel[None]("Manual procedure", "Y: copy · Esc: close", lines))
         elif isinstance(error, AlreadyDone):
-            self._app.say(str(error), "warning")
+            self._app.say(self._app.member_names.shown(str(error)), "warning")
         else:
-            self._app.refuse(str(error))
+            self._app.refuse(self._app.member_names.shown(str(error)))
 
     def _show_review(
         self, plan: Plan, verdicts: tuple[Answer, ...], options: Callable[[], None] | None
@@ -383,20 +383,20 @@ class ActionFlow:
         self.running = None
         self.suggested = (*result.summary.warnings, *result.summary.tasks)
         offer = self._offer_after(result)
-        lines = result_lines(result, self._session.target)
+        texts = [panel.named(text_of(line)) for line in result_lines(result, self._session.target)]
         needs_attention = (
             result.is_too_late
             or result.summary.warnings
             or any(note.topic is not Topic.ARCHIVE for note in result.notes)
         )
-        fits = self._app.fits_toast(lines)
+        fits = self._app.fits_toast([(Span(text),) for text in texts])
         is_done = str(result.outcome) == "done"
         if is_done or result.notes:
             # Clear the notice. If another plan is interrupted, the periodic check shows it again.
             self._app.main.interrupted = ""
         if is_done and fits and not (offer or needs_attention) and self._app.screen is panel:
             panel.dismiss(None)
-            self._app.call_later(self._app.tell, f"{result.plan.title}: Done", *map(text_of, lines))
+            self._app.call_later(self._app.tell, panel.named(f"{result.plan.title}: Done"), *texts)
         else:
             commands = [note.command for note in self.suggested if note.command]
             panel.finish(result, offer.action if offer else "", self._app.startable(commands))

@@ -17,7 +17,7 @@ from etcdtui.runtime.console_signals import handle_signals
 from etcdtui.ui.app import EtcdtuiApp, run_console
 from etcdtui.ui.threads import post
 from tests.support.timeouts import scaled_timeout
-from tests.ui.scripted import SCENES, ScriptedSession, interrupted
+from tests.ui.scripted import SCENES, ScriptedSession, interrupted, on_other_hosts
 
 
 def bumped(old: ClusterState, by: int) -> ClusterState:
@@ -116,6 +116,8 @@ def main() -> int:
                     session.feed(bumped(session.state(), int(number)))
                 elif word == "scene":
                     session.feed(SCENES[number]())
+                elif word == "rename":
+                    session.feed(on_other_hosts())
                 elif word == "open":
                     open_screen(app, number)
                 elif word == "close":

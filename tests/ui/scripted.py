@@ -160,6 +160,16 @@ def newer() -> ClusterState:
     return replace(base, rows=tuple(rows))
 
 
+def on_other_hosts() -> ClusterState:
+    """Return a healthy cluster whose members etcd1 to etcd3 run on the hosts n1 to n3."""
+    base = healthy(3)
+    rows = []
+    for number, row in enumerate(base.rows, 1):
+        assert row.member is not None
+        rows.append(replace(row, member=replace(row.member, name=f"etcd{number}")))
+    return replace(base, rows=tuple(rows), members=tuple(row.member for row in rows if row.member))
+
+
 SCENES: Mapping[str, Callable[[], ClusterState]] = {
     "healthy": healthy, "five": lambda: healthy(5), "leader_killed": leader_killed,
     "quorum_lost": quorum_lost, "learner": with_learner, "nospace": nospace, "frozen": frozen,
@@ -352,7 +362,7 @@ class ScriptedSession(Session):
         self.options.append(options or {})
         if self.refuse is not None:
             raise self.refuse
-        name = row.name if row else "all"
+        name = (row.node.name if row.node else row.name) if row else "all"
         steps = (
             Step("node.stop", {}, f"stop etcd on {name}", f"kill -TERM {4711}"),
             Step("wait", {}, f"wait until {name} is down", "Maintenance.Status of every other member"),

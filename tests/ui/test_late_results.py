@@ -33,6 +33,7 @@ from etcdtui.ui.screens import (
 from etcdtui.ui.screens.lists import audit
 from etcdtui.ui.screens.lists.undelete import SecretDiff
 from etcdtui.ui.screens.panel import Panel
+from etcdtui.ui.screens.plan_panel import PlanPanel
 from etcdtui.ui.screens.values import ValuesScreen
 from etcdtui.ui.widgets.timeline import Timeline
 from tests.support.timeouts import scaled_timeout
@@ -104,7 +105,8 @@ LATE: dict[type[Panel[Any]], tuple[Callable[[], Panel[Any]], Late]] = {
 
 def test_late_result_table_covers_every_panel_class() -> None:
     # ChartsScreen is excluded because it needs a history, which the scripted session does not have.
-    assert set(Panel.__subclasses__()) - {charts.ChartsScreen} == set(LATE) - {details.DetailsScreen}
+    panels = {*Panel.__subclasses__(), *PlanPanel.__subclasses__()} - {PlanPanel}
+    assert panels - {charts.ChartsScreen} == set(LATE) - {details.DetailsScreen}
 
 
 async def test_late_results_for_a_closed_panel_are_ignored() -> None:

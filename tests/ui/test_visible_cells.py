@@ -93,3 +93,15 @@ def test_followed_log_shows_its_last_line(cells: Cells) -> None:
     cells.order("open log")
     cells.shows("following")
     cells.shows("panic: the last line")
+
+
+def test_review_result_and_timeline_name_the_member_of_the_table(cells: Cells) -> None:
+    cells.order("rename")
+    cells.shows("etcd1")
+    cells.order(f"open {REVIEW}")
+    for text in ("Stop etcd1 (n1)?", "etcd1 (n1) leads", "1. stop etcd on etcd1 (n1)", "y: run"):
+        cells.shows(text)
+
+    cells.terminal.keys("y")
+    cells.shows("Stop etcd1 (n1): Done")
+    cells.shows("Stop etcd1 (n1): done")

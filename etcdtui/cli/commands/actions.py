@@ -7,8 +7,8 @@ import dataclasses
 import json
 import os
 import sys
-from collections.abc import Sequence
-from contextlib import closing
+from collections.abc import Iterator, Sequence
+from contextlib import closing, contextmanager
 from functools import partial
 from typing import TYPE_CHECKING, Any
 
@@ -31,6 +31,7 @@ from etcdtui.debug_log import suppress
 from etcdtui.errors import AlreadyDone, EtcdtuiError, GuardRefused, UsageError, os_errors
 from etcdtui.model.notes import NoteKind, Topic
 from etcdtui.model.text import sanitize
+from etcdtui.model.views.member_names import MemberNames
 from etcdtui.ops.engine.action import Kind
 from etcdtui.ops.engine.answers import Answer
 from etcdtui.ops.engine.consent import NO_CONSENT, Consent, waivable
@@ -60,11 +61,22 @@ def act(args: argparse.Namespace) -> int:
     config = read_config(args)
     if profiles := choose_several(args, config):
         return act_on_each(profiles, args, given)
-    with opened(args, config, read_only=False) as session:
+    with opened(args, config, read_only=False) as session, _naming_members(args, session):
         plan = prepared(session, args, given)
         if args.save:
             return save(args, plan, session)
         return _decide_and_offer(args, session, plan)
+
+
+@contextmanager
+def _naming_members(args: argparse.Namespace, session: Session) -> Iterator[None]:
+    """Add the members' names to an error that ends the block, unless it is printed as JSON."""
+    try:
+        yield
+    except EtcdtuiError as error:
+        if args.output != "json":
+            error.message = MemberNames.of(session.state()).shown(error.message)
+        raise
 
 
 def _decide_and_offer(args: argparse.Namespace, session: Session, plan: Plan) -> int:
@@ -94,7 +106,7 @@ def _decide_and_offer(args: argparse.Namespace, session: Session, plan: Plan) ->
     if not all(verdict.overridable for verdict in failed):
         return 0
     question = f"Type {name} to override, or press Enter to skip:" if failed else "[y/N]"
-    print(f"{sanitize(plan.title)}? {question} ", end="", file=sys.stderr, flush=True)
+    print(f"{_named(session, plan.title)}? {question} ", end="", file=sys.stderr, flush=True)
     answer = sys.stdin.readline().strip()
     if answer != name if failed else answer.lower() not in ("y", "yes"):
         print(f"{offer.action} was skipped", file=sys.stderr)
@@ -119,13 +131,20 @@ def decide(args: argparse.Namespace, session: Session, plan: Plan, **details: An
         review = partial(_review, args, session, plan, verdicts, _valid_consent(args, plan))
         print(review(Detail.BRIEF if can_ask() else Detail.STEPS), file=sys.stderr)
         cluster = "" if has_selector(args) else f"{session.profile}: "
-        confirm(sanitize(cluster + plan.title), "--yes or --dry-run", "cancelled", review(is_at_prompt=True))
+        question = sanitize(cluster) + _named(session, plan.title)
+        confirm(question, "--yes or --dry-run", "cancelled", review(is_at_prompt=True))
     elif not _refusals(args, plan, verdicts):
         for warning in leading_warnings(plan):
             # The text of a loss may be unclear without the review's heading.
             heading = "data loss: " if warning.topic is Topic.LOSS else ""
-            print(f"warning: {heading}{warning.sentence(target_arguments(args))}", file=sys.stderr)
+            text = _named(session, warning.sentence(target_arguments(args)))
+            print(f"warning: {heading}{text}", file=sys.stderr)
     return _run_plan(args, session, plan, consent_of(args), **details)
+
+
+def _named(session: Session, text: str) -> str:
+    """Return a text of a plan, safe to print, and with the names of its nodes' members."""
+    return MemberNames.of(session.state()).shown(sanitize(text))
 
 
 def _refuse_before_asking(
@@ -214,19 +233,20 @@ def _valid_consent(args: argparse.Namespace, plan: Plan) -> Consent:
     return NO_CONSENT if consent.names_other_cluster(plan.cluster_name) else consent
 
 
-def _display(args: argparse.Namespace) -> PlanLines | LivePlan:
+def _display(args: argparse.Namespace, names: MemberNames) -> PlanLines | LivePlan:
     if args.verbose or args.output == "json" or not can_redraw(sys.stdout):
-        return PlanLines()
+        return PlanLines(names)
     from etcdtui.cli.output.live_output import LivePlan
 
-    return LivePlan()
+    return LivePlan(names)
 
 
 def _run_plan(
     args: argparse.Namespace, session: Session, plan: Plan, consent: Consent, **details: Any
 ) -> int:
     stop = command_signals.OrderlyStop(plan)
-    display = _display(args)
+    names = MemberNames.of(session.state())
+    display = _display(args, names)
 
     def show(progress: Progress) -> None:
         stop.follow(progress)
@@ -264,7 +284,7 @@ def _run_plan(
             **details,
         )
     if result.outcome is not Outcome.DONE:
-        _print_failure(result, target, is_brief=not isinstance(display, PlanLines))
+        _print_failure(result, target, names, is_brief=not isinstance(display, PlanLines))
     if args.output != "json":
         with suppress(OSError):
             display.summarize(result, target)
@@ -281,13 +301,13 @@ def _message(result: Result, target: Sequence[str]) -> str:
     return dataclasses.replace(result, cause=cause).message
 
 
-def _print_failure(result: Result, target: Sequence[str], *, is_brief: bool) -> None:
+def _print_failure(result: Result, target: Sequence[str], names: MemberNames, *, is_brief: bool) -> None:
     """Print the cause to stderr. With `is_brief`, omit the completed steps and tasks, which are on screen."""
     brief = dataclasses.replace(result, completed="", to_undo="")
     message = brief.message if is_brief else _message(result, target)
-    print_error(f"{result.outcome.value}: {sanitize(message)}{_hint(result)}")
+    print_error(f"{result.outcome.value}: {names.shown(sanitize(message))}{_hint(result)}")
     for note in () if is_brief else next_steps(result)[result.can_resume and not result.broken :]:
-        print_error(note.labelled(target))
+        print_error(names.shown(note.labelled(target)))
 
 
 def _stopped(

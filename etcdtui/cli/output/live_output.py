@@ -16,6 +16,7 @@ from rich.text import Text
 from etcdtui.cli.output.printing import Prompts
 from etcdtui.debug_log import suppress
 from etcdtui.model.text import sanitize, si_bytes
+from etcdtui.model.views.member_names import SAME_NAMES, MemberNames
 from etcdtui.providers.progress import share
 
 if TYPE_CHECKING:
@@ -77,7 +78,8 @@ def transfer_bar(title: str, expected: int) -> Iterator[Callable[[int], None]]:
 class LivePlan:
     """Prints one line for each step. The line of the running step is updated in place."""
 
-    def __init__(self) -> None:
+    def __init__(self, names: MemberNames = SAME_NAMES) -> None:
+        self._names = names
         self._console = _Console()
         self._running: Progress | None = None
         self._began = 0.0
@@ -101,9 +103,9 @@ class LivePlan:
         if self._plan_title not in ("", progress.plan_title):
             # The plan is being undone.
             self._end_step("stopped")
-            self._print(Text(sanitize(progress.plan_title), "bold"))
+            self._print(Text(self._shown(progress.plan_title), "bold"))
         if progress.is_notice:
-            self._print(Text(sanitize(progress.text), "yellow"))
+            self._print(Text(self._shown(progress.text), "yellow"))
             return
         if self._running is None:
             self._began = time.monotonic()
@@ -123,16 +125,18 @@ class LivePlan:
     def summarize(self, result: Result, target: Sequence[str] = ()) -> None:
         summary = result.summary
         color = "green" if result.outcome == "done" else "red"
-        lines = [Text(), Text(summary.changed, f"bold {color}")]
-        lines += [Text(f"  {text}") for text in summary.details]
-        lines += [Text(summary.cluster)] if summary.cluster else []
-        lines += [
-            Text.assemble(("Warning: ", "bold yellow"), note.sentence(target)) for note in summary.warnings
-        ]
+        lines = [Text(), Text(self._shown(summary.changed), f"bold {color}")]
+        lines += [Text(f"  {self._shown(text)}") for text in summary.details]
+        lines += [Text(self._shown(summary.cluster))] if summary.cluster else []
+        for note in summary.warnings:
+            lines.append(Text.assemble(("Warning: ", "bold yellow"), self._shown(note.sentence(target))))
         for task in summary.tasks:
-            lines.append(Text.assemble(("Next: ", "bold"), task.sentence(target)))
+            lines.append(Text.assemble(("Next: ", "bold"), self._shown(task.sentence(target))))
             lines[-1].highlight_regex("`[^`]+`", "cyan")
         self._print(Text("\n").join(lines))
+
+    def _shown(self, text: str) -> str:
+        return self._names.shown(sanitize(text))
 
     def _print(self, text: Text) -> None:
         # The terminal wraps long lines, so that paths and commands can be copied.
@@ -150,12 +154,12 @@ class LivePlan:
         return Text.assemble(
             (plain if self._console.options.ascii_only else glyph, color),
             (f" {number} {time.monotonic() - self._began:5.1f}s  ", "dim"),
-            sanitize(progress.title),
+            self._shown(progress.title),
         )
 
     def _render(self) -> RenderableType:
         if (progress := self._running) is None:
             return Text()
-        note = "" if progress.is_routine else sanitize(progress.text)
+        note = "" if progress.is_routine else self._shown(progress.text)
         head = self._step_line(progress, "running").append(":" if note else "")
         return _status_line(head, note, progress.fraction, self._console.width)

@@ -6,8 +6,9 @@ import sys
 from collections.abc import Sequence
 
 from etcdtui.model.text import sanitize
+from etcdtui.model.views.member_names import SAME_NAMES, MemberNames
 from etcdtui.ops.engine.plan import Outcome, Result
-from etcdtui.ops.engine.runner import Progress
+from etcdtui.ops.engine.runner import Progress, StepPhase
 
 BAR_WIDTH = 10
 
@@ -15,7 +16,8 @@ BAR_WIDTH = 10
 class PlanLines:
     """Prints a line for each phase of each step."""
 
-    def __init__(self) -> None:
+    def __init__(self, names: MemberNames = SAME_NAMES) -> None:
+        self._names = names
         self._live = sys.stdout.isatty()
         self._reported: set[tuple[int, str, str]] = set()
         self._last = ""
@@ -28,10 +30,13 @@ class PlanLines:
             # The plan is being undone, and the numbers of the steps start again.
             self._reported.clear()
             self._has_bar = False
-            print(sanitize(progress.plan_title), flush=True)
+            print(self._names.shown(sanitize(progress.plan_title)), flush=True)
         self._plan_title = progress.plan_title
 
         text = sanitize(progress.text)
+        if not (progress.is_routine and progress.phase is StepPhase.RUN):
+            # That text quotes the step's command.
+            text = self._names.shown(text)
         has_bar = progress.fraction is not None
         bar = f"[{'#' * int(BAR_WIDTH * (progress.fraction or 0)):-<{BAR_WIDTH}}] " if has_bar else ""
         line = f"[{progress.step_index + 1}/{progress.total}] {progress.phase.value}: {bar}{text}"
@@ -55,4 +60,4 @@ class PlanLines:
         lines.append(f"summary: {summary.sentence()}")
         lines += [f"  {text}" for text in summary.details]
         lines += [note.labelled(target) for note in (*summary.warnings, *summary.tasks)]
-        print(*lines, sep="\n", flush=True)
+        print(*map(self._names.shown, lines), sep="\n", flush=True)

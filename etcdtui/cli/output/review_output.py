@@ -8,6 +8,7 @@ from enum import IntEnum, auto
 from etcdtui.cli.consent import how_to_waive
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.text import plural, sanitize, upper_first
+from etcdtui.model.views.member_names import MemberNames
 from etcdtui.ops.engine.answers import Answer
 from etcdtui.ops.engine.consent import NO_CONSENT, Consent, waivable
 from etcdtui.ops.engine.plan import Plan
@@ -39,7 +40,8 @@ def format_review(
 ) -> str:
     """Return the review, safe to print. `target` has the arguments that select the cluster."""
     is_brief = detail <= Detail.BRIEF
-    lines = [sanitize(plan.title)]
+    members = MemberNames.of(state)
+    lines = [members.shown(sanitize(plan.title))]
     prefixes = _PREFIXES
     if (is_brief or is_at_prompt) and all(map(consent.allows, verdicts)):
         # A prompt follows, so the plan must not look refused.
@@ -49,13 +51,15 @@ def format_review(
         if not (is_brief and remark.is_detail):
             prefix = remark.label or prefixes.get(remark.kind, "  ")
             suffix = f" [{remark.check}]" if remark.check else ""
-            lines.append(prefix + remark.text + suffix)
+            lines.append(prefix + members.shown(remark.text) + suffix)
             lines += [f"    {line}" for line in remark.lines]
+    if legend := members.legend():
+        lines.append(legend)
 
     omits_steps = detail is Detail.REFUSAL or (is_brief and len(plan.steps) > MAX_LISTED_STEPS)
     for number, step in enumerate(() if omits_steps else plan.steps, 1):
         call = sanitize(step.call, _MAX_BRIEF_CALL if is_brief else 0)
-        lines += [f"{number}. {sanitize(step.title)}", f"     {call}"]
+        lines += [f"{number}. {members.shown(sanitize(step.title))}", f"     {call}"]
         lines += [f"       {line}" for line in command_lines(step) if detail is Detail.COMMANDS]
     if detail is Detail.REFUSAL:
         lines.append(f"{plural(len(plan.steps), 'step')}; --dry-run shows the details")

@@ -23,6 +23,8 @@ class Span(NamedTuple):
     """Textual action to run on a mouse click, if any."""
     hangs: bool = False
     """Whether the rest of a wrapped line is indented to the start of this span."""
+    is_verbatim: bool = False
+    """Whether it quotes a command or a file, so that no member's name may be added."""
 
 
 Line = tuple[Span, ...]

@@ -16,17 +16,17 @@ class _Numbered(NamedTuple):
     number: int
     step: Step
     member: str
-    """The name of the member that the step is about; empty if there is none."""
+    """The node or the member that the step is about, named as in a plan; empty if there is none."""
 
 
 def _member(step: Step, rows: Sequence[EndpointRow]) -> str:
-    """Return the name of a step's member. A step that only waits names it in its verification."""
+    """Return a step's node, or else its member. A step that only waits names it in its verification."""
     for args in (step.args, step.verify.args if step.verify else {}):
         node = args.get("node")
         member = args.get("member")
         for row in rows:
             if (row.node and row.node.name == node) or (member and row.member_id == member):
-                return sanitize(row.name)
+                return sanitize(row.node.name if row.node else row.name)
         if node:
             return sanitize(node)
     return ""

@@ -15,6 +15,7 @@ from textual.widgets import Button, Input, Label, Static
 
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.text import plural, sanitize, upper_first
+from etcdtui.model.views.member_names import MemberNames
 from etcdtui.ops.engine.answers import Answer
 from etcdtui.ops.engine.cancelling import FIRST, End
 from etcdtui.ops.engine.consent import NO_CONSENT, Consent
@@ -26,6 +27,7 @@ from etcdtui.ui.rendering.result_lines import TONES, result_lines
 from etcdtui.ui.rendering.spans import Line, Span, cut
 from etcdtui.ui.rendering.step_groups import grouped_steps
 from etcdtui.ui.screens.panel import Panel
+from etcdtui.ui.screens.plan_panel import PlanPanel
 from etcdtui.ui.widgets.listing import Entry
 from etcdtui.ui.widgets.waits import TICK, Wait
 
@@ -141,16 +143,6 @@ _MAX_BRIEF_CALL = 200
 _DIFF_TONES = {"+ ": "ok", "- ": "bad"}
 
 
-def _members_on_nodes(plan: Plan, state: ClusterState) -> str:
-    """Steps name nodes, and the table names members. Return the pairs whose names differ."""
-    if not any(step.node for step in plan.steps):
-        return ""
-
-    is_about_one = len(plan.member_ids) == 1 and len({step.node for step in plan.steps} - {""}) == 1
-    rows = [row for row in state.rows if not is_about_one or row.member_id in plan.member_ids]
-    return sanitize(", ".join(row.full_name for row in rows if row.full_name != row.name))
-
-
 def review_lines(
     plan: Plan,
     verdicts: Sequence[Answer],
@@ -177,11 +169,12 @@ def review_lines(
             lines.append((Span(remark.label, "title"), Span(remark.text, tone or "strong", hangs=True)))
         else:
             lines.append((Span(prefix, prefix_tone), Span(remark.text, tone)))
-        lines += [(Span("    "), Span(line, _DIFF_TONES.get(line[:2], ""))) for line in remark.lines]
+        quoted = (Span(line, _DIFF_TONES.get(line[:2], ""), is_verbatim=True) for line in remark.lines)
+        lines += [(Span("    "), span) for span in quoted]
     if details:
         lines += [(Span(f"  {reason}", "dim"),) for reason in passed_checks(verdicts)]
-    if state is not None and (placed := _members_on_nodes(plan, state)):
-        lines.append((Span(f"Members: {placed}", "dim"),))
+    if state is not None and (legend := MemberNames.of(state).legend()):
+        lines.append((Span(legend, "dim", is_verbatim=True),))
     ids = ", ".join(f"{i:x}" for i in plan.member_ids)
     heading = Span(f"{plural(len(plan.steps), 'step')} on cluster {sanitize(plan.cluster_name)}", "dim")
     more = f"{plural(hidden, 'more note')} and " if hidden else ""
@@ -192,13 +185,14 @@ def review_lines(
     lines.append((heading, Span(f" · member {ids}" if ids else "", "dim"), *(hint if has_more else ())))
     for n, step in enumerate(plan.steps, 1):
         lines.append((Span(f"{n}. ", "dim"), Span(sanitize(step.title))))
-        call = sanitize(step.call)
-        lines.append((Span("   "), Span(call if details else cut(call, _MAX_BRIEF_CALL), "learner")))
-        lines += [(Span("     "), Span(line, "dim")) for line in command_lines(step) if details]
+        call = sanitize(step.call) if details else cut(sanitize(step.call), _MAX_BRIEF_CALL)
+        lines.append((Span("   "), Span(call, "learner", is_verbatim=True)))
+        if details:
+            lines += [(Span("     "), Span(line, "dim", is_verbatim=True)) for line in command_lines(step)]
     return lines
 
 
-class Review(Panel[Approval]):
+class Review(PlanPanel[Approval]):
     """Shows a plan for approval; returns None if cancelled."""
 
     DEFAULT_CSS = """
@@ -382,7 +376,7 @@ MAX_NEXT_STEPS = 9
 _MAX_NOTICES = 3
 
 
-class ProgressPanel(Panel[bool | Command]):
+class ProgressPanel(PlanPanel[bool | Command]):
     """Shows the steps of a running plan, and then its result.
 
     Returns True if the operator accepts the offered next action, or the suggested command that they chose.
@@ -468,7 +462,7 @@ class ProgressPanel(Panel[bool | Command]):
         if not self.is_attached:
             return
         word = "Stopped" if result.is_too_late else result.outcome.value.capitalize()
-        title = cut(sanitize(self.plan.title), self.app.size.width - len(word) - 4)
+        title = cut(self.named(sanitize(self.plan.title)), self.app.size.width - len(word) - 4)
         self.heading((Span(f"{title}: "), Span(word, TONES[result.outcome])))
         keys = f"Enter: review {offer} · " if offer else "r: resume · " if result.can_resume else ""
         if count := len(self._next):
@@ -581,7 +575,7 @@ class Decision(NamedTuple):
     """``resume``, ``undo`` or ``dismiss``."""
 
 
-class QuitPanel(Panel[str]):
+class QuitPanel(PlanPanel[str]):
     """Asks whether to quit while a plan is running. Returns ``after``, ``now`` or None."""
 
     GUARDED = True
@@ -609,7 +603,7 @@ class QuitPanel(Panel[str]):
         self.dismiss(when)
 
 
-class DismissPanel(Panel[bool]):
+class DismissPanel(PlanPanel[bool]):
     """Asks whether to dismiss a plan that has archived data. Returns True or None."""
 
     GUARDED = True
@@ -623,7 +617,7 @@ class DismissPanel(Panel[bool]):
         super().__init__("Dismiss?", "y: dismiss · Esc: keep", lines)
 
 
-class InterruptedScreen(Panel[Decision]):
+class InterruptedScreen(PlanPanel[Decision]):
     """Lists interrupted plans and shows the steps of the selected one. Returns a Decision or None."""
 
     GUARDED = True

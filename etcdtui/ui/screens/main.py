@@ -18,6 +18,7 @@ from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.state.events import Event
 from etcdtui.model.state.topology import moved
 from etcdtui.model.views.column_choice import ColumnChoice, chosen, sort_rows
+from etcdtui.model.views.member_names import MemberNames
 from etcdtui.model.views.sheets import MEMBER_COLUMNS, member_sheet, status_sheet
 from etcdtui.model.views.tables import Column, ColumnLayout, Sheet
 from etcdtui.ui.keymap import KEYS, format_key
@@ -166,7 +167,7 @@ class MainScreen(Screen[None]):
 
     @property
     def _unfinished(self) -> str:
-        return "" if self._past else self.interrupted
+        return "" if self._past else MemberNames.of(self.state).shown(self.interrupted)
 
     @property
     def columns(self) -> tuple[str, ...]:
@@ -200,6 +201,7 @@ class MainScreen(Screen[None]):
         if not is_laid_out:
             return
 
+        self.timeline.add_names(MemberNames.of(state))
         self._show_endpoints(new_key)
         self._fill("members", MEMBER_COLUMNS, member_sheet(state), None)
         self.show_header()
@@ -238,7 +240,7 @@ class MainScreen(Screen[None]):
             grid.show((), Sheet())
         self.state = ClusterState(state.name)
         self._connecting = Wait()
-        self.timeline.replace(())
+        self.timeline.clear()
         self.show_charts("", [])
 
         self.show(state)

@@ -87,7 +87,7 @@ class Panel(ModalScreen[T]):
 
     def compose(self) -> ComposeResult:
         with Vertical(id="panel"):
-            yield Static(prose([(Span(self._title, "title"),)]), id="panel-title")
+            yield Static(prose([self.title_line()]), id="panel-title")
             yield self._listing
             yield from self.extra()
             yield WaitLine()
@@ -95,6 +95,9 @@ class Panel(ModalScreen[T]):
             early.display = self._has_early_yes
             yield early
             yield Static(Content(self._hint if self.ready else ""), id="panel-hint")
+
+    def title_line(self) -> Line:
+        return (Span(self._title, "title"),)
 
     def on_mount(self) -> None:
         """Show the initial text. Textual calls this after the subclass's `on_mount`."""

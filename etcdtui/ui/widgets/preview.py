@@ -6,6 +6,7 @@ from textual.widgets import Static
 
 from etcdtui.model.notes import NoteKind
 from etcdtui.model.text import plural, sanitize
+from etcdtui.model.views.member_names import SAME_NAMES, MemberNames
 from etcdtui.ops.engine.impact import LABELS
 from etcdtui.ops.engine.plan import Plan
 from etcdtui.ui.rendering.spans import Line, Span, prose
@@ -22,7 +23,8 @@ class Preview(Static):
     Preview { background: $bar; border-top: heavy $accent; text-wrap: nowrap; text-overflow: ellipsis; }
     """
 
-    def __init__(self, title: str) -> None:
+    def __init__(self, title: str, names: MemberNames = SAME_NAMES) -> None:
+        self._names = names
         self._title = title
         self._hint = Span("Esc: cancel · You can approve it when all checks are in", "dim")
         self._draft: list[Line] = []
@@ -49,12 +51,13 @@ class Preview(Static):
         self.update(prose(self._lines()), layout=False)
 
     def _lines(self) -> list[Line]:
-        return [
+        lines = [
             (Span(f"Preparing: {sanitize(self._title)}", "title"),),
             *self._draft,
             self._wait.line(),
             (self._hint,),
         ]
+        return [tuple(span._replace(text=self._names.shown(span.text)) for span in line) for line in lines]
 
 
 def _draft_lines(plan: Plan) -> list[Line]:

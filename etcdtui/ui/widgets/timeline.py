@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 from functools import lru_cache
 from textwrap import wrap
 
@@ -14,6 +15,7 @@ from textual.strip import Strip
 
 from etcdtui.model.state.events import Event, Severity, fold_plans
 from etcdtui.model.text import has_words, plural, sanitize
+from etcdtui.model.views.member_names import SAME_NAMES, MemberNames
 from etcdtui.ui.rendering.spans import Line, Span, width_of
 from etcdtui.ui.widgets.tables import strip_of
 
@@ -61,6 +63,7 @@ class Timeline(ScrollView, can_focus=True):
         self._lines: list[tuple[Event, Line]] = []
         """The wrapped lines, each with the event that heads its entry."""
         self._words = ""
+        self._names = SAME_NAMES
         self._plans: set[Event] = set()
         """The events that head an entry that can be opened."""
         self._open: set[str] = set()
@@ -76,13 +79,27 @@ class Timeline(ScrollView, can_focus=True):
         self.scroll_to(y=0, animate=False, immediate=True)
         self._draw()
 
+    def add_names(self, names: MemberNames) -> None:
+        """Show nodes under their members' names. Old events keep the names of members that have left."""
+        if (known := self._names.updated(names)) != self._names:
+            self._names = known
+            self._draw()
+
+    def clear(self) -> None:
+        self._names = SAME_NAMES
+        self.replace(())
+
+    def _named(self, event: Event) -> Event:
+        text = self._names.shown(event.text)
+        return event if text == event.text else replace(event, text=text)
+
     def texts(self) -> list[tuple[str, str]]:
         """Return the time and text of the events that match the filter, newest first."""
-        events = reversed(self._matching())
+        events = map(self._named, reversed(self._matching()))
         return [(time.strftime("%F %T", time.localtime(e.wall_time)), sanitize(e.text)) for e in events]
 
     def _matching(self) -> list[Event]:
-        return [event for event in self._events if has_words(event.text, self._words)]
+        return [event for event in self._events if has_words(self._names.shown(event.text), self._words)]
 
     def add(self, events: Iterable[Event]) -> None:
         for event in events:
@@ -140,9 +157,9 @@ class Timeline(ScrollView, can_focus=True):
     def _entry(self, head: Event, folded: Sequence[Event], width: int) -> Iterator[Line]:
         is_open = head.plan in self._open
         marker = f"{'▾' if is_open else '▸'} {plural(len(folded), 'event')}" if folded else ""
-        yield from event_lines(head, width, marker)
+        yield from event_lines(self._named(head), width, marker)
         for event in reversed(folded) if is_open else ():
-            yield from event_lines(event, width, is_nested=True)
+            yield from event_lines(self._named(event), width, is_nested=True)
 
     def render_line(self, y: int) -> Strip:
         index = y + self.scroll_offset.y

@@ -7,8 +7,11 @@ import shlex
 from functools import partial
 
 from etcdtui.cli.output.live_output import LivePlan
+from etcdtui.cli.output.plan_output import PlanLines
 from etcdtui.cli.target import TerminalPrompter
+from etcdtui.model.views.member_names import SAME_NAMES, MemberNames
 from etcdtui.ops.engine.executors import reporting_to
+from etcdtui.ops.engine.plan import Outcome, Plan, Result, Summary
 from etcdtui.ops.engine.runner import Progress, StepPhase
 from etcdtui.providers.progress import report_progress
 from tests.cli.command import environment
@@ -28,11 +31,11 @@ class Terminal(io.StringIO):
 
 
 @contextlib.contextmanager
-def live_plan():
+def live_plan(names=SAME_NAMES):
     with (
         environment({"TERM": "xterm", "COLUMNS": "80"}),
         contextlib.redirect_stdout(Terminal()) as output,
-        contextlib.closing(LivePlan()) as display,
+        contextlib.closing(LivePlan(names)) as display,
     ):
         yield display, lambda: screen_of(output.getvalue())
 
@@ -77,3 +80,20 @@ def test_running_step_makes_room_for_a_password_prompt(monkeypatch):
         assert screen()
         monkeypatch.setattr("getpass.getpass", lambda _prompt: screen())
         assert TerminalPrompter().ask_secret("sudo password: ") == []
+
+
+def test_steps_and_summary_name_the_member_and_keep_the_command(capsys):
+    names = MemberNames({"n2": "etcd2"})
+    plan = Plan("p", "stop-node", "stop n2", "prod", None, ())
+    result = Result(plan, Outcome.DONE, "stopped", summary=Summary("Stopped n2."))
+    with live_plan(names) as (display, screen):
+        display.show(Progress(0, 1, StepPhase.DONE, "", title="stop n2"))
+        display.summarize(result)
+    step, summary = screen()
+    assert step.endswith("stop etcd2 (n2)") and summary == "Stopped etcd2 (n2)."
+
+    plain = PlanLines(names)
+    plain.show(Progress(0, 1, StepPhase.RUN, "docker stop n2", is_routine=True))
+    plain.summarize(result)
+    printed = capsys.readouterr().out
+    assert "run: docker stop n2\n" in printed and "summary: Stopped etcd2 (n2)." in printed

@@ -11,6 +11,7 @@ from etcdtui.errors import UsageError
 from etcdtui.model.notes import effect
 from etcdtui.ops.engine.plan import Plan, Step
 from tests.ops.worlds import simple
+from tests.ui.scripted import on_other_hosts
 
 
 def test_d_prints_the_details_and_is_no_consent(monkeypatch, capsys):
@@ -25,3 +26,19 @@ def test_d_prints_the_details_and_is_no_consent(monkeypatch, capsys):
         printing.confirm("test", "--yes", "cancelled", full)
     shown = capsys.readouterr().err
     assert "note 8" in shown and "30. start" in shown and shown.count("[y/N]") == 2
+
+
+def test_review_names_the_member_and_quotes_calls_and_diffs():
+    step = Step("node.stop", {"node": "n2"}, "stop n2", "docker stop n2")
+    notes = (effect("edit the file of n2", lines=("+ name: n2",)),)
+    plan = Plan("p", "test", "stop n2", "lab", None, (step,), notes=notes)
+
+    lines = format_review(plan, (), on_other_hosts(), (), Detail.STEPS).splitlines()
+
+    assert lines[0] == "stop etcd2 (n2)"
+    assert [line.strip() for line in lines[-4:]] == [
+        "edit the file of etcd2 (n2)",
+        "+ name: n2",
+        "1. stop etcd2 (n2)",
+        "docker stop n2",
+    ]

@@ -1,0 +1,65 @@
+"""Shows a node under its member's name, if the two differ: ``stop etcd2 (n2)``.
+
+Tables and findings name members. Plans name nodes, because a node keeps its name while etcd is down, and so
+their stored form and their JSON do too. The member's name is added for display, and the node's is never
+removed: a text may also mean it as an address.
+"""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+
+from etcdtui.model.cluster import ClusterState
+from etcdtui.model.text import QUOTED, sanitize
+
+_WORD = re.compile(
+    rf"""
+    {QUOTED.pattern}                                  # a command
+    | (?:--[\w-]+|\b[Hh]ost|\bssh)\ \S+               # the value of a flag, or the machine itself
+    | (?<![^\s(]) (?P<name>\w(?:[\w.-]*\w)?) (?=(?:'s)?[.,:;?)]*(?:\s|$))   # not in a path, URL or setting
+    """,
+    re.VERBOSE,
+)
+
+
+@dataclass(frozen=True, slots=True)
+class MemberNames:
+    """The members' names by node, where they differ. All are safe to print."""
+
+    by_node: Mapping[str, str] = field(default_factory=dict)
+
+    @classmethod
+    def of(cls, state: ClusterState) -> MemberNames:
+        pairs = ((row.node.name, row.name) for row in state.rows if row.node is not None)
+        return cls({sanitize(node): sanitize(member) for node, member in pairs if node != member})
+
+    def updated(self, newer: MemberNames) -> MemberNames:
+        """Add newer names. The result of a plan still names a member that it has removed."""
+        return MemberNames({**self.by_node, **newer.by_node})
+
+    def shown(self, text: str) -> str:
+        """Return a text with the member's name before each node's. A second call changes nothing."""
+        return _WORD.sub(self._with_member, text) if self.by_node else text
+
+    def legend(self) -> str:
+        """List the pairs that `shown` leaves alone; empty if there are none."""
+        pairs = [f"{member} ({node})" for node, member in self.by_node.items() if self._is_ambiguous(node)]
+        return f"Members and their nodes: {', '.join(pairs)}" if pairs else ""
+
+    def _is_ambiguous(self, node: str) -> bool:
+        """Return whether a node's name could also be an ordinary word, a number, or another member."""
+        return node.isalpha() or node.isdecimal() or node in self.by_node.values()
+
+    def _with_member(self, word: re.Match[str]) -> str:
+        node = word["name"]
+        if node not in self.by_node or self._is_ambiguous(node):
+            return word[0]
+
+        member = self.by_node[node]
+        is_paired = word.string.endswith((f"{member} (", f"{member} on "), 0, word.start())
+        return node if is_paired else f"{member} ({node})"
+
+
+SAME_NAMES = MemberNames()
