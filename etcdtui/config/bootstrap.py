@@ -10,14 +10,14 @@ import yaml
 
 from etcdtui.config.yaml_tree import Tree, did_you_mean
 from etcdtui.model.bootstrap import plan as bootstrap
-from etcdtui.model.bootstrap.fields import About, Kind, filled, settings_of
+from etcdtui.model.bootstrap.fields import About, SettingKind, filled, settings_of
 from etcdtui.model.bootstrap.plan import (
+    BinarySource,
     HostsBootstrap,
     KubeBootstrap,
     MemberPlan,
     ReleasePlan,
     Setting,
-    Source,
     Tls,
     bare_host,
 )
@@ -28,7 +28,7 @@ _Plan = TypeVar("_Plan", HostsBootstrap, KubeBootstrap)
 def keys_of(plan: Any, place: str = "") -> tuple[str, ...]:
     """Return the valid config keys of a plan, at the top level or in the nested mapping `place`."""
     if place == "release":
-        return ("version", "sha256", *Source)
+        return ("version", "sha256", *BinarySource)
     keys = [setting.key for setting, _ in settings_of(plan)]
     start = f"{place}." if place else ""
     return tuple(dict.fromkeys(k.removeprefix(start).partition(".")[0] for k in keys if k.startswith(start)))
@@ -75,23 +75,23 @@ def _read(places: Mapping[str, Tree], plan: type[_Plan]) -> _Plan:
 
 def _value(tree: Tree, key: str, setting: About) -> Any:
     """Parse the value of a key, or return its default."""
-    if setting.kind is Kind.CHOICE:
+    if setting.kind is SettingKind.CHOICE:
         return type(setting.default)(tree.choice(key, setting.choices, setting.default))
-    if setting.kind is Kind.BOOL:
+    if setting.kind is SettingKind.BOOL:
         return tree.boolean(key)
-    if setting.kind is Kind.INT:
+    if setting.kind is SettingKind.INT:
         number = tree.integer(key, *setting.limits)
         return setting.default if number is None else number
-    if setting.kind is Kind.FILE:
+    if setting.kind is SettingKind.FILE:
         return str(tree.path(key) or "")
-    if setting.kind is Kind.ENDPOINTS:
+    if setting.kind is SettingKind.ENDPOINTS:
         return tree.endpoints(key)
-    if setting.kind is Kind.NAMES:
+    if setting.kind is SettingKind.NAMES:
         names = tree.texts(key, setting.expected)
         if names and len(names) != len(setting.default):
             tree.fail(f"expected {setting.expected}", name=key)
         return names or setting.default
-    if setting.kind is Kind.TEXT:
+    if setting.kind is SettingKind.TEXT:
         text = tree.text(key, setting.expected, setting.default)
         return "" if text == setting.nothing else setting.clean(text)
     return setting.default
@@ -128,9 +128,13 @@ def _member(tree: Tree, hosts: tuple[str, ...]) -> MemberPlan:
 
 def _release(tree: Tree, release: ReleasePlan) -> ReleasePlan:
     """Add the release source. In the file, the source's name is the key, and its path or URL is the value."""
-    source = Source(tree.one_of(*Source) or Source.INSTALLED)
-    where = str(tree.path(source) or "") if source is Source.TARBALL else tree.text(source, "its location")
-    version = release.version or ("" if source is Source.INSTALLED else bootstrap.version_in_name(where))
+    source = BinarySource(tree.one_of(*BinarySource) or BinarySource.INSTALLED)
+    where = (
+        str(tree.path(source) or "") if source is BinarySource.TARBALL else tree.text(source, "its location")
+    )
+    version = release.version or (
+        "" if source is BinarySource.INSTALLED else bootstrap.version_in_name(where)
+    )
     return replace(release, version=version, source=source, where=where)
 
 
@@ -164,7 +168,7 @@ def section_of(plan: Any) -> dict[str, Any]:
 
 
 def _plain(setting: About, value: Any) -> Any:
-    if setting.kind is Kind.CHOICE:
+    if setting.kind is SettingKind.CHOICE:
         return str(value)
     if isinstance(value, tuple):
         return [section_of(one) if isinstance(one, MemberPlan) else one for one in value]

@@ -17,14 +17,14 @@ from etcdtui.config.writer import as_yaml
 from etcdtui.config.yaml_tree import Tree, compose
 from etcdtui.debug_log import suppress
 from etcdtui.model.bootstrap import plan as bootstrap
-from etcdtui.model.bootstrap.fields import About, Kind, filled, settings_of
+from etcdtui.model.bootstrap.fields import About, SettingKind, filled, settings_of
 from etcdtui.model.bootstrap.plan import (
+    BinarySource,
     Bootstrap,
     HostsBootstrap,
     KubeBootstrap,
     MemberPlan,
     Problem,
-    Source,
     Tls,
     bare_host,
 )
@@ -46,24 +46,27 @@ WHERE, PLAN, HOW = "where", "plan", "how"
 def _field(key: str, label: str, text: str, location: str = "", default: Any = "", **more: Any) -> About:
     """Define a wizard field for a profile key outside the `bootstrap` section."""
     page = HOW if "needs" in more else WHERE
-    more = {"kind": Kind.TEXT, **more}
+    more = {"kind": SettingKind.TEXT, **more}
     return About(label, text, key=key, location=location, default=default, page=page, **more)
 
 
 _PROVIDED = ("tls", Tls.PROVIDED)
 _PROFILE = (
     _field("jump", "Jump hosts", "[user@]host[:port],...; default: from ~/.ssh/config", HOSTS, (),
-           kind=Kind.NAMES),
+           kind=SettingKind.NAMES),
     _field("user", "SSH user", "default: from ~/.ssh/config", HOSTS),
     _field("identity_file", "SSH private key", "path; default: SSH agent and standard key files", HOSTS,
-           kind=Kind.FILE),
+           kind=SettingKind.FILE),
     _field("context", "Context", "kubeconfig context; default: the current one", KUBE),
     _field("namespace", "Namespace", "existing namespace; default: from the context", KUBE),
     _field("statefulset", "StatefulSet", "also the name prefix of all other objects", KUBE, "etcd"),
-    _field("kubeconfig", "kubeconfig", "path; default: $KUBECONFIG or ~/.kube/config", KUBE, kind=Kind.FILE),
-    _field("tls.cert", "Client certificate", "local PEM file, used by etcdtui", HOSTS, kind=Kind.FILE,
+    _field(
+        "kubeconfig", "kubeconfig", "path; default: $KUBECONFIG or ~/.kube/config", KUBE,
+        kind=SettingKind.FILE,
+    ),
+    _field("tls.cert", "Client certificate", "local PEM file, used by etcdtui", HOSTS, kind=SettingKind.FILE,
            needs=_PROVIDED),
-    _field("tls.key", "Client key", "local PEM file", HOSTS, kind=Kind.FILE, needs=_PROVIDED),
+    _field("tls.key", "Client key", "local PEM file", HOSTS, kind=SettingKind.FILE, needs=_PROVIDED),
     _field("tls_secret", "Client Secret", "used by etcdtui: ca.crt, tls.crt and tls.key", KUBE,
            needs=_PROVIDED),
 )  # fmt: skip
@@ -73,7 +76,10 @@ def _by_source(about: About) -> list[About]:
     """Expand the release location into one field per source, as in the file. Other settings are unchanged."""
     if about.key != "release.where":
         return [about]
-    kinds = {source: Kind.FILE if source is Source.TARBALL else Kind.TEXT for source in Source}
+    kinds = {
+        source: SettingKind.FILE if source is BinarySource.TARBALL else SettingKind.TEXT
+        for source in BinarySource
+    }
     needs = "release.source"
     return [replace(about, key=f"release.{s}", needs=(needs, s), kind=kind) for s, kind in kinds.items()]
 
@@ -82,7 +88,7 @@ def _all_fields() -> tuple[About, ...]:
     """Return the fields in wizard order. A dependent field follows the choice that it depends on."""
     fields = [
         _field("name", "Cluster name", "also the profile name, as in `etcdtui launch NAME`", default="etcd"),
-        _field("kind", "Location", "hosts over SSH, or Kubernetes", default=HOSTS, kind=Kind.CHOICE),
+        _field("kind", "Location", "hosts over SSH, or Kubernetes", default=HOSTS, kind=SettingKind.CHOICE),
     ]
     common = {about.key for about, _ in settings_of(Bootstrap())}
     for location, plan in ((HOSTS, HostsBootstrap()), (KUBE, KubeBootstrap()), ("", Bootstrap())):
@@ -155,7 +161,7 @@ class Draft:
             return about.proposal
 
         source = self.text("release.source")
-        has_tarball = source in (Source.TARBALL, Source.URL, Source.HOST_URL)
+        has_tarball = source in (BinarySource.TARBALL, BinarySource.URL, BinarySource.HOST_URL)
         return bootstrap.version_in_name(self.text(f"release.{source}")) if has_tarball else ""
 
     def shows(self, about: About) -> bool:
@@ -246,7 +252,7 @@ class Draft:
             except ValueError as error:
                 yield Problem(where, sanitize(str(error)))
                 continue
-            if about.kind is Kind.FILE and value:
+            if about.kind is SettingKind.FILE and value:
                 names = [self.cell(row, "name") for row in range(len(self.rows))]
                 for path in dict.fromkeys(value.replace("{name}", name) for name in names):
                     if not Path(path).is_file():
@@ -300,24 +306,24 @@ def parsed(about: About, typed: str) -> Any:
     """Parse entered text. Raises ValueError with a message that states the expected format."""
     if about.choices and typed not in about.choices:
         raise ValueError(f"expected one of {', '.join(about.choices)}")
-    if about.kind is Kind.CHOICE:
+    if about.kind is SettingKind.CHOICE:
         return type(about.default)(typed)
-    if about.kind is Kind.BOOL:
+    if about.kind is SettingKind.BOOL:
         return typed == about.choices[True]
-    if about.kind is Kind.INT:
+    if about.kind is SettingKind.INT:
         low, high = about.limits
         if not (typed.isdecimal() and len(typed) < 11 and low <= int(typed) <= high):
             raise ValueError(f"expected an integer from {low} to {high}")
         return int(typed)
-    if about.kind is Kind.FILE:
+    if about.kind is SettingKind.FILE:
         # Make the path absolute, because a relative path would be resolved against the config file's
         # directory.
         with suppress(RuntimeError):
             return str(Path(typed).expanduser().absolute()) if typed else ""
         return typed
-    if about.kind is Kind.ENDPOINTS:
+    if about.kind is SettingKind.ENDPOINTS:
         return endpoints(typed) if typed else ()
-    if about.kind is Kind.NAMES:
+    if about.kind is SettingKind.NAMES:
         names = tuple(word.strip() for word in typed.split(",") if word.strip())
         if names and about.default and len(names) != len(about.default):
             raise ValueError(f"expected {about.expected}")

@@ -53,7 +53,7 @@ class Area(Enum):
 
 
 @dataclass(frozen=True, slots=True)
-class Kind:
+class LeftoverKind:
     name: str
     lifetime: Lifetime
     origin: str
@@ -68,6 +68,9 @@ class Kind:
     """The command that ends a leftover which is `Lifetime.IN_USE`."""
 
 
+Kind = LeftoverKind
+"""The name in released versions."""
+
 # People name their own copies after the time, as in `.before-202701011200`.
 _PLAN = r"(?!20\d{10})[0-9a-f]{12}"
 _STAMP = r"\d{8}T\d{6}(\.\d{6})?Z"
@@ -76,7 +79,7 @@ _SCRATCH = r"snapshot-[0-9a-f]{16}\.db|etcdtui-(replay|trial)-[0-9a-f]{16}"
 # These are work files, which a killed plan of any release leaves without a mark.
 _RESERVED_NAME = r"(.*\.)?etcdtui-(part(\.\d+)?|operations|(replay|trial)-[0-9a-f]{16})"
 
-ARCHIVE = Kind(
+ARCHIVE = LeftoverKind(
     "archive",
     Lifetime.SELECTED,
     origin="a restore, recovery or removal of a member",
@@ -87,7 +90,7 @@ ARCHIVE = Kind(
         (Area.LOCAL_ARCHIVES, rf"[\w.-]+-{_TAG}"),
     ),
 )
-FENCE = Kind(
+FENCE = LeftoverKind(
     "fence",
     Lifetime.SELECTED,
     origin="a restore or recovery",
@@ -96,7 +99,7 @@ FENCE = Kind(
     blocks="the start of etcd",
     patterns=((Area.DATA, "member"),),
 )
-STAGED = Kind(
+STAGED = LeftoverKind(
     "staged",
     Lifetime.TEMPORARY,
     origin="an interrupted plan",
@@ -108,7 +111,7 @@ STAGED = Kind(
         (Area.CONFIGURATION, r"(.*\.)?etcdtui-part|\.etcdtui-\w{6}"),
     ),
 )
-BACKUP = Kind(
+BACKUP = LeftoverKind(
     "backup",
     Lifetime.BACKUP,
     origin="a change of settings or certificates",
@@ -120,7 +123,7 @@ BACKUP = Kind(
         (Area.SAVED_COMMANDS, rf"before-{_TAG}\.json|json\.retired-{_TAG}"),
     ),
 )
-UPLOAD = Kind(
+UPLOAD = LeftoverKind(
     "upload",
     Lifetime.BACKUP,
     origin="a restore, salvage, upgrade or trial start",
@@ -133,7 +136,7 @@ UPLOAD = Kind(
         (Area.CACHE, r".*\.(tar\.gz|tgz)|[0-9a-f]{64}|[0-9a-f]{8}-[0-9a-f]{0,16}|part\.\w{6}"),
     ),
 )
-VERSION = Kind(
+VERSION = LeftoverKind(
     "version",
     Lifetime.SELECTED,
     origin="an upgrade",
@@ -141,7 +144,7 @@ VERSION = Kind(
     needed="while you may want to switch to that version",
     patterns=((Area.VERSIONS, r"v\d+\.\d+\.\d+[\w-]*"),),
 )
-RETIRED = Kind(
+RETIRED = LeftoverKind(
     "retired",
     Lifetime.SELECTED,
     origin="a removal of a member",
@@ -149,7 +152,7 @@ RETIRED = Kind(
     needed="while the host may join again with its old configuration",
     patterns=((Area.CONFIGURATION, rf"(.*\.)?retired-{_STAMP}"),),
 )
-RECORD = Kind(
+RECORD = LeftoverKind(
     "record",
     Lifetime.TEMPORARY,
     origin="a restore, recovery or change of members",
@@ -157,7 +160,7 @@ RECORD = Kind(
     needed="until its plan finishes, or the cluster is repaired",
     patterns=((Area.FORMER_DATA, "etcdtui-operations"),),
 )
-GATE = Kind(
+GATE = LeftoverKind(
     "gate",
     Lifetime.TEMPORARY,
     origin="a restore or recovery",
@@ -165,7 +168,7 @@ GATE = Kind(
     needed="until the data is in place",
     blocks="the start of every new pod",
 )
-STRATEGY = Kind(
+STRATEGY = LeftoverKind(
     "strategy",
     Lifetime.TEMPORARY,
     origin="a change of the pod template",
@@ -173,7 +176,7 @@ STRATEGY = Kind(
     needed="until all pods have the current template",
     blocks="the rollout of `kubectl rollout restart` and `helm upgrade`",
 )
-FIELDS = Kind(
+FIELDS = LeftoverKind(
     "fields",
     Lifetime.TEMPORARY,
     origin="a change of a Kubernetes object",
@@ -181,7 +184,7 @@ FIELDS = Kind(
     needed="until its plan finishes",
     blocks="a server-side apply of other values",
 )
-SCRIPTS = Kind(
+SCRIPTS = LeftoverKind(
     "scripts",
     Lifetime.TEMPORARY,
     origin="a stop of a Bitnami pod",
@@ -189,7 +192,7 @@ SCRIPTS = Kind(
     needed="until all pods are healthy",
     blocks="the chart's disaster recovery, or its preStop hook",
 )
-HELPER = Kind(
+HELPER = LeftoverKind(
     "helper",
     Lifetime.TEMPORARY,
     origin="access to a volume",
@@ -197,14 +200,14 @@ HELPER = Kind(
     needed="until its plan finishes",
     blocks="the use of its volume on another machine",
 )
-SIZE = Kind(
+SIZE = LeftoverKind(
     "size",
     Lifetime.TEMPORARY,
     origin="a stop of pods",
     where="the annotations `etcdtui/stopped-from` and `etcdtui/data-dir`",
     needed="while pods are stopped",
 )
-STOPPED = Kind(
+STOPPED = LeftoverKind(
     "stopped",
     Lifetime.IN_USE,
     origin="a stop of a pod",
@@ -214,14 +217,14 @@ STOPPED = Kind(
     patterns=((Area.CONFIGURATION, r"(.*\.)?stopped-by-etcdtui"),),
     removed_by="`start` or `replace-member`",
 )
-VOLUME = Kind(
+VOLUME = LeftoverKind(
     "volume",
     Lifetime.SELECTED,
     origin="a removal of a pod",
     where="a PVC without a pod; the next `scale` up also deletes it",
     needed="while you may want its keys back",
 )
-BOOKKEEPING = Kind(
+BOOKKEEPING = LeftoverKind(
     "bookkeeping",
     Lifetime.IN_USE,
     origin="any plan",
@@ -246,7 +249,7 @@ KINDS = {
 class Leftover:
     """One file, directory or part of a Kubernetes object. Its texts are untrusted."""
 
-    kind: Kind
+    kind: LeftoverKind
     node: str
     """Empty if it belongs to the whole cluster."""
     path: str
@@ -343,7 +346,7 @@ def is_reserved(area: Area, name: str) -> bool:
     return area in (Area.STATE, Area.SAVED_COMMANDS) or bool(re.fullmatch(_RESERVED_NAME, name, re.ASCII))
 
 
-def kind_of_name(area: Area, name: str) -> Kind | None:
+def kind_of_name(area: Area, name: str) -> LeftoverKind | None:
     """Return the kind of a file; None if etcdtui gives no file that name."""
     for kind in KINDS.values():
         for pattern_area, pattern in kind.patterns:

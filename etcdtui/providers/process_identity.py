@@ -15,7 +15,7 @@ _BOOT = Path("/proc/sys/kernel/random/boot_id")
 
 
 @dataclass(frozen=True, slots=True)
-class Owner:
+class ProcessIdentity:
     """Identifies a process uniquely across hosts and reboots."""
 
     host: str
@@ -29,8 +29,8 @@ class Owner:
         return asdict(self)
 
     @classmethod
-    def from_json(cls, data: Mapping[str, Any]) -> Owner:
-        """Build an Owner from JSON. Raises KeyError, TypeError or ValueError if the data is invalid."""
+    def from_json(cls, data: Mapping[str, Any]) -> ProcessIdentity:
+        """Build an identity from JSON. Raises KeyError, TypeError or ValueError if the data is invalid."""
         return cls(str(data["host"]), str(data["place"]), int(data["pid"]), str(data["started"]))
 
     @property
@@ -47,8 +47,8 @@ class Owner:
         return self.is_here and _start_time(self.pid) in (self.started, HIDDEN)
 
 
-def current() -> Owner:
-    return Owner(socket.gethostname(), _place(), os.getpid(), _start_time(os.getpid()) or "")
+def current() -> ProcessIdentity:
+    return ProcessIdentity(socket.gethostname(), _place(), os.getpid(), _start_time(os.getpid()) or "")
 
 
 def _place() -> str:

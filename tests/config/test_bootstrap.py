@@ -10,8 +10,9 @@ from etcdtui.config.bootstrap import section_of
 from etcdtui.config.load import load
 from etcdtui.config.remote import KubeProfile, SshProfile
 from etcdtui.config.writer import with_profile
-from etcdtui.model.bootstrap.fields import About, Kind, settings_of
+from etcdtui.model.bootstrap.fields import About, SettingKind, settings_of
 from etcdtui.model.bootstrap.plan import (
+    BinarySource,
     Bootstrap,
     Discovery,
     HostsBootstrap,
@@ -20,7 +21,6 @@ from etcdtui.model.bootstrap.plan import (
     PodAntiAffinity,
     ReleasePlan,
     Runner,
-    Source,
     Tls,
 )
 from tests.config.files import EXAMPLE, SSH, complaint, write
@@ -45,7 +45,7 @@ def test_members_default_to_the_hosts_unless_listed(tmp_path: Path) -> None:
     plan = profile.bootstrap
     assert plan is not None
     assert plan.members == (MemberPlan("b", "x", "10.0.0.1", 3379, 3380),)
-    assert plan.release == ReleasePlan("3.5.21", Source.TARBALL, str(tmp_path / "e.tgz"), "ab" * 32)
+    assert plan.release == ReleasePlan("3.5.21", BinarySource.TARBALL, str(tmp_path / "e.tgz"), "ab" * 32)
     assert plan.unit == "kv.service"
     assert plan.settings == {"a": 1, "b": True, "c": "1h"}
 
@@ -130,8 +130,8 @@ def test_bootstrap_section_survives_a_write_and_read_round_trip(tmp_path: Path) 
 def row(about: About) -> str:
     """Format a setting as a row of the reference table."""
     # In the file, the release source is the key, and its path or URL is the value.
-    keys = [f"release.{source}" for source in Source] if about.key == "release.where" else [about.key]
-    default = str(about.default).lower() if about.kind is Kind.BOOL else about.default
+    keys = [f"release.{source}" for source in BinarySource] if about.key == "release.where" else [about.key]
+    default = str(about.default).lower() if about.kind is SettingKind.BOOL else about.default
     shown = f" `{default}`" if isinstance(default, str | int) and default != "" else ""
     return f"| {', '.join(f'`{key}`' for key in keys)} | {about.label} |{shown} | {about.help} |".replace(
         "|  |", "| |"

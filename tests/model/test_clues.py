@@ -5,7 +5,7 @@ from dataclasses import replace
 import pytest
 
 from etcdtui.cli.output.diagnosis import print_diagnosis, summarize
-from etcdtui.model.clues.clue import Clue, Kind
+from etcdtui.model.clues.clue import Clue, ClueKind
 from etcdtui.model.clues.ranking import clues_of
 from etcdtui.model.findings.base import warning
 from etcdtui.model.findings.codes import Code
@@ -96,7 +96,7 @@ def test_sent_bytes_count_as_large_responses_only_without_streams(other, count):
 def test_evidence_is_short_and_on_the_first_screen(capsys, problems, shown):
     findings = tuple(warning(Code.CLOCK_SKEW, f"problem {n}", manual="fix it") for n in range(problems))
     report = HealthReport(
-        (), findings, NOW, clues=tuple(Clue(Kind.LOG, ("n1",), f"clue {n}") for n in range(30))
+        (), findings, NOW, clues=tuple(Clue(ClueKind.LOG, ("n1",), f"clue {n}") for n in range(30))
     )
     result = summarize(report, (), healthy().state, network=False)
     print_diagnosis(result, [], as_json=False)

@@ -14,7 +14,7 @@ import pytest
 import yaml
 
 from etcdtui.errors import ProviderError
-from etcdtui.model.bootstrap.plan import ReleasePlan, Source
+from etcdtui.model.bootstrap.plan import BinarySource, ReleasePlan
 from etcdtui.providers.kube.connection.access import Access
 from etcdtui.providers.kube.connection.api import Api
 from etcdtui.providers.kube.connection.kubeconfig import open_access
@@ -88,7 +88,7 @@ def test_release_download_trusts_the_system_cas(
     """A company's mirror or proxy typically has its CA in the system's trust store."""
     url, pki = served
     digest = hashlib.sha256(RELEASE).hexdigest()
-    plan = ReleasePlan("3.5.1", Source.URL, f"{url}/etcd-v3.5.1.tar.gz", digest)
+    plan = ReleasePlan("3.5.1", BinarySource.URL, f"{url}/etcd-v3.5.1.tar.gz", digest)
     with pytest.raises(ProviderError, match="certificate verify failed"):
         local_tarball(plan, tmp_path / "cache")
     monkeypatch.setenv("SSL_CERT_FILE", str(pki.ca))

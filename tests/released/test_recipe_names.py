@@ -27,6 +27,7 @@ RECIPE_NAMES = {
     "model.findings.base": "on_node",
     "model.findings.causes.incident": "Cause Incident",
     "model.findings.rules": "Detector Member Poll Rule When",
+    "model.leftovers": "Kind",
     "ops.engine.action": "Action Field Kind Request Scope make_plan",
     "ops.engine.executors": "Context executor",
     "ops.engine.guards": "Answer guard",

@@ -31,11 +31,12 @@ from etcdtui.ops.engine.answers import Answer
 from etcdtui.ops.engine.consent import NO_CONSENT, Consent
 from etcdtui.ops.engine.plan import Check, Outcome, Plan, Result, Step
 from etcdtui.ops.engine.records.audit import AuditLog
-from etcdtui.ops.engine.records.store import Owner, StepState, StepStatus, StoredPlan
+from etcdtui.ops.engine.records.store import StepState, StepStatus, StoredPlan
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.runner import Progress, StepPhase
 from etcdtui.providers.endpoints import EndpointsProvider
 from etcdtui.providers.parts.reading import Logs
+from etcdtui.providers.process_identity import ProcessIdentity
 from etcdtui.runtime.fleet import NoCluster
 from etcdtui.runtime.monitoring.history import History
 from etcdtui.runtime.session import Session
@@ -186,7 +187,7 @@ def interrupted(plan_id: str, title: str, why: str) -> InterruptedPlan:
     steps = tuple(Step("node.stop", {}, command, "") for command in ("stop n2", "start n2", "check"))
     plan = Plan(plan_id, "restart-node", title, "demo", CLUSTER, steps)
     states = tuple(StepState(mark) for mark in (StepStatus.DONE, StepStatus.RUNNING, StepStatus.PENDING))
-    owner = Owner("host", "", 1, "")
+    owner = ProcessIdentity("host", "", 1, "")
     stored = StoredPlan(plan, states, "demo", "local", owner, {}, "2026-01-02T03:04:05.000+00:00")
     return InterruptedPlan(stored, why)
 

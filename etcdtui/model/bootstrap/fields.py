@@ -16,7 +16,7 @@ from typing import Any, TypeVar, cast
 _Plan = TypeVar("_Plan")
 
 
-class Kind(StrEnum):
+class SettingKind(StrEnum):
     """The value type of a setting."""
 
     TEXT = "text"
@@ -50,7 +50,7 @@ class About:
     """The keyword that selects an empty value, if the default is not empty."""
     saved: bool = False
     """Whether the wizard saves the value even if it equals the default."""
-    kind: Kind | None = None
+    kind: SettingKind | None = None
     """The value type, or None if the parser has special code for this setting."""
     default: Any = None
     page: str = ""
@@ -61,14 +61,14 @@ class About:
     @property
     def choices(self) -> tuple[str, ...]:
         """The allowed values, as text."""
-        if self.kind is Kind.BOOL:
+        if self.kind is SettingKind.BOOL:
             return ("no", "yes")
-        return tuple(str(word) for word in type(self.default)) if self.kind is Kind.CHOICE else ()
+        return tuple(str(word) for word in type(self.default)) if self.kind is SettingKind.CHOICE else ()
 
     @property
     def proposal(self) -> str:
         """The default value, as text."""
-        if self.kind is Kind.BOOL:
+        if self.kind is SettingKind.BOOL:
             return self.choices[bool(self.default)]
         return "" if isinstance(self.default, tuple) else str(self.default)
 
@@ -83,7 +83,7 @@ def setting_name(key: str) -> str:
     return f'"{label_of(key)}"' if label_of else f"`{key}`"
 
 
-_KINDS = {bool: Kind.BOOL, int: Kind.INT, str: Kind.TEXT}
+_KINDS = {bool: SettingKind.BOOL, int: SettingKind.INT, str: SettingKind.TEXT}
 
 
 @functools.cache
@@ -94,7 +94,9 @@ def _described(plan: Any) -> dict[str, About]:
     for name, hint in typing.get_type_hints(plan, include_extras=True).items():
         for about in getattr(hint, "__metadata__", ()):
             default = getattr(blank, name)
-            kind = about.kind or (Kind.CHOICE if isinstance(default, StrEnum) else _KINDS.get(type(default)))
+            kind = about.kind or (
+                SettingKind.CHOICE if isinstance(default, StrEnum) else _KINDS.get(type(default))
+            )
             settings[name] = dataclasses.replace(about, key=about.key or name, kind=kind, default=default)
     return settings
 

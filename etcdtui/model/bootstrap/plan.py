@@ -9,7 +9,7 @@ from dataclasses import dataclass, field
 from enum import StrEnum
 from typing import Annotated
 
-from etcdtui.model.bootstrap.fields import About, Kind
+from etcdtui.model.bootstrap.fields import About, SettingKind
 from etcdtui.model.releases.versions import Version, known_issues, parse_version
 from etcdtui.model.state.advertised import CLIENT_PORT as CLIENT_PORT
 from etcdtui.model.state.advertised import parse_ip
@@ -62,7 +62,7 @@ class Runner(StrEnum):
     """A plain process with a pid file."""
 
 
-class Source(StrEnum):
+class BinarySource(StrEnum):
     """The source of the etcd binaries on a host."""
 
     INSTALLED = "installed"
@@ -87,8 +87,8 @@ class PodAntiAffinity(StrEnum):
 
 _PORTS = (1, 65535)
 _HOST_PATH = "a path on the hosts"
-_SOURCES = ("release.source", *Source)
-_TARBALLS = ("release.source", Source.TARBALL, Source.URL, Source.HOST_URL)
+_SOURCES = ("release.source", *BinarySource)
+_TARBALLS = ("release.source", BinarySource.TARBALL, BinarySource.URL, BinarySource.HOST_URL)
 _SYSTEMD = ("run", Runner.SYSTEMD)
 _SERVICE = ("discovery", Discovery.SERVICE)
 _MEMBERS_PEM = "local PEM files; {name} is replaced by the member name"
@@ -96,7 +96,7 @@ _PEERS_PEM = "for peers; default: the one for clients"
 
 
 def _provided(key: str, label: str, text: str) -> About:
-    return About(label, text, key=f"provided.{key}", needs=("tls", Tls.PROVIDED), kind=Kind.FILE)
+    return About(label, text, key=f"provided.{key}", needs=("tls", Tls.PROVIDED), kind=SettingKind.FILE)
 
 
 # fmt: off
@@ -137,7 +137,7 @@ class DiscoveryConfig:
         "the URL from the discovery service", key="discovery_url", needs=_SERVICE)] = ""
     endpoints: Annotated[tuple[str, ...], About(
         "Discovery endpoints", "etcd 3.6 and later: client URLs of the discovery cluster",
-        key="discovery_endpoints", needs=_SERVICE, kind=Kind.ENDPOINTS)] = ()
+        key="discovery_endpoints", needs=_SERVICE, kind=SettingKind.ENDPOINTS)] = ()
     token: Annotated[str, About(
         "", "identifies this cluster at the discovery endpoints; default: `token`", "a word",
         key="discovery_token")] = ""
@@ -163,9 +163,9 @@ class ReleasePlan:
         "etcd version", "such as 3.6.17; default: the installed one, or from the tarball's name",
         "etcd's version in quotes",
         key="release.version", needs=_SOURCES, clean=lambda text: text.removeprefix("v"))] = ""
-    source: Annotated[Source, About(
+    source: Annotated[BinarySource, About(
         "Installation source", "installed, tarball, url (downloaded here) or host_url (by each host)",
-        key="release.source")] = Source.INSTALLED
+        key="release.source")] = BinarySource.INSTALLED
     where: Annotated[str, About(
         "Path or URL", "path or URL of the tarball; if installed: of etcd, default: from PATH",
         key="release.where", needs=_SOURCES)] = ""
@@ -244,7 +244,7 @@ class KubeBootstrap(Bootstrap):
         "Run as user ID", "use 0 if the volumes belong to root", limits=(0, 2**31 - 1))] = 1000
     secrets: Annotated[tuple[str, str], About(
         "Server, peer Secrets", "two names, comma-separated; each with ca.crt, tls.crt and tls.key",
-        "two Secrets, one for clients and one for peers", needs=("tls", Tls.PROVIDED), kind=Kind.NAMES,
+        "two Secrets, one for clients and one for peers", needs=("tls", Tls.PROVIDED), kind=SettingKind.NAMES,
         )] = ("", "")
     cluster_domain: Annotated[str, About(
         "", "DNS domain of the Kubernetes cluster", "a domain")] = "cluster.local"
@@ -453,17 +453,22 @@ def version_in_name(tarball: str) -> str:
 
 def _release(plan: HostsBootstrap) -> Iterator[Problem]:
     release = plan.release
-    if release.source is not Source.INSTALLED and not release.where:
+    if release.source is not BinarySource.INSTALLED and not release.where:
         yield Problem(f"release.{release.source}", "expected the path or URL of the tarball")
-    if release.source is not Source.INSTALLED and planned_version(plan) is None:
+    if release.source is not BinarySource.INSTALLED and planned_version(plan) is None:
         yield Problem("release.version", f"expected the version of the tarball, such as {RELEASE}")
     named = version_in_name(release.where)
-    if release.source is not Source.INSTALLED and named and release.version and named != release.version:
+    if (
+        release.source is not BinarySource.INSTALLED
+        and named
+        and release.version
+        and named != release.version
+    ):
         text = f"{release.version}, but the tarball's file name has {named}"
         yield Problem("release.version", text, hard=False)
     if release.sha256 and not _SHA256.fullmatch(release.sha256):
         yield Problem("release.sha256", "expected 64 hexadecimal digits in lower case")
-    if not release.sha256 and release.source in (Source.URL, Source.HOST_URL):
+    if not release.sha256 and release.source in (BinarySource.URL, BinarySource.HOST_URL):
         yield Problem("release.sha256", "expected the checksum of the tarball, see SHA256SUMS of the release")
 
 

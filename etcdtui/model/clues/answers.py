@@ -6,7 +6,7 @@ import re
 from collections.abc import Collection, Iterator
 from http import HTTPStatus
 
-from etcdtui.model.clues.clue import Clue, Kind
+from etcdtui.model.clues.clue import Clue, ClueKind
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.monitoring.traffic import DATA_METHODS, STREAMS, Traffic
@@ -48,7 +48,7 @@ def http_clues(evidence: Evidence, codes: Collection[str]) -> Iterator[Clue]:
     if _HTTP_CODES.isdisjoint(codes):
         for (result, body), names in members.items():
             yield Clue(
-                Kind.PROBE, tuple(names), f'a read through the HTTP API {result} "{body}"', example=body
+                ClueKind.PROBE, tuple(names), f'a read through the HTTP API {result} "{body}"', example=body
             )
 
 
@@ -63,7 +63,7 @@ def probe_clues(evidence: Evidence, codes: Collection[str]) -> Iterator[Clue]:
     for (layer, _), failures in paths.items():
         sources, urls, (error, *_) = (tuple(dict.fromkeys(column)) for column in zip(*failures, strict=True))
         text = f'a probe fails at the {layer} layer with "{error}", for {", ".join(sorted(urls))}'
-        yield Clue(Kind.PROBE, sources, text, example=error)
+        yield Clue(ClueKind.PROBE, sources, text, example=error)
 
 
 def request_clues(state: ClusterState, codes: Collection[str]) -> Iterator[Clue]:
@@ -81,7 +81,7 @@ def request_clues(state: ClusterState, codes: Collection[str]) -> Iterator[Clue]
                 f"{plural(large.calls('Range').count, 'Range call')} in {duration(max(1.0, large.seconds))}"
             )
             text = f"large responses, {size} on average for {calls}; many gRPC clients accept at most 4 MiB"
-            yield Clue(Kind.REQUESTS, (row.name,), text)
+            yield Clue(ClueKind.REQUESTS, (row.name,), text)
         for period in periods[-1:]:
             for method in sorted(_METHODS & period.methods.keys()):
                 for code, count in period.errors(method).items():
@@ -93,7 +93,7 @@ def request_clues(state: ClusterState, codes: Collection[str]) -> Iterator[Clue]
             f"{count:,} {kind}" for kind, count in sorted(errors.items(), key=lambda pair: -pair[1])
         )
         yield Clue(
-            Kind.REQUESTS,
+            ClueKind.REQUESTS,
             tuple(seconds),
             f"gRPC errors in the last {duration(max(seconds.values()))}: {counts}",
         )

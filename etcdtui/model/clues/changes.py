@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from etcdtui.model.clues.clue import Clue, Kind, StartChange
+from etcdtui.model.clues.clue import Clue, ClueKind, StartChange
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.observed.evidence import Evidence, NodeEvidence, Start
 from etcdtui.model.observed.facts import DAY, ClusterFacts
@@ -33,7 +33,7 @@ def start_clues(state: ClusterState, evidence: Evidence) -> Iterator[Clue]:
         shown = all_differences[0]
         text = _describe(shown)
         yield Clue(
-            Kind.START,
+            ClueKind.START,
             members,
             text if all(other == shown for other in all_differences) else f"on {members[0]}, {text}",
             first=min(times),
@@ -125,4 +125,4 @@ def setting_clues(facts: ClusterFacts, evidence: Evidence) -> Iterator[Clue]:
             values = (f"{value or 'unset'} on {name_list(members)}" for value, members in sides)
             texts.append(f"{name} is {' and '.join(values)}")
     if texts:
-        yield Clue(Kind.SETTING, tuple(odd), without_secrets("; ".join(texts)))
+        yield Clue(ClueKind.SETTING, tuple(odd), without_secrets("; ".join(texts)))

@@ -14,7 +14,7 @@ _HEAD = 260
 _TAIL = 140
 
 
-class Kind(StrEnum):
+class ClueKind(StrEnum):
     """The values appear in JSON."""
 
     CRASH = "crash"
@@ -37,7 +37,7 @@ class StartChange(NamedTuple):
 class Clue(NamedTuple):
     """All text is untrusted. Times are Unix seconds on our clock, and 0 if unknown."""
 
-    kind: Kind
+    kind: ClueKind
     members: tuple[str, ...]
     text: str
     times: int = 1
@@ -55,7 +55,9 @@ class Clue(NamedTuple):
         comma = "," if ages else ""
         count = f" {self.times:,} times{comma}" if self.times > 1 else ""
         period = f" {' to '.join(ages)} ago" if ages else ""
-        verb = {Kind.CRASH: " failed", Kind.START: " started", Kind.LOG: " logged"}.get(self.kind, "")
+        verb = {ClueKind.CRASH: " failed", ClueKind.START: " started", ClueKind.LOG: " logged"}.get(
+            self.kind, ""
+        )
         text = sanitize(self.text)
         if len(text) > _HEAD + _TAIL and not whole:
             # A Go error ends with its reason.

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Collection, Iterator, Sequence
 
-from etcdtui.model.clues.clue import Clue, Kind
+from etcdtui.model.clues.clue import Clue, ClueKind
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.observed.evidence import Evidence, LogGroup, LogTopic
@@ -63,7 +63,7 @@ def _clue(state: ClusterState, evidence: Evidence, groups: Sequence[tuple[str, L
     )
     names = {member.hex_id: member.name for member in state.members if member.name}
     return Clue(
-        Kind.CRASH if latest.topic is LogTopic.CRASH else Kind.LOG,
+        ClueKind.CRASH if latest.topic is LogTopic.CRASH else ClueKind.LOG,
         members,
         re.sub(r"\b[\da-f]{12,16}\b", lambda match: names.get(match[0], match[0]), latest.text),
         sum(group.times for _, group in groups),
@@ -90,7 +90,7 @@ def event_clues(state: ClusterState, evidence: Evidence) -> Iterator[Clue]:
             if at > since and _BAD_EVENT.search(kind) and not (has_started and kind == "FailedScheduling"):
                 members = (*clues[kind].members, name) if kind in clues else (name,)
                 clues[kind] = Clue(
-                    Kind.EVENT,
+                    ClueKind.EVENT,
                     tuple(dict.fromkeys(members)),
                     f"Kubernetes event {kind}: {text}",
                     last=at,

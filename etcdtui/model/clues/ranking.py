@@ -7,7 +7,7 @@ from collections.abc import Iterable
 
 from etcdtui.model.clues.answers import http_clues, probe_clues, request_clues
 from etcdtui.model.clues.changes import setting_clues, start_clues
-from etcdtui.model.clues.clue import Clue, Kind
+from etcdtui.model.clues.clue import Clue, ClueKind
 from etcdtui.model.clues.logs import event_clues, log_clues
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.health import Finding
@@ -29,10 +29,10 @@ def clues_of(
         *request_clues(state, codes),
         *setting_clues(facts, evidence),
     )
-    seen = Counter[Kind]()
+    seen = Counter[ClueKind]()
     ranks: dict[Clue, tuple[bool, int, int]] = {}
     for clue in sorted(clues, key=lambda clue: (clue.is_minor, -clue.times, -clue.last)):
-        turn = seen[clue.kind] // (3 if clue.kind is Kind.LOG else 1)
-        ranks[clue] = (clue.is_minor, turn, list(Kind).index(clue.kind))
+        turn = seen[clue.kind] // (3 if clue.kind is ClueKind.LOG else 1)
+        ranks[clue] = (clue.is_minor, turn, list(ClueKind).index(clue.kind))
         seen[clue.kind] += 1
     return tuple(sorted(ranks, key=ranks.__getitem__))

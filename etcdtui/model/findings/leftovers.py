@@ -25,7 +25,7 @@ def _is_in_use(state: ClusterState) -> bool:
     return is_running or bool(state.unfinished) or state.leader_id is None
 
 
-def _removal(kind: kinds.Kind) -> Remedy:
+def _removal(kind: kinds.LeftoverKind) -> Remedy:
     return Remedy("cleanup", options=(("remove", kind.name),))
 
 

@@ -58,7 +58,7 @@ class KubernetesObject:
         return self.kind == "Secret"
 
 
-class Owner(NamedTuple):
+class OwnerReference(NamedTuple):
     """An owner reference. Kubernetes deletes an object once all of its owners are gone."""
 
     api_version: str
@@ -71,7 +71,7 @@ class Identity(NamedTuple):
     """The metadata that decides whether Kubernetes keeps an object."""
 
     uid: str
-    owners: tuple[Owner, ...]
+    owners: tuple[OwnerReference, ...]
     is_deleted: bool
     """Whether its deletion has begun (``deletionTimestamp``)."""
 
@@ -125,7 +125,7 @@ def identity(value: bytes) -> Identity | None:
             return None
         metadata = _document(value)["metadata"]
         owners = tuple(
-            Owner(*(str(owner.get(name, "")) for name in ("apiVersion", "kind", "name", "uid")))
+            OwnerReference(*(str(owner.get(name, "")) for name in ("apiVersion", "kind", "name", "uid")))
             for owner in metadata.get("ownerReferences") or ()
         )
         return Identity(str(metadata.get("uid", "")), owners, bool(metadata.get("deletionTimestamp")))
@@ -145,7 +145,7 @@ def _identity(metadata: bytes) -> Identity:
             is_deleted = True
         elif number == 13:
             parts = {part: text for part, kind, text in wire.fields(data) if kind == wire.BYTES}
-            owners.append(Owner(*(parts.get(part, b"").decode() for part in (5, 1, 3, 4))))
+            owners.append(OwnerReference(*(parts.get(part, b"").decode() for part in (5, 1, 3, 4))))
     return Identity(uid, tuple(owners), is_deleted)
 
 

@@ -37,9 +37,9 @@ from etcdtui.ops.engine.executors import Context, Lock, required_lock
 from etcdtui.ops.engine.plan import Check, Plan
 from etcdtui.ops.engine.records import store
 from etcdtui.ops.engine.records.audit import who
-from etcdtui.ops.engine.records.store import Owner
 from etcdtui.providers.base import Provider, boottime
 from etcdtui.providers.parts import nodes as parts
+from etcdtui.providers.process_identity import ProcessIdentity
 from etcdtui.tasks import Tasks
 
 REQUEST_TIMEOUT = 1.5
@@ -53,7 +53,7 @@ class LockOwner:
 
     who: str
     """User and host, for example ``ops@bastion``."""
-    owner: Owner | None
+    owner: ProcessIdentity | None
     """The owner's process; None if etcdtui did not write the value."""
     plan: str
     title: str
@@ -71,7 +71,7 @@ class LockOwner:
         """Parse the value of the lock's key. A value that etcdtui did not write gives an unknown owner."""
         try:
             data = json.loads(value)
-            process, since = Owner.from_json(data["process"]), float(data["since"])
+            process, since = ProcessIdentity.from_json(data["process"]), float(data["since"])
             if not 0 <= since < 1e11:
                 raise ValueError
             return cls(str(data["who"]), process, str(data["plan"]), str(data["title"]), since)
@@ -119,7 +119,7 @@ class NodeLockHeldError(GuardRefused):
         self.overridable = taken.forcible
 
 
-class NodeLock:
+class PlanNodeLock:
     """A plan's lock on the nodes themselves. It excludes other consoles while etcd cannot hold the lock.
 
     Args:
@@ -356,7 +356,7 @@ class HeldLock:
         self._context = context
         self._note = note
         self._holder = holder_of(plan)
-        self._nodes = NodeLock(context.provider, plan, self._holder)
+        self._nodes = PlanNodeLock(context.provider, plan, self._holder)
         self._founds = plan.founds
         self._origin = plan.origin
         self.waived: list[str] = []

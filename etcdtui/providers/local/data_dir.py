@@ -158,10 +158,10 @@ class LocalData(RecoverableData):
             inner.symlink_to(archive.data)
         return result
 
-    def set_aside(self, stamp: str = "", *files: Path) -> StepResult:
+    def move_to_archive(self, stamp: str = "", *files: Path) -> StepResult:
         """Also archive `files`, and everything else that would be in a new member's way."""
         stamp = stamp or self.now()
-        result = super().set_aside(stamp)
+        result = super().move_to_archive(stamp)
         archive = Path(result.archive or self.archive_of(SHELF, stamp).path)
         for path in filter(Path.exists, files if self._is_elsewhere else (self._real, *files)):
             archive.mkdir(mode=0o700, parents=True, exist_ok=True)

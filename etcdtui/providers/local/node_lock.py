@@ -15,7 +15,7 @@ LOCK_FILE = ".plan-lock"
 _LOCK_TIMEOUT = 0.1
 
 
-class NodeLock:
+class LocalNodeLock:
     """The node lock, held by this process. The kernel releases it when the process exits.
 
     Args:
@@ -69,7 +69,7 @@ class LocalLocking(NamedTuple):
     def nodes_locked(self) -> NodesLocked | None:
         return who_locked(self.directory)
 
-    def lock_nodes(self, holder: str, *, force: bool = False) -> NodeLock:
+    def lock_nodes(self, holder: str, *, force: bool = False) -> LocalNodeLock:
         """Take the node lock. `force` is ignored, because the lock is released when its holder exits."""
         del force
-        return NodeLock(self.directory, holder)
+        return LocalNodeLock(self.directory, holder)

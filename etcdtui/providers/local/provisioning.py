@@ -14,7 +14,7 @@ from etcdtui.providers.local.cluster import DIRECTORY_LOCK_TIMEOUT, LocalCluster
 from etcdtui.providers.local.cluster_file import CLUSTER_FILE, ClusterSpec, NodeSpec, locked
 from etcdtui.providers.local.data_dir import ARCHIVES, LocalData, check_no_member
 from etcdtui.providers.local.ports import free_ports, port_of
-from etcdtui.providers.offline.archive import ASIDE
+from etcdtui.providers.offline.archive import FORMER_MEMBER_ARCHIVE
 from etcdtui.providers.operation import Operation
 
 
@@ -133,7 +133,7 @@ class LocalProvisioning:
     def plan_decommission(self, node: str, stamp: str = "") -> Operation:
         """Archive the data and log of a stopped node, and remove the node from ``cluster.json``."""
         data = LocalData(self._cluster, node)
-        archive = data.archive_of(ASIDE, stamp)
+        archive = data.archive_of(FORMER_MEMBER_ARCHIVE, stamp)
         if stamp:
             target = archive.path
             commands = [data.move_out_command(archive)]
@@ -156,7 +156,7 @@ class LocalProvisioning:
             local = self._cluster.node(node)
             local.check_stopped()
             with file_errors(ProviderError, "cannot be archived"):
-                archive = data.set_aside(stamp, local.log, local.run_file).archive
+                archive = data.move_to_archive(stamp, local.log, local.run_file).archive
 
             remaining = tuple(other for other in spec.nodes if other.name != node)
             self._cluster.save(replace(spec, nodes=remaining))

@@ -29,7 +29,7 @@ from etcdtui.providers.operation import Operation
 from etcdtui.providers.preludes import EXISTS, IN_USE, LIKE, SYNCED
 from etcdtui.providers.script import Script, script, script_file
 
-SHELF, ASIDE = "shelf", "aside"
+SHELF, FORMER_MEMBER_ARCHIVE = "shelf", "aside"
 """The kinds of archives: one that its plan can move back, and one for the data of a former member."""
 PART = "etcdtui-part"
 """The name of the directory that a snapshot is restored to, and the prefix of other work directories."""
@@ -301,22 +301,24 @@ class NodeData(ABC):
             with self.stopped("archived"):
                 if self.bootstraps_alone():
                     self.block_bootstrap()
-                return self.set_aside(stamp)
+                return self.move_to_archive(stamp)
 
         if not stamp:
             return self._archiving(f"move {self.contents} to an archive named after the time", perform)
-        archive = self.archive_of(ASIDE, stamp)
+        archive = self.archive_of(FORMER_MEMBER_ARCHIVE, stamp)
         summary = f"move {self.contents} to {archive.data}/"
         return self._archiving(summary, perform, self.move_out_command(archive))
 
     def _archiving(self, summary: str, perform: Callable[[], StepResult], *argvs: list[str]) -> Operation:
         return replace(self.operation(summary, perform, *argvs), check=self.check_archive)
 
-    def set_aside(self, stamp: str = "") -> StepResult:
+    def move_to_archive(self, stamp: str = "") -> StepResult:
         """Archive the data of a stopped node. If that archive holds other data, the name gets a number."""
         stamp = stamp or self.now()
         names = (stamp if number == 1 else f"{stamp}-{number}" for number in count(1))
-        return next(filter(None, (self.move_out(self.archive_of(ASIDE, name)) for name in names)))
+        return next(
+            filter(None, (self.move_out(self.archive_of(FORMER_MEMBER_ARCHIVE, name)) for name in names))
+        )
 
     def now(self) -> str:
         return datetime.now(UTC).strftime(self.stamp_format)

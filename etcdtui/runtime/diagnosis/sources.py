@@ -71,7 +71,7 @@ _LAST_LINES = 20
 _MAX_CLIENTS = 10
 
 
-class Source(NamedTuple):
+class FactSource(NamedTuple):
     """Reads facts that polling does not, and passes them to their check. `SOURCES` lists them all."""
 
     check: str
@@ -370,16 +370,16 @@ def _alert_deliveries(session: OpenCluster, state: ClusterState) -> Iterable[Fin
 
 
 SOURCES = (
-    Source("alerts", _alert_deliveries, per_row=False),
-    Source("records", _records, per_row=False),
-    Source("logs", _log),
-    Source("lost data", _data),
-    Source("newer data", find_newer_data, per_row=False, timeout=FACTS_TIMEOUT),
-    Source("stuck member", _hanging),
-    Source("stuck member", _stale_term),
-    Source("membership", _member_lists, per_row=False),
-    Source(api_servers.CHECK, _api_servers, timeout=_API_SERVER_TIMEOUT),
-    Source(api_servers.ACCESS, find_lockout, per_row=False, timeout=_API_SERVER_TIMEOUT),
-    Source("flood", find_flood, per_row=False),
-    Source("restored data", _earlier_revision, per_row=False),
+    FactSource("alerts", _alert_deliveries, per_row=False),
+    FactSource("records", _records, per_row=False),
+    FactSource("logs", _log),
+    FactSource("lost data", _data),
+    FactSource("newer data", find_newer_data, per_row=False, timeout=FACTS_TIMEOUT),
+    FactSource("stuck member", _hanging),
+    FactSource("stuck member", _stale_term),
+    FactSource("membership", _member_lists, per_row=False),
+    FactSource(api_servers.CHECK, _api_servers, timeout=_API_SERVER_TIMEOUT),
+    FactSource(api_servers.ACCESS, find_lockout, per_row=False, timeout=_API_SERVER_TIMEOUT),
+    FactSource("flood", find_flood, per_row=False),
+    FactSource("restored data", _earlier_revision, per_row=False),
 )

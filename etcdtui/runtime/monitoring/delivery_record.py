@@ -17,7 +17,7 @@ from etcdtui.debug_log import suppress
 from etcdtui.model.findings.resolution import Sighting
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown
-from etcdtui.ops.engine.records import store
+from etcdtui.providers.process_identity import ProcessIdentity
 
 _FORMAT = 1
 
@@ -40,7 +40,7 @@ class DeliveryRecord:
     """For each failing target, the Unix time and the error of its last attempt."""
     sightings: dict[str, Sighting] = field(default_factory=dict)
     """The observation behind each alert, with which a later process resolves it."""
-    senders: dict[str, store.Owner] = field(default_factory=dict)
+    senders: dict[str, ProcessIdentity] = field(default_factory=dict)
     """The process that has sent each alert."""
     resolved: dict[str, dict[str, tuple[float, str]]] = field(default_factory=dict)
     """For each target that needs repeats, the Unix time and the message of its recent resolutions, by key."""
@@ -77,7 +77,7 @@ class DeliveryRecord:
                 )
                 for key, seen in stored.get("sightings", {}).items()
             },
-            {key: store.Owner.from_json(sender) for key, sender in stored.get("senders", {}).items()},
+            {key: ProcessIdentity.from_json(sender) for key, sender in stored.get("senders", {}).items()},
             {name: _timed_texts(alerts) for name, alerts in stored.get("resolved", {}).items()},
             was_read=True,
         )

@@ -17,7 +17,7 @@ from textual.widgets import Input, Static
 from etcdtui.config.draft import HOSTS, HOW, KUBE, PLAN, WHERE, Draft
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.bootstrap.fields import LABELS
-from etcdtui.model.bootstrap.plan import Problem, Source
+from etcdtui.model.bootstrap.plan import BinarySource, Problem
 from etcdtui.model.text import name_list, plural, sanitize
 from etcdtui.providers.setup.bootstrap import PreflightResult
 from etcdtui.ui import themes
@@ -292,7 +292,7 @@ class WizardApp(InputApp[Draft]):
     def _check(self) -> None:
         problems = self.draft.problems()
         bare = [host for host, result in self.results.items() if result.lacks_etcd]
-        if bare and self.draft.kind == HOSTS and self.draft.text("release.source") == Source.INSTALLED:
+        if bare and self.draft.kind == HOSTS and self.draft.text("release.source") == BinarySource.INSTALLED:
             text = f"there is no etcd on {name_list(bare)} yet: choose tarball, url or host_url"
             problems = (Problem("release.source", text), *problems)
         if self._backend.taken(self.draft.name) and not self.draft.extends_profile:

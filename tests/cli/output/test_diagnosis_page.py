@@ -9,7 +9,7 @@ import pytest
 
 from etcdtui.cli.output.diagnosis import summarize
 from etcdtui.cli.output.diagnosis_page import diagnosis_page, print_page
-from etcdtui.model.clues.clue import Clue, Kind
+from etcdtui.model.clues.clue import Clue, ClueKind
 from etcdtui.model.findings.base import critical, not_checked, observed, problem, warning
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import HealthReport, Remedy
@@ -37,7 +37,7 @@ def test_advice_is_only_counted_during_an_incident():
 
 
 def test_evidence_is_shown_unless_the_cause_is_confirmed():
-    clues = (Clue(Kind.LOG, ("n1",), "last words"),)
+    clues = (Clue(ClueKind.LOG, ("n1",), "last words"),)
     likely = critical("disk", "n1 hangs", manual="replace the disk")
     assert "last words" in shown(likely, clues=clues)
     assert "last words" not in shown(observed(likely), clues=clues)

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Any
 
 from etcdtui.config.remote import SshProfile
-from etcdtui.model.bootstrap.plan import HostsBootstrap, MemberPlan, ReleasePlan, Source
+from etcdtui.model.bootstrap.plan import BinarySource, HostsBootstrap, MemberPlan, ReleasePlan
 from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.providers.factory import open_provider
@@ -89,7 +89,7 @@ def tarball(folder: Path, version: str = VERSION, *more_tools: str) -> ReleasePl
     with tarfile.open(path, "w:gz", compresslevel=1) as tar:
         for tool in ("etcd", "etcdctl", *more_tools):
             tar.add(etcd_binary(version, tool), f"etcd-v{version}-linux-amd64/{tool}")
-    return ReleasePlan(version, Source.TARBALL, str(path))
+    return ReleasePlan(version, BinarySource.TARBALL, str(path))
 
 
 def plan_for(machines: tuple[Machine, ...], release: ReleasePlan, **more: Any) -> HostsBootstrap:

@@ -18,12 +18,12 @@ import pytest
 
 from etcdtui.config.profiles import TlsPaths
 from etcdtui.model.bootstrap.plan import (
+    BinarySource,
     Discovery,
     DiscoveryConfig,
     HostsBootstrap,
     ProvidedTls,
     ReleasePlan,
-    Source,
     Tls,
 )
 from etcdtui.ops.engine.plan import Outcome
@@ -133,7 +133,7 @@ def planned(
 ) -> tuple[HostsBootstrap, dict[str, Any]]:
     """Return the bootstrap plan and the additional profile settings."""
     more: dict[str, Any] = {}
-    release = tarball(folder) if way.version == NEW else ReleasePlan("", Source.INSTALLED, OLDER)
+    release = tarball(folder) if way.version == NEW else ReleasePlan("", BinarySource.INSTALLED, OLDER)
     boot = plan_for(machines, release, tls=way.tls, auth=way.users, discovery=discovery)
     if way.by is SRV:
         named = tuple(replace(m, address=f"{m.host}.{DOMAIN}") for m in boot.members)

@@ -8,6 +8,7 @@ from typing import Any
 import pytest
 
 from etcdtui.model.bootstrap.plan import (
+    BinarySource,
     Bootstrap,
     Discovery,
     DiscoveryConfig,
@@ -16,7 +17,6 @@ from etcdtui.model.bootstrap.plan import (
     MemberPlan,
     ProvidedTls,
     ReleasePlan,
-    Source,
     Tls,
     bare_host,
     first,
@@ -28,7 +28,7 @@ from etcdtui.model.settings import etcd_config
 
 THREE = HostsBootstrap(
     members=tuple(MemberPlan(f"root@n{i}:22", f"m{i}", f"10.0.0.{i}") for i in (1, 2, 3)),
-    release=ReleasePlan("3.5.36", Source.TARBALL, "/tmp/etcd.tar.gz"),
+    release=ReleasePlan("3.5.36", BinarySource.TARBALL, "/tmp/etcd.tar.gz"),
 )
 
 
@@ -107,24 +107,24 @@ def test_default_plans_have_no_problems() -> None:
             replace(
                 THREE,
                 discovery=DiscoveryConfig(Discovery.SERVICE, url="http://a/x"),
-                release=ReleasePlan("3.7.0", Source.TARBALL, "/t"),
+                release=ReleasePlan("3.7.0", BinarySource.TARBALL, "/t"),
             ),
             "discovery_url: etcd 3.7 no longer supports it: use discovery_endpoints",
         ),
         (
-            replace(THREE, release=ReleasePlan("", Source.TARBALL, "/t")),
+            replace(THREE, release=ReleasePlan("", BinarySource.TARBALL, "/t")),
             "release.version: expected the version of the tarball, such as 3.6.17",
         ),
         (
-            replace(THREE, release=ReleasePlan("3.5.36", Source.TARBALL, "/t", "abc")),
+            replace(THREE, release=ReleasePlan("3.5.36", BinarySource.TARBALL, "/t", "abc")),
             "release.sha256: expected 64 hexadecimal digits in lower case",
         ),
         (
-            replace(THREE, release=ReleasePlan("3.5.36", Source.URL, "https://x")),
+            replace(THREE, release=ReleasePlan("3.5.36", BinarySource.URL, "https://x")),
             "release.sha256: expected the checksum of the tarball, see SHA256SUMS of the release",
         ),
         (
-            replace(THREE, release=ReleasePlan("3.3.1", Source.TARBALL, "/t")),
+            replace(THREE, release=ReleasePlan("3.3.1", BinarySource.TARBALL, "/t")),
             "release.version: etcd 3.3.1: expected 3.4 or newer",
         ),
         (
@@ -153,7 +153,8 @@ def test_invalid_plan_error_names_the_key(plan: Bootstrap, said: str) -> None:
     [
         (
             replace(
-                THREE, release=ReleasePlan("3.5.36", Source.TARBALL, "/t/etcd-v3.5.12-linux-amd64.tar.gz")
+                THREE,
+                release=ReleasePlan("3.5.36", BinarySource.TARBALL, "/t/etcd-v3.5.12-linux-amd64.tar.gz"),
             ),
             "3.5.36, but the tarball's file name has 3.5.12",
         ),

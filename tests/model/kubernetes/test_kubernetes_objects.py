@@ -4,7 +4,13 @@ from __future__ import annotations
 
 import json
 
-from etcdtui.model.kubernetes.objects import Identity, Owner, decode, differ_in_status_alone, identity
+from etcdtui.model.kubernetes.objects import (
+    Identity,
+    OwnerReference,
+    decode,
+    differ_in_status_alone,
+    identity,
+)
 from tests.etcd.encoded import number, text
 from tests.model.views.samples import metadata, stored
 
@@ -24,7 +30,7 @@ def test_inlined_fields_are_moved_up_as_in_json() -> None:
 
 
 def test_identity_is_read_from_protobuf_and_json() -> None:
-    owner = Owner("apps/v1", "ReplicaSet", "web-1", "o")
+    owner = OwnerReference("apps/v1", "ReplicaSet", "web-1", "o")
     reference = text(13, text(1, b"ReplicaSet") + text(3, b"web-1") + text(4, b"o") + text(5, b"apps/v1"))
     deletion = text(9, number(1, 1000))
     value = stored(b"v1", b"Pod", metadata(b"web", text(5, b"u"), deletion, reference) + text(2, b""))

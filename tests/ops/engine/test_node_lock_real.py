@@ -12,8 +12,8 @@ import pytest
 from etcdtui.config.profiles import ChangeLock
 from etcdtui.ops.engine.lock import LockOwner, held
 from etcdtui.ops.engine.plan import Outcome
-from etcdtui.ops.engine.records.store import Owner
 from etcdtui.providers.local.provider import LocalProvider
+from etcdtui.providers.process_identity import ProcessIdentity
 from tests.providers.local.support import node
 from tests.support.consoles import cluster, console, do, done, ready
 from tests.support.etcd import etcdctl
@@ -65,7 +65,7 @@ def test_stale_lock_key_in_a_stopped_cluster_does_not_abort_start_all(
     """The plan that stopped all members could not delete the key, and a new leader renews its lease."""
     with cluster(tmp_path / "c", 1) as provider, console(provider, tmp_path) as session:
         ready(session, 1)
-        elsewhere = Owner("bastion", "another boot", 1, "1")
+        elsewhere = ProcessIdentity("bastion", "another boot", 1, "1")
         left = LockOwner("ops@bastion", elsewhere, "p1", "stop n1", time.time() - 1)
         url = node(provider, "n1").client_urls[0]
         etcdctl([url], "put", ChangeLock().key, left.encode().decode())

@@ -12,6 +12,7 @@ from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.records import store
 from etcdtui.ops.registry import ACTIONS
 from etcdtui.providers.parts.orchestration import Orchestration
+from etcdtui.providers.process_identity import ProcessIdentity
 from tests.ops.scripted import TTL, Cluster, Signal
 
 LOCK, KEY = ChangeLock(ttl=TTL), "/etcdtui/lock"
@@ -19,7 +20,7 @@ HERE = store.current()
 ELSEWHERE = replace(HERE, host="bastion")
 
 
-def taken(cluster: Cluster, owner: store.Owner | None = ELSEWHERE, *, since: float = 0.0) -> Cluster:
+def taken(cluster: Cluster, owner: ProcessIdentity | None = ELSEWHERE, *, since: float = 0.0) -> Cluster:
     """Let another console take the lock, regardless of its current holder."""
     cluster.leases[99] = cluster.clock.now + TTL
     holder = LockOwner("ops@bastion", owner, "p9", "restart n3", since or cluster.clock.time())

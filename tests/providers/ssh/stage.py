@@ -15,7 +15,7 @@ import psutil
 import yaml
 
 from etcdtui.config.remote import SshHost, SshProfile
-from etcdtui.model.bootstrap.plan import HostsBootstrap, MemberPlan, ReleasePlan, Runner, Source
+from etcdtui.model.bootstrap.plan import BinarySource, HostsBootstrap, MemberPlan, ReleasePlan, Runner
 from etcdtui.model.settings import etcd_config
 from etcdtui.ops.engine.plan import Outcome, Result
 from etcdtui.ops.engine.records.audit import AuditLog
@@ -54,7 +54,7 @@ class Stage:
         self.boot = HostsBootstrap(
             members=self.members,
             runner=Runner.PROCESS,
-            release=ReleasePlan(VERSION, Source.TARBALL, str(release)),
+            release=ReleasePlan(VERSION, BinarySource.TARBALL, str(release)),
             data_dir=f"{root}/data/{{name}}",
             config_dir=f"{root}/etc",
             install_dir=f"{root}/opt",

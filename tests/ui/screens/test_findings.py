@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from etcdtui.model.clues.clue import Clue, Kind
+from etcdtui.model.clues.clue import Clue, ClueKind
 from etcdtui.model.findings import findings as polled_findings
 from etcdtui.model.findings.base import critical, not_checked, run, warning
 from etcdtui.model.health import EndpointHealth, HealthReport, Remedy
@@ -87,7 +87,7 @@ async def test_manual_fix_starts_nothing_and_its_commands_can_be_copied():
 
 async def test_enter_opens_proof_and_evidence_and_escape_returns_to_the_finding():
     proven = replace(stopped("second", 3), proof="the unit is masked")
-    clue = Clue(Kind.LOG, ("n3",), "[b]last words", is_minor=True)
+    clue = Clue(ClueKind.LOG, ("n3",), "[b]last words", is_minor=True)
     async with console(reporting(stopped("first", 2), proven, clues=(clue,))) as (app, pilot):
         await pilot.press("c")
         assert "last words" not in await shows(app, pilot, "1 observation")

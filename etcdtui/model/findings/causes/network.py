@@ -130,9 +130,9 @@ def shapes(links: Sequence[Link], layer: Layer) -> Iterator[tuple[str, list[Link
     """Group the links that fail at a layer. Yields a description, the links and the affected members."""
     left = [link for link in links if link.failed is layer]
     members = list(dict.fromkeys(name for link in links for name in link[:2]))
-    sources = {link.source for link in left}
-    targets = {link.target for link in left}
-    if left == list(links) and len(sources) > 1 and len(targets) > 1:
+    failing_sources = {link.source for link in left}
+    failing_targets = {link.target for link in left}
+    if left == list(links) and len(failing_sources) > 1 and len(failing_targets) > 1:
         yield f"{_join(members)} cannot reach each other", left, members
         return
     for name in members:

@@ -15,7 +15,7 @@ from functools import cache
 from etcdtui.etcd.values import KeyValue
 from etcdtui.model.distributions import BOOTSTRAP_PREFIX
 from etcdtui.model.kubernetes.keys import CLAIMS, NAMESPACES, SERVICES, VOLUMES, KubernetesKey
-from etcdtui.model.kubernetes.objects import Owner, identity, is_binary_object
+from etcdtui.model.kubernetes.objects import OwnerReference, identity, is_binary_object
 from etcdtui.model.text import sanitize
 from etcdtui.ops.actions.undelete import risks
 from etcdtui.ops.actions.undelete.chosen import LAST_RANK, ChosenKey, ChosenKeys, Position, Requirement
@@ -370,7 +370,7 @@ class Selector:
         return then is not None and (then.value == now.value or then.create_revision == now.create_revision)
 
     def _require_owners(
-        self, candidate: _Candidate, parts: KubernetesKey, owners: tuple[Owner, ...]
+        self, candidate: _Candidate, parts: KubernetesKey, owners: tuple[OwnerReference, ...]
     ) -> list[bytes]:
         """Require the owners of an object, and return their keys. One is enough to keep it alive."""
         keys = list[bytes]()

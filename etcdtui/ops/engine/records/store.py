@@ -31,7 +31,7 @@ from etcdtui.ops.engine.plan_migration import interrupted_plan
 from etcdtui.ops.engine.records.audit import sync_directory, who
 from etcdtui.ops.engine.records.reserve import Reserve
 from etcdtui.paths import read_private, replace_file
-from etcdtui.providers.process_identity import Owner as Owner
+from etcdtui.providers.process_identity import ProcessIdentity
 from etcdtui.providers.process_identity import current as current
 from etcdtui.suggestions import Command
 
@@ -66,7 +66,7 @@ class StoredPlan:
     states: tuple[StepState, ...]
     profile: str
     provider: str
-    owner: Owner
+    owner: ProcessIdentity
     who: Mapping[str, str | None]
     saved: str
     """Start time of the plan, in RFC 3339 UTC."""
@@ -123,7 +123,7 @@ def _stored_plan(data: Mapping[str, Any]) -> StoredPlan:
         states=states,
         profile=str(data["profile"]),
         provider=str(data["site"]),
-        owner=Owner.from_json(data["owner"]),
+        owner=ProcessIdentity.from_json(data["owner"]),
         who={str(k): None if v is None else str(v) for k, v in data["who"].items()},
         saved=str(data["saved"]),
         before=read_steps(data["before"]),

@@ -18,9 +18,10 @@ from collections.abc import Iterator
 from etcdtui.debug_log import suppress
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import read_json
-from etcdtui.ops.engine.records.store import Owner, current
+from etcdtui.ops.engine.records.store import current
 from etcdtui.ops.shared.backups.snapshots import SnapshotError
 from etcdtui.ops.shared.backups.storage import NotFound, Storage
+from etcdtui.providers.process_identity import ProcessIdentity
 from etcdtui.tasks import Tasks
 
 HEARTBEAT_INTERVAL = 10.0
@@ -100,7 +101,7 @@ class Claim:
         if content != self._last_content:
             self._last_content, self._unchanged_since = content, time.monotonic()
         try:
-            owner = Owner.from_json(read_json(content)["owner"])
+            owner = ProcessIdentity.from_json(read_json(content)["owner"])
         except (ValueError, KeyError, TypeError, AttributeError):
             # Earlier versions wrote plain text that starts with the host name.
             self.holder = sanitize(content.decode(errors="replace").partition(" ")[0], 60)

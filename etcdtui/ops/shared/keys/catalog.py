@@ -17,7 +17,7 @@ from etcdtui.model.kubernetes.keys import (
     parse_key,
     resource_of,
 )
-from etcdtui.model.kubernetes.objects import Owner, is_known_kind, looks_like_object
+from etcdtui.model.kubernetes.objects import OwnerReference, is_known_kind, looks_like_object
 from etcdtui.ops.shared.keys.compare import Moment
 from etcdtui.ops.shared.keys.objects import body_of, describe, field, uid_of
 
@@ -35,7 +35,7 @@ class Catalog:
         self.roots: tuple[bytes, ...] = ()
         """The detected values of the API server's ``--etcd-prefix``, the longest first."""
         self._custom_resources = cache(self._read_custom_resources)
-        self._owners: dict[tuple[Owner, bytes, str], bytes | None] = {}
+        self._owners: dict[tuple[OwnerReference, bytes, str], bytes | None] = {}
         self._last_parsed: tuple[KeyValue | None, KubernetesKey | None] = None, None
 
     def _current(self, key: bytes) -> KeyValue | None:
@@ -92,7 +92,7 @@ class Catalog:
         is_default_root = parse_key(kv.key) is not None
         return next((parts for parts, key in candidates if not is_default_root and self.then.get(key)), None)
 
-    def find_owner(self, owner: Owner, dependent: KubernetesKey) -> bytes | None:
+    def find_owner(self, owner: OwnerReference, dependent: KubernetesKey) -> bytes | None:
         """Return the key of the object with an owner's API group, kind and name. Its UID may differ."""
         place = (owner, dependent.root, dependent.namespace)
         if place not in self._owners:
@@ -104,14 +104,14 @@ class Catalog:
             self._owners[place] = key
         return self._owners[place]
 
-    def is_stored_here(self, owner: Owner, root: bytes) -> bool:
+    def is_stored_here(self, owner: OwnerReference, root: bytes) -> bool:
         """Return whether this etcd holds the kind of an owner. An aggregated API server has its own store."""
         group = owner.api_version.rpartition("/")[0]
         if is_built_in(group):
             return is_known_kind(owner.api_version, owner.kind)
         return owner.kind in self._custom_resources(root, group)
 
-    def _find(self, resource: str, owner: Owner, dependent: KubernetesKey) -> bytes | None:
+    def _find(self, resource: str, owner: OwnerReference, dependent: KubernetesKey) -> bytes | None:
         keys = [dependent.key_of(resource, space, owner.name) for space in (dependent.namespace, "")]
         # The current state is asked first, because reading history is slow.
         matches = chain(map(self.current, keys), map(self.then.get, keys))

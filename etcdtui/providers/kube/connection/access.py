@@ -92,7 +92,7 @@ class Access:
         self._failure: ProviderError | None = None
         self._opened = opened
         self._login = opened.log_in(self.tasks, None)
-        self._shown = self._build_credentials()
+        self._credentials = self._build_credentials()
 
     def timeout(self, usual: float) -> float:
         """Return a timeout in seconds, extended for a slow profile and during a plan step."""
@@ -112,24 +112,24 @@ class Access:
         """The context's namespace, or an empty string if it sets none."""
         return self._opened.namespace
 
-    def shown(self) -> RequestCredentials:
+    def credentials(self) -> RequestCredentials:
         """Return the credentials for the next request, renewing them if expired. Raises ProviderError."""
         with self._renewing:
             if self._login.expires <= time.time():
                 self._replace_expired()
-            return self._shown
+            return self._credentials
 
     def renew(self, refused: RequestCredentials) -> bool:
         """Reload the credentials after the server has `refused` them, and return whether they changed."""
         with self._renewing:
-            if self._shown != refused:
+            if self._credentials != refused:
                 return True
             if time.monotonic() - self._renewed_at < RENEWAL_INTERVAL:
                 return False
             with suppress(ProviderError):
                 self._log_in(self._login)
             self._renewed_at = time.monotonic()
-            return self._shown != refused
+            return self._credentials != refused
 
     def follow_kubeconfig(self) -> None:
         """Take a new route to the cluster for later requests. An exec plugin runs only if there is one."""
@@ -169,7 +169,7 @@ class Access:
         self._login = opened.log_in(self.tasks, refused)
         self._opened = opened
         self._failure = None
-        self._shown = self._build_credentials()
+        self._credentials = self._build_credentials()
 
     def _build_credentials(self) -> RequestCredentials:
         """Build the credentials for future requests and set the client certificate for new connections."""

@@ -138,16 +138,16 @@ def with_retries(access: Access, send: Callable[[RequestCredentials], Any], *, i
     retries = 0
     left = MAX_WAIT
     while True:
-        shown = access.shown()
+        credentials = access.credentials()
         try:
-            return send(shown)
+            return send(credentials)
         except ApiError as error:
             if error.status in (0, 502, 503):
                 access.follow_kubeconfig()
             wait = error.retry_after
             if error.status == 401 or isinstance(error, ApiUntrusted):
                 # The request was not processed, and the kubeconfig may now have new credentials or a new CA.
-                if renewed or not access.renew(shown):
+                if renewed or not access.renew(credentials):
                     raise
                 renewed = True
             elif isinstance(error, ApiInterrupted):
@@ -349,23 +349,26 @@ class Api:
     def _send(
         self, method: str, path: str, query: Query, body: Json | None, kind: str, timeout: float
     ) -> Any:
-        def send(shown: RequestCredentials) -> Any:
-            return self._send_once(shown, method, path, query, body, kind, timeout)
+        def send(credentials: RequestCredentials) -> Any:
+            return self._send_once(credentials, method, path, query, body, kind, timeout)
 
         return with_retries(self.access, send, is_write=_is_write(method, path, query))
 
-    def _connections(self, shown: RequestCredentials) -> Any:
+    def _connections(self, credentials: RequestCredentials) -> Any:
         """Return the connection pools, recreating them if the certificates or the route have changed."""
         with self._lock:
-            if self._pools is None or self._pools[1] != (shown.files, shown.route):
-                configuration = shown.configuration
+            if self._pools is None or self._pools[1] != (credentials.files, credentials.route):
+                configuration = credentials.configuration
                 configuration.connection_pool_maxsize = 24
-                self._pools = (connection_pools(configuration, self.access.tasks), (shown.files, shown.route))
+                self._pools = (
+                    connection_pools(configuration, self.access.tasks),
+                    (credentials.files, credentials.route),
+                )
             return self._pools[0]
 
     def _send_once(
         self,
-        shown: RequestCredentials,
+        credentials: RequestCredentials,
         method: str,
         path: str,
         query: Query,
@@ -375,10 +378,10 @@ class Api:
     ) -> Any:
         import urllib3
 
-        server = shown.configuration.host
+        server = credentials.configuration.host
         url = f"{server}{path}" + (f"?{urlencode(query)}" if query else "")
         # http.client encodes headers as Latin-1, kubectl as UTF-8.
-        base_headers = [(name, value.encode().decode("latin-1")) for name, value in shown.headers]
+        base_headers = [(name, value.encode().decode("latin-1")) for name, value in credentials.headers]
         # Set Host explicitly: behind a proxy, http.client in some Python versions mangles the brackets of an
         # IPv6 address.
         base_headers += [
@@ -394,7 +397,7 @@ class Api:
         verb = f"dry run of {method}" if is_dry_run else method
         try:
             with timed(LOG, f"{self._name} {verb} {path}") as call:
-                answer = self._connections(shown).request(
+                answer = self._connections(credentials).request(
                     method,
                     url,
                     headers=headers,

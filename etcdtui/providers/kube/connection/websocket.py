@@ -37,22 +37,22 @@ def open_websocket(access: Access, path: str, query: Sequence[tuple[str, str]]) 
         ProviderError: the API server rejects the request or is unreachable.
     """
 
-    def send(shown: RequestCredentials) -> Any:
+    def send(credentials: RequestCredentials) -> Any:
         # The query is not logged, because it contains the arguments of a command.
         with timed(LOG, f"GET {path}") as call:
-            return _open_once(access, shown, f"{path}?{urlencode(query)}", call)
+            return _open_once(access, credentials, f"{path}?{urlencode(query)}", call)
 
     return with_retries(access, send, is_write=True)
 
 
-def _open_once(access: Access, shown: RequestCredentials, path: str, call: timed) -> Any:
+def _open_once(access: Access, credentials: RequestCredentials, path: str, call: timed) -> Any:
     import websocket
 
-    host = str(shown.configuration.host)
+    host = str(credentials.configuration.host)
     server = f"API server {sanitize(host, 100)}"
-    headers = [f"{name}: {value}" for name, value in shown.headers]
+    headers = [f"{name}: {value}" for name, value in credentials.headers]
     try:
-        connected = connected_socket(shown.configuration, access.tasks, access.timeout(CONNECT_TIMEOUT))
+        connected = connected_socket(credentials.configuration, access.tasks, access.timeout(CONNECT_TIMEOUT))
     except connection_errors() as error:
         untrusted = isinstance(error.args[0] if error.args else None, ssl.SSLCertVerificationError)
         raise (ApiUntrusted if untrusted else ApiError)(f"{server}: {reason_of(error)}") from None

@@ -12,7 +12,7 @@ from typing import Any
 
 from etcdtui.config.remote import SshHost
 from etcdtui.errors import NodeError
-from etcdtui.model.bootstrap.plan import Discovery, HostsBootstrap, MemberPlan, Runner, Source, Tls
+from etcdtui.model.bootstrap.plan import BinarySource, Discovery, HostsBootstrap, MemberPlan, Runner, Tls
 from etcdtui.model.leftovers import LATCH_NAME
 from etcdtui.model.notes import StepResult
 from etcdtui.model.settings import etcd_config
@@ -56,7 +56,7 @@ class HostFile:
 
 
 def etcd_binary_path(plan: HostsBootstrap) -> str:
-    if plan.release.source is Source.INSTALLED:
+    if plan.release.source is BinarySource.INSTALLED:
         return plan.release.where or "etcd"
     return f"{plan.install_dir.rstrip('/')}/current/etcd"
 
@@ -322,7 +322,7 @@ class MemberInstall:
         host = self.host
         boot = self.boot
         member = self.member
-        release = None if boot.release.source is Source.INSTALLED else self.plan_release(tarball)
+        release = None if boot.release.source is BinarySource.INSTALLED else self.plan_release(tarball)
         certificates = self._file_items(self._certificates) if self._has_certificates else []
         items = [*self._directory_items(), *certificates, *self._service_items()]
         # No install record is needed afterwards: decommissioning the host undoes a join.

@@ -10,7 +10,15 @@ from typing import Any
 
 from etcdtui.errors import EtcdtuiError, OutcomeUnknown, ProviderError
 from etcdtui.model.bootstrap.fields import setting_name
-from etcdtui.model.bootstrap.plan import HostsBootstrap, MemberPlan, Runner, Source, Tls, problems, sentence
+from etcdtui.model.bootstrap.plan import (
+    BinarySource,
+    HostsBootstrap,
+    MemberPlan,
+    Runner,
+    Tls,
+    problems,
+    sentence,
+)
 from etcdtui.model.settings import etcd_config
 from etcdtui.model.settings.config_file import load_or_empty
 from etcdtui.model.settings.etcd_config import Settings
@@ -353,7 +361,7 @@ def preflight_hosts(
 
     answers = parallel("preflight", one, pairs, MAX_PARALLEL_HOSTS)
     reports = dict(zip([host.name for host, _ in pairs], answers, strict=True))
-    tarball = releases.tarball_name(boot.release) if boot.release.source is not Source.INSTALLED else ""
+    tarball = releases.tarball_name(boot.release) if boot.release.source is not BinarySource.INSTALLED else ""
     reachable = {host: report for host, report in reports.items() if isinstance(report, HostReport)}
     token = etcd_config.token_of(boot, cluster)
     results = {result.place: result for result in evaluate_host_reports(reachable, token, tarball)}
@@ -392,10 +400,10 @@ def _probe(host: Host, member: MemberPlan, boot: HostsBootstrap, check_ports: bo
     binary = files.etcd_binary_path(boot)
     directories = boot.config_dir
     tools = ""
-    if boot.release.source is not Source.INSTALLED:
+    if boot.release.source is not BinarySource.INSTALLED:
         binary = ""
         directories = f"{boot.config_dir} {boot.install_dir}"
-        tools = "tar gzip sha256sum" + (" fetcher" if boot.release.source is Source.HOST_URL else "")
+        tools = "tar gzip sha256sum" + (" fetcher" if boot.release.source is BinarySource.HOST_URL else "")
     names = [m.dialed for m in boot.members if not m.dialed.startswith("[") and not parse_ip(m.dialed)]
     data_dir = etcd_config.data_dir(boot, member)
     config = etcd_config.config_file(boot, member)

@@ -18,10 +18,10 @@ from etcdtui.etcd.access import ClientTls, Credentials
 from etcdtui.model.bootstrap.plan import (
     CLIENT_PORT,
     PEER_PORT,
+    BinarySource,
     Discovery,
     HostsBootstrap,
     MemberPlan,
-    Source,
     Tls,
     problems,
     sentence,
@@ -189,7 +189,7 @@ class SshBootstrapProvider(SshProvider):
             )
 
     def _tarball(self) -> tuple[Path, str] | None:
-        if self.boot.release.source not in (Source.TARBALL, Source.URL):
+        if self.boot.release.source not in (BinarySource.TARBALL, BinarySource.URL):
             return None
         return releases.local_tarball(self.boot.release, self._downloads)
 
@@ -253,7 +253,7 @@ class SshBootstrapProvider(SshProvider):
                 final=name == "settle",
             )
 
-        release = () if boot.release.source is Source.INSTALLED else ("release",)
+        release = () if boot.release.source is BinarySource.INSTALLED else ("release",)
         tls = ("tls",) if boot.tls in (Tls.GENERATED, Tls.PROVIDED) else ()
         # Everything that only reads comes before the first change.
         reads = [name for name in discovery_steps(boot) if name in _READ_ONLY_STEPS]
@@ -514,6 +514,6 @@ class _HostAccess(SshHostAccess):
         return HostSetup(notes=tuple(warning(problem.text) for problem in problems))
 
     def missing_tools(self, node: str, work: Collection[Work]) -> tuple[str, ...]:
-        if Work.INSTALL in work and self._provider.boot.release.source is not Source.INSTALLED:
+        if Work.INSTALL in work and self._provider.boot.release.source is not BinarySource.INSTALLED:
             work = (*work, Work.UNPACK)
         return missing_tools(self._host(node).files, work)

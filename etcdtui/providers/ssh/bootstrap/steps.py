@@ -7,7 +7,7 @@ from functools import reduce
 from typing import TypeVar
 
 from etcdtui.errors import EtcdtuiError
-from etcdtui.model.bootstrap.plan import HostsBootstrap, MemberPlan, ReleasePlan, Source
+from etcdtui.model.bootstrap.plan import BinarySource, HostsBootstrap, MemberPlan, ReleasePlan
 from etcdtui.model.notes import StepResult
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.ssh.bootstrap import files
@@ -77,9 +77,9 @@ def split(step: str) -> tuple[str, str, list[str]]:
 def release_source(release: ReleasePlan) -> str:
     """Describe how the tarball gets to the hosts."""
     how = {
-        Source.TARBALL: f"copy {release.where} over SSH",
-        Source.URL: f"download {release.where} here and copy it over SSH",
-        Source.HOST_URL: f"have every host download {release.where}",
+        BinarySource.TARBALL: f"copy {release.where} over SSH",
+        BinarySource.URL: f"download {release.where} here and copy it over SSH",
+        BinarySource.HOST_URL: f"have every host download {release.where}",
     }.get(release.source, "")
     return how + (f", SHA-256 {release.sha256}" if release.sha256 else "")
 

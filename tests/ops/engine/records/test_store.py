@@ -77,8 +77,9 @@ def test_process_hidden_by_hidepid_is_not_considered_dead(hidepid: int) -> None:
     gone = {**root, "pid": 2**22 - 1}
     script = f"""
 import os
-from etcdtui.ops.engine.records.store import Owner, current
-root, gone = Owner(**{root}), Owner(**{gone})
+from etcdtui.ops.engine.records.store import current
+from etcdtui.providers.process_identity import ProcessIdentity
+root, gone = ProcessIdentity(**{root}), ProcessIdentity(**{gone})
 os.setgroups([]); os.setgid(65534); os.setuid(65534)
 print(root.alive, gone.alive, current().alive)
 """

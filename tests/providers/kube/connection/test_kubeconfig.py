@@ -83,7 +83,7 @@ def test_files_are_merged_and_the_first_current_context_wins(tmp_path: Path) -> 
     files = os.pathsep.join(map(str, (first, tmp_path / "absent", second)))
     connection = opened(tmp_path, files)
     assert (connection.context, connection.namespace) == ("one", "etcd")
-    assert connection.shown().headers == [("authorization", "Bearer token-of-one")]
+    assert connection.credentials().headers == [("authorization", "Bearer token-of-one")]
     other = opened(tmp_path, files, "two")
     assert (other.configuration.host, other.namespace) == ("https://two.example:6443", "")
 
@@ -120,7 +120,7 @@ def _base64(text: str) -> str:
 
 def test_impersonation_becomes_headers(tmp_path: Path) -> None:
     user = {"token": "t", "as": "jane", "as-groups": ["ops", "dev"], "as-user-extra": {"why": ["drill"]}}
-    headers = opened(tmp_path, kubeconfig(tmp_path / "c", "c", user)).shown().headers
+    headers = opened(tmp_path, kubeconfig(tmp_path / "c", "c", user)).credentials().headers
     assert headers[1:] == [
         ("Impersonate-User", "jane"),
         ("Impersonate-Group", "ops"),
@@ -170,7 +170,7 @@ def test_exec_plugin_is_rerun_when_its_token_has_expired(tmp_path: Path) -> None
         ' \\"expirationTimestamp\\": \\"2020-01-01T00:00:00Z\\"}}"'
     )
     connection = opened(tmp_path, kubeconfig(tmp_path / "c", "c", plugin(tmp_path, body)))
-    tokens = {dict(connection.shown().headers)["authorization"] for _ in range(2)}
+    tokens = {dict(connection.credentials().headers)["authorization"] for _ in range(2)}
     assert len(tokens) == 2 and all(token.startswith("Bearer me-") for token in tokens)
 
 
@@ -182,7 +182,7 @@ def test_exec_plugin_runs_once_while_its_token_is_valid(tmp_path: Path) -> None:
     )
     file = kubeconfig(tmp_path / "c", "c", plugin(tmp_path, body))
     for connection in (opened(tmp_path, file), opened(tmp_path, file)):
-        assert [connection.shown().headers for _ in range(5)] == [[("authorization", "Bearer t")]] * 5
+        assert [connection.credentials().headers for _ in range(5)] == [[("authorization", "Bearer t")]] * 5
     assert (tmp_path / "plugin.calls").read_text().split() == ["x"]
 
 
@@ -195,7 +195,7 @@ def test_failing_exec_plugin_is_not_rerun_for_every_request(tmp_path: Path) -> N
     (tmp_path / "plugin.fail").touch()
     for _ in range(3):
         with pytest.raises(ProviderError, match="exited with code 1"):
-            connection.shown()
+            connection.credentials()
     assert (tmp_path / "plugin.calls").read_text().split() == ["x"] * 2
 
 
@@ -207,9 +207,9 @@ def test_token_file_is_reread_and_last_token_is_kept_if_it_disappears(
     token.write_text("one\n")
     connection = opened(tmp_path, kubeconfig(tmp_path / "c", "c", {"tokenFile": "token"}))
     token.write_text("two\n")
-    assert connection.shown().headers == [("authorization", "Bearer two")]
+    assert connection.credentials().headers == [("authorization", "Bearer two")]
     token.unlink()
-    assert connection.shown().headers == [("authorization", "Bearer two")]
+    assert connection.credentials().headers == [("authorization", "Bearer two")]
 
 
 def test_exec_plugin_key_is_written_with_mode_0600(tmp_path: Path) -> None:
@@ -249,7 +249,7 @@ def test_exec_plugin_may_leave_a_child_that_keeps_its_output_open(tmp_path: Path
     body = f'cat {release} &\necho \'{{"status": {{"token": "t"}}}}\''
     try:
         login = opened(tmp_path, kubeconfig(tmp_path / "c", "c", plugin(tmp_path, body)))
-        assert login.shown().headers == [("authorization", "Bearer t")]
+        assert login.credentials().headers == [("authorization", "Bearer t")]
     finally:
         release.write_text("")
 
@@ -382,7 +382,7 @@ def test_numeric_names_keep_their_original_spelling(tmp_path: Path) -> None:
         "12",
         "https://a",
     )
-    assert connection.shown().headers == [("authorization", "Bearer 12345678901234567890")]
+    assert connection.credentials().headers == [("authorization", "Bearer 12345678901234567890")]
 
 
 def test_service_account_of_a_pod_is_used_without_a_kubeconfig(
@@ -398,7 +398,7 @@ def test_service_account_of_a_pod_is_used_without_a_kubeconfig(
         connection = opened(tmp_path, files, **place)
         assert (connection.context, connection.namespace) == ("in-cluster", "etcd")
         assert connection.configuration.host == "https://[fd00::1]:6443"
-        assert connection.shown().headers == [("authorization", "Bearer of-the-pod")]
+        assert connection.credentials().headers == [("authorization", "Bearer of-the-pod")]
 
 
 # -- OIDC --------------------------------------------------------------------------------------
@@ -467,7 +467,7 @@ def test_expired_oidc_token_is_renewed_and_new_refresh_token_is_saved(
         }
         file = kubeconfig(tmp_path / "c", "c", {"auth-provider": {"name": "oidc", "config": config}})
         for _ in range(2):
-            (header,) = opened(tmp_path, file).shown().headers
+            (header,) = opened(tmp_path, file).credentials().headers
             assert header[0] == "authorization" and "old" not in header[1]
         assert given == ["refresh-1"]
         kept = yaml.safe_load(file.read_text())["users"][0]["user"]["auth-provider"]["config"]
@@ -483,7 +483,7 @@ def test_expired_oidc_token_is_renewed_and_new_refresh_token_is_saved(
         file = kubeconfig(tmp_path / "p", "p", {"auth-provider": {"name": "oidc", "config": public}})
         assert "certificate verify failed" in refusal(tmp_path, file)
         monkeypatch.setenv("SSL_CERT_FILE", str(ca))
-        assert "old" not in opened(tmp_path, file).shown().headers[0][1]
+        assert "old" not in opened(tmp_path, file).credentials().headers[0][1]
     assert "could not be renewed" in refusal(tmp_path, stale)
 
 

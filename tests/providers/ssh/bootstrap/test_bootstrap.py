@@ -27,6 +27,7 @@ from etcdtui.config.remote import SshHost, SshProfile
 from etcdtui.config.writer import save, with_profile
 from etcdtui.errors import NotPermitted, ProviderError
 from etcdtui.model.bootstrap.plan import (
+    BinarySource,
     Discovery,
     DiscoveryConfig,
     HostsBootstrap,
@@ -34,7 +35,6 @@ from etcdtui.model.bootstrap.plan import (
     ProvidedTls,
     ReleasePlan,
     Runner,
-    Source,
     Tls,
     problems,
     sentence,
@@ -407,7 +407,7 @@ def test_members_join_through_a_discovery_service(stage: Stage, tmp_path: Path) 
             urllib.request.urlopen(request, timeout=30).close()
 
         # etcd 3.7 has no v2 discovery. It ignores the setting, and each member would form its own cluster.
-        there = ReleasePlan("", Source.INSTALLED, str(etcd_binary("3.6")))
+        there = ReleasePlan("", BinarySource.INSTALLED, str(etcd_binary("3.6")))
         boot = replace(stage.boot, release=there, discovery=DiscoveryConfig(Discovery.SERVICE, url=url))
         session = stage.session(boot)
         assert session.provider.bootstrap is not None
@@ -486,18 +486,18 @@ def test_bootstrap_with_each_size_source_and_tls_mode(
     boot, digest = stage.boot, hashlib.sha256(release.read_bytes()).hexdigest()
     with offered(release) as url:
         if way.startswith("one"):
-            there = ReleasePlan("", Source.INSTALLED, str(etcd_binary("3.4")))
+            there = ReleasePlan("", BinarySource.INSTALLED, str(etcd_binary("3.4")))
             boot = replace(boot, members=stage.many[:1], release=there, tls=Tls.AUTO)
         elif way.startswith("three"):
             files = make_pki(tmp_path / "pki")
             given = ProvidedTls(str(files.ca), str(files.server_cert), str(files.server_key))
-            fetched = ReleasePlan(VERSION, Source.HOST_URL, url, digest)
+            fetched = ReleasePlan(VERSION, BinarySource.HOST_URL, url, digest)
             boot = replace(boot, release=fetched, tls=Tls.PROVIDED, provided=given, auth=True)
             (tmp_path / "secret").write_text("s3cret\n")
             more["tls"] = TlsPaths(files.ca, files.client_cert, files.client_key)
             more["etcd_password_file"] = tmp_path / "secret"
         else:
-            fetched = ReleasePlan(VERSION, Source.URL, url, digest)
+            fetched = ReleasePlan(VERSION, BinarySource.URL, url, digest)
             boot = replace(boot, members=stage.many, release=fetched, tls=Tls.GENERATED)
         session = stage.session(boot, **more)
         run_to_its_end(session)

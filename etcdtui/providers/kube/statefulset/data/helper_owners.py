@@ -11,7 +11,7 @@ from etcdtui.polling import attempts
 from etcdtui.providers.kube.statefulset.data.helper_pod import CREATOR_ANNOTATION, NODE_LABEL, name_of
 from etcdtui.providers.kube.statefulset.observe.resources import Json, mounts_any
 from etcdtui.providers.kube.statefulset.provider_base import OBJECT_POLL_INTERVAL, KubeProviderBase
-from etcdtui.providers.process_identity import Owner, current
+from etcdtui.providers.process_identity import ProcessIdentity, current
 
 READ_TIMEOUT = 60.0
 """Seconds to wait until another console has finished reading a volume."""
@@ -35,9 +35,9 @@ def is_ours_or_abandoned(pod: Json) -> bool:
     return creator == current() or not creator.alive
 
 
-def _creator_of(pod: Json) -> Owner | None:
+def _creator_of(pod: Json) -> ProcessIdentity | None:
     try:
-        return Owner.from_json(json.loads(pod["metadata"]["annotations"][CREATOR_ANNOTATION]))
+        return ProcessIdentity.from_json(json.loads(pod["metadata"]["annotations"][CREATOR_ANNOTATION]))
     except (KeyError, TypeError, ValueError):
         return None
 

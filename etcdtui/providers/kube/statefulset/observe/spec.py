@@ -33,7 +33,7 @@ from etcdtui.providers.kube.statefulset.observe.resources import (
     resolve_container,
     selector_text,
 )
-from etcdtui.providers.kube.statefulset.ownership.owners import Owner, last_scaled_by, owners_of
+from etcdtui.providers.kube.statefulset.ownership.owners import StatefulSetOwner, last_scaled_by, owners_of
 from etcdtui.suggestions import CURRENT_CONTEXT, Kubectl
 
 STOPPED_FROM = "etcdtui/stopped-from"
@@ -131,7 +131,7 @@ class EtcdSet:
     """Whether Kubernetes deletes the PVCs of pods that are removed by scaling."""
     revision: str
     """The controller's revision name for the current template; empty until the controller has observed it."""
-    owners: tuple[Owner, ...]
+    owners: tuple[StatefulSetOwner, ...]
     kubectl: Kubectl
     scaled_by: str
     """The field manager that last set the replicas; empty if it is unknown or etcdtui."""

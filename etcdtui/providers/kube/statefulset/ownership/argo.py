@@ -10,7 +10,7 @@ from etcdtui.model.redaction import without_secrets
 from etcdtui.providers.kube.connection.api import Api, ApiForbidden, api_errors
 from etcdtui.providers.kube.statefulset.observe.resources import Json
 from etcdtui.providers.kube.statefulset.ownership.helm_release import applied_manifest
-from etcdtui.providers.kube.statefulset.ownership.owners import ARGO, Owner
+from etcdtui.providers.kube.statefulset.ownership.owners import ARGO, StatefulSetOwner
 from etcdtui.providers.kube.statefulset.ownership.policy import Field, Policy, not_found, value_at
 from etcdtui.providers.parts.orchestration import Manager
 
@@ -22,12 +22,12 @@ _AUTOMATED = ("spec", "syncPolicy", "automated")
 _SKIP = ("metadata", "annotations", f"{ARGO}/skip-reconcile")
 
 
-def describe_application(owner: Owner) -> Manager:
+def describe_application(owner: StatefulSetOwner) -> Manager:
     resume = f"{_set_policy(owner, 'automated')}, with --self-heal and --auto-prune if it had them"
     return Manager(owner.name, pause=(_set_policy(owner, "none"),), resume=(resume,))
 
 
-def read_application(api: Api, owner: Owner, field: Field) -> Policy:
+def read_application(api: Api, owner: StatefulSetOwner, field: Field) -> Policy:
     """Return the policy of an Application. Raises ProviderError."""
     app = _find_application(api, owner, field.metadata["namespace"])
     manager = describe_application(owner)._replace(source=_source(app["spec"]))
@@ -55,7 +55,7 @@ def read_application(api: Api, owner: Owner, field: Field) -> Policy:
     return Policy(manager, is_active, resets_field, switch)
 
 
-def describe_set(owner: Owner) -> Manager:
+def describe_set(owner: StatefulSetOwner) -> Manager:
     return Manager(
         owner.name,
         pause=(f"add /spec/syncPolicy to ignoreApplicationDifferences of {owner.name}",),
@@ -63,7 +63,7 @@ def describe_set(owner: Owner) -> Manager:
     )
 
 
-def read_set(api: Api, owner: Owner, field: Field) -> Policy:
+def read_set(api: Api, owner: StatefulSetOwner, field: Field) -> Policy:
     """Return the policy of an ApplicationSet, which replaces whole Applications. Raises ProviderError."""
     resource = api.find(f"{_API}/namespaces/{owner.namespace}/applicationsets/{owner.object_name}")
     if resource is None:
@@ -79,12 +79,12 @@ def read_set(api: Api, owner: Owner, field: Field) -> Policy:
     return Policy(describe_set(owner), is_active=True, resets_field=resets_field)
 
 
-def _set_policy(owner: Owner, *policy: str) -> str:
+def _set_policy(owner: StatefulSetOwner, *policy: str) -> str:
     name = "/".join(filter(None, (owner.namespace, owner.object_name)))
     return f"`{shlex.join(('argocd', 'app', 'set', name, '--sync-policy', *policy))}`"
 
 
-def _find_application(api: Api, owner: Owner, destination: str) -> Json:
+def _find_application(api: Api, owner: StatefulSetOwner, destination: str) -> Json:
     """The tracking ID has a namespace only for an Application outside Argo CD's own. Raises ProviderError."""
     apps: list[Json] = []
     try:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from etcdtui.providers.kube.connection.api import Api, api_errors
 from etcdtui.providers.kube.statefulset.observe.resources import Json
 from etcdtui.providers.kube.statefulset.ownership.field_owners import managers_of
-from etcdtui.providers.kube.statefulset.ownership.owners import FLUX, Owner, Tool
+from etcdtui.providers.kube.statefulset.ownership.owners import FLUX, StatefulSetOwner, Tool
 from etcdtui.providers.kube.statefulset.ownership.policy import Field, Policy, not_found, value_at
 from etcdtui.providers.parts.orchestration import Manager
 
@@ -16,11 +16,11 @@ _OPT_OUTS = {
 }
 
 
-def describe(owner: Owner) -> Manager:
+def describe(owner: StatefulSetOwner) -> Manager:
     return Manager(owner.name, pause=(_command(owner, "suspend"),), resume=(_command(owner, "resume"),))
 
 
-def read(api: Api, owner: Owner, field: Field) -> Policy:
+def read(api: Api, owner: StatefulSetOwner, field: Field) -> Policy:
     """Return the policy of a Kustomization or HelmRelease. Raises ProviderError."""
     resource = _find(api, owner)
     if owner.tool is Tool.KUSTOMIZATION:
@@ -44,12 +44,12 @@ def read(api: Api, owner: Owner, field: Field) -> Policy:
     return policy
 
 
-def _command(owner: Owner, verb: str) -> str:
+def _command(owner: StatefulSetOwner, verb: str) -> str:
     words = (verb, owner.tool.value, owner.object_name)
     return f"`{owner.kubectl.line(*words, namespace=owner.namespace, program='flux')}`"
 
 
-def _find(api: Api, owner: Owner) -> Json:
+def _find(api: Api, owner: StatefulSetOwner) -> Json:
     root = f"/apis/{_GROUPS[owner.tool]}"
     with api_errors(ignore=[404]):
         version = api.get(root)["preferredVersion"]["version"]
@@ -59,7 +59,7 @@ def _find(api: Api, owner: Owner) -> Json:
     raise not_found()
 
 
-def _of_kustomization(owner: Owner, spec: Json, field: Field) -> Policy:
+def _of_kustomization(owner: StatefulSetOwner, spec: Json, field: Field) -> Policy:
     reference = spec.get("sourceRef") or {}
     source = " ".join(filter(None, (reference.get("kind"), reference.get("name"), spec.get("path"))))
     manager = describe(owner)._replace(source=source)
@@ -72,7 +72,7 @@ def _of_kustomization(owner: Owner, spec: Json, field: Field) -> Policy:
     return Policy(manager, is_active=True, resets_field=is_from_kubectl or _is_declared(field))
 
 
-def _of_release(owner: Owner, release: Json, field: Field) -> Policy:
+def _of_release(owner: StatefulSetOwner, release: Json, field: Field) -> Policy:
     manager = describe(owner)._replace(source="its spec.values")
     if reason := _upgrade_reason(release):
         return Policy(manager._replace(policy=reason), is_active=True, resets_field=_is_declared(field))
@@ -103,7 +103,7 @@ def _is_declared(field: Field) -> bool:
     return field.is_usually_declared or field.is_reset_by(field.resource)
 
 
-def _opt_out(owner: Owner, field: Field) -> str:
+def _opt_out(owner: StatefulSetOwner, field: Field) -> str:
     marks = {**(field.metadata.get("labels") or {}), **(field.metadata.get("annotations") or {})}
     for key, value in _OPT_OUTS[owner.tool]:
         if marks.get(f"{_GROUPS[owner.tool]}/{key}", "").lower() == value:

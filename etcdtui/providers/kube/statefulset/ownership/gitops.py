@@ -14,7 +14,7 @@ from etcdtui.model.unknown import Unknown
 from etcdtui.providers.kube.connection.api import Api, ApiForbidden
 from etcdtui.providers.kube.statefulset.observe.resources import Json
 from etcdtui.providers.kube.statefulset.ownership import argo, flux, operators
-from etcdtui.providers.kube.statefulset.ownership.owners import UNNAMED, Owner, Tool, owners_of
+from etcdtui.providers.kube.statefulset.ownership.owners import UNNAMED, StatefulSetOwner, Tool, owners_of
 from etcdtui.providers.kube.statefulset.ownership.policy import Field, Policy, replicas_of
 from etcdtui.providers.parts.orchestration import Drift, Manager
 
@@ -23,8 +23,8 @@ _NAME = re.compile(r"[a-z0-9][a-z0-9.-]*")
 
 
 class _Reader(NamedTuple):
-    describe: Callable[[Owner], Manager]
-    read: Callable[[Api, Owner, Field], Policy]
+    describe: Callable[[StatefulSetOwner], Manager]
+    read: Callable[[Api, StatefulSetOwner, Field], Policy]
 
 
 _READERS = {
@@ -36,14 +36,14 @@ _READERS = {
 }
 
 
-def describe(owner: Owner) -> Manager:
+def describe(owner: StatefulSetOwner) -> Manager:
     """Return the facts that need no request."""
     if owner.tool in _READERS:
         return _READERS[owner.tool].describe(owner)
     return Manager(owner.name, owner.way, is_manual=owner.is_helm)
 
 
-def read_manager(api: Api, owner: Owner, statefulset: Json) -> Manager:
+def read_manager(api: Api, owner: StatefulSetOwner, statefulset: Json) -> Manager:
     """Return an owner of a StatefulSet with its sync policy. Never raises."""
     if owner.tool not in _READERS:
         return describe(owner)
@@ -58,7 +58,7 @@ def read_manager(api: Api, owner: Owner, statefulset: Json) -> Manager:
     return policy.manager._replace(reverts=Drift.SETTINGS)
 
 
-def _read_with_parents(api: Api, owner: Owner, field: Field, children: tuple[str, ...]) -> Policy:
+def _read_with_parents(api: Api, owner: StatefulSetOwner, field: Field, children: tuple[str, ...]) -> Policy:
     policy = _read(api, owner, field)
     switch = policy.switch
     if switch is None or len(children) == MAX_PARENTS:
@@ -72,7 +72,7 @@ def _read_with_parents(api: Api, owner: Owner, field: Field, children: tuple[str
     return policy
 
 
-def _read(api: Api, owner: Owner, field: Field) -> Policy:
+def _read(api: Api, owner: StatefulSetOwner, field: Field) -> Policy:
     try:
         if not all(map(_NAME.fullmatch, (owner.object_name, owner.namespace or "default"))):
             raise ProviderError("the labels and annotations do not name it")

@@ -7,7 +7,7 @@ import re
 from etcdtui.errors import ProviderError
 from etcdtui.providers.kube.connection.api import Api
 from etcdtui.providers.kube.statefulset.observe.resources import Json
-from etcdtui.providers.kube.statefulset.ownership.owners import Owner
+from etcdtui.providers.kube.statefulset.ownership.owners import StatefulSetOwner
 from etcdtui.providers.kube.statefulset.ownership.policy import Field, Policy, replicas_of, value_at
 from etcdtui.providers.parts.orchestration import Manager
 from etcdtui.suggestions import Option
@@ -20,7 +20,7 @@ _DRUID_PAUSE = f"{_DRUID}/suspend-etcd-spec-reconcile"
 _PAUSE_FIELDS = ("paused", "suspend")
 
 
-def describe(owner: Owner) -> Manager:
+def describe(owner: StatefulSetOwner) -> Manager:
     kubectl = owner.kubectl.line(namespace=owner.namespace)
     resource = f"{owner.kind.lower()} {owner.object_name}"
     manager = Manager(
@@ -36,7 +36,7 @@ def describe(owner: Owner) -> Manager:
     return manager
 
 
-def read(api: Api, owner: Owner, field: Field) -> Policy:
+def read(api: Api, owner: StatefulSetOwner, field: Field) -> Policy:
     """An operator is active unless it is seen to be paused. Raises ProviderError."""
     policy = Policy(describe(owner), is_active=True, resets_field=field.is_usually_declared)
     if owner.group == _ETCD_OPERATOR:
@@ -57,7 +57,7 @@ def read(api: Api, owner: Owner, field: Field) -> Policy:
     return policy
 
 
-def _find(api: Api, owner: Owner) -> Json:
+def _find(api: Api, owner: StatefulSetOwner) -> Json:
     """Return the custom resource; empty if it does not exist."""
     if not _API_VERSION.fullmatch(owner.api_version):
         raise ProviderError("it is not a custom resource")
@@ -70,7 +70,7 @@ def _find(api: Api, owner: Owner) -> Json:
     return {}
 
 
-def _of_deployment(api: Api, owner: Owner, policy: Policy) -> Policy:
+def _of_deployment(api: Api, owner: StatefulSetOwner, policy: Policy) -> Policy:
     """etcd-operator 0.2 has no field for a pause. It also removes a scheduling gate, so it must stop."""
     deployments = api.get("/apis/apps/v1/deployments", {"labelSelector": _ETCD_OPERATOR_LABEL})["items"]
     if len(deployments) != 1:

@@ -28,7 +28,7 @@ class Tool(Enum):
 
 
 @dataclass(frozen=True, slots=True)
-class Owner:
+class StatefulSetOwner:
     """An operator, GitOps tool or Helm release that may revert changes to a StatefulSet."""
 
     name: str
@@ -73,7 +73,7 @@ class Autoscaler:
         return f"HorizontalPodAutoscaler {self.name} keeps {self.least} to {self.most} replicas"
 
 
-def owners_of(meta: Json, kubectl: Kubectl) -> tuple[Owner, ...]:
+def owners_of(meta: Json, kubectl: Kubectl) -> tuple[StatefulSetOwner, ...]:
     """Return the owners that an object's metadata identifies."""
     labels = meta.get("labels") or {}
     annotations = meta.get("annotations") or {}
@@ -83,19 +83,23 @@ def owners_of(meta: Json, kubectl: Kubectl) -> tuple[Owner, ...]:
     if app or _manages(meta, "argocd"):
         app = sanitize(app or labels.get("app.kubernetes.io/instance", UNNAMED))
         app_namespace, _, name = app.replace("/", "_").rpartition("_")
-        owners.append(Owner(f"Argo CD application {name}", Tool.APPLICATION, "", name, app_namespace))
+        owners.append(
+            StatefulSetOwner(f"Argo CD application {name}", Tool.APPLICATION, "", name, app_namespace)
+        )
     for kind, prefix in (("Kustomization", "kustomize"), ("HelmRelease", "helm")):
         if name := sanitize(labels.get(f"{prefix}.{FLUX}/name", "")):
             flux_namespace = sanitize(labels.get(f"{prefix}.{FLUX}/namespace", namespace))
-            owners.append(Owner(f"Flux {kind} {name}", Tool(kind.lower()), "", name, flux_namespace, kind))
+            owners.append(
+                StatefulSetOwner(f"Flux {kind} {name}", Tool(kind.lower()), "", name, flux_namespace, kind)
+            )
     release = sanitize(annotations.get("meta.helm.sh/release-name", ""))
     if release and not owners:
         advice = "change its values too, or the next `helm upgrade` reverts the change"
-        owners.append(Owner(f"Helm release {release}", Tool.HELM, advice))
+        owners.append(StatefulSetOwner(f"Helm release {release}", Tool.HELM, advice))
     return tuple(replace(owner, kubectl=kubectl) for owner in owners)
 
 
-def _referenced(reference: Json, namespace: str, kubectl: Kubectl) -> Owner:
+def _referenced(reference: Json, namespace: str, kubectl: Kubectl) -> StatefulSetOwner:
     kind = sanitize(reference["kind"])
     name = sanitize(reference["name"])
     if kind == "ApplicationSet":
@@ -104,8 +108,10 @@ def _referenced(reference: Json, namespace: str, kubectl: Kubectl) -> Owner:
         tool = Tool.OPERATOR
     else:
         advice = f"change it there: {kubectl.line('edit', kind.lower(), name, namespace=namespace)}"
-        return Owner(f"{kind} {name}", Tool.REFERENCE, advice)
-    return Owner(f"{kind} {name}", tool, "", name, namespace, kind, reference.get("apiVersion", ""))
+        return StatefulSetOwner(f"{kind} {name}", Tool.REFERENCE, advice)
+    return StatefulSetOwner(
+        f"{kind} {name}", tool, "", name, namespace, kind, reference.get("apiVersion", "")
+    )
 
 
 def _manages(meta: Json, prefix: str) -> bool:

@@ -230,8 +230,8 @@ def probe_arguments(
     """
     # systemd 219 takes one property for each -p.
     properties = " ".join(f"-p{name}" for name in UNIT_PROPERTIES)
-    aside = stopped_manifest(manifest) if manifest else ""
-    arguments = [unit, manifest, pidfile, "1" if full else "0", properties, data, aside, wal]
+    stopped = stopped_manifest(manifest) if manifest else ""
+    arguments = [unit, manifest, pidfile, "1" if full else "0", properties, data, stopped, wal]
     survey = bus_path(unit) if unit else "", known_units, "1" if wants_container else ""
     return [*arguments, *survey] if full else arguments
 

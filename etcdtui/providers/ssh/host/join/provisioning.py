@@ -471,7 +471,7 @@ def _decommission(host: EtcdHost) -> StepResult | str:
     before = read(host)
     ending = stamp()
     data_dir = host.data_dir.path()
-    archive = host.data_dir.locate().set_aside(ending).archive
+    archive = host.data_dir.locate().move_to_archive(ending).archive
     manager = manager_type(before.manager)(host)
     files = manager.own_files(before, probe)
     # Any other etcd unit on the host belongs to another cluster. Record it, so that it is not later mistaken

@@ -17,8 +17,7 @@ from pathlib import Path, PurePosixPath
 
 from etcdtui.debug_log import logger, suppress, timed
 from etcdtui.errors import NodeError, OptionNeeded, ProviderError
-from etcdtui.model.bootstrap.plan import ReleasePlan
-from etcdtui.model.bootstrap.plan import Source as ReleaseSource
+from etcdtui.model.bootstrap.plan import BinarySource, ReleasePlan
 from etcdtui.model.releases.versions import parse_version, version_key
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.providers.certs.client import client_context
@@ -337,8 +336,8 @@ def local_tarball(release: ReleasePlan, cache: Path) -> tuple[Path, str]:
     Raises ProviderError if it is missing, cannot be downloaded, or does not match the checksum.
     """
     _require_checksum(release)
-    path = Path(release.where) if release.source is ReleaseSource.TARBALL else cache / tarball_name(release)
-    if release.source is ReleaseSource.URL and not (path.exists() and release.sha256 == sha256(path)):
+    path = Path(release.where) if release.source is BinarySource.TARBALL else cache / tarball_name(release)
+    if release.source is BinarySource.URL and not (path.exists() and release.sha256 == sha256(path)):
         # The URL is not logged, because it may have a token.
         with timed(logger("releases"), "download"):
             _fetch(release.where, path)
@@ -355,14 +354,14 @@ def local_tarball(release: ReleasePlan, cache: Path) -> tuple[Path, str]:
 
 def release_at(version: str, where: str, digest: str) -> ReleasePlan:
     """Return the release plan for a path or URL. Raises ProviderError for a URL without a checksum."""
-    source = ReleaseSource.URL if "://" in where else ReleaseSource.TARBALL
+    source = BinarySource.URL if "://" in where else BinarySource.TARBALL
     release = ReleasePlan(version, source, where, digest)
     _require_checksum(release)
     return release
 
 
 def _require_checksum(release: ReleasePlan) -> None:
-    if release.source in (ReleaseSource.URL, ReleaseSource.HOST_URL) and not release.sha256:
+    if release.source in (BinarySource.URL, BinarySource.HOST_URL) and not release.sha256:
         raise ProviderError(
             f"{sanitize(release.where)}: a release cannot be installed from a URL without its SHA-256",
             "set `sha256` to the value from the release's SHA256SUMS",

@@ -110,23 +110,24 @@ class StaticPod(Manager):
     def __init__(self, host: Host) -> None:
         super().__init__(host)
         self._manifest = host.etcd.manifest
-        self._aside = stopped_manifest(host.etcd.manifest)
+        self._stopped_manifest = stopped_manifest(host.etcd.manifest)
         self._listen_urls = host.etcd.settings.get("listen-client-urls", "")
-        self._move_in = HostCommand(host.shell, script(_MOVE, self._aside, self._manifest))
-        self._move_out = HostCommand(host.shell, script(_MOVE, self._manifest, self._aside))
+        self._move_in = HostCommand(host.shell, script(_MOVE, self._stopped_manifest, self._manifest))
+        self._move_out = HostCommand(host.shell, script(_MOVE, self._manifest, self._stopped_manifest))
 
     def _command(self, action: Action, pid: int | None) -> Control:
         return Control(self._move_in) if action is Action.START else self._signal(action, pid)
 
     def plan_start(self, perform: Callable[..., str], pid: int | None) -> Operation:
         self.host.require(Action.START)
-        summary = f"move {self._aside} to {self._manifest}; {_UNBLOCKING}"
+        summary = f"move {self._stopped_manifest} to {self._manifest}; {_UNBLOCKING}"
         return self.host.shell.operation(summary, perform, self._move_in)
 
     def plan_stop(self, perform: Callable[[], str], pid: int | None) -> Operation:
         self.host.require(Action.STOP)
         summary = (
-            f"move {self._manifest} to {self._aside}; {_STOPPING}; {kubelet.restart_if('keeps the pod')}"
+            f"move {self._manifest} to {self._stopped_manifest}; {_STOPPING}; "
+            f"{kubelet.restart_if('keeps the pod')}"
         )
         return self.host.shell.operation(summary, perform, self._move_out)
 
@@ -340,7 +341,7 @@ class StaticPod(Manager):
         if not self._manifest:
             return super().next_start(probe, read)
         argv, env, _ = command_in(read_pod(self._manifest, read))
-        where = self._aside if probe.manifest == "aside" else self._manifest
+        where = self._stopped_manifest if probe.manifest == "aside" else self._manifest
         return NextStart(argv, where, of_environment(env, where))
 
     def next_argv(self) -> tuple[str, ...]:
@@ -348,7 +349,7 @@ class StaticPod(Manager):
         raise NodeError(f"{self.host.name}: {reason}", "change it there")
 
     def read_source(self, probe: ProbeResult) -> Source:
-        text = self.host.text(self._manifest if probe.manifest == "present" else self._aside)
+        text = self.host.text(self._manifest if probe.manifest == "present" else self._stopped_manifest)
         return Source(
             ServiceManager.STATIC_POD, self.host.etcd.argv, manifest=self._manifest, manifest_text=text
         )
@@ -368,10 +369,10 @@ class StaticPod(Manager):
         return [_manifest_edit(self.host, source, text, changes)]
 
     def plan_retire(self) -> tuple[str, Sequence[HostCommand]]:
-        return f"mark {self._aside} as retired", ()
+        return f"mark {self._stopped_manifest} as retired", ()
 
     def own_files(self, source: Source, probe: ProbeResult) -> list[str]:
-        return [self._aside]
+        return [self._stopped_manifest]
 
 
 def _manifest_edit(host: Host, source: Source, text: str, changes: Changes) -> FileEdit:
