@@ -1,4 +1,5 @@
 # `make demo` opens the console and `make test` runs the tests. Both do all the setup on a fresh machine.
+# `make help` prints the comments that start with "##", each with the next target, and the headings that start with "###".
 PYTHON ?= python3
 VENV ?= .venv
 BIN := $(VENV)/bin
@@ -6,10 +7,21 @@ DEV := $(VENV)/.dev-installed
 DEMO := $(VENV)/.demo-installed
 INSTALL := $(BIN)/python -m pip install --quiet --disable-pip-version-check --use-pep517
 
-.PHONY: demo test test-quick test-slow test-without-go test-busy test-disturbed test-labs test-discovery test-kube test-kubeadm test-containers test-examples check lint coverage bench bench-kubeadm mutants chaos histories routine faults soak test-matrix installations lab-hosts lab-kube lab-kubeadm tools compiled docs site runbooks runbooks-hosts pictures pictures-hosts pictures-kube pictures-bootstrap lock wheel standalone man clean
+.PHONY: demo help test test-quick test-slow test-without-go test-busy test-disturbed test-labs test-discovery test-kube test-kubeadm test-containers test-examples check lint coverage bench bench-kubeadm mutants chaos histories routine faults soak test-matrix installations lab-hosts lab-kube lab-kubeadm tools compiled docs site runbooks runbooks-hosts pictures pictures-hosts pictures-kube pictures-bootstrap lock wheel standalone man clean
 
+### Start
+
+## Start a local cluster with sample data, and open the console.
 demo: $(DEMO)
 	$(BIN)/etcdtui demo --sample-data
+
+## List the targets.
+help:
+	@awk '/^### / { print "\n" substr($$0, 5) } /^## / { text = substr($$0, 4) } \
+		text && /^[a-z-]+:/ { sub(/:.*/, ""); printf "  %-19s %s\n", $$0, text; text = "" } \
+		END { print "\nThe comments in the Makefile describe the variables of each target." }' Makefile
+
+### Tests
 
 # Most tests wait for elections, so it takes eight workers to keep two cores busy. Another etcd version: make test ETCD=3.7
 JOBS ?= 8
@@ -17,8 +29,9 @@ TESTS :=
 ONLY :=
 DIST := worksteal
 QUICK = $(BIN)/python -m pytest -n $(JOBS) --dist $(DIST) -m "not hosts and not kube and not long $(ONLY)" $(TESTS)
+## Run the main tests on real etcd processes.
 test: ONLY := and not slow
-# The most expensive tests. `make check` and CI run them too.
+## Run the expensive tests that `make test` leaves out.
 test-slow: ONLY := and slow
 test-slow: DIST := loadgroup
 # Many etcd processes share the cores. One thread each and less frequent garbage collection reduce Go's overhead. The
@@ -26,11 +39,13 @@ test-slow: DIST := loadgroup
 test test-slow: $(DEV) tools compiled
 	GOMAXPROCS=1 GOGC=400 $(QUICK)
 
-# The tests that need only Python. One that starts a process or uses the network fails.
+## Run the tests that need only Python.
+# One that starts a process or uses the network fails.
 test-quick: $(DEV)
 	$(BIN)/python -m pytest -q -n auto --maxprocesses 4 --dist worksteal -p tests.support.python_only -m "not slow and not long" $$(cat tests/quick.txt)
 
-# Test as on a machine without Go, with the older etcd versions of Debian and PyPI, which have their own bugs.
+## Test as on a machine without Go.
+# That uses the older etcd versions of Debian and PyPI, which have their own bugs.
 # Selected folders only: make test-without-go TESTS=tests/ops
 OLD_CACHE := $(CURDIR)/.cache/without-go
 test-without-go: $(DEV) tools compiled
@@ -38,20 +53,24 @@ test-without-go: $(DEV) tools compiled
 	@find "$${XDG_CACHE_HOME:-$$HOME/.cache}/etcdtui/etcd" -maxdepth 1 -name '3.4.*' -exec cp -ru {} "$(OLD_CACHE)/etcdtui/etcd" ';'
 	CI= ETCD= XDG_CACHE_HOME="$(OLD_CACHE)" $(QUICK)
 
-# Repeat the tests with a busy loop on each core, and stop at the first failure: make test-busy RUNS=3
+## Repeat the tests with a busy loop on each core.
+# It stops at the first failure: make test-busy RUNS=3
 # Linux divides CPU time between process sessions first, so each loop gets its own. The loops exit with this shell.
 test-busy: $(DEV) tools compiled
 	@for core in $$(seq $$(nproc)); do setsid sh -c "while kill -0 $$$$ 2>/dev/null; do :; done" & done; \
 	for run in $$(seq $(or $(RUNS),10)); do echo "run $$run"; $(MAKE) --no-print-directory test || exit; done
 
-# The quick tests while etcd flushes its database late and is paused at random. Needs root, for the cgroup freezer.
+## Test while etcd flushes late and is paused at random. Needs root.
+# The pauses use the cgroup freezer.
 # Selected folders, or other pauses: make test-disturbed TESTS=tests/ops SEED=7
 test-disturbed: ONLY := and not slow
 test-disturbed: $(DEV) tools compiled
 	GOMAXPROCS=1 GOGC=400 $(QUICK) -p tests.support.disturbances --pause-seed=$(SEED)
 
-# The long tests, then the tests on real systemd hosts and on a real Kubernetes. Needs root on Debian 12. Building the
-# labs takes some minutes the first time.
+### Tests in the labs
+
+## Run the long tests and those of all labs. Needs root on Debian 12.
+# Building the labs takes some minutes the first time.
 test-labs: $(DEV) tools compiled lab-hosts lab-kube
 	$(MAKE) --no-print-directory test-without-go
 	$(BIN)/python -m pytest -n $(JOBS) --dist worksteal -m "(slow or long) and not hosts and not kube" --ignore=tests/soak
@@ -64,11 +83,13 @@ test-labs: $(DEV) tools compiled lab-hosts lab-kube
 	$(MAKE) --no-print-directory test-kube
 	$(MAKE) --no-print-directory test-kube KUBE_TESTS="kube and alone" JOBS=0
 
-# The host tests that discover hosts over SSH, in a network namespace without a default route. Needs root.
+## Run the tests that discover hosts over SSH. Needs root.
+# They run in a network namespace without a default route.
 test-discovery: $(DEV) lab-hosts
 	unshare --net sh -c 'ip link set lo up && exec $(BIN)/python -m pytest -m "hosts and discovery $(ONLY)" tests/labs/hosts'
 
-# The tests on Kubernetes, in such a namespace too, because they run Helm. Needs root, and a lab that is not running yet.
+## Run the tests on Kubernetes. Needs root.
+# They run in such a namespace too, because they run Helm. The lab must not be running yet.
 # Go's overhead is reduced as for `make test`. Without the memory limit, 500,000 Secrets grow the API server to 17 GB.
 # One file: make test-kube TESTS=FILE
 # The tests that stop the whole control plane: make test-kube KUBE_TESTS="kube and alone" JOBS=0
@@ -77,16 +98,19 @@ test-kube: JOBS := 3
 test-kube: lab-kube
 	GOMAXPROCS=1 GOGC=400 GOMEMLIMIT=8GiB unshare --net sh -c 'ip link set lo up && exec $(BIN)/python -m pytest -m "$(KUBE_TESTS) $(ONLY)" -n $(JOBS) --dist loadfile $(or $(TESTS),tests/labs/kube)'
 
-# The tests on control planes made by kubeadm, in such a namespace too. Needs root. One file: make test-kubeadm TESTS=FILE
+## Run the tests on control planes made by kubeadm. Needs root.
+# They run in such a namespace too. One file: make test-kubeadm TESTS=FILE
 test-kubeadm: lab-kubeadm
 	HOSTS_LAB=kadm unshare --net sh -c 'ip link set lo up && exec $(BIN)/python -m pytest -m "hosts $(ONLY)" $(or $(TESTS),tests/labs/kubeadm)'
 
-# The tests on real Docker, Compose and Podman, which are unpacked into the cache. Needs root on Debian 12, and cgroup v1.
+## Run the tests on Docker, Compose and Podman. Needs root on Debian 12.
+# The engines are unpacked into the cache, and need cgroup v1.
 test-containers: $(DEV) tools
 	$(BIN)/python -m tests.labs.containers.engine
 	$(BIN)/python -m pytest -m "hosts $(ONLY)" $(or $(TESTS),tests/labs/containers)
 
-# Type every example of the help and the manual in a terminal, in a namespace without a default route. Needs root.
+## Type every documented example in a terminal. Needs root.
+# They run in a namespace without a default route.
 test-examples: $(DEV) tools compiled lab-hosts
 	unshare --net sh -c 'ip link set lo up && exec $(BIN)/python -m pytest -n 4 -m "not hosts and not kube" tests/examples'
 	unshare --net sh -c 'ip link set lo up && exec $(BIN)/python -m pytest tests/labs/hosts/test_examples.py'
@@ -94,18 +118,23 @@ test-examples: $(DEV) tools compiled lab-hosts
 	$(MAKE) --no-print-directory test-kubeadm TESTS=tests/labs/kubeadm/test_examples.py
 	$(MAKE) --no-print-directory test-kube TESTS=tests/labs/kube/test_examples.py JOBS=0
 
-# Bootstrap with every pair of size, discovery method, TLS mode, user and etcd version, in both labs. About 20 minutes.
+## Bootstrap with all pairs of options, in both labs. Needs root.
+# The options are the size, discovery method, TLS mode, user and etcd version. About 20 minutes.
 test-matrix: $(DEV) tools lab-hosts lab-kube
 	$(BIN)/python -m pytest --matrix -rP tests/labs/hosts/test_bootstrap_matrix.py tests/labs/kube/test_bootstrap_matrix.py
 
-# Run the main commands and five faults on thirteen clusters that were installed in different ways. Needs root, and
-# micromamba for etcd 3.3. One cluster, or selected cells: make installations CELLS="c07 and (restore or lost_data)"
+## Run commands and faults on thirteen kinds of installation. Needs root.
+# etcd 3.3 needs micromamba. One cluster, or selected cells: make installations CELLS="c07 and (restore or lost_data)"
 installations: $(DEV) tools compiled lab-hosts
 	$(BIN)/python -m tests.labs.hosts.installations.releases
 	unshare --net sh -c 'ip link set lo up && exec $(BIN)/python -m pytest -v -k "$(CELLS)" tests/labs/hosts/installations'
 
+### Checks and benchmarks
+
+## Run the lints, `make test` and `make test-slow`, as CI does.
 check: lint test test-slow
 
+## Run ruff, mypy, shellcheck and the checks of imports and text matching.
 lint: $(DEV)
 	$(BIN)/ruff check .
 	$(BIN)/ruff format --check .
@@ -114,8 +143,9 @@ lint: $(DEV)
 	$(BIN)/python -m tests.lint.text_matching
 	$(BIN)/python -m tests.lint.scripts
 
-# List the functions that no test enters, in any process. With the labs it needs root, and takes hours. A failed test
-# does not stop it. Without the labs: make coverage TARGETS="test test-slow". Add to the last results: KEEP=1
+## List the functions that no test enters, in any process.
+# With the labs it needs root, and takes hours. A failed test does not stop it.
+# Without the labs: make coverage TARGETS="test test-slow". Add to the last results: KEEP=1
 COVERAGE := $(CURDIR)/.cache/coverage
 TARGETS := test test-labs
 coverage: $(DEV)
@@ -126,20 +156,23 @@ coverage: $(DEV)
 	$(BIN)/coverage combine --quiet --append --data-file="$(COVERAGE)/data"
 	$(BIN)/python -m tests.lint.never_run "$(COVERAGE)/data"
 
+## Compare the speed with etcd's own tools.
 # Only a run without PARTS updates docs/measurements.md. Selected parts: make bench PARTS="undelete scale"
 bench: $(DEV) tools compiled
 	$(BIN)/python -m bench $(PARTS)
 
-# The outage of the Kubernetes API during a restart and a restore. Needs root, and takes about ten minutes.
+## Measure the Kubernetes API's outage in a restart and a restore. Needs root.
+# It takes about ten minutes.
 bench-kubeadm: lab-kubeadm compiled
 	HOSTS_LAB=kadm unshare --net sh -c 'ip link set lo up && exec $(BIN)/python -m bench.kubeadm $(ROUNDS)'
 
-# Mutation testing: list the small faults in safety-critical code that no quick test detects.
+## List the injected faults in safety-critical code that no quick test detects.
 # Selected modules, or a time limit: make mutants MODULES="ops.engine.lock ops.engine.runner" MINUTES=5
 mutants: $(DEV)
 	nice $(BIN)/python -m tests.mutants --minutes $(or $(MINUTES),60) $(MODULES)
 
-# Run every operation under a writer, and kill the console or a node at every step: make chaos SEED=7 SHARE=0.2
+## Interrupt every operation at every step, under a writer.
+# A sample: make chaos SEED=7 SHARE=0.2
 # On real hosts behind a jump host, with power cuts (needs root): make chaos PROVIDER=hosts SHARE=0.1
 # On Kubernetes, with pod deletions: make chaos PROVIDER=kube SHARE=0.1
 # Change the world after each interruption, and continue in any way: make chaos MORE="--sequences 20", or MORE=--every-step
@@ -149,41 +182,51 @@ PROVIDER ?= local
 chaos: $(DEV) tools compiled
 	$(BIN)/python -m tests.chaos --provider $(PROVIDER) --seed $(SEED) --share $(SHARE) --jobs 4 $(MORE)
 
-# Judge the comparison of copies on pairs of histories. One pair: make histories SEED=7 PAIRS=1 MORE=--verbose
+## Judge the comparison of copies on pairs of histories.
+# One pair: make histories SEED=7 PAIRS=1 MORE=--verbose
 histories: $(DEV) tools compiled
 	$(BIN)/python -m tests.histories --pairs $(or $(PAIRS),300) --seed $(SEED) --jobs 2 $(MORE)
 
-# A month of routine work under `record`, which must cause no false alert and no refusal. Needs root: make routine SEED=7
+## Play a month of routine work under `record`. Needs root.
+# It must cause no false alert and no refusal. Another month: make routine SEED=7
 # One lab, or selected events: make routine MORE="--provider kube --events reboot restore"
 routine: $(DEV) tools compiled lab-hosts lab-kube
 	unshare --net sh -c 'ip link set lo up && exec $(BIN)/python -m tests.routine --seed $(SEED) $(MORE)'
 
-# Change one thing in a healthy cluster, and score the diagnosis and its fix. Needs root: make faults SEED=500 RUNS=20
+## Inject faults, and score the diagnosis and its fix. Needs root.
+# Other faults: make faults SEED=500 RUNS=20
 faults: $(DEV) tools compiled
 	$(BIN)/python -m tests.faults --seeds $(SEED) --harmful $(or $(RUNS),100) --out .cache/faults
 
-# Run the console in a terminal while members, links, certificates and the terminal fail and recover: make soak MINUTES=60
+## Run the console while members, links, certificates and the terminal fail.
+# For longer: make soak MINUTES=60
 soak: $(DEV) tools compiled
 	$(BIN)/python -m tests.soak --minutes $(or $(MINUTES),5) --seed $(SEED)
 
-# Build the systemd hosts that tests/labs/hosts boots. Needs root on Debian, and takes about a minute.
+### Labs
+
+## Build the lab of systemd hosts. Needs root on Debian.
+# It takes about a minute.
 lab-hosts: $(DEV)
 	$(BIN)/python -m tests.labs.hosts build
 
-# Compile the Kubernetes 1.36 that tests/labs/kube starts. Needs root on Debian, and takes about six minutes.
+## Compile Kubernetes 1.36 for its lab. Needs root on Debian.
+# It takes about six minutes.
 lab-kube: $(DEV)
 	$(BIN)/python -m tests.labs.kube build
 
-# Build the hosts and images that tests/labs/kubeadm boots. Needs root on Debian, and micromamba for kubeadm.
+## Build the kubeadm lab. Needs root on Debian, and micromamba.
 lab-kubeadm: $(DEV) tools lab-hosts
 	$(BIN)/python -m tests.labs.kubeadm build
 
-# Write the manual's tables of commands, keys and exit codes from the code.
+### Manual
+
+## Write the manual's tables of commands, keys and exit codes from the code.
 docs: $(DEV)
 	$(BIN)/python -m docs.reference
 
-# Build the manual into a searchable site. A broken link fails the build. MkDocs has its own environment, so that the
-# tests do not wait for its installation.
+## Build the manual into a searchable site.
+# A broken link fails the build. MkDocs has its own environment, so that the tests do not wait for its installation.
 SITE_VENV := .cache/site-venv
 site: $(SITE_VENV)/.installed
 	$(SITE_VENV)/bin/mkdocs build
@@ -194,37 +237,42 @@ $(SITE_VENV)/.installed: requirements/site.txt
 	$(SITE_VENV)/bin/python -m pip install --quiet --disable-pip-version-check -r requirements/site.txt
 	@touch $@
 
-# Record the output in the runbooks on the drills' clusters.
+## Record the output in the runbooks on the drills' clusters.
 runbooks: $(DEV)
 	$(BIN)/python -m docs.runbooks.record
 
-# Record the runbooks that need real hosts. Needs root. One page: make runbooks-hosts PAGES=reboot
+## Record the runbooks that need real hosts. Needs root.
+# One page: make runbooks-hosts PAGES=reboot
 runbooks-hosts: $(DEV) tools lab-hosts
 	unshare --net sh -c 'ip link set lo up && exec $(BIN)/python -m docs.runbooks.record_hosts $(PAGES)'
 
-# Record the README's screenshots on a real cluster.
+## Record the README's screenshots on a real cluster.
 pictures: $(DEV)
 	$(BIN)/python -m docs.pictures.make
 
-# Record the screenshots of the SSH pages on the hosts lab. Needs root.
+## Record the screenshots of the SSH pages. Needs root.
 pictures-hosts: $(DEV) lab-hosts
 	$(BIN)/python -m docs.pictures.hosts
 
-# Record the screenshots of the Kubernetes page on the Kubernetes lab. Needs root.
+## Record the screenshots of the Kubernetes page. Needs root.
 pictures-kube: $(DEV) lab-kube
 	$(BIN)/python -m docs.pictures.kube
 
-# Record the screenshots of the bootstrap page on both labs. Needs root.
+## Record the screenshots of the bootstrap page. Needs root.
 pictures-bootstrap: $(DEV) lab-hosts lab-kube
 	$(BIN)/python -m docs.pictures.bootstrap
 
-# Put the etcd versions for the tests into the user's cache: Debian's 3.4, and three versions that Go builds in about two
-# minutes. An unavailable version is reported, and its tests are skipped.
+### Setup and packages
+
+## Put the etcd versions for the tests into the user's cache.
+# These are Debian's 3.4, and three versions that Go builds in about two minutes. An unavailable version is reported, and
+# its tests are skipped.
 tools: $(DEV)
 	@$(BIN)/python -m tests.support.releases
 
-# Compile the bytecode once. The tests start hundreds of processes, which may not be allowed to write it. pytest has its
-# own bytecode cache, which every worker would otherwise fill separately in a fresh clone.
+## Compile the bytecode for the tests.
+# The tests start hundreds of processes, which may not be allowed to write it. pytest has its own bytecode cache, which
+# every worker would otherwise fill separately in a fresh clone.
 compiled: $(DEV)
 	@$(BIN)/python -m compileall -q etcdtui tests
 	@ls tests/__pycache__/test_docs.*-pytest-*.pyc >/dev/null 2>&1 || $(BIN)/python -m pytest --collect-only -q >/dev/null || :
@@ -254,7 +302,8 @@ $(DEV): pyproject.toml requirements/build.txt requirements/dev.txt | $(BIN)/pyth
 	$(INSTALL) --no-build-isolation --no-deps -e .
 	@touch $@ $(DEMO)
 
-# Update the lock files after a change of pyproject.toml. Needs uv. Newer versions: make lock MORE=--upgrade
+## Update the lock files after a change of pyproject.toml. Needs uv.
+# Newer versions: make lock MORE=--upgrade
 LOCK := uv pip compile --quiet --universal --python-version 3.11 --generate-hashes --no-annotate --custom-compile-command "make lock"
 lock:
 	$(LOCK) pyproject.toml requirements/build.in --extra dev $(MORE) -o requirements/dev.txt
@@ -262,16 +311,19 @@ lock:
 	$(LOCK) requirements/build.in -c requirements/dev.txt -o requirements/build.txt
 	$(LOCK) requirements/site.in $(MORE) -o requirements/site.txt
 
-# Packages in dist/: a wheel, a single file that needs no Python (built with micromamba), and the manual page.
+## Build a wheel in dist/.
 wheel: $(DEV)
 	$(BIN)/python -m pip wheel --quiet --no-build-isolation --no-deps --wheel-dir dist .
 
+## Build a single file that needs no Python in dist/. Needs micromamba.
 standalone:
 	packaging/standalone
 
+## Write the manual page to dist/.
 man: $(DEV)
 	mkdir -p dist
 	$(BIN)/etcdtui man > dist/etcdtui.1
 
+## Delete the virtual environment, the caches and the builds.
 clean:
 	rm -rf $(VENV) .cache .mypy_cache .ruff_cache .pytest_cache build dist

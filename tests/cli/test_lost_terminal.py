@@ -64,7 +64,6 @@ def begin_in_console(cli, console, action):
     wait_until(lambda: audited(cli, "begin"), "the first step", 60)
 
 
-@pytest.mark.slow
 def test_command_finishes_after_many_hangups_and_the_console_shows_it(demo):
     with in_tmux(demo, "first", "restart", "n2", "demo", "--yes") as command:
         wait_until(lambda: audited(demo, "begin"), "the first step", 60)

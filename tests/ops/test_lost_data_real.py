@@ -24,7 +24,7 @@ from tests.support.etcd import etcdctl
 from tests.support.tools import CURRENT, etcd
 from tests.support.waiting import wait_until
 
-pytestmark = [pytest.mark.slow, pytest.mark.timeout(120)]
+pytestmark = pytest.mark.timeout(120)
 
 
 def stop(session: Session, *names: str) -> None:
@@ -49,6 +49,7 @@ def keys(provider: LocalProvider, name: str) -> int:
     return len(etcdctl([url], "get", "key", "--prefix", "--keys-only").split())
 
 
+@pytest.mark.slow
 def test_wiped_voters_do_not_make_an_empty_cluster(tmp_path: Path) -> None:
     with cluster(tmp_path / "c") as provider:
         with console(provider, tmp_path) as session:
@@ -97,6 +98,7 @@ def test_wiped_voter_cannot_form_a_quorum_with_a_lagging_voter(tmp_path: Path) -
             assert [keys(provider, name) for name in ("n1", "n2")] == [20] * 2
 
 
+@pytest.mark.slow
 def test_rolled_back_data_dir_is_reported(tmp_path: Path) -> None:
     """This happens when a machine's disk is restored from an older backup."""
     with cluster(tmp_path / "c") as provider:
@@ -122,6 +124,7 @@ def test_rolled_back_data_dir_is_reported(tmp_path: Path) -> None:
             assert "tocommit" in session.execute(plan, override="demo").message
 
 
+@pytest.mark.slow
 def test_replacement_is_not_advised_if_all_members_have_older_data(tmp_path: Path) -> None:
     with cluster(tmp_path / "c") as provider, console(provider, tmp_path) as session:
         ready(session)
@@ -137,6 +140,7 @@ def test_replacement_is_not_advised_if_all_members_have_older_data(tmp_path: Pat
         assert keys(provider, "n2") == 5
 
 
+@pytest.mark.slow
 def test_state_recorded_for_an_earlier_cluster_does_not_block_a_start(tmp_path: Path) -> None:
     """The earlier cluster had the same member IDs, because etcd derives them from the URLs and the token."""
     with cluster(tmp_path / "c") as provider, console(provider, tmp_path) as session:
@@ -148,6 +152,7 @@ def test_state_recorded_for_an_earlier_cluster_does_not_block_a_start(tmp_path: 
         done(do(session, "start-node", "n2"))
 
 
+@pytest.mark.slow
 def test_wiped_voter_is_not_treated_as_new_because_of_outdated_peer_data(tmp_path: Path) -> None:
     """n3 was down when n1 first started, and is now the only member that has data."""
     with cluster(tmp_path / "c", launch=False) as provider:
@@ -170,6 +175,7 @@ def test_wiped_voter_is_not_treated_as_new_because_of_outdated_peer_data(tmp_pat
                 prepare(session, "start-node", "n1")
 
 
+@pytest.mark.slow
 def test_new_cluster_is_started_node_by_node(tmp_path: Path) -> None:
     """The first node is waiting for a quorum. It has a data directory, but nothing is committed yet."""
     with cluster(tmp_path / "c", launch=False) as provider:
@@ -181,6 +187,7 @@ def test_new_cluster_is_started_node_by_node(tmp_path: Path) -> None:
             done(session.execute(planned))
 
 
+@pytest.mark.slow
 def test_opening_a_cluster_starts_no_voter_that_has_lost_its_data(tmp_path: Path) -> None:
     """`etcdtui demo` opens the cluster after two of three data directories were deleted.
 
@@ -208,6 +215,7 @@ def test_opening_a_cluster_starts_no_voter_that_has_lost_its_data(tmp_path: Path
             again.shutdown(everything=True)
 
 
+@pytest.mark.slow
 def test_only_member_with_data_is_not_replaced(tmp_path: Path) -> None:
     """Two wiped voters were started externally, like StatefulSet pods with new volumes, and
     elected a leader.
@@ -234,6 +242,7 @@ def test_only_member_with_data_is_not_replaced(tmp_path: Path) -> None:
             assert keys(provider, "n3") == 20
 
 
+@pytest.mark.slow
 def test_wiped_first_node_of_a_grown_cluster_does_not_bootstrap_again(tmp_path: Path) -> None:
     """Its original initial-cluster lists no other member, so it could elect itself leader."""
     with cluster(tmp_path / "c", 1) as provider:
@@ -251,6 +260,7 @@ def test_wiped_first_node_of_a_grown_cluster_does_not_bootstrap_again(tmp_path: 
             again.shutdown(everything=True)
 
 
+@pytest.mark.slow
 def test_two_rolled_back_disks_do_not_outvote_the_third(tmp_path: Path) -> None:
     """The console has no recorded status for this cluster, so only the disks show which data is old."""
     with cluster(tmp_path / "c") as provider:
@@ -278,6 +288,7 @@ def test_two_rolled_back_disks_do_not_outvote_the_third(tmp_path: Path) -> None:
             assert [keys(provider, name) for name in ("n1", "n2", "n3")] == [20] * 3
 
 
+@pytest.mark.slow
 def test_member_that_was_added_does_not_start_without_its_data(tmp_path: Path) -> None:
     """This must hold even if a supervisor starts it.
 
@@ -297,6 +308,7 @@ def test_member_that_was_added_does_not_start_without_its_data(tmp_path: Path) -
         assert "could not retrieve cluster information" in ended.stdout + ended.stderr
 
 
+@pytest.mark.slow
 def test_unreadable_data_is_not_lost_in_any_session(tmp_path: Path) -> None:
     with cluster(tmp_path / "c") as provider, console(provider, tmp_path) as session:
         ready(session)

@@ -22,17 +22,16 @@ from tests.chaos.sequences.play import play
 report = play(pickle.load(sys.stdin.buffer))
 sys.exit("\\n".join((report.violation, report.problem, *report.history)) if report.violation else 0)
 """
-LONG = pytest.mark.long
+SLOW, LONG = pytest.mark.slow, pytest.mark.long
 
 
-@pytest.mark.slow
 @pytest.mark.timeout(300)
 @pytest.mark.parametrize(
     ("operation", "verb", "change", "way"),
     [
         (RECOVERIES[0], "data.copy", Change.MAJORITY, Way.UNDO),
-        (RESTORE, "node.stop", Change.REBOOT_ALL, Way.RESUME),
-        (RESTORE, "data.shelve", Change.REBOOT_ALL, Way.ADVICE),
+        pytest.param(RESTORE, "node.stop", Change.REBOOT_ALL, Way.RESUME, marks=SLOW),
+        pytest.param(RESTORE, "data.shelve", Change.REBOOT_ALL, Way.ADVICE, marks=SLOW),
         pytest.param(RECOVERIES[0], "data.copy", Change.REBOOT_ALL, Way.START_ALL, marks=LONG),
         pytest.param(REPLACE, "member.add", Change.REBOOT_ALL, Way.COLLEAGUE, marks=LONG),
     ],

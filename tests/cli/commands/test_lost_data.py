@@ -120,7 +120,6 @@ def test_only_copy_with_other_ids_is_protected_and_recovered(cli, is_running):
         stage.fix("n1 has the only copy")
 
 
-@pytest.mark.slow
 def test_only_copy_is_named_protected_and_recovered(cli):
     with staged(cli, seen=True) as stage:
         stage.empty_majority()

@@ -18,7 +18,7 @@ from tests.ops.actions.recovery.stores import saved
 from tests.support.consoles import cluster, console, prepare, ready
 from tests.support.waiting import wait_until
 
-pytestmark = [pytest.mark.timeout(400), pytest.mark.slow]
+pytestmark = pytest.mark.timeout(400)
 
 
 def requests(session, root):

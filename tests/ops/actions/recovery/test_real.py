@@ -65,7 +65,6 @@ def test_snapshot_becomes_a_new_cluster_on_the_same_nodes(tmp_path: Path, versio
 @pytest.mark.parametrize(
     ("version", "cuts"), [("3.4", (7, 13)), pytest.param("3.5", (4, 10), marks=pytest.mark.long)]
 )
-@pytest.mark.slow
 def test_interrupted_restore_can_be_undone_or_resumed(
     tmp_path: Path, version: str, cuts: tuple[int, ...]
 ) -> None:

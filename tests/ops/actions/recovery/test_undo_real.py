@@ -27,7 +27,6 @@ def put(provider: LocalProvider, name: str, count: int) -> None:
 
 @pytest.mark.timeout(120)
 @pytest.mark.parametrize("version", OLD_TOO)
-@pytest.mark.slow
 def test_discarding_writes_to_a_restored_cluster_requires_acceptance(tmp_path: Path, version: str) -> None:
     """Two of three members are serving when the restore is interrupted, and are down when it is undone."""
     with cluster(tmp_path / "c", 3, version) as provider:

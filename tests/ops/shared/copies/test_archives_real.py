@@ -24,7 +24,7 @@ from tests.support.consoles import cluster, console, cut_off, do, done, prepare,
 from tests.support.tools import CURRENT, OLD
 from tests.support.waiting import wait_until
 
-pytestmark = [pytest.mark.timeout(240), pytest.mark.slow]
+pytestmark = pytest.mark.timeout(240)
 VERSIONS = [CURRENT, pytest.param(OLD, marks=pytest.mark.long, id="old")]
 
 
@@ -56,6 +56,7 @@ def purge_wal(provider, name, key):
 
 
 @pytest.mark.parametrize("version", VERSIONS)
+@pytest.mark.slow
 def test_harmless_archive_goes_after_the_evidence_is_gone(tmp_path, version):
     with cluster(tmp_path / "c", 2, version) as provider, console(provider, tmp_path) as session:
         ready(session, 2)
@@ -97,6 +98,7 @@ def test_archive_keeps_the_only_copy_of_deleted_keys(tmp_path, version):
 
 
 @pytest.mark.parametrize("version", VERSIONS)
+@pytest.mark.slow
 def test_restore_is_done_only_with_the_reviewed_snapshot(tmp_path, version):
     with cluster(tmp_path / "c", 1, version) as provider, console(provider, tmp_path) as session:
         ready(session, 1)
@@ -117,6 +119,7 @@ def test_restore_is_done_only_with_the_reviewed_snapshot(tmp_path, version):
 
 
 @pytest.mark.parametrize("is_restored", [True, pytest.param(False, marks=pytest.mark.long)])
+@pytest.mark.slow
 def test_recovery_is_done_only_if_the_cluster_has_the_old_data(tmp_path, is_restored):
     with cluster(tmp_path / "c", 2) as provider, console(provider, tmp_path) as session:
         ready(session, 2)
@@ -138,6 +141,7 @@ def test_recovery_is_done_only_if_the_cluster_has_the_old_data(tmp_path, is_rest
         assert (session.resume(*session.interrupted()).action == CLOSE) is not is_restored
 
 
+@pytest.mark.slow
 def test_harmless_archive_is_compared_again_after_a_restore(tmp_path):
     with cluster(tmp_path / "c", 2) as provider, console(provider, tmp_path) as session:
         ready(session, 2)
@@ -153,6 +157,7 @@ def test_harmless_archive_is_compared_again_after_a_restore(tmp_path):
         loses(do(session, "cleanup", remove=archive.id), "has writes that the cluster lacks")
 
 
+@pytest.mark.slow
 def test_archive_of_a_damaged_member_is_covered_by_raft(tmp_path):
     with cluster(tmp_path / "c") as provider, console(provider, tmp_path) as session:
         ready(session)
@@ -209,6 +214,7 @@ def test_old_members_rejoin_after_our_recovery_and_going_back_needs_consent(tmp_
         assert do(session, "cleanup", remove="archive").outcome is Outcome.REFUSED
 
 
+@pytest.mark.slow
 def test_repeated_value_hides_no_loss_and_consent_is_asked_once(tmp_path):
     with cluster(tmp_path / "c") as provider, console(provider, tmp_path) as session:
         ready(session)
@@ -238,6 +244,7 @@ def test_repeated_value_hides_no_loss_and_consent_is_asked_once(tmp_path):
             assert not prepare(session, "replace-member", "n3").refusals
 
 
+@pytest.mark.slow
 def test_damaged_data_of_a_member_that_never_started_here_is_unknown(tmp_path):
     with cluster(tmp_path / "c") as provider, console(provider, tmp_path) as session:
         ready(session)
@@ -256,6 +263,7 @@ def test_damaged_data_of_a_member_that_never_started_here_is_unknown(tmp_path):
         loses(do(session, "cleanup", remove="archive"), "may have writes that the cluster lacks")
 
 
+@pytest.mark.slow
 def test_recovery_under_the_same_id_judges_older_archives_again(tmp_path):
     with cluster(tmp_path / "c") as provider, console(provider, tmp_path) as session:
         ready(session)
@@ -280,6 +288,7 @@ def test_recovery_under_the_same_id_judges_older_archives_again(tmp_path):
             assert phrases(later)["n3"].startswith("5 writes that the cluster lacked")
 
 
+@pytest.mark.slow
 def test_recovered_member_is_named_if_the_old_members_serve_instead(tmp_path):
     """The old raft log is longer and older than the recovered one, so no position reveals the copy."""
     with cluster(tmp_path / "c") as provider:

@@ -16,7 +16,7 @@ from tests.providers.local.support import node
 from tests.support.consoles import cluster, console, cut_off, do, done, prepare, ready
 from tests.support.tools import CURRENT, OLD
 
-pytestmark = [pytest.mark.timeout(240), pytest.mark.slow]
+pytestmark = pytest.mark.timeout(240)
 VERSIONS = [CURRENT, pytest.param(OLD, marks=pytest.mark.long, id="old")]
 
 
@@ -51,6 +51,7 @@ def test_writes_after_a_manual_restore_survive_resume_and_undo(tmp_path, version
 
 
 @pytest.mark.parametrize("has_writes", [False, pytest.param(True, marks=pytest.mark.long)])
+@pytest.mark.slow
 def test_take_over_does_not_keep_a_cluster_that_started_empty(tmp_path, has_writes):
     with cluster(tmp_path / "c", 1) as provider:
         with console(provider, tmp_path) as session:
@@ -120,6 +121,7 @@ def test_only_a_former_member_with_newer_writes_is_protected(tmp_path, version):
             ]
 
 
+@pytest.mark.slow
 def test_uncommitted_entries_of_a_deposed_leader_are_no_loss(tmp_path):
     with cluster(tmp_path / "c") as provider, console(provider, tmp_path) as session:
         leader = ready(session).leader_row
@@ -146,6 +148,7 @@ def test_uncommitted_entries_of_a_deposed_leader_are_no_loss(tmp_path):
         assert losses(plan) == [f"none expected: {leader.name} has no writes of its own"]
 
 
+@pytest.mark.slow
 def test_restore_under_a_busy_writer_is_resumed_without_consent(tmp_path):
     stop = threading.Event()
 
@@ -170,6 +173,7 @@ def test_restore_under_a_busy_writer_is_resumed_without_consent(tmp_path):
         assert value(provider, "n1") == "blue"
 
 
+@pytest.mark.slow
 def test_resumed_removal_keeps_a_node_from_which_the_cluster_was_recovered(tmp_path):
     with cluster(tmp_path / "c") as provider:
         with console(provider, tmp_path) as session:
