@@ -1,10 +1,11 @@
-# `make site` builds the manual with these settings. The menu comes from docs/README.md.
+# `make site` builds the manual with these settings. The first page is README.md, and the menu comes from docs/README.md.
 site_name: etcdtui
 site_description: The operations console for etcd clusters in the terminal
 site_dir: build/site
 use_directory_urls: false
 hooks: [docs/site_hooks.py]
 exclude_docs: |
+  /README.md
   *.py
   __pycache__/
 

@@ -16,7 +16,8 @@ ROOT = DOCS.parent
 DECISIONS = DOCS / "decisions"
 
 OTHER_PAGES = {
-    ROOT / "README.md": "overview.md",
+    ROOT / "README.md": "index.md",
+    DOCS / "README.md": "contents.md",
     ROOT / "CHANGELOG.md": "changelog.md",
     ROOT / "CONTRIBUTING.md": "contributing.md",
     ROOT / "SECURITY.md": "security.md",
@@ -28,7 +29,7 @@ OTHER_PAGES = {
     ROOT / "tests/labs/kube/README.md": "methods/kubernetes-lab.md",
     DECISIONS: "decisions/index.md",
 }
-"""The link targets that are not pages in docs/, each with its page on the site."""
+"""The link targets that are outside docs/ or get another name, each with its page on the site."""
 SOURCES = {page: source for source, page in OTHER_PAGES.items()}
 
 LINK = re.compile(r"\[(?P<text>[^\]]*)\]\((?P<path>[^)\s#:]+)(?P<anchor>#[^)\s]*)?\)")
@@ -47,7 +48,7 @@ def page_of(source: Path) -> str | None:
 
 def on_config(config: MkDocsConfig) -> None:
     """Build the menu from the headings and links of docs/README.md."""
-    config.nav = [{"Contents": "README.md"}, {"Overview": "overview.md"}]
+    config.nav = [{"Overview": "index.md"}, {"Contents": "contents.md"}]
     section = config.nav
 
     for line in (DOCS / "README.md").read_text().splitlines():
