@@ -1,4 +1,10 @@
-"""Judges certificates in their place in a cluster, for bootstrap, diagnosis, restarts and renewal."""
+"""Judges certificates in their place in a cluster, for bootstrap, diagnosis, restarts and renewal.
+
+It checks keys, dates, names, usages and chains, and applies etcd's settings for allowed names, revocation
+lists, TLS versions and cipher suites. A server certificate must have the name that etcdtui dials; a missing
+name of an advertised URL is only a warning. A defect that only breaks the JSON gateway prevents no restart.
+Discovery certificates get only warnings, because etcd needs them only at its first start.
+"""
 
 from __future__ import annotations
 

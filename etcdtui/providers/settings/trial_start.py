@@ -1,4 +1,9 @@
-"""Asks a node's own etcd binary whether it starts with the node's settings."""
+"""Asks a node's own etcd binary whether it starts with the node's settings.
+
+The trial gets none of the member's directories, URLs or certificates. On a host it runs as ``nobody``, or as
+the login account without passwordless sudo. In a pod without a shell, etcd only validates the settings, which
+misses a wrong ``auth-token`` or ``cipher-suites``.
+"""
 
 from __future__ import annotations
 

@@ -1,4 +1,8 @@
-"""Finds a prefix that dominates a large or fast-growing store. Runs only as part of a diagnosis."""
+"""Finds a prefix that dominates a large or fast-growing store. Runs only as part of a diagnosis.
+
+It counts the keys about four times, and each count delays writes by about 0.2 s per million keys. To stay
+within that cost, it may find only the kind and not the namespace.
+"""
 
 from __future__ import annotations
 
