@@ -1,6 +1,6 @@
 """The keys that stop, start, restart and check a follower, pressed in the real console.
 
-The hosts and the jump host are those of `bench.ssh`. The console is logged in. Its peer is one ``ssh -J``
+`bench.ssh` provides the hosts and the jump host. The console is logged in. Its peer is one ``ssh -J``
 command, with two logins, that does the job and waits for the exit, or for the port and then for
 ``etcdctl endpoint health``.
 

@@ -35,7 +35,7 @@ class Proof(Enum):
 
 @dataclass(frozen=True, slots=True)
 class OwnWrites:
-    """Proves that one side has writes which the other lacks."""
+    """Proof of writes that only this side has."""
 
     count: int | None = None
     """Their exact number; None if they could not all be counted."""

@@ -4,5 +4,5 @@
 - `shared`: the steps, checks and comparisons that actions are made of.
 - `engine`: runs any plan, and knows no action. Below it, `arguments` has the types of steps and checks.
 
-The files in this folder list what the floors provide, and put it together.
+The files in this folder list the actions, passes and preconditions, and put them together.
 """

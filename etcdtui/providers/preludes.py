@@ -28,7 +28,7 @@ synced() { sync "$@" 2>/dev/null || sync; }
 """Flushes the named files, or with ``-f`` their file system. Other file systems may be busy or hang."""
 
 IN_USE = Script(script_file(__name__, "in_use.sh"), needs="grep stat tr", optional="flock lsof")
-"""``scan_processes PATH...`` reads what the processes have open. After that, ``use_of PATH`` prints why
+"""``scan_processes PATH...`` reads the open files of processes. After that, ``use_of PATH`` prints why
 one of these paths is or may be in use, or nothing. Set ``is_hidden`` if etcd runs in another PID namespace.
 """
 

@@ -187,7 +187,7 @@ class AppActions(Console):
         return f"`{command.line(shlex.split(self.session.target))}`"
 
     def option_wording(self, option: Option) -> str:
-        """Return how to set an option here. Any thread may call it."""
+        """Return the instruction for setting an option in the console. Any thread may call it."""
         attempt = self.flow.attempt if self.flow.busy else None
         if attempt is None:
             return self._offers.option_wording(option, None, "")

@@ -1,4 +1,4 @@
-"""Suspends the console, as Ctrl+Z does for other programs."""
+"""Suspends the console on Ctrl+Z, like any other job of the shell."""
 
 from __future__ import annotations
 

@@ -112,7 +112,7 @@ def load(
     The worker only awaits the task. Textual's thread workers would delay the exit while a read hangs.
 
     Args:
-        subject: what the screen says if the work takes long, until the work reports its own progress.
+        subject: the text to show if the work takes long, until the work reports its own progress.
     """
     wait = Wait(subject)
 

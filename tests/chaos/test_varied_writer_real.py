@@ -1,4 +1,4 @@
-"""The varied writer notices each kind of lost write, and accepts what etcd may do."""
+"""The varied writer notices each kind of lost write, and accepts etcd's normal behavior."""
 
 from __future__ import annotations
 

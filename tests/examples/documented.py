@@ -35,7 +35,7 @@ def blocks(*files: Path) -> Iterator[Block]:
 
 
 def arguments(line: str) -> tuple[str, ...]:
-    """Return the arguments of etcdtui up to a pipe or redirection; none if the line runs another program."""
+    """Return the arguments of etcdtui up to a pipe or redirection; none if the line runs another command."""
     start = _START.match(line)
     if not start:
         return ()
@@ -70,7 +70,7 @@ def help_examples() -> list[tuple[str, tuple[str, ...]]]:
 
 
 def lines_in(test: ast.AST) -> set[str]:
-    """Return the command lines that a test spells out, except for those that it expects in the output."""
+    """Return the command lines that a test spells out, except for the lines in its expected output."""
     if isinstance(test, ast.Constant) and isinstance(test.value, str):
         return {test.value} if _START.match(test.value) else set()
     if isinstance(test, ast.JoinedStr):

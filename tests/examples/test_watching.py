@@ -1,4 +1,4 @@
-"""The examples that only read, and those that need no cluster."""
+"""The examples that only read, or that need no cluster."""
 
 import json
 import shutil

@@ -74,7 +74,7 @@ class Truth:
     """The writes of one side that the other side's lineage lacks."""
 
     requests: tuple[Entry, ...]
-    """The clients' puts, deletions and transactions, even those that have changed no key.
+    """The clients' puts, deletions and transactions, even if they have changed no key.
 
     A lease's revocation counts only in `revisions`, because no file distinguishes it from an expiry.
     """

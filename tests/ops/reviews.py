@@ -16,7 +16,7 @@ def facts_of(plan, request, **fields):
 
 
 def reviewed(plan, request, *checks, **fields):
-    """Ask all preconditions that read the nodes, or only those with these functions."""
+    """Ask all preconditions that read the nodes, or only the preconditions with these functions."""
     table = [entry for entry in all_preconditions() if not checks or entry.check in checks]
     return preconditions.review(table, facts_of(plan, request, **fields))
 

@@ -104,7 +104,7 @@ def _read_pids(hosts: Hosts) -> dict[str, int]:
 
 
 def restart_in_console(hosts: Hosts, packages: str, file: str) -> dict[str, object]:
-    """Restart n2 over SSH, in the console. Return what the hosts and etcdctl show afterwards."""
+    """Restart n2 over SSH, in the console. Return the later output of the hosts and of etcdctl."""
     chroot = Chroot(hosts.root / "centos", packages, file)
     chroot.copy_in(*(hosts.root / name for name in ("addresses.yaml", "addresses.ssh", "id", "known_hosts")))
     hosts.start()

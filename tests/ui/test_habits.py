@@ -1,4 +1,4 @@
-"""Ctrl+C and Ctrl+Z do what they do in other programs."""
+"""Ctrl+C and Ctrl+Z have their usual effect in a terminal."""
 
 from __future__ import annotations
 

@@ -306,8 +306,9 @@ def _print_failure(result: Result, target: Sequence[str], names: MemberNames, *,
     brief = dataclasses.replace(result, completed="", to_undo="")
     message = brief.message if is_brief else _message(result, target)
     print_error(f"{result.outcome.value}: {names.shown(sanitize(message))}{_hint(result)}")
-    for note in () if is_brief else next_steps(result)[result.can_resume and not result.broken :]:
-        print_error(names.shown(note.labelled(target)))
+    if not is_brief:
+        for note in next_steps(result)[result.can_resume and not result.broken :]:
+            print_error(names.shown(note.labelled(target)))
 
 
 def _stopped(

@@ -38,7 +38,7 @@ AnyCheck = Check | CheckArgs
 
 @dataclass(frozen=True, slots=True)
 class Answer:
-    """The answer of a precondition. The fields are those of `verdicts` in the JSON output."""
+    """The answer of a precondition. Its fields appear under `verdicts` in the JSON output."""
 
     ok: bool
     reason: str

@@ -416,9 +416,9 @@ def _archive_again(interrupted: InterruptedPlan, step: Step) -> list[Step]:
     """Return steps to stop a node and archive its data again before it is prepared: it may have run since."""
     if (prepare := step.args_of(PrepareNode)) is None:
         return []
-    own = [done for done in interrupted.done if done.node == prepare.node]
-    archived = any(done.is_a(ArchiveOldData) for done in own)
-    again = [_repeat(done) for done in own if archived and done.is_a(StopNode, ArchiveOldData)]
+    node_steps = [done for done in interrupted.done if done.node == prepare.node]
+    archived = any(done.is_a(ArchiveOldData) for done in node_steps)
+    again = [_repeat(done) for done in node_steps if archived and done.is_a(StopNode, ArchiveOldData)]
     # By now the node belongs to the new member.
     ref = {"member": prepare.member, "peer_urls": list(prepare.peer_urls)}
     return [replace(done, args={**done.args, **ref}) for done in again]

@@ -73,7 +73,9 @@ def run_check(check: AnyCheck, state: ClusterState) -> CheckResult:
     function = VERIFICATIONS.get(check.name)
     if function is None:
         return CheckResult(
-            False, f"this version of etcdtui has no verification {sanitize(check.name)!r}", lost=True
+            done=False,
+            text=f"this version of etcdtui has no verification {sanitize(check.name)!r}",
+            lost=True,
         )
     return function(check.args, state)
 
@@ -89,11 +91,13 @@ def _find(args: OfNode, state: ClusterState) -> tuple[EndpointRow | None, Node |
 def _not_running(node: Node | None, name: str) -> CheckResult | None:
     """Return a failed result if the node is not running, otherwise None."""
     if node is None:
-        return CheckResult(False, f"node {sanitize(name)} is not listed")
+        return CheckResult(done=False, text=f"node {sanitize(name)} is not listed")
     if node.run_state.has_ended:
         # Its service manager may be about to restart it.
-        return CheckResult(False, describe_node(node), lost=True, stable_for=3.0, counts_as_crash=True)
-    return None if node.run_state.may_serve else CheckResult(False, describe_node(node))
+        return CheckResult(
+            done=False, text=describe_node(node), lost=True, stable_for=3.0, counts_as_crash=True
+        )
+    return None if node.run_state.may_serve else CheckResult(done=False, text=describe_node(node))
 
 
 def running_voters(state: ClusterState) -> tuple[int, int]:
@@ -133,29 +137,29 @@ def _has_joined(name: str, row: EndpointRow | None, state: ClusterState) -> Chec
     if row is not None and status is not None:
         if is_healthy_voter(state, row):
             return CheckResult(
-                True, f"{name} answers and agrees on the leader: {quorum_status(state).sentence()}"
+                done=True, text=f"{name} answers and agrees on the leader: {quorum_status(state).sentence()}"
             )
         if status.is_learner and status.leader and status.leader == state.leader_id:
-            return CheckResult(True, f"{name} answers as a learner and knows the leader")
+            return CheckResult(done=True, text=f"{name} answers as a learner and knows the leader")
 
     up, quorum = running_voters(state)
     if up < quorum:
         return CheckResult(
-            True,
-            f"{name} is running and waits for its peers: {up} running, quorum is {quorum}",
+            done=True,
+            text=f"{name} is running and waits for its peers: {up} running, quorum is {quorum}",
             stable_for=2.0,
         )
     if status is not None:
-        return CheckResult(False, f"{name} responds but does not follow the current leader yet")
+        return CheckResult(done=False, text=f"{name} responds but does not follow the current leader yet")
     reason = sanitize(row.reading.reason) if row is not None else "it has no endpoint yet"
-    return CheckResult(False, f"{name} does not answer yet: {reason}")
+    return CheckResult(done=False, text=f"{name} does not answer yet: {reason}")
 
 
 def undone_stop(nodes: Iterable[Node | None]) -> CheckResult | None:
     """Return a failed result if something else restarted the stopped nodes, otherwise None."""
     back = [node for node in nodes if node is not None and node.set_back]
     text = f"{', '.join(sanitize(node.name) for node in back)}: {sanitize(back[0].set_back)}" if back else ""
-    return CheckResult(False, f"{text}: change that first", lost=True) if back else None
+    return CheckResult(done=False, text=f"{text}: change that first", lost=True) if back else None
 
 
 @verification(MemberDown)
@@ -168,18 +172,20 @@ def _member_down(args: MemberDown, state: ClusterState) -> CheckResult:
     pid = args.pid
     if node is not None and pid is not None and node.pid not in (None, pid):
         text = f"process {pid} has exited; {describe_node(node)}: its service manager has restarted it"
-        return CheckResult(True, text)
+        return CheckResult(done=True, text=text)
     if node is not None and args.run and node.run not in ("", args.run):
         text = f"the old process has exited; {describe_node(node)}: its service manager has restarted it"
-        return CheckResult(True, text)
+        return CheckResult(done=True, text=text)
     # After a kill, the kubelet may back off for minutes before it starts a static pod again.
     is_starting = node is not None and node.run_state is RunState.STARTING and node.pid is None
     is_pending = is_starting and args.run is not UNSET and pid is not None
     if node is not None and node.run_state.has_process and not is_pending:
-        return CheckResult(False, f"{sanitize(node.name)} is still {node.run_state}{node_detail(node)}")
+        return CheckResult(
+            done=False, text=f"{sanitize(node.name)} is still {node.run_state}{node_detail(node)}"
+        )
     if row is not None and (row.reading.answered or row.state is State.NOT_PERMITTED):
-        return CheckResult(False, f"{sanitize(row.name)} still answers")
-    return CheckResult(True, f"{sanitize(args.node)} is down: {quorum_status(state).sentence()}")
+        return CheckResult(done=False, text=f"{sanitize(row.name)} still answers")
+    return CheckResult(done=True, text=f"{sanitize(args.node)} is down: {quorum_status(state).sentence()}")
 
 
 @verification(NodeRunState)
@@ -187,7 +193,7 @@ def _node_run_state(args: NodeRunState, state: ClusterState) -> CheckResult:
     """Check that the node is in one of these ``states`` (`RunState`)."""
     _, node = _find(args, state)
     if node is None:
-        return CheckResult(False, f"node {sanitize(args.node)} is not listed")
+        return CheckResult(done=False, text=f"node {sanitize(args.node)} is not listed")
     return CheckResult(str(node.run_state) in args.states, describe_node(node))
 
 
@@ -212,7 +218,8 @@ def _cluster_healthy(_args: ClusterHealthy, state: ClusterState) -> CheckResult:
     """Check that all members answer and agree on one leader."""
     if not state.members_known:
         return CheckResult(
-            False, f"the member list is not known yet: {sanitize(state.members_error) or 'no answer'}"
+            done=False,
+            text=f"the member list is not known yet: {sanitize(state.members_error) or 'no answer'}",
         )
     figures = quorum_status(state)
     missing = [
@@ -223,5 +230,5 @@ def _cluster_healthy(_args: ClusterHealthy, state: ClusterState) -> CheckResult:
         and not (row.member.is_learner and row.reading.answered)
     ]
     if not missing and figures.has_quorum:
-        return CheckResult(True, f"all members are healthy: {figures.sentence()}")
-    return CheckResult(False, f"{figures.sentence()}; {', '.join(missing) or 'no leader'}")
+        return CheckResult(done=True, text=f"all members are healthy: {figures.sentence()}")
+    return CheckResult(done=False, text=f"{figures.sentence()}; {', '.join(missing) or 'no leader'}")

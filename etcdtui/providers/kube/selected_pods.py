@@ -1,4 +1,4 @@
-"""Provider for the etcd pods that a label selector matches: those of a Deployment, an operator, or none."""
+"""Provider for the etcd pods that a label selector matches. A Deployment or an operator may own them."""
 
 from __future__ import annotations
 
@@ -128,7 +128,7 @@ class SelectedPods(WatchedPods):
         return super().container(pod, name or real_name)
 
     def dial(self, url: str) -> EtcdWriter:
-        """A Deployment replaces a pod with one that has another name, and the same URL."""
+        """In a Deployment, a replacement pod has a new name and the same URL."""
         client = super().dial(url)
         self._forward_to(*self.pod_of(url)).current_pod = lambda: self.pod_of(url)[0]
         return client

@@ -42,7 +42,7 @@ class Target(NamedTuple):
             try:
                 answer = self.transport({name: disarmed(value) for name, value in payload.items()})
             except Exception as error:  # noqa: BLE001  # a fault in a library must not end the deliveries
-                answer = Answer(False, f"internal error: {type(error).__name__}")
+                answer = Answer(is_ok=False, text=f"internal error: {type(error).__name__}")
             call.outcome = "" if answer.is_ok else "failed"
         return answer
 
@@ -71,7 +71,7 @@ def _run_command(command: Sequence[str], payload: Payload) -> Answer:
             env=environment, start_new_session=True,
         )  # fmt: skip
     except (OSError, ValueError) as error:
-        return Answer(False, f"cannot run {command[0]}: {getattr(error, 'strerror', error)}")
+        return Answer(is_ok=False, text=f"cannot run {command[0]}: {getattr(error, 'strerror', error)}")
     deadline = time.monotonic() + _COMMAND_TIMEOUT
     request: bytes | None = json.dumps(payload).encode()
     with process:
@@ -87,7 +87,7 @@ def _run_command(command: Sequence[str], payload: Payload) -> Answer:
             if time.monotonic() >= deadline:
                 with suppress(OSError):
                     os.killpg(process.pid, signal.SIGKILL)
-                return Answer(False, f"{command[0]} did not finish within {_COMMAND_TIMEOUT:g} s")
+                return Answer(is_ok=False, text=f"{command[0]} did not finish within {_COMMAND_TIMEOUT:g} s")
 
     text = f"{command[0]} exited with code {process.returncode}"
     if last_line := sanitize(stderr.decode(errors="replace").strip().rpartition("\n")[2], 200):
@@ -109,13 +109,13 @@ def _post(url: str, body: object) -> Answer:
         request = request_for(url, json.dumps(body).encode())
         request.add_header("Content-Type", "application/json")
         with build_opener(_NoRedirect).open(request, timeout=_WEBHOOK_TIMEOUT) as response:
-            return Answer(True, f"{host}: HTTP {response.status}")
+            return Answer(is_ok=True, text=f"{host}: HTTP {response.status}")
     except OSError as error:
         status = getattr(error, "code", None)
         reason = f"HTTP {status}" if status else sanitize(str(getattr(error, "reason", error)), 200)
-        return Answer(False, f"{host}: {reason}")
+        return Answer(is_ok=False, text=f"{host}: {reason}")
     except (HTTPException, ValueError) as error:
-        return Answer(False, f"invalid URL or response ({type(error).__name__})")
+        return Answer(is_ok=False, text=f"invalid URL or response ({type(error).__name__})")
 
 
 def _post_to_alertmanager(url: str, lifetime: float, payload: Payload) -> Answer:

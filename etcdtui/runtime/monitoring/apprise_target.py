@@ -41,19 +41,21 @@ class AppriseTarget:
         try:
             apprise = import_module("apprise")
         except ImportError:
-            return Answer(False, f"the package apprise is missing: run {paths.install_command('apprise')}")
+            return Answer(
+                is_ok=False, text=f"the package apprise is missing: run {paths.install_command('apprise')}"
+            )
 
         try:
             answer = self._send(apprise, payload)
         except Exception as error:  # noqa: BLE001  # a fault in one of its plugins
-            answer = Answer(False, f"Apprise failed with {type(error).__name__}")
+            answer = Answer(is_ok=False, text=f"Apprise failed with {type(error).__name__}")
         return answer._replace(text=f"{self._service}: {answer.text}")
 
     def _send(self, apprise: ModuleType, payload: Payload) -> Answer:
         key = f"etcdtui-{_digest(payload['cluster'], payload['finding'])}"
         notifier = apprise.Apprise(asset=apprise.AppriseAsset(storage_path=self._storage(key)))
         if not notifier.add(self._url):
-            return Answer(False, "Apprise does not accept the URL; check its format")
+            return Answer(is_ok=False, text="Apprise does not accept the URL; check its format")
         for plugin in notifier:
             self._identify(plugin, key)
 
@@ -97,7 +99,7 @@ class AppriseTarget:
         for plugin in notifier:
             if obstacle := _obstacle(plugin):
                 # A notification would open a second incident.
-                return Answer(True, "accepted", unresolved=f"{obstacle}, {_CLOSE_IT}")
+                return Answer(is_ok=True, text="accepted", unresolved=f"{obstacle}, {_CLOSE_IT}")
 
         answer = self._notify(notifier, payload, "success")
         return answer._replace(is_second_message=not all(map(_has_incidents, notifier)))
@@ -117,8 +119,10 @@ class AppriseTarget:
         for plugin in notifier:
             plugin.flush_store()
         if is_accepted:
-            return Answer(True, "accepted")
-        return Answer(False, sanitize(without_parts_of(self._address, reason), 200) or "not accepted")
+            return Answer(is_ok=True, text="accepted")
+        return Answer(
+            is_ok=False, text=sanitize(without_parts_of(self._address, reason), 200) or "not accepted"
+        )
 
 
 def _has_incidents(plugin: Any) -> bool:
@@ -126,7 +130,7 @@ def _has_incidents(plugin: Any) -> bool:
 
 
 def _obstacle(plugin: Any) -> str:
-    """Return why an on-call service cannot get a resolution. Empty if it can, and for other services."""
+    """Return the reason why an on-call service cannot resolve alerts. Empty for all other services."""
     if plugin.secure_protocol in _PAGERS_WITHOUT_RESOLUTION:
         return "Apprise cannot resolve an alert in this service"
     if _has_incidents(plugin) and plugin.action != _MAP:

@@ -24,7 +24,7 @@ if TYPE_CHECKING:
     from etcdtui.runtime.session import Session
 
 _CHECK_INTERVAL = 1.0
-_FIRST_RETRY = 300.0
+_FIRST_RETRY_DELAY = 300.0
 """Seconds until a run is retried. It is long, because each attempt may block a member."""
 _TOLERATED_FAILURES = 2
 _FORMAT = 1
@@ -74,14 +74,14 @@ class DefragSchedule:
         self._session = session
         self._interval = interval
         self._log = log
-        self._backoff = Backoff(min(_FIRST_RETRY, interval), interval)
+        self._backoff = Backoff(min(_FIRST_RETRY_DELAY, interval), interval)
         self._failures = 0
         self._due_at = math.inf
         session.tasks.spawn("defrag", self._run)
 
     def _run(self) -> None:
         closed = self._session.tasks.closed
-        # Only a poll tells the cluster's file from that of another cluster with its name.
+        # Two clusters can share a name, so the right file is known only after the first poll.
         while not self._session.ready:
             if closed.wait(_CHECK_INTERVAL):
                 return

@@ -11,7 +11,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.runtime.monitoring.delivery_record import DeliveryRecord, jobs_record_file
 from etcdtui.runtime.monitoring.outbox import Outboxes
 
-ALERT_AFTER = 60.0
+ALERT_DELAY = 60.0
 """Seconds for which a job must fail before it alerts, unless ``on_finding.after`` has another time."""
 
 
@@ -46,7 +46,7 @@ class Jobs:
         self.errors: Mapping[Job, str] = {}
         """The last result of each job that has one. Empty if the job works. Other threads may read it."""
         self._log = log
-        self._alert_after = dict(settings.after).get(RECORD_CHECK, ALERT_AFTER)
+        self._alert_after = dict(settings.after).get(RECORD_CHECK, ALERT_DELAY)
         self._failing_since: dict[Job, float] = {}
 
         file = jobs_record_file(profile)

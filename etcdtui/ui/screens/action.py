@@ -29,7 +29,7 @@ from etcdtui.ui.rendering.step_groups import grouped_steps
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.screens.plan_panel import PlanPanel
 from etcdtui.ui.widgets.listing import Entry
-from etcdtui.ui.widgets.waits import TICK, Wait
+from etcdtui.ui.widgets.waits import CLOCK_INTERVAL, Wait
 
 if TYPE_CHECKING:
     from etcdtui.ops.engine.action import Prompt
@@ -413,7 +413,7 @@ class ProgressPanel(PlanPanel[bool | Command]):
 
     def on_mount(self) -> None:
         self._draw()
-        self.set_interval(TICK, self._show_clock)
+        self.set_interval(CLOCK_INTERVAL, self._show_clock)
 
     def _show_clock(self) -> None:
         if self.result is None and self._step_wait.clock:
@@ -553,7 +553,7 @@ class ProgressPanel(PlanPanel[bool | Command]):
     def action_resume(self) -> None:
         """Close the panel and review the remaining steps of a failed plan."""
         if self.result is not None and self.result.can_resume:
-            self.dismiss(True)
+            self.dismiss(result=True)
 
     def action_close(self) -> None:
         """Close the panel, but not while the plan is running."""

@@ -27,7 +27,7 @@ class Feed(Generic[T]):
         ended: called in the UI thread with the error that stopped the iterator, or None.
         interval: the minimum number of seconds between two calls of `arrived`.
         name: the name of the task.
-        subject: what the screen says if the read takes long. Empty for a read that has no end.
+        subject: the text to show if the read takes long. Empty for a read that has no end.
     """
 
     def __init__(

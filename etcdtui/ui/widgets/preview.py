@@ -10,7 +10,7 @@ from etcdtui.model.views.member_names import SAME_NAMES, MemberNames
 from etcdtui.ops.engine.impact import LABELS
 from etcdtui.ops.engine.plan import Plan
 from etcdtui.ui.rendering.spans import Line, Span, prose
-from etcdtui.ui.widgets.waits import TICK, Wait
+from etcdtui.ui.widgets.waits import CLOCK_INTERVAL, Wait
 
 MAX_NOTES = 4
 
@@ -32,7 +32,7 @@ class Preview(Static):
         super().__init__(prose(self._lines()))
 
     def on_mount(self) -> None:
-        self.set_interval(TICK, self._draw)
+        self.set_interval(CLOCK_INTERVAL, self._draw)
 
     def show_draft(self, plan: Plan) -> None:
         self._title = plan.title

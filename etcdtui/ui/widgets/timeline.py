@@ -158,8 +158,9 @@ class Timeline(ScrollView, can_focus=True):
         is_open = head.plan in self._open
         marker = f"{'▾' if is_open else '▸'} {plural(len(folded), 'event')}" if folded else ""
         yield from event_lines(self._named(head), width, marker)
-        for event in reversed(folded) if is_open else ():
-            yield from event_lines(self._named(event), width, is_nested=True)
+        if is_open:
+            for event in reversed(folded):
+                yield from event_lines(self._named(event), width, is_nested=True)
 
     def render_line(self, y: int) -> Strip:
         index = y + self.scroll_offset.y

@@ -16,7 +16,7 @@ from etcdtui.ui.rendering.spans import Line, Span, prose
 
 SILENT_WAIT = 2.0
 """Seconds after which a wait shows its clock."""
-TICK = 0.5
+CLOCK_INTERVAL = 0.5
 """Seconds between two updates of a clock."""
 
 
@@ -54,7 +54,7 @@ class WaitLine(Static):
     def begin(self, wait: Wait) -> None:
         self._waits.append(wait)
         if self._timer is None:
-            self._timer = self.set_interval(TICK, self._draw)
+            self._timer = self.set_interval(CLOCK_INTERVAL, self._draw)
 
     def end(self, wait: Wait) -> None:
         if wait in self._waits:

@@ -26,7 +26,7 @@ from etcdtui.ui.prompter import ConsolePrompter
 from etcdtui.ui.rendering.spans import Line, Span, prose
 from etcdtui.ui.screens.action import Choice
 from etcdtui.ui.threads import run
-from etcdtui.ui.widgets.waits import TICK, Wait
+from etcdtui.ui.widgets.waits import CLOCK_INTERVAL, Wait
 from etcdtui.ui.wizard import pages
 from etcdtui.ui.wizard.pages import MAX_MEMBER_ROWS, Cell, FieldPage, MemberTable, place_of
 
@@ -153,7 +153,7 @@ class WizardApp(InputApp[Draft]):
         self.query_one(MemberTable).fill()
         self._check()
         self._show_page(0)
-        self.set_interval(TICK, self._show_clock)
+        self.set_interval(CLOCK_INTERVAL, self._show_clock)
 
     def _show_clock(self) -> None:
         if self._checking and self._check_wait.clock and self.screen_stack:

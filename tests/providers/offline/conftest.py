@@ -17,7 +17,7 @@ mkdir -p "$5/member" && cat "$3" >"$5/member/db"
 
 @pytest.fixture(params=["system", "busybox"])
 def tools(request: pytest.FixtureRequest, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    """Put a fake etcdutl on PATH, with either this machine's commands or only those of BusyBox."""
+    """Put a fake etcdutl on PATH, with either this machine's commands or only BusyBox's."""
     folder = tmp_path / "bin"
     folder.mkdir()
     (folder / "etcdutl").write_text(TOOL)

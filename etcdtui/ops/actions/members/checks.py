@@ -110,10 +110,10 @@ def _allows(args: EtcdAllows, state: ClusterState) -> CheckResult:
     """Check that etcd allows the change now: it requires all members to have been connected for 5 s."""
     prediction = predict(args, state)
     if not prediction.refused:
-        return CheckResult(True, f"all members are connected: {quorum_status(state).sentence()}")
+        return CheckResult(done=True, text=f"all members are connected: {quorum_status(state).sentence()}")
     if prediction.wait > 0:
-        return CheckResult(False, prediction.explanation)
-    return CheckResult(False, refusal(prediction), lost=True, stable_for=RESTART_GRACE)
+        return CheckResult(done=False, text=prediction.explanation)
+    return CheckResult(done=False, text=refusal(prediction), lost=True, stable_for=RESTART_GRACE)
 
 
 # -- quorum --------------------------------------------------------------------------------
@@ -207,26 +207,26 @@ def _listed(args: MemberListed, state: ClusterState) -> CheckResult:
     member = find(args, state.members)
     name = member_name_in(args, state)
     if member is None:
-        return CheckResult(False, f"{name} is not in the member list yet")
+        return CheckResult(done=False, text=f"{name} is not in the member list yet")
     if member.is_learner and args.voter:
-        return CheckResult(False, f"{name} is still a learner")
+        return CheckResult(done=False, text=f"{name} is still a learner")
     role = "learner" if member.is_learner else "voter"
-    return CheckResult(True, f"{name} is {role} {member.hex_id}: {quorum_status(state).sentence()}")
+    return CheckResult(done=True, text=f"{name} is {role} {member.hex_id}: {quorum_status(state).sentence()}")
 
 
 @verification(MemberGone)
 def _gone(args: MemberGone, state: ClusterState) -> CheckResult:
     name = member_name_in(args, state)
     if state.members_error or find(args, state.members) is not None:
-        return CheckResult(False, f"{name} is still in the member list")
-    return CheckResult(True, f"{name} is no longer a member: {quorum_status(state).sentence()}")
+        return CheckResult(done=False, text=f"{name} is still in the member list")
+    return CheckResult(done=True, text=f"{name} is no longer a member: {quorum_status(state).sentence()}")
 
 
 @verification(NodeDecommissioned)
 def _retired(args: NodeDecommissioned, state: ClusterState) -> CheckResult:
     if state.provider_error or state.node(args.node) is not None:
-        return CheckResult(False, f"{sanitize(args.node)} is still in the node list")
-    return CheckResult(True, f"{sanitize(args.node)} is no longer in the node list")
+        return CheckResult(done=False, text=f"{sanitize(args.node)} is still in the node list")
+    return CheckResult(done=True, text=f"{sanitize(args.node)} is no longer in the node list")
 
 
 def _find_member(
@@ -237,7 +237,11 @@ def _find_member(
     row = state.row_of_member(member.id) if member is not None else None
     if member is None:
         text = f"{member_name_in(args, state)} is not a member"
-        return None, None, CheckResult(False, text, lost=not state.members_error, stable_for=RESTART_GRACE)
+        return (
+            None,
+            None,
+            CheckResult(done=False, text=text, lost=not state.members_error, stable_for=RESTART_GRACE),
+        )
     node = state.node(args.node or "") or (row.node if row else None)
     if node is None or not node.run_state.cannot_answer:
         return member, row, None
@@ -246,7 +250,7 @@ def _find_member(
         node.run_state is not RunState.FAILED or node.restarts is None or node.restarts >= MAX_NODE_RESTARTS
     )
     down = CheckResult(
-        False, describe_node(node), lost=give_up, stable_for=RESTART_GRACE, counts_as_crash=True
+        done=False, text=describe_node(node), lost=give_up, stable_for=RESTART_GRACE, counts_as_crash=True
     )
     return member, row, down
 
@@ -260,26 +264,29 @@ def _in_sync(args: LearnerInSync, state: ClusterState) -> CheckResult:
     member, row, problem = _find_member(args, state)
     name = member_name_in(args, state)
     if member is not None and not member.is_learner:
-        return CheckResult(True, f"{name} is already a voter")
+        return CheckResult(done=True, text=f"{name} is already a voter")
     if problem or member is None:
-        return problem or CheckResult(False, f"{name} is not a member")
+        return problem or CheckResult(done=False, text=f"{name} is not a member")
     learner_index, leader_index = membership.learner_progress(state, member.id)
     if leader_index is None:
-        return CheckResult(False, "the leader is not responding, so the learner's progress is unknown")
+        return CheckResult(
+            done=False, text="the leader is not responding, so the learner's progress is unknown"
+        )
     if learner_index is None:
         return CheckResult(
-            False, f"{name} is not responding yet: {sanitize(row.reading.reason) if row else 'no endpoint'}"
+            done=False,
+            text=f"{name} is not responding yet: {sanitize(row.reading.reason) if row else 'no endpoint'}",
         )
     text = f"{name} is at raft index {learner_index} of {leader_index}"
     if (
         membership.predict_promote(state, member.id).refused
         or leader_index - learner_index > MEMBER_LAG_WARNING
     ):
-        return CheckResult(False, f"{text} ({learner_index * 100 // max(1, leader_index)} %)")
+        return CheckResult(done=False, text=f"{text} ({learner_index * 100 // max(1, leader_index)} %)")
     if row is None or not is_healthy(state, row):
-        return CheckResult(False, f"{text} and does not know the leader yet")
+        return CheckResult(done=False, text=f"{text} and does not know the leader yet")
     return CheckResult(
-        True, f"{name} is in sync with the leader (raft index {learner_index} of {leader_index})"
+        done=True, text=f"{name} is in sync with the leader (raft index {learner_index} of {leader_index})"
     )
 
 
@@ -289,9 +296,9 @@ def _joined(args: Joined, state: ClusterState) -> CheckResult:
     member, row, problem = _find_member(args, state)
     name = member_name_in(args, state)
     if problem or member is None or row is None:
-        return problem or CheckResult(False, f"{name} has not joined yet")
+        return problem or CheckResult(done=False, text=f"{name} has not joined yet")
     if member.is_learner:
-        return CheckResult(False, f"{name} is still a learner")
+        return CheckResult(done=False, text=f"{name} is still a learner")
     result = check_voter(state, row, name, {*args.apart, member.id}, args.hold)
     if args.is_new and _have_responded_for(state, args.hold, args.apart):
         return replace(result, stable_for=min(result.stable_for, MIN_VOTER_PERIOD))
@@ -309,18 +316,20 @@ def check_voter(
     """Check that a member is a healthy voter and that all members not in `exclude` are healthy."""
     if not is_healthy_voter(state, row):
         reason = sanitize(row.reading.reason) or "it does not know the current leader yet"
-        return CheckResult(False, f"{name} is not healthy yet: {reason}")
+        return CheckResult(done=False, text=f"{name} is not healthy yet: {reason}")
     if others := unhealthy_members(state, exclude):
-        return CheckResult(False, f"{name} is healthy; {', '.join(others)}")
+        return CheckResult(done=False, text=f"{name} is healthy; {', '.join(others)}")
     period = f" for {stable_for:g} s" if stable_for else ""
     text = f"{name} is a healthy voter{period}: {quorum_status(state).sentence()}"
-    return CheckResult(True, text, stable_for=float(stable_for))
+    return CheckResult(done=True, text=text, stable_for=float(stable_for))
 
 
 @verification(HasPeerUrls)
 def _urls_set(args: HasPeerUrls, state: ClusterState) -> CheckResult:
     member = next((m for m in state.members if m.id == args.member), None)
     if member is None:
-        return CheckResult(False, f"{args.member:x} is not a member", lost=True, stable_for=RESTART_GRACE)
+        return CheckResult(
+            done=False, text=f"{args.member:x} is not a member", lost=True, stable_for=RESTART_GRACE
+        )
     text = f"{sanitize(member.label)} has {sanitize(', '.join(member.peer_urls))}"
     return CheckResult(sorted(member.peer_urls) == sorted(args.peer_urls), text)

@@ -176,7 +176,7 @@ def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan
         *recovery_steps.absent_notes(request),
         f"the snapshot is {path}",
         *recovery_actions.restore_notes(rebuild.founds, pairs),
-        recovery_steps.bump_note(True),
+        recovery_steps.bump_note(is_bumped=True),
     )
     change = f"{plural(rescued.keys, 'key')} from {sanitize(best)} ({rescued.verdict})"
     plan = make_plan(

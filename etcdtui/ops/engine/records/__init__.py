@@ -1,1 +1,1 @@
-"""What is kept on disk: the audit log, the plan store, and the last seen state of the members."""
+"""The records on disk: the audit log, the plan store, and the last seen state of the members."""

@@ -1,1 +1,1 @@
-"""What the runner does for every plan: expectations, node records, split brain and the closing check."""
+"""Safeguards for every plan: expectations, node records, split brain and the closing check."""

@@ -208,7 +208,9 @@ class ClosingCheck:
             if Subject(UNREAD, subject.node) in now or (node is not None and node.unreachable):
                 failing.append(Condition(subject, None, f"{label} could not be checked", DIAGNOSE))
             else:
-                failing.append(Condition(subject, False, f"{label} was not found any more", DIAGNOSE))
+                failing.append(
+                    Condition(subject, works=False, problem=f"{label} was not found any more", fix=DIAGNOSE)
+                )
 
         return failing
 

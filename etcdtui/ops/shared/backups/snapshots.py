@@ -225,7 +225,7 @@ class Origin:
     def store_revision(self) -> int | None:
         """The revision that the snapshot's data has reached.
 
-        `revision` is that of the newest key in the file. It goes back if a compaction removes deleted keys.
+        `revision` belongs to the newest key in the file. It goes back if a compaction removes deleted keys.
         """
         return self.witness.revision or self.revision
 

@@ -1,6 +1,6 @@
 """The preconditions for a risk that is part of a plan, such as its snapshot or the data that it accepts.
 
-The planner has built the steps from what it found, so no later poll removes the risk. Only consent does.
+The planner has built the steps from these facts, so no later poll removes the risk. Only consent does.
 """
 
 from __future__ import annotations

@@ -39,9 +39,9 @@ def api_clients(provider: Provider, state: ClusterState) -> list[ApiClient]:
     if provider.inspector.api_client is None:
         return []
     return [
-        own
+        client
         for node in state.nodes
-        if not node.unreachable and (own := provider.inspector.api_client(node.name))
+        if not node.unreachable and (client := provider.inspector.api_client(node.name))
     ]
 
 
@@ -119,11 +119,17 @@ def settings_lockouts(
 ) -> list[Lockout]:
     """Return the API servers that new settings would cut off, given each node's current settings."""
     lockouts: list[Lockout] = []
-    for client in kubernetes_clients(request) if changes.keys() & client_access.SETTINGS else ():
+    if not changes.keys() & client_access.SETTINGS:
+        return lockouts
+
+    for client in kubernetes_clients(request):
         before = current.get(client.node) or next(iter(current.values()))
         known = list(client_access.obstacles(client, before))
         after = client_access.obstacles(client, with_changes(before, changes))
-        new = (*client_access.limit_obstacles(changes), *(own for own in after if own not in known))
+        new = (
+            *client_access.limit_obstacles(changes),
+            *(obstacle for obstacle in after if obstacle not in known),
+        )
         lockouts += (_lockout(client, obstacle) for obstacle in new)
     return lockouts
 
@@ -159,7 +165,7 @@ def guarded(plan: Plan, lockouts: Sequence[Lockout], hint: str) -> Plan:
     """Raise GuardRefused for a certain lockout. For a possible one, return a plan that needs an override."""
     if not (reason := require_access(lockouts, hint)):
         return plan
-    if plan.founds and all(own.unknown for own, _ in lockouts):
+    if plan.founds and all(obstacle.unknown for obstacle, _ in lockouts):
         # A cluster that needs a restore can rarely be read, and that must not block its recovery.
         return replace(plan, notes=(*plan.notes, warning(reason)))
     return with_override(plan, reason)

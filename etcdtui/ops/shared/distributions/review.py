@@ -77,7 +77,7 @@ def _outages(plan: Plan, state: ClusterState, name: Distribution) -> Iterator[No
     """Describe the effect on Kubernetes. Each API server uses only the member on its own host."""
     stopped = [step.node for step in plan.steps if step.is_a(StopNode)]
     if servers := {node.name: node.server for node in map(state.node, stopped) if node and node.server}:
-        services = " and ".join(dict.fromkeys(own.service for own in servers.values()))
+        services = " and ".join(dict.fromkeys(server.service for server in servers.values()))
         kubelet = " and the kubelet" if name.is_rancher else ""
         text = f"stopping {services} also stops the Kubernetes API server{kubelet} on {', '.join(servers)}"
         yield warning(sanitize(f"{text}; running pods are not stopped"))

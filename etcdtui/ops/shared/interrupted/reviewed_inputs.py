@@ -60,9 +60,10 @@ def _resolved_paths(plan: Plan, steps: Sequence[Step]) -> Iterator[tuple[str, st
         key_node, key_path = leaf.ca_key
         if not key_node and _ends_with(Path(key_path), plan.options.get("ca_key")):
             yield "ca_key", key_path
-        for directory in Path(leaf.source[0]).parents if leaf.source else ():
-            if _ends_with(directory, plan.options.get("from")):
-                yield "from", str(directory)
+        if leaf.source:
+            for directory in Path(leaf.source[0]).parents:
+                if _ends_with(directory, plan.options.get("from")):
+                    yield "from", str(directory)
 
 
 def _ends_with(path: Path, typed: str | None) -> bool:
@@ -126,9 +127,10 @@ def find_unreviewed(
     """Return the first input or target of a new plan that the reviewed steps do not have."""
     known = {checksum for _, checksum in _input_files(new.action, reviewed)}
     # Earlier releases stored no checksum for a tarball that was given without one.
-    for path, checksum in _input_files(new.action, new.steps) if known else ():
-        if checksum not in known:
-            return _replaced_file(path)
+    if known:
+        for path, checksum in _input_files(new.action, new.steps):
+            if checksum not in known:
+                return _replaced_file(path)
 
     problem = next(_other_targets(reviewed, new.steps, state, provider), "")
     return Unreviewed(sanitize(f"it would {problem}, which was not reviewed", 400)) if problem else None
@@ -147,8 +149,8 @@ def _input_files(action: str, steps: Sequence[Step]) -> list[tuple[str, str]]:
 def _other_targets(
     reviewed: Sequence[Step], steps: Sequence[Step], state: ClusterState, provider: Provider
 ) -> Iterator[str]:
-    own = {add.member for add in all_args(reviewed, AddMember)}
-    leaving = removed_by(tuple(steps)) - removed_by(tuple(reviewed)) - own
+    added = {add.member for add in all_args(reviewed, AddMember)}
+    leaving = removed_by(tuple(steps)) - removed_by(tuple(reviewed)) - added
     for member in state.members:
         if member.id in leaving:
             yield f"remove {member.label} (member {member.hex_id})"

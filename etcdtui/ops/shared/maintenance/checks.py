@@ -88,7 +88,7 @@ def _defragmented(args: Defragmented, state: ClusterState) -> CheckResult:
             or space.free_percent <= NEGLIGIBLE_FREE_PERCENT
         )
         if not little and space.size >= args.size:
-            return CheckResult(False, f"{sanitize(row.name)} still has {si_bytes(space.free)} free")
+            return CheckResult(done=False, text=f"{sanitize(row.name)} still has {si_bytes(space.free)} free")
     return run_check(HealthyAgain(node=args.node, member=args.member, apart=(), hold=args.hold), state)
 
 
@@ -121,8 +121,8 @@ def check_alarm_cause_resolved(args: AlarmCauseResolved, state: ClusterState) ->
 @verification(AlarmGone)
 def _alarm_gone(args: AlarmGone, state: ClusterState) -> CheckResult:
     if state.alarms is None:
-        return CheckResult(False, "alarms unknown: no member answers")
+        return CheckResult(done=False, text="alarms unknown: no member answers")
     left = [sanitize(state.label(a.member_id)) for a in state.alarms if a.kind == args.kind]
     if left:
-        return CheckResult(False, f"alarm {args.kind} is still raised on {', '.join(left)}")
-    return CheckResult(True, f"no alarm {args.kind} is raised", stable_for=args.hold)
+        return CheckResult(done=False, text=f"alarm {args.kind} is still raised on {', '.join(left)}")
+    return CheckResult(done=True, text=f"no alarm {args.kind} is raised", stable_for=args.hold)

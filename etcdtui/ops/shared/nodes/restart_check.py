@@ -71,7 +71,7 @@ def check_restart(
     reasons = [
         *(problem.message for problem in shared_problems(needed, state.wall_time) if problem.is_fatal),
         *_setting_problems(
-            {name: own.problems for name, own in facts.settings.items() if name in names},
+            {name: settings.problems for name, settings in facts.settings.items() if name in names},
             changed or (),
             changes_version,
         ),
@@ -83,7 +83,7 @@ def check_restart(
             changed or {},
         )
         errors = {
-            name: [SettingProblem(text, (), (text,)) for text in own] for name, own in rejections.items()
+            name: [SettingProblem(text, (), (text,)) for text in texts] for name, texts in rejections.items()
         }
         reasons = _setting_problems(errors, (), changes_version)
         facts = replace(facts, unchecked=(*facts.unchecked, *untried))
@@ -178,8 +178,8 @@ def _setting_problems(
 ) -> list[str]:
     """Describe the problems that the plan does not repair by changing these settings."""
     members_by_problem: dict[str, list[str]] = {}
-    for name, own in problems.items():
-        for problem in own:
+    for name, node_problems in problems.items():
+        for problem in node_problems:
             is_changed = any(
                 re.search(rf"(?<!\w){re.escape(key)}(?![\w-])", problem.terms) for key in changed
             )

@@ -43,7 +43,7 @@ def _new_cluster(args: NewClusterHealthy, state: ClusterState) -> CheckResult:
     expected = args.members
     name = f"{args.cluster_id:x}"
     if args.cluster_id not in {status.cluster_id for status in state.answers}:
-        return CheckResult(False, f"cluster {name} does not answer yet")
+        return CheckResult(done=False, text=f"cluster {name} does not answer yet")
     figures = quorum_status(state)
     done = len(state.members) == figures.healthy == expected
     return CheckResult(done, f"the new cluster {name}: {figures.sentence()}")
@@ -55,12 +55,14 @@ def _alone(args: ServesAlone, state: ClusterState) -> CheckResult:
     node = row.node if row is not None and not row.reading.answered else None
     if node is not None and node.run_state.has_ended:
         text = f"{sanitize(node.name)} is {node.run_state}: {sanitize(node.detail)}"
-        return CheckResult(False, text, lost=True, stable_for=3.0)
+        return CheckResult(done=False, text=text, lost=True, stable_for=3.0)
     if row is None or not row.reading.answered:
         reason = f": {sanitize(row.reading.reason)}" if row is not None and row.reading.reason else ""
-        return CheckResult(False, f"{sanitize(args.node)} does not answer yet{reason}")
+        return CheckResult(done=False, text=f"{sanitize(args.node)} does not answer yet{reason}")
     if len(state.members) != 1:
-        return CheckResult(False, f"the member list still has {plural(len(state.members), 'member')}")
+        return CheckResult(
+            done=False, text=f"the member list still has {plural(len(state.members), 'member')}"
+        )
     return CheckResult(
         is_healthy_voter(state, row), f"{sanitize(row.name)} is the only member and serves clients"
     )

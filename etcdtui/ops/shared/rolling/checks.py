@@ -49,7 +49,7 @@ def leads(transfer: Transfer, state: ClusterState) -> bool:
 def _leader_moved(args: LeaderMoved, state: ClusterState) -> CheckResult:
     leader = state.leader_id
     if leader is None:
-        return CheckResult(False, "no leader is known yet")
+        return CheckResult(done=False, text="no leader is known yet")
     text = f"{sanitize(state.label(leader))} leads in term {state.raft_term}"
     return CheckResult(leads(args, state), text)
 
@@ -79,11 +79,13 @@ def _switched(args: VersionSwitched, state: ClusterState) -> CheckResult:
     """Check that the stopped node will start with the given version."""
     node = state.node(args.node)
     if node is None:
-        return CheckResult(False, f"node {sanitize(args.node)} is not listed")
+        return CheckResult(done=False, text=f"node {sanitize(args.node)} is not listed")
     if node.run_state.has_process:
-        return CheckResult(True, f"{sanitize(node.name)} is running; its next start uses the new version")
+        return CheckResult(
+            done=True, text=f"{sanitize(node.name)} is running; its next start uses the new version"
+        )
     if not node.etcd_version:
-        return CheckResult(True, f"the version of {sanitize(node.name)} is checked when it starts")
+        return CheckResult(done=True, text=f"the version of {sanitize(node.name)} is checked when it starts")
     text = f"{sanitize(node.name)} will start with {sanitize(node.etcd_version)}"
     return CheckResult(node.etcd_version == args.version, text)
 
@@ -128,24 +130,27 @@ def _healthy_again(args: HealthyAgain, state: ClusterState) -> CheckResult:
     if args.run and (not_yet := _not_renewed(args, node)):
         return not_yet
     if node is not None and node.run_state.has_ended:
-        return CheckResult(False, describe_node(node), lost=True, stable_for=3.0)
+        return CheckResult(done=False, text=describe_node(node), lost=True, stable_for=3.0)
     row = _row_of(args, state)
     name = sanitize(row.name if row is not None else args.node)
     if row is None or not is_healthy(state, row):
         condition = f"{row.state} {sanitize(row.reading.reason)}".strip() if row is not None else "not there"
-        return CheckResult(False, f"{name} is not healthy yet: {condition}")
+        return CheckResult(done=False, text=f"{name} is not healthy yet: {condition}")
     status = row.reading.status
     wanted = args.version
     if wanted and status is not None and parse_version(status.version) != parse_version(wanted):
         return CheckResult(
-            False, f"{name} runs etcd {sanitize(status.version)}, not {wanted}", lost=True, stable_for=3.0
+            done=False,
+            text=f"{name} runs etcd {sanitize(status.version)}, not {wanted}",
+            lost=True,
+            stable_for=3.0,
         )
     if unhealthy := unhealthy_members(state, {*args.apart, row.member_id or 0}):
-        return CheckResult(False, f"{name} is healthy; {', '.join(unhealthy)}")
+        return CheckResult(done=False, text=f"{name} is healthy; {', '.join(unhealthy)}")
     version = f" with etcd {sanitize(status.version)}" if status is not None else ""
     others = ", and so are the others" if len(state.members) > 1 else ""
     text = f"{name} is healthy{version} for {args.hold:g} s{others}: {quorum_status(state).sentence()}"
-    return CheckResult(True, text, stable_for=args.hold)
+    return CheckResult(done=True, text=text, stable_for=args.hold)
 
 
 def _row_of(args: HealthyAgain | Restarted, state: ClusterState) -> EndpointRow | None:
@@ -157,12 +162,14 @@ def _not_renewed(args: HealthyAgain | Restarted, node: Node | None) -> CheckResu
     name = sanitize(args.node)
     detail = node_detail(node) if node is not None else ""
     if node is None or node.run_state is RunState.STOPPED:
-        return CheckResult(False, f"{name} is not there yet{detail}")
+        return CheckResult(done=False, text=f"{name} is not there yet{detail}")
     if node.run == args.run:
-        return CheckResult(False, f"{name} has not been restarted yet{detail}")
+        return CheckResult(done=False, text=f"{name} has not been restarted yet{detail}")
     if node.run_state is RunState.FAILED:
-        return CheckResult(False, f"{name} has failed{detail}", lost=True, stable_for=NODE_FAILURE_GRACE)
-    return None if node.run_state is RunState.RUNNING else CheckResult(False, describe_node(node))
+        return CheckResult(
+            done=False, text=f"{name} has failed{detail}", lost=True, stable_for=NODE_FAILURE_GRACE
+        )
+    return None if node.run_state is RunState.RUNNING else CheckResult(done=False, text=describe_node(node))
 
 
 @verification(Restarted)
@@ -182,15 +189,16 @@ def _upgraded(args: Restarted, state: ClusterState) -> CheckResult:
         up, quorum = running_voters(state)
         if up < quorum:
             return CheckResult(
-                True, f"{name} runs and waits: {up} running, quorum is {quorum}", stable_for=2.0
+                done=True, text=f"{name} runs and waits: {up} running, quorum is {quorum}", stable_for=2.0
             )
         return CheckResult(
-            False, f"{name} is not healthy yet: {sanitize(row.reading.reason) if row else 'not there'}"
+            done=False,
+            text=f"{name} is not healthy yet: {sanitize(row.reading.reason) if row else 'not there'}",
         )
     if leader is not None and (behind := raft_lag(row, leader)) > TRANSFER_LAG:
-        return CheckResult(False, f"{name} is {behind} raft entries behind the leader")
+        return CheckResult(done=False, text=f"{name} is {behind} raft entries behind the leader")
     return CheckResult(
-        True, f"{name} was restarted, is healthy and in sync: {quorum_status(state).sentence()}"
+        done=True, text=f"{name} was restarted, is healthy and in sync: {quorum_status(state).sentence()}"
     )
 
 
@@ -205,14 +213,17 @@ def _all_run(args: AllRunVersion, state: ClusterState) -> CheckResult:
         status = row.reading.answer if row is not None else None
         name = sanitize(state.label(member.id))
         if status is None or minor_version(status.version) != minor:
-            return CheckResult(False, f"{name} does not answer with etcd {args.version} yet")
+            return CheckResult(done=False, text=f"{name} does not answer with etcd {args.version} yet")
         if (stored := minor_version(status.storage_version or "")) and stored != minor:
             return CheckResult(
-                False, f"{name} still stores data in the format of {sanitize(status.storage_version or '')}"
+                done=False,
+                text=f"{name} still stores data in the format of {sanitize(status.storage_version or '')}",
             )
         if status.downgrade_enabled:
-            return CheckResult(False, f"{name} reports that the downgrade is still in progress")
-    return CheckResult(True, f"all members run etcd {args.version}, and the cluster has moved to it")
+            return CheckResult(done=False, text=f"{name} reports that the downgrade is still in progress")
+    return CheckResult(
+        done=True, text=f"all members run etcd {args.version}, and the cluster has moved to it"
+    )
 
 
 # -- the downgrade API of 3.6 and newer ----------------------------------------------------
@@ -227,17 +238,19 @@ def _ready(args: DowngradeReady, state: ClusterState) -> CheckResult:
             continue
         name = sanitize(row.name)
         if (status := row.reading.answer) is None:
-            return CheckResult(False, f"{name} does not answer")
+            return CheckResult(done=False, text=f"{name} does not answer")
         if bool(status.downgrade_enabled) is not args.enabled:
             return CheckResult(
-                False, f"{name} reports that the downgrade is {'not ' if args.enabled else ''}enabled"
+                done=False,
+                text=f"{name} reports that the downgrade is {'not ' if args.enabled else ''}enabled",
             )
         if args.enabled and minor_version(status.storage_version or "") != wanted:
             return CheckResult(
-                False, f"{name} still stores data in the format of {sanitize(status.storage_version or '?')}"
+                done=False,
+                text=f"{name} still stores data in the format of {sanitize(status.storage_version or '?')}",
             )
     return CheckResult(
-        True, f"all members are ready to run etcd {args.version}" if args.enabled else "cancelled"
+        done=True, text=f"all members are ready to run etcd {args.version}" if args.enabled else "cancelled"
     )
 
 

@@ -43,17 +43,18 @@ def check_pods_return(facts: Facts) -> Answers:
     reasons = list(filter(None, map(parts.pods.template_problem, names if restarts_only else ())))[:1]
     image = next((change.image for change in all_args(plan.steps, RestartWithVersion)), "")
     pods = name_list(names)
-    for problem in parts.pods.creation_problems(names, image) if names and not facts.is_diagnosis else ():
-        if isinstance(problem, Unknown):
-            yield Unknown(f"whether Kubernetes would create {pods} again ({problem.reason})")
-            continue
-        text = sanitize(f"Kubernetes would not create {pods} again: {problem.reason}", 700)
-        # The operator may want pods stopped although they cannot start.
-        if problem.is_certain and plan.has(Trait.STARTS | Trait.RESTARTS):
-            raise GuardRefused(
-                text, "nothing was stopped; change the policy, the quota or the template first"
-            )
-        reasons.append(text)
+    if names and (not facts.is_diagnosis):
+        for problem in parts.pods.creation_problems(names, image):
+            if isinstance(problem, Unknown):
+                yield Unknown(f"whether Kubernetes would create {pods} again ({problem.reason})")
+                continue
+            text = sanitize(f"Kubernetes would not create {pods} again: {problem.reason}", 700)
+            # The operator may want pods stopped although they cannot start.
+            if problem.is_certain and plan.has(Trait.STARTS | Trait.RESTARTS):
+                raise GuardRefused(
+                    text, "nothing was stopped; change the policy, the quota or the template first"
+                )
+            reasons.append(text)
     for reason in reasons:
         yield refuse(reason, overridable=True)
 

@@ -66,7 +66,7 @@ def _with_key(text: str, flag: str, value: object) -> str:
 
 
 def _draw(kind: Callable[..., Fault], description: str) -> Fault:
-    """Return the fault with this description among those that `make faults` draws at random."""
+    """Return the random fault of `make faults` that has this description."""
     layout = Layout("3.4", tls=False, names=False)
     faults = (kind(Random(seed), layout, (TARGET,)) for seed in range(5000))
     return next(fault for fault in faults if fault.description == description)

@@ -44,14 +44,14 @@ class Installation:
     """A unit that logs to the journal, a unit with a log file, or a process that was started manually."""
     config: str
     readers: str
-    """Who may read the configuration."""
+    """The read permissions of the configuration."""
     security: str
     login: str
-    """How the operator becomes root on the hosts."""
+    """The operator's way to become root on the hosts."""
     urls: str
     """The advertised client URLs: one, two ports, or one beside a loopback address."""
     hosts: str
-    """How the advertised URLs name the hosts."""
+    """The form of the hosts' names in the advertised URLs."""
     wal: str
     """No `wal-dir`, one inside the data directory, or one on its own mount."""
 

@@ -1,4 +1,4 @@
-"""What is known before a bootstrap changes anything, over real sshds."""
+"""The facts that are known before a bootstrap changes anything, over real sshds."""
 
 from __future__ import annotations
 

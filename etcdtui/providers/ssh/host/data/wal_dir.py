@@ -68,7 +68,7 @@ def join_obstacles(files: Files, wal_dir: str, account: str, model: DetectedServ
     etcd writes a new WAL to ``WAL_DIR.tmp``, deletes ``WAL_DIR`` with all its content, and renames.
 
     Args:
-        account: the account of etcd, as an argument of chown; empty for the one that runs the command.
+        account: the account of etcd, as an argument of chown; empty for the account that runs the command.
         model: the etcd whose volumes the new member has.
     """
     wal_dir = posixpath.normpath(wal_dir)

@@ -34,13 +34,13 @@ _LISTENING = Script(
 
 
 def check_host(
-    host: EtcdHost, sibling: EtcdHost, program: str, data_dir: str, urls: Iterable[str], wal_dir: str = "",
+    host: EtcdHost, sibling: EtcdHost, binary: str, data_dir: str, urls: Iterable[str], wal_dir: str = "",
     account: str = "",
 ) -> None:  # fmt: skip
     """Check that a host can run a member configured like a sibling's.
 
     Args:
-        program: the etcd binary; empty if it comes from a container image.
+        binary: the path of etcd; empty if it comes from a container image.
         data_dir: the future data directory; empty if unknown.
         urls: the URLs to listen on; empty if the previous member is still running.
         account: the owner of the future data, as an argument of chown. Only a `wal_dir` needs it.
@@ -48,7 +48,7 @@ def check_host(
     Raises NodeError with all unmet requirements, or GuardRefused if the data disk is not mounted.
     """
     require_mounted(host, data_dir, wal_dir)
-    problems = [*_program_faults(host, sibling, program)] if program else []
+    problems = [*_binary_faults(host, sibling, binary)] if binary else []
     problems += [*(_data_dir_faults(host, data_dir) if data_dir else ()), *port_faults(host, urls)]
     if is_separate(data_dir, wal_dir):
         problems += join_obstacles(host.files, wal_dir, account, sibling.etcd)
@@ -57,19 +57,19 @@ def check_host(
         raise NodeError(f"{host.name}: {'; '.join(problems)}", hint)
 
 
-def _program_faults(host: EtcdHost, sibling: EtcdHost, program: str) -> Iterable[str]:
-    version = _version(host, program)
+def _binary_faults(host: EtcdHost, sibling: EtcdHost, binary: str) -> Iterable[str]:
+    version = _version(host, binary)
     if version == "none":
-        yield f"there is no {sanitize(program)}: install it as on {sibling.name}"
+        yield f"there is no {sanitize(binary)}: install it as on {sibling.name}"
         return
     mine = minor_version(version)
-    theirs = minor_version(_version(sibling, program))
+    theirs = minor_version(_version(sibling, binary))
     if mine and theirs and not theirs <= mine <= (theirs[0], theirs[1] + 1):
-        yield f"{sanitize(program)} is etcd {sanitize(version, 40)}, and {sibling.name} runs {theirs}"
+        yield f"{sanitize(binary)} is etcd {sanitize(version, 40)}, and {sibling.name} runs {theirs}"
 
 
-def _version(host: EtcdHost, program: str) -> str:
-    return host.shell.run(script(_VERSION, program)).text.strip()
+def _version(host: EtcdHost, binary: str) -> str:
+    return host.shell.run(script(_VERSION, binary)).text.strip()
 
 
 def _data_dir_faults(host: EtcdHost, data_dir: str) -> Iterable[str]:

@@ -1,4 +1,4 @@
-"""Which helper pods a plan deletes. The API is a fake, so this proves nothing about PVC protection."""
+"""The helper pods that a plan deletes. The API is a fake, so this proves nothing about PVC protection."""
 
 from __future__ import annotations
 

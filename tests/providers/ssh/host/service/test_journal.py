@@ -1,4 +1,4 @@
-"""Parses entries like those of ``journalctl -o json``. The lab's installations read a real journal."""
+"""Parses entries in the format of ``journalctl -o json``. The lab's installations read a real journal."""
 
 import json
 import random
