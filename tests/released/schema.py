@@ -465,8 +465,9 @@ def derive():
     tables = {table: classes.describe([kind]) for table, kind in history().items()}
     uses = merged({name: [merged(values)]} for name, values in arguments())
     for place, values in documents():
-        if "{" in repr(schema := classes.describe(values)) and schema not in outputs.values():
-            outputs[place + "'" * sum(name.rstrip("'") == place for name in outputs)] = schema
+        earlier = [schema for name, schema in outputs.items() if name.rstrip("'") == place]
+        if "{" in repr(schema := classes.describe(values)) and schema not in earlier:
+            outputs[place + "'" * len(earlier)] = schema
     steps = {name: classes.describe([either(uses[name])]) for name in sorted(uses)}
     return {"history": tables, "arguments": steps, "documents": outputs, "classes": classes}
 

@@ -38,6 +38,9 @@ EXPLAINED = {
 }
 """Differences that break nothing, with the last release that each applies to. ``*`` matches a name."""
 
+SPLIT_OFF = {"ops.engine.records.store.to_json": "providers.process_identity.to_json"}
+"""The places that still write some of their documents, with the new place of the others."""
+
 
 @cache
 def recorded(release):
@@ -132,6 +135,11 @@ def newly_required(name, old):
     return [f"{path}: now required" for path in min(missing, key=len, default=())]
 
 
+def place_of(document):
+    """Return the function that writes a document, without its floor: some releases have none."""
+    return re.sub(r"^ops\.(actions|shared)\.", "ops.", document.rstrip("'"))
+
+
 def differences(release, today):
     for section in ("history", "arguments", "documents"):
         current = {name: types_of(kind, today["classes"]) for name, kind in today[section].items()}
@@ -139,8 +147,8 @@ def differences(release, today):
             old = types_of(kind, release["classes"])
             if section == "documents":
                 # One function can write several documents. If it has moved, any document may be its own.
-                place = name.rstrip("'")
-                own = [new for key, new in current.items() if key.rstrip("'") == place] or current.values()
+                places = (place_of(name), SPLIT_OFF.get(place_of(name)))
+                own = [new for key, new in current.items() if place_of(key) in places] or current.values()
                 least = min(len(old.keys() - new.keys()) for new in own)
                 lines = min(
                     (breaks(old, new) for new in own if len(old.keys() - new.keys()) == least), key=len
