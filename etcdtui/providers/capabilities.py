@@ -70,3 +70,8 @@ class ManagesNodes(HasNodes, StartStop, Provisioning, Data, Settings, Protocol):
 
 
 Archivable = ManagesNodes
+
+
+def has_member_scripts(provider: Provider) -> bool:
+    """Return whether scripts on the nodes change the member list, and may delete a node's data."""
+    return provider.orchestration is not None and provider.orchestration.replicas.manages_members()

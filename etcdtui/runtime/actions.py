@@ -65,10 +65,10 @@ from etcdtui.ops.shared.interrupted.reviewed_inputs import (
 )
 from etcdtui.ops.shared.interrupted.staleness import changes_since, foreign_nodes
 from etcdtui.ops.shared.interrupted.stored_steps import adapt_stored
-from etcdtui.ops.shared.nodes.pods import has_member_scripts
 from etcdtui.ops.shared.planners.choice import planner_for
 from etcdtui.ops.shared.saved_steps import has_same_steps
 from etcdtui.ops.shared.summary import summarize
+from etcdtui.providers.capabilities import has_member_scripts
 from etcdtui.runtime.diagnosis import held_before
 from etcdtui.runtime.open_cluster import OpenCluster
 from etcdtui.suggestions import Command

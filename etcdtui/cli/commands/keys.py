@@ -13,7 +13,7 @@ from etcdtui.cli.session import readable
 from etcdtui.config.profiles import UiSettings
 from etcdtui.model.text import plural, sanitize, si_bytes
 from etcdtui.model.views.key_tree import Usage
-from etcdtui.ops.actions.keys import to_bytes, to_text
+from etcdtui.ops.shared.keys.names import to_bytes, to_text
 from etcdtui.providers.offline.snapshot_provider import SnapshotProvider
 from etcdtui.runtime.keys.browser import KeyReader
 from etcdtui.runtime.session import Session

@@ -24,7 +24,6 @@ from etcdtui.etcd.storage.snapshot_file import SnapshotFile
 from etcdtui.etcd.values import KeyValue
 from etcdtui.model.kubernetes.keys import ROOTS, group_of
 from etcdtui.model.text import plural, sanitize, si_bytes
-from etcdtui.ops.actions.keys import to_bytes, to_text
 from etcdtui.ops.actions.undelete.deletions import Deletion, before_terminating, deletion_json, format_time
 from etcdtui.ops.actions.undelete.files import write_files
 from etcdtui.ops.actions.undelete.plan import discard, prepare
@@ -38,6 +37,7 @@ from etcdtui.ops.shared.backups.snapshots import directory_for, list_snapshots
 from etcdtui.ops.shared.keys.compare import Moment, Source, TracksRecreation, differences
 from etcdtui.ops.shared.keys.deleted_keys import DeletedKeysFile, is_deleted_keys_file
 from etcdtui.ops.shared.keys.key_map import KeyMap
+from etcdtui.ops.shared.keys.names import to_bytes, to_text
 from etcdtui.runtime.keys import revisions
 from etcdtui.runtime.keys.browser import was_compacted
 from etcdtui.runtime.keys.revisions import MOMENT, ClusterMoment, find_revision, open_source

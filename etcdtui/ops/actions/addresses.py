@@ -17,7 +17,6 @@ from etcdtui.model.state.dependents import Dependent
 from etcdtui.model.state.quorum import quorum_of, quorum_status
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import split
-from etcdtui.ops.actions.certs.options import CaKeyOption
 from etcdtui.ops.actions.members import steps as members_steps
 from etcdtui.ops.actions.members.peer_urls import plan_update_peer_urls
 from etcdtui.ops.actions.recovery.actions import (
@@ -36,6 +35,7 @@ from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.plan import Plan, Step, checks, wait_step
 from etcdtui.ops.engine.plan_migration import notes_of
 from etcdtui.ops.engine.safety.service import read_dependents
+from etcdtui.ops.shared.ca_key import CaKeyOption
 from etcdtui.ops.shared.checks.archived_data import require_finished
 from etcdtui.ops.shared.maintenance.compare import compare_step
 from etcdtui.ops.shared.nodes.data_checks import read_data

@@ -25,21 +25,12 @@ from etcdtui.ops.engine.action import Request, make_plan
 from etcdtui.ops.engine.answers import Answer, allow, refuse
 from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor, get_secret, put_secret
 from etcdtui.ops.engine.plan import Plan, Step
+from etcdtui.ops.shared.keys.names import to_bytes, to_text
 from etcdtui.ops.shared.maintenance.executors import voter
 
 MAX_TTL = 9_000_000_000
 """etcd's limit for a lease, in seconds."""
 DEFAULT_MAX_REQUEST_BYTES = 1536 << 10
-
-
-def to_text(key: bytes) -> str:
-    """Encode a key as text for a stored plan. `to_bytes` is the inverse."""
-    return key.decode("utf-8", "surrogateescape")
-
-
-def to_bytes(text: str) -> bytes:
-    """Decode a key that was encoded by `to_text`."""
-    return text.encode("utf-8", "surrogateescape")
 
 
 class _PlanWithValues(Plan):

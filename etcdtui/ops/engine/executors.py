@@ -16,9 +16,7 @@ from contextvars import ContextVar
 from functools import wraps
 from typing import Any, Protocol, TypeVar, overload
 
-from msgspec import UNSET
-
-from etcdtui.errors import GuardRefused, NotOffered, PlanStale, StepCancelled, UsageError
+from etcdtui.errors import PlanStale, StepCancelled, UsageError
 from etcdtui.etcd.api import EtcdReader, EtcdWriter
 from etcdtui.etcd.values import KeyValue
 from etcdtui.model.cluster import ClusterState, Member
@@ -27,25 +25,14 @@ from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.base import Lock as Lock
 from etcdtui.ops.arguments.base import StepArgs, Trait
 from etcdtui.ops.arguments.cluster import Wait
-from etcdtui.ops.arguments.nodes import KillNode, RestartNode, StartAll, StartNode, StopAll, StopNode
 from etcdtui.ops.engine.plan import Args, Step
-from etcdtui.ops.engine.read_ahead import moment_of_start
 from etcdtui.ops.engine.records.audit import AuditLog
-from etcdtui.ops.engine.records.last_seen import accept, accept_serving
-from etcdtui.ops.engine.safety.transition import is_in_transition
-from etcdtui.ops.shared.nodes.data_checks import check_start
-from etcdtui.polling import attempts
 from etcdtui.providers.base import (
     Provider,
 )
-from etcdtui.providers.capabilities import lifecycle_of
-from etcdtui.providers.moment import end_moment
-from etcdtui.providers.operation import Operation, joined
-from etcdtui.providers.orchestrated import orchestrated
-from etcdtui.providers.parts.nodes import Lifecycle
+from etcdtui.providers.operation import Operation
 from etcdtui.providers.progress import LISTENER, Listener
 from etcdtui.providers.progress import report_progress as report_progress
-from etcdtui.tasks import on_timeout
 
 Scan = Callable[[bytes, bytes, int], Iterator[KeyValue]]
 
@@ -102,8 +89,6 @@ CALL_TIMEOUT = 8.0
 EXECUTORS: dict[str, Executor] = {}
 _LOCKS: dict[str, Lock] = {}
 
-SLOW_STOP_THRESHOLD = 2.0
-"""Delay in seconds before a slow stop is explained. Without watching clients, etcd stops within 1 s."""
 
 REPORT_INTERVAL = 0.5
 """Minimum interval in seconds between progress reports of a step."""
@@ -217,91 +202,6 @@ def report_member(peer_urls: Sequence[str], member: int) -> None:
     registrar = _registrar.get()
     if registrar is not None:
         registrar(peer_urls, member)
-
-
-@executor(StartNode)
-def _start(args: StartNode, context: Context) -> StepResult:
-    """Start a node."""
-    with moment_of_start(context.provider, context.state(), args.node):
-        _require_safe_start(args, context)
-        return lifecycle_of(context.provider).plan_start(args.node).run()
-
-
-def _require_safe_start(args: StartNode, context: Context) -> None:
-    check = check_start(context.provider, context.state(), args.node)
-    if check.problem and check.awaits_others:
-        end_moment()
-        # The nodes that were just started may be forming a quorum, whose member list can be trusted.
-        for _ in attempts(CALL_TIMEOUT, 0.2):
-            state = context.settled(fresh=True)
-            check = check_start(context.provider, state, args.node)
-            if not check.problem or check.overridable or not is_in_transition(state):
-                break
-
-    accepted = check.overridable and args.raft_index is not UNSET and check.accepted() == args.raft_index
-    # The review has covered data that is out of reach, or the plan itself has just stopped the node.
-    if check.problem and not accepted and not check.is_unread:
-        raise GuardRefused(check.problem, check.hint)
-    if check.problem and check.held is not None:
-        # Remember the operator's decision, so that the next start does not ask again.
-        accept(args.node, check.held, context.state())
-
-
-@executor(StopNode)
-def _stop(args: StopNode, context: Context) -> StepResult:
-    """Stop a node."""
-    accept_serving(args.node, context.state())
-    return stop(lifecycle_of(context.provider), args.node, args.timeout)
-
-
-def stop(lifecycle: Lifecycle, node: str, timeout: float) -> StepResult:
-    """Stop a node gracefully, and explain the delay if it is slow. Raises ProviderError."""
-    reason = "etcd waits for clients with open watches, usually 7 s (28 s in OpenShift's build)"
-    with on_timeout(SLOW_STOP_THRESHOLD, lambda: report_progress(f"stopping {sanitize(node)}: {reason}")):
-        return lifecycle.plan_stop(node, timeout).run()
-
-
-@executor(RestartNode)
-def _restart(args: RestartNode, context: Context) -> Done:
-    """Restart a node unless it has already restarted."""
-    provider = context.provider
-    if provider.lifecycle is None:
-        raise NotOffered(f"{provider.name}: {provider.kind} providers cannot restart nodes in one step")
-    state = context.fresh()
-    node = state.node(args.node)
-    if node is not None and args.run and node.run not in ("", args.run):
-        return f"{args.node} was restarted already"
-    if (restart := provider.lifecycle.plan_restart(args.node)) is None:
-        raise PlanStale(f"{sanitize(args.node)} is no longer a static pod", "make a new plan")
-    return restart
-
-
-def plan_stop_all(provider: Provider, args: StopAll) -> Operation:
-    pods = orchestrated(provider).pods
-    stop = pods.plan_hold_all() if args.hold else pods.plan_stop_all()
-    if not args.fence:
-        return stop
-    fence = pods.plan_fence(args.fence)
-    # The second pass is for the volumes that were in exclusive use.
-    return joined((fence, stop, Operation("", lambda: StepResult("", StepResult.of(fence.perform()).notes))))
-
-
-@executor(StopAll)
-def _stop_all(args: StopAll, context: Context) -> Operation:
-    """Stop all nodes with a single provider call."""
-    return plan_stop_all(context.provider, args)
-
-
-@executor(StartAll)
-def _start_all(_args: StartAll, context: Context) -> Operation:
-    """Start all nodes with a single provider call."""
-    return orchestrated(context.provider).pods.plan_start_all()
-
-
-@executor(KillNode)
-def _kill(args: KillNode, context: Context) -> Operation:
-    """Kill a node."""
-    return lifecycle_of(context.provider).plan_kill(args.node)
 
 
 @executor(Wait)

@@ -11,11 +11,11 @@ from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import Note, NoteKind, Topic, task, warning
 from etcdtui.model.state.quorum import is_responding, is_unknown, quorum_status
 from etcdtui.model.text import plural, sanitize, upper_first
-from etcdtui.ops.actions.recovery.actions import RESTART_WATCHERS
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.recovery import REVISION_BUMP
 from etcdtui.ops.engine.cancelling import stopped_nodes
 from etcdtui.ops.engine.plan import Outcome, Result, Rollback, Summary
+from etcdtui.ops.shared.recovery.steps import RESTART_WATCHERS
 from etcdtui.suggestions import Command
 
 

@@ -17,9 +17,10 @@ from etcdtui.model.notes import Note, NoteKind
 from etcdtui.model.text import sanitize
 from etcdtui.model.views.draft import Draft, merge_values
 from etcdtui.model.views.value_syntax import Syntax, syntax_of
-from etcdtui.ops.actions.keys import kubernetes_warning, plan_put, to_text
+from etcdtui.ops.actions.keys import kubernetes_warning, plan_put
 from etcdtui.ops.engine.action import Kind, Prompt
 from etcdtui.ops.engine.plan import Outcome, Plan, Result
+from etcdtui.ops.shared.keys.names import to_text
 from etcdtui.runtime.keys.browser import KeyReader
 from etcdtui.runtime.session import Session
 from etcdtui.ui.external_editor import edit_externally

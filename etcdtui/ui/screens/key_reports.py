@@ -15,8 +15,8 @@ from etcdtui.model.key_names import key_name
 from etcdtui.model.text import plural, sanitize, si_bytes, visible
 from etcdtui.model.views.key_tree import Usage, Writes
 from etcdtui.model.views.stored_values import describe, is_secret
-from etcdtui.ops.actions.keys import to_text
 from etcdtui.ops.actions.purge.actions import PURGE
+from etcdtui.ops.shared.keys.names import to_text
 from etcdtui.runtime.keys.browser import KeyReader, Space, count_writes
 from etcdtui.runtime.keys.change_log import ChangeLog, KeyChange
 from etcdtui.ui.rendering.key_preview import clock

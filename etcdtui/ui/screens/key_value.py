@@ -15,8 +15,9 @@ from etcdtui.model.cluster import ClusterState
 from etcdtui.model.text import duration, sanitize, si_bytes
 from etcdtui.model.views.draft import Draft
 from etcdtui.model.views.stored_values import StoredValue, describe, is_secret
-from etcdtui.ops.actions.keys import kubernetes_warning, parse_ttl, plan_delete, to_bytes, to_text
+from etcdtui.ops.actions.keys import kubernetes_warning, parse_ttl, plan_delete
 from etcdtui.ops.engine.plan import Outcome, Result
+from etcdtui.ops.shared.keys.names import to_bytes, to_text
 from etcdtui.runtime.keys.browser import KeyReader, was_compacted
 from etcdtui.runtime.session import Session
 from etcdtui.ui.console import Console

@@ -18,7 +18,8 @@ from etcdtui.model.text import duration, plural, sanitize, si_bytes
 from etcdtui.model.views.key_tree import Entry, Size, child_of, ordered, parent_of
 from etcdtui.model.views.tables import Cell
 from etcdtui.model.views.tables import Sheet as Table
-from etcdtui.ops.actions.keys import kubernetes_warning, plan_delete, to_bytes, to_text
+from etcdtui.ops.actions.keys import kubernetes_warning, plan_delete
+from etcdtui.ops.shared.keys.names import to_bytes, to_text
 from etcdtui.runtime.keys.browser import ROWS, Found, KeyReader, size_of, was_compacted
 from etcdtui.runtime.keys.preview import KeyPreview, Preview
 from etcdtui.runtime.session import Session

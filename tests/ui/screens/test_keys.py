@@ -17,9 +17,9 @@ from etcdtui.etcd.access import Target
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.rpc import dial
 from etcdtui.etcd.values import prefix_range
-from etcdtui.ops.actions.keys import to_text
 from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ops.engine.records.store import PlanStore
+from etcdtui.ops.shared.keys.names import to_text
 from etcdtui.paths import state_dir
 from etcdtui.providers.endpoints import EndpointsProvider
 from etcdtui.runtime.keys.browser import KeyReader

@@ -19,8 +19,8 @@ from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.observed.facts import CertificateFact, Problem, Role
 from etcdtui.model.settings.tls import KEY_OF
 from etcdtui.model.text import sanitize
-from etcdtui.ops.actions.certs.options import CaKeyOption
 from etcdtui.ops.engine.action import Request
+from etcdtui.ops.shared.ca_key import CaKeyOption
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import need
 from etcdtui.providers.certs.client import clean_pem

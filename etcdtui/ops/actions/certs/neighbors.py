@@ -11,8 +11,9 @@ from etcdtui.model.cluster import EndpointStatus
 from etcdtui.model.notes import Note, effect, warning
 from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.certs import RestartNeighbor
-from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, report_progress, stop
+from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, report_progress
 from etcdtui.ops.engine.plan import Step
+from etcdtui.ops.shared.nodes.executors import stop
 from etcdtui.ops.shared.rolling.steps import SETTLE_TIMEOUT
 from etcdtui.polling import attempts
 from etcdtui.providers.base import STOP_TIMEOUT, Provider

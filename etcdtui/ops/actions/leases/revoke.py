@@ -29,8 +29,6 @@ from etcdtui.model.kubernetes.objects import is_binary_object
 from etcdtui.model.notes import Note, StepResult, Topic, effect, task, warning
 from etcdtui.model.text import duration, sanitize
 from etcdtui.ops.actions.leases.attached import current_revision, later_writes, read_lease, read_values
-from etcdtui.ops.actions.purge.executors import count_keys
-from etcdtui.ops.actions.undelete.review import join_names
 from etcdtui.ops.arguments.keys import WritesAccepted
 from etcdtui.ops.arguments.leases import RevokeIsSafe, RevokeLease
 from etcdtui.ops.engine.action import Request, make_plan
@@ -38,6 +36,7 @@ from etcdtui.ops.engine.answers import Answer, allow, refuse
 from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor, raise_if_cancelled, report_progress
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.shared.keys import deleted_keys, undelete_flags
+from etcdtui.ops.shared.keys.names import count_keys, join_names
 from etcdtui.ops.shared.maintenance.executors import voter
 from etcdtui.suggestions import Command
 

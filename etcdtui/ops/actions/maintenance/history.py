@@ -16,6 +16,7 @@ from etcdtui.model.notes import Note, effect, warning
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.engine.executors import CALL_TIMEOUT
 from etcdtui.ops.shared.keys.deleted_keys import count_by_kind
+from etcdtui.ops.shared.keys.names import OWN_PREFIX
 from etcdtui.tasks import on_timeout
 
 SCAN_TIMEOUT = 5.0
@@ -26,7 +27,6 @@ later revisions into memory, which a member with a full database may not survive
 _SAMPLES = 16
 _REVISION_OVERHEAD_BYTES = 50
 """Approximate size of a stored revision without its key and value."""
-_OWN_PREFIX = b"/etcdtui/"
 
 
 @dataclass(frozen=True, slots=True)
@@ -105,7 +105,7 @@ def _scan(api: EtcdReader, first: int, revision: int, latest: int) -> DiscardedH
                     size += len(key) + len(event.previous.value) + _REVISION_OVERHEAD_BYTES
                 if not event.deleted:
                     deleted.discard(key)
-                elif is_discarded and not key.startswith(_OWN_PREFIX):
+                elif is_discarded and not key.startswith(OWN_PREFIX):
                     deleted.add(key)
             if batch.events and batch.events[-1].key.mod_revision >= latest and not batch.more:
                 return DiscardedHistory(first, len(deleted), count_by_kind(sorted(deleted), 4), size)

@@ -9,13 +9,13 @@ from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import task
 from etcdtui.model.state.membership import joining_flags, member_by_urls, predict_add
 from etcdtui.model.text import sanitize
-from etcdtui.ops.actions.certs.options import ca_key_option
 from etcdtui.ops.actions.members import steps as members_steps
 from etcdtui.ops.actions.members.checks import refusal
 from etcdtui.ops.actions.members.host_setup import with_host_setup
 from etcdtui.ops.actions.members.pods import DisruptionBudget
 from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, make_plan, option
 from etcdtui.ops.engine.plan import Plan
+from etcdtui.ops.shared.ca_key import ca_key_option
 from etcdtui.ops.shared.maintenance.compare import compare_step
 from etcdtui.ops.shared.planners.choice import planner_for
 from etcdtui.ops.shortcuts import shortcut

@@ -10,12 +10,12 @@ from etcdtui.errors import NotOffered
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import StepResult
 from etcdtui.model.text import sanitize
-from etcdtui.ops.actions.certs.options import CaKeyOption
 from etcdtui.ops.arguments.bootstrap import SetUpHost
 from etcdtui.ops.arguments.members import PrepareNode, RemoveMember
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.plan import Plan, Step
+from etcdtui.ops.shared.ca_key import CaKeyOption
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.user_files import user_path

@@ -37,10 +37,9 @@ from etcdtui.ops.engine.plan import Step, guarded_like, with_guard
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.engine.verifications import CheckResult, verification
 from etcdtui.ops.shared.clients.dependent_plans import retires_node
-from etcdtui.ops.shared.nodes.pods import has_member_scripts
 from etcdtui.ops.shared.rolling.checks import unhealthy_members
 from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import NewNode
+from etcdtui.providers.capabilities import NewNode, has_member_scripts
 from etcdtui.providers.operation import Operation, joined
 from etcdtui.providers.orchestrated import orchestrated
 from etcdtui.suggestions import Command

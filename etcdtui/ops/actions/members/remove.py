@@ -12,7 +12,6 @@ from etcdtui.model.notes import Note, task, warning
 from etcdtui.model.state.quorum import transferee
 from etcdtui.model.text import plural, sanitize
 from etcdtui.model.unknown import Unknown, attempt
-from etcdtui.ops.actions.certs.options import ca_key_option
 from etcdtui.ops.actions.members import pods
 from etcdtui.ops.actions.members import steps as members_steps
 from etcdtui.ops.actions.members.host_setup import with_host_setup
@@ -23,6 +22,7 @@ from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, mak
 from etcdtui.ops.engine.node_text import node_detail
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.safety.service import read_dependents
+from etcdtui.ops.shared.ca_key import ca_key_option
 from etcdtui.ops.shared.containers import leave_replacement
 from etcdtui.ops.shared.maintenance.compare import compare_others_step, compare_step
 from etcdtui.ops.shared.maintenance.steps import disarm_step

@@ -15,7 +15,6 @@ from etcdtui.model.settings.versions import learners_allowed
 from etcdtui.model.state.membership import MIN_CONNECTED
 from etcdtui.model.state.quorum import quorum_of, quorum_status, transferee
 from etcdtui.model.text import plural, sanitize
-from etcdtui.ops.actions.certs.options import ca_key_option
 from etcdtui.ops.actions.members import (
     executors,  # noqa: F401 - registers the executors of these steps
     pods,
@@ -42,8 +41,8 @@ from etcdtui.ops.arguments.nodes import NodeRunState, StartNode
 from etcdtui.ops.arguments.rolling import OthersHealthy
 from etcdtui.ops.engine.action import Kind, Options, Request, option, require_member_list
 from etcdtui.ops.engine.plan import Check, Step, checks, wait_step
+from etcdtui.ops.shared.ca_key import ca_key_option
 from etcdtui.ops.shared.nodes import steps as nodes
-from etcdtui.ops.shared.nodes.pods import has_member_scripts
 from etcdtui.ops.shared.planners.choice import planner_for
 from etcdtui.ops.shared.rolling import steps as rolling_steps
 from etcdtui.ops.shared.rolling.checks import is_healthy, unhealthy_members
@@ -51,6 +50,7 @@ from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import (
     NewNode,
     has_hosts,
+    has_member_scripts,
     has_pods,
     is_managed,
     lifecycle_of,

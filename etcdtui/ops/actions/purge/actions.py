@@ -9,7 +9,7 @@ from etcdtui.model.durations import spell_duration
 from etcdtui.model.health import Remedy
 from etcdtui.model.state.space import defrag_order
 from etcdtui.model.text import sanitize
-from etcdtui.ops.actions.purge.executors import BATCH_KEYS, count_keys, describe_risks
+from etcdtui.ops.actions.purge.executors import BATCH_KEYS, describe_risks
 from etcdtui.ops.actions.purge.filters import PurgeOptions
 from etcdtui.ops.actions.purge.review import review
 from etcdtui.ops.actions.purge.selection import Selection
@@ -17,6 +17,7 @@ from etcdtui.ops.arguments.keys import DeletePurged, PurgeIsSafe, SavePurged, Wr
 from etcdtui.ops.engine.action import Action, Request, Scope, make_plan
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.shared.keys import deleted_keys
+from etcdtui.ops.shared.keys.names import count_keys
 
 
 def plan_purge(request: Request) -> Plan:

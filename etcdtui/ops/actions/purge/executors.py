@@ -24,6 +24,7 @@ from etcdtui.ops.engine.executors import (
     report_progress,
 )
 from etcdtui.ops.shared.keys import deleted_keys
+from etcdtui.ops.shared.keys.names import count_keys
 from etcdtui.ops.shared.maintenance.executors import voter
 from etcdtui.suggestions import Command
 
@@ -44,10 +45,6 @@ _MOD = 2
 """``Compare.MOD`` of etcd's API."""
 _just_saved = set[str]()
 """The files whose keys this process has checked and not begun to delete. Other files belong to a resume."""
-
-
-def count_keys(count: int) -> str:
-    return f"{count:,} key{'' if count == 1 else 's'}"
 
 
 def describe_risks(risks: Mapping[str, Tally]) -> list[str]:

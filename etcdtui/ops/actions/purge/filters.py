@@ -11,10 +11,9 @@ from etcdtui.etcd.values import KeyValue
 from etcdtui.model.kubernetes.keys import KubernetesKey
 from etcdtui.model.kubernetes.objects import Metadata, encryption
 from etcdtui.model.text import sanitize
-from etcdtui.ops.actions.keys import to_bytes, to_text
-from etcdtui.ops.actions.undelete.scope import OWN_PREFIX, matches
 from etcdtui.ops.engine.action import Kind, Options, option
 from etcdtui.ops.engine.plan import Args
+from etcdtui.ops.shared.keys.names import OWN_PREFIX, matches, to_bytes, to_text
 from etcdtui.suggestions import Option
 
 _LABEL = re.compile(r"(!?)([\w./-]+)|([\w./-]+)\s*(==?|!=)\s*([\w.-]*)", re.ASCII)

@@ -7,12 +7,11 @@ from collections.abc import Iterator
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import Note, Topic, effect, warning
 from etcdtui.model.text import sanitize, si_bytes
-from etcdtui.ops.actions.purge.executors import count_keys
 from etcdtui.ops.actions.purge.selection import Selection
-from etcdtui.ops.actions.undelete.review import join_names
 from etcdtui.ops.arguments.keys import PurgeIsSafe
 from etcdtui.ops.engine.answers import Answer, allow, refuse
 from etcdtui.ops.shared.keys import undelete_flags
+from etcdtui.ops.shared.keys.names import count_keys, join_names
 
 _SHOWN_GROUPS = 8
 

@@ -14,12 +14,12 @@ from etcdtui.etcd.values import KeyValue, prefix_range
 from etcdtui.model.distributions import BOOTSTRAP_PREFIX
 from etcdtui.model.kubernetes.keys import CLAIMS, DEFINITIONS, NAMESPACES, SERVICES, VOLUMES, KubernetesKey
 from etcdtui.model.kubernetes.objects import Metadata, encryption, is_binary_object, read_metadata
-from etcdtui.ops.actions.keys import to_text
 from etcdtui.ops.actions.purge.filters import Filters
 from etcdtui.ops.actions.purge.layout import Layout
 from etcdtui.ops.engine.executors import CALL_TIMEOUT, Scan
 from etcdtui.ops.engine.plan import Args
 from etcdtui.ops.shared.keys.key_map import temporary_file_errors
+from etcdtui.ops.shared.keys.names import to_text
 from etcdtui.ops.shared.keys.objects import describe, kind_of
 
 PROTECTED = (NAMESPACES, "minions", VOLUMES, CLAIMS, DEFINITIONS, SERVICES, "ranges", "volumeattachments")

@@ -58,6 +58,7 @@ from etcdtui.ops.shared.recovery import (
 from etcdtui.ops.shared.recovery import steps as recovery_steps
 from etcdtui.ops.shared.recovery.alarms import CLEAR_ALARMS, alarm_notes
 from etcdtui.ops.shared.recovery.restore_source import RestoreSource, restore_source
+from etcdtui.ops.shared.recovery.steps import RESTART_WATCHERS
 from etcdtui.ops.shared.recovery.v2_keys import V2Transfer, directory_option, plan_transfer
 from etcdtui.ops.shared.statefulset.lost_pods import LostOption
 from etcdtui.providers.base import Provider
@@ -236,7 +237,6 @@ _OUTAGE = effect(
     "no reads or writes from the first stop until the new cluster has quorum", topic=Topic.OUTAGE
 )
 _UNDO = effect("possible until the plan ends; the old data directories stay archived", topic=Topic.UNDO)
-RESTART_WATCHERS = task("restart all clients with watches: revisions may repeat", topic=Topic.WATCHERS)
 
 
 class RestoreOptions(LostOption):

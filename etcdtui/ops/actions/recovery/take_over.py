@@ -18,7 +18,7 @@ from etcdtui.model.state.unfinished import OperationRecord
 from etcdtui.model.text import name_list, sanitize
 from etcdtui.model.unknown import Unknown, attempt, split
 from etcdtui.model.waivers import WAIVE_OUTAGE
-from etcdtui.ops.actions.recovery.actions import RESTART_WATCHERS, scale_back_tasks
+from etcdtui.ops.actions.recovery.actions import scale_back_tasks
 from etcdtui.ops.arguments.cluster import ClusterHealthy, HasQuorum
 from etcdtui.ops.arguments.recovery import ConfirmCopies, EndOperation, NoQuorum
 from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, make_plan, option
@@ -33,6 +33,7 @@ from etcdtui.ops.shared.nodes.data_checks import unmounted
 from etcdtui.ops.shared.planners.choice import planner_for
 from etcdtui.ops.shared.recovery import steps as recovery_steps
 from etcdtui.ops.shared.recovery.alarms import CLEAR_ALARMS
+from etcdtui.ops.shared.recovery.steps import RESTART_WATCHERS
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import data_of, is_managed
 from etcdtui.providers.offline.archive import SHELF

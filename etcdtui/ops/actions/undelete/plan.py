@@ -9,9 +9,8 @@ from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import StepResult, Topic, effect
 from etcdtui.model.state.space import spaces
 from etcdtui.model.text import plural, sanitize, si_bytes
-from etcdtui.ops.actions.keys import to_text
 from etcdtui.ops.actions.undelete.chosen import ChosenKeys, delete_abandoned, delete_values
-from etcdtui.ops.actions.undelete.review import Review, join_names
+from etcdtui.ops.actions.undelete.review import Review
 from etcdtui.ops.actions.undelete.scope import Scope, UndeleteFilter
 from etcdtui.ops.actions.undelete.selection import Selector
 from etcdtui.ops.actions.undelete.writer import Writer
@@ -23,6 +22,7 @@ from etcdtui.ops.engine.executors import Context, executor, report_progress
 from etcdtui.ops.engine.plan import Plan, Step, all_args
 from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.shared.keys.compare import LiveCluster, Source
+from etcdtui.ops.shared.keys.names import join_names, to_text
 from etcdtui.ops.shared.keys.objects import describe
 from etcdtui.ops.shared.maintenance.checks import QUOTA_FULL_PERCENT
 from etcdtui.ops.shared.maintenance.executors import voter

@@ -3,38 +3,26 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator
 from itertools import chain, islice
 from typing import Any
 
 from etcdtui.model.notes import Note, effect
 from etcdtui.model.text import plural, sanitize
-from etcdtui.ops.actions.keys import to_text
 from etcdtui.ops.actions.undelete import risks
 from etcdtui.ops.actions.undelete.deletions import Group, deletion_json, format_time, group_deletions
 from etcdtui.ops.actions.undelete.selection import Selection
 from etcdtui.ops.shared.keys import undelete_flags as flags
 from etcdtui.ops.shared.keys.catalog import Catalog
 from etcdtui.ops.shared.keys.key_map import KeyMap
+from etcdtui.ops.shared.keys.names import MAX_NAMES, join_names, to_text
 from etcdtui.ops.shared.keys.objects import kind_of
 from etcdtui.suggestions import Command
 
-MAX_NAMES = 50
-"""The maximum number of keys that one list shows."""
 _MAX_GROUPS = 12
 _MAX_REASONS = 20
 _MAX_KINDS = 8
 _MIN_NAMES_PER_GROUP = 5
-
-
-def join_names(names: Sequence[str], limit: int = MAX_NAMES, total: int = 0) -> str:
-    """Return names separated by commas, with a count for those beyond the limit.
-
-    Args:
-        total: the number of all names, if `names` has only the first ones.
-    """
-    more = (total or len(names)) - limit
-    return ", ".join(names[:limit]) + (f" and {more} more" if more > 0 else "")
 
 
 def name_deletion(group: Group, catalog: Catalog) -> str:

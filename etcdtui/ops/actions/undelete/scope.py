@@ -4,21 +4,18 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import dataclass
-from fnmatch import fnmatchcase
 from functools import cache
 
 from etcdtui.etcd.values import KeyValue
 from etcdtui.model.kubernetes.keys import ENDPOINTS, NAMESPACES, SERVICES, VOLUMES, KubernetesKey
 from etcdtui.model.kubernetes.objects import identity
-from etcdtui.ops.actions.keys import to_text
 from etcdtui.ops.actions.undelete.deletions import Deletions
 from etcdtui.ops.shared.keys import undelete_flags as flags
 from etcdtui.ops.shared.keys.catalog import Catalog
 from etcdtui.ops.shared.keys.compare import Moment, Source
+from etcdtui.ops.shared.keys.names import OWN_PREFIX, matches, to_text
 from etcdtui.ops.shared.keys.objects import body_of, field, read_volume, uid_of
 
-OWN_PREFIX = b"/etcdtui/"
-"""The prefix of etcdtui's own keys: the change lock and the write probe."""
 _ALWAYS_SHORT_LIVED = ("events", "leases", "masterleases", "peerserverleases", "ipaddresses")
 _MAX_OWNER_DEPTH = 8
 
@@ -58,11 +55,6 @@ class UndeleteFilter:
         """Return whether a key is etcdtui's own, or is ruled out by ``--except``."""
         is_own = key.startswith(OWN_PREFIX) or key == self.lock_key != b""
         return is_own or (bool(self.excluded) and _matches_any(key, self.excluded))
-
-
-def matches(key: str, pattern: str) -> bool:
-    """Return whether a pattern with ``*`` and ``?`` matches a key, or whole segments of it."""
-    return fnmatchcase(key, pattern) or fnmatchcase(f"/{key}/", f"*/{pattern.strip('/')}/*")
 
 
 def _matches_any(key: bytes, patterns: tuple[str, ...]) -> bool:

@@ -21,8 +21,8 @@ from etcdtui.ops.arguments.rolling import RestartWithVersion, SwitchVersion
 from etcdtui.ops.arguments.settings import Reconfigure
 from etcdtui.ops.engine.answers import Answer, refuse
 from etcdtui.ops.engine.plan import Expected, Plan, Step, all_args
-from etcdtui.ops.shared.nodes.pods import has_member_scripts
 from etcdtui.providers.base import Provider
+from etcdtui.providers.capabilities import has_member_scripts
 
 _Settings = Mapping[str, str] | Unknown
 

@@ -11,7 +11,7 @@ from etcdtui.ops.arguments.recovery import ArchiveData, CopyData
 from etcdtui.ops.engine.answers import refuse
 from etcdtui.ops.engine.plan import Plan
 from etcdtui.ops.engine.preconditions import Answers, Facts, Moment
-from etcdtui.ops.shared.nodes.pods import has_member_scripts
+from etcdtui.providers.capabilities import has_member_scripts
 
 _ENDANGERS_DATA = Trait.SAVES_SNAPSHOT | Trait.STARTS | Trait.MAY_RESTART | Trait.CHANGES_MEMBERS
 """Once a node starts, the leader can overwrite its data, and the start script of a pod can delete it."""

@@ -22,8 +22,8 @@ from etcdtui.ops.engine.safety.identity import removed_by
 from etcdtui.ops.shared.copies.reading import CopyReader
 from etcdtui.ops.shared.copies.retirement import is_newly_unread, source_node
 from etcdtui.ops.shared.copies.reviewed import ReviewedData, old_data_steps
-from etcdtui.ops.shared.nodes.pods import has_member_scripts
 from etcdtui.providers.base import Provider
+from etcdtui.providers.capabilities import has_member_scripts
 from etcdtui.providers.offline.recent_writes import DataCopy
 
 

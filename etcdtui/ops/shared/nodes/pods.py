@@ -14,11 +14,6 @@ def loss_reason(provider: Provider, node: str) -> str:
     return provider.orchestration.pods.loss_reason(node) if provider.orchestration is not None else ""
 
 
-def has_member_scripts(provider: Provider) -> bool:
-    """Return whether scripts on the nodes change the member list, and may delete a node's data."""
-    return provider.orchestration is not None and provider.orchestration.replicas.manages_members()
-
-
 def stop_notes(provider: Provider, node: str) -> tuple[Note, ...]:
     """Return the notes on a pod that is stopped in place. Raises UsageError if it cannot be stopped alone."""
     if provider.orchestration is None:

@@ -28,10 +28,11 @@ from etcdtui.ops.arguments.recovery import (
     NodesStopped,
 )
 from etcdtui.ops.arguments.rolling import Restarted
-from etcdtui.ops.engine.executors import Context, execute, plan_stop_all
+from etcdtui.ops.engine.executors import Context, execute
 from etcdtui.ops.engine.plan import AnyCheck, Check, Step, checks
 from etcdtui.ops.shared.nodes import pods
 from etcdtui.ops.shared.nodes.data_checks import StartCheck
+from etcdtui.ops.shared.nodes.executors import plan_stop_all
 from etcdtui.providers.base import STOP_TIMEOUT, Provider
 from etcdtui.providers.capabilities import lifecycle_of
 from etcdtui.providers.operation import Operation

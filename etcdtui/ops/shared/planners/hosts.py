@@ -10,9 +10,9 @@ from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState, Sta
 from etcdtui.model.notes import Notes, StepResult
 from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.nodes import StopNode
-from etcdtui.ops.engine import executors
 from etcdtui.ops.engine.executors import Context
 from etcdtui.ops.engine.plan import Step
+from etcdtui.ops.shared.nodes.executors import stop
 from etcdtui.ops.shared.nodes.steps import Pair, bare_stop, start_again, start_step, stop_step
 from etcdtui.providers.base import STOP_TIMEOUT, Provider
 from etcdtui.providers.capabilities import has_hosts, is_managed, lifecycle_of, provisioning_of
@@ -78,7 +78,7 @@ class HostPlanner:
     ) -> tuple[StepResult, str]:
         """Return the result of the edit, and the `Node.run` that has yet to exit, if any."""
         # Stop first: the kubelet would react to an edited manifest, and stopping saves a process's old flags.
-        executors.stop(lifecycle_of(self.provider), name, STOP_TIMEOUT)
+        stop(lifecycle_of(self.provider), name, STOP_TIMEOUT)
         edited = edit()
         start_again(name, context)
         return edited, ""
@@ -117,7 +117,7 @@ class HostPlanner:
         """Stop a node that may have been restarted. Return whether there is anything to decommission."""
         if context.fresh().node(name) is None:
             return False
-        executors.stop(lifecycle_of(self.provider), name, STOP_TIMEOUT)
+        stop(lifecycle_of(self.provider), name, STOP_TIMEOUT)
         return True
 
     def removal_notes(self, node: Node, /) -> Notes:

@@ -9,7 +9,7 @@ from typing import NamedTuple
 
 from etcdtui.errors import EtcdtuiError, UsageError
 from etcdtui.model.cluster import EndpointRow, Node
-from etcdtui.model.notes import Note, Topic, effect, warning
+from etcdtui.model.notes import Note, Topic, effect, task, warning
 from etcdtui.model.settings.effective import moved_peer_urls
 from etcdtui.model.state.membership import cluster_id, member_id
 from etcdtui.model.state.quorum import quorum_of
@@ -334,3 +334,6 @@ def _restore_step(request: Request, node: Node, args: RestoreNode, founds: int) 
         guards=(NodeStopped(node.name),),
         undo=make_way_step(request.provider, node, request.plan_id, "restored", founds),
     )
+
+
+RESTART_WATCHERS = task("restart all clients with watches: revisions may repeat", topic=Topic.WATCHERS)

@@ -37,9 +37,9 @@ from etcdtui.ops.engine.executors import (
     executor,
     raise_if_cancelled,
     report_progress,
-    stop,
 )
 from etcdtui.ops.shared.checks.quorum import check_quorum_after_loss
+from etcdtui.ops.shared.nodes.executors import stop
 from etcdtui.ops.shared.nodes.restart_check import check_restart
 from etcdtui.ops.shared.nodes.steps import start_again
 from etcdtui.ops.shared.rolling.checks import leads

@@ -16,13 +16,13 @@ from etcdtui.errors import EtcdtuiError, UsageError
 from etcdtui.etcd.storage.snapshot_file import SnapshotFile
 from etcdtui.model.text import plural, sanitize, si_bytes
 from etcdtui.model.views.stored_values import is_secret
-from etcdtui.ops.actions.keys import to_bytes, to_text
 from etcdtui.ops.actions.undelete.deletions import Deletion, format_time
 from etcdtui.ops.actions.undelete.plan import discard, prepare
 from etcdtui.ops.actions.undelete.scope import Scope, UndeleteFilter
 from etcdtui.ops.engine.plan import Outcome, Plan, Result
 from etcdtui.ops.shared.keys.compare import Source, differences
 from etcdtui.ops.shared.keys.deleted_keys import DeletedKeysFile, is_deleted_keys_file
+from etcdtui.ops.shared.keys.names import to_bytes, to_text
 from etcdtui.runtime.keys.browser import was_compacted
 from etcdtui.runtime.keys.revisions import (
     LAST,

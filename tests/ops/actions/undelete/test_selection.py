@@ -2,7 +2,7 @@
 
 import pytest
 
-from etcdtui.ops.actions.undelete.scope import matches
+from etcdtui.ops.shared.keys.names import matches
 from etcdtui.ops.shared.keys.objects import describe
 from tests.ops.actions.undelete.objects import ACCOUNT, JOB, POD, SECRET, SET, SHOP, WEB
 from tests.ops.actions.undelete.store import Planned, Store, claim, stored, volume
