@@ -175,9 +175,14 @@ def _reasons(nodes: Sequence[Node]) -> str:
     for node in nodes:
         # A pod's detail names the pod and its PVC, so pods are compared by their brief status.
         alike.setdefault(node.brief or node.detail, []).append(node)
-    return "; ".join(
-        f"{name_list(node.name for node in same)}: {sanitize(same[0].detail, 300)}" for same in alike.values()
-    )
+    return "; ".join(map(_shared_reason, alike.values()))
+
+
+def _shared_reason(nodes: Sequence[Node]) -> str:
+    first = nodes[0]
+    text = f"{name_list(node.name for node in nodes)}: {sanitize(first.detail, 300)}"
+    is_exact = all(node.detail == first.detail for node in nodes)
+    return text if is_exact else f"{text} (shown for {sanitize(first.name)})"
 
 
 def plan_bootstrap(request: Request) -> Plan:

@@ -66,7 +66,7 @@ def _loss(plan: Plan) -> Note:
     if plan.has(Trait.REPLACES_DATA) or (plan.undoes and plan.action == "bootstrap"):
         return warning("possible: the current data is taken out of service")
     if deleting := [step for step in plan.steps if step.has(Trait.DELETES_DATA)]:
-        return warning(f"in {_name_steps(deleting)}")
+        return warning(f"data is deleted in {_name_steps(deleting)}")
     if unknown := [step for step in plan.steps if step.verb not in VERBS]:
         return effect(f"unknown for {_name_steps(unknown)}")
     return effect("none expected")

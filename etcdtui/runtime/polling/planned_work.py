@@ -75,8 +75,8 @@ class PlannedWork:
         """By ID: the plans that were running recently, and when."""
         self._last_active: dict[str, float] = {}
         """By node: the Unix time of the last poll in which it had an activity."""
-        self._last_bootstrap = -math.inf
-        """The Unix time of the last poll during a bootstrap. Its pods have events before they have rows."""
+        self._last_creating = -math.inf
+        """Unix time of the last poll while a plan created nodes. Pods have events before they have rows."""
         self._launching = False
         self._launch_deadline = 0.0
 
@@ -105,8 +105,6 @@ class PlannedWork:
             if not self._last_seen and not launched:
                 self._progress, self._planned_exits, self._election_since = {}, set(), None
                 return state
-            if any(map(_is_bootstrap, plans)):
-                self._last_bootstrap = state.wall_time
             rows = []
             for row in state.rows:
                 causes = [_cause(plan, row) for plan in plans]
@@ -116,6 +114,10 @@ class PlannedWork:
                     causes.append(Cause(_LAUNCH, Activity.STARTING, starts=True, done=not self._launching))
                 cause = next(filter(None, causes), None)
                 rows.append(replace(row, activity=self._activity(cause, row, state) if cause else None))
+            awaits_node = any(row.activity is Activity.JOINING and row.node is None for row in rows)
+            if awaits_node or any(map(_is_bootstrap, plans)):
+                self._last_creating = state.wall_time
+
             active = any(row.activity for row in rows)
             self._last_active |= {_subject(row): state.wall_time for row in rows if row.activity}
             if state.members_known and not active:
@@ -129,7 +131,7 @@ class PlannedWork:
 
     def lower_severity(self, event: Event) -> Event:
         """Return a provider's event, as information if it is a routine warning that a plan has caused."""
-        last_active = max(self._last_active.get(event.routine_for, -math.inf), self._last_bootstrap)
+        last_active = max(self._last_active.get(event.routine_for, -math.inf), self._last_creating)
         if event.routine_for and event.wall_time <= last_active + POLL_LAG_GRACE:
             return replace(event, severity=Severity.OK)
         return event

@@ -61,7 +61,7 @@ def test_effect_on_writes_follows_from_the_steps(state, steps, answer):
         ([step(StopNode, 2)], "none", "start n2 again"),
         ([step(RemoveMember, 2)], "none", 'none for "member.remove"'),
         ([replace(step(PromoteMember, 4), undo=step(RemoveMember, 4))], "none", "these steps can"),
-        ([step(DiscardData, 2)], 'in "node.discard"', "not possible"),
+        ([step(DiscardData, 2)], 'data is deleted in "node.discard"', "not possible"),
         ([step(UnarchiveData, 2)], "possible", "none for"),
     ],
 )

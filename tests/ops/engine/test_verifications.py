@@ -145,5 +145,11 @@ def test_bootstrap_verification_ignores_spare_hosts_and_groups_equal_reasons() -
     assert not spare.lost and "no unit" not in spare.text
 
 
+def test_bootstrap_verification_says_whose_details_stand_for_similar_pods() -> None:
+    pods = tuple(Node(f"n{n}", RunState.FAILED, f"exited · PVC data-{n}", brief="exited") for n in range(2))
+    seen = run_check(Check("founded", {"members": ["n0", "n1"]}), ClusterState("t", nodes=pods))
+    assert seen.text == "n0, n1: exited · PVC data-0 (shown for n0)"
+
+
 def test_unknown_verification_fails_immediately() -> None:
     assert see("no-such-thing", simple(3)).lost

@@ -193,6 +193,17 @@ def test_launch_of_a_local_cluster_is_not_an_outage(tmp_path: Path) -> None:
     assert "n3 is down" in problems(watched.poll("uus"))
 
 
+@pytest.mark.parametrize(("has_pod", "severity"), [(False, Severity.OK), (True, Severity.WARNING)])
+def test_new_members_pod_has_events_before_it_has_a_row(tmp_path: Path, has_pod, severity) -> None:
+    watched = Watched(tmp_path, "member.add", peer_urls=build.snapshot([build.down(1)]).members[0].peer_urls)
+    watched.begin(0)
+    nodes = [build.node(1, RunState.STARTING)] if has_pod else []
+    state = watched.work.mark(build.snapshot([build.down(1), build.up(2), build.up(3)], nodes=nodes))
+
+    unbound = Event(state.wall_time, "node", Severity.WARNING, "unbound PVC", routine_for="etcd-3")
+    assert watched.work.lower_severity(unbound).severity is severity
+
+
 def test_routine_kubernetes_warning_is_information_only_during_planned_work(tmp_path: Path) -> None:
     watched = Watched(tmp_path, "node.restart n3")
     watched.begin(0)

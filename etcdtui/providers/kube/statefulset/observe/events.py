@@ -27,6 +27,8 @@ MAX_EVENTS = 30
 
 _ROUTINE = {"Unhealthy": "Readiness probe", "FailedScheduling": "unbound immediate"}
 """The warnings that a pod gets whenever it is started or stopped: their reason, and a part of the message."""
+_STOP_REASONS = ("InspectFailed", "Failed", "BackOff")
+"""The kubelet repeats these warnings for as long as a pod has the invalid image name that stops it."""
 _UNBOUND_REASONS = ("ProvisioningFailed", "FailedBinding")
 """Event reasons that explain why a PVC is not bound."""
 _CREATED = re.compile(r"create Pod (\S+) ")
@@ -116,7 +118,8 @@ class KubernetesEvents:
         if at < self._since - 1 or self._seen.get(uid, 0) >= count:
             return None
         self._seen[uid] = count
-        severity = Severity.WARNING if item.get("type") == "Warning" else Severity.OK
+        is_intended = reason in _STOP_REASONS and of.is_stopped_on_purpose(subject)
+        severity = Severity.WARNING if item.get("type") == "Warning" and not is_intended else Severity.OK
         text = sanitize(f"{subject}: {reason}: {message}".rstrip(), 240)
         is_routine = reason in _ROUTINE and _ROUTINE[reason] in message  # text of Kubernetes
         return Event(at, "node", severity, text, routine_for=subject if is_routine else "")

@@ -308,6 +308,11 @@ class StatefulSetState:
         earlier = self.etcd.wanted[: self.etcd.count_with(pod) - 1] if self.etcd.in_order else ()
         return tuple(name for name in earlier if name not in self.pods or not is_ready(self.pods[name]))
 
+    def is_stopped_on_purpose(self, pod: str) -> bool:
+        """Return whether etcdtui has given a pod an invalid image name."""
+        image = image_of(self.pods[pod], self.etcd.container) if pod in self.pods else ""
+        return image.endswith((STOPPED_SUFFIX, HALTED_SUFFIX))
+
     def owns(self, kind: str, name: str) -> bool:
         """Return whether an object is the StatefulSet or one of its pods, PVCs or PodDisruptionBudgets."""
         if kind == "PodDisruptionBudget":

@@ -18,7 +18,9 @@ from etcdtui.config.remote import KubeProfile
 from etcdtui.errors import NodeError, ProviderError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Reading, RunState, State
 from etcdtui.model.findings.rules import manual_of
+from etcdtui.model.kubernetes.statefulset import STOPPED_SUFFIX
 from etcdtui.model.settings.versions import ignored, refused
+from etcdtui.model.state.events import Severity
 from etcdtui.providers.kube.bootstrap.steps import explain_apply_error
 from etcdtui.providers.kube.connection import permissions
 from etcdtui.providers.kube.connection.api import ApiError
@@ -363,6 +365,25 @@ def test_events_are_limited_to_the_statefulset_and_its_objects() -> None:
     ]
     others += [("PersistentVolumeClaim", "old-etcd-1"), ("PersistentVolumeClaim", "datadir-my-etcd-1")]
     assert [state.owns(*one) for one in (*ours, *others)] == [True] * len(ours) + [False] * len(others)
+
+
+@pytest.mark.parametrize(
+    ("suffix", "reason", "severity"),
+    [
+        (STOPPED_SUFFIX, "BackOff", Severity.OK),
+        (STOPPED_SUFFIX, "Evicted", Severity.WARNING),
+        ("", "BackOff", Severity.WARNING),
+    ],
+)
+def test_events_of_an_intended_stop_are_no_warnings(suffix: str, reason: str, severity: Severity) -> None:
+    stopped = pod("etcd-0")
+    stopped["spec"]["containers"] = [{"name": "etcd", "image": f"etcd:v3.6.17{suffix}"}]
+    item = {"metadata": {"uid": "1"}, "involvedObject": {"kind": "Pod", "name": "etcd-0"}, "type": "Warning"}
+    item |= {"reason": reason, "lastTimestamp": "2999-01-01T00:00:00Z"}
+
+    event = KubernetesEvents().take_in(item, picture(1, [stopped], []))
+
+    assert event is not None and event.severity is severity
 
 
 def test_failed_create_reason_is_cleared_once_the_pod_is_created() -> None:
