@@ -1,7 +1,7 @@
 """Prepares every plan for its review, whatever its `Mode`, in three stages.
 
 1. The `PASSES` add steps or notes. One raises an error only if it cannot plan its steps.
-2. The plan records what the review has seen, for the preconditions that compare with it later.
+2. The plan records the facts of the review, for the preconditions that compare with it later.
 3. The preconditions that read the nodes are asked.
 
 All of this must be idempotent, because the steps of a resumed plan have been through it before.

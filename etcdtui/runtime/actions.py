@@ -410,9 +410,9 @@ class ActionService:
         if result.outcome is Outcome.REFUSED and (reason := self.already_done(plan)):
             result = Result(plan, Outcome.DONE, reason)
         self._close_taken_over(plan.steps[: result.steps_done])
-        if plan.founds is not None and result.steps_done:
-            record_successor(plan.clusters, plan.founds)
-        if plan.clusters or plan.founds is not None:
+        if plan.new_cluster_id is not None and result.steps_done:
+            record_successor(plan.clusters, plan.new_cluster_id)
+        if plan.clusters or plan.new_cluster_id is not None:
             # As a side effect, listing retires the plans that this restore or recovery has superseded.
             self.interrupted()
         if result.outcome is not Outcome.REFUSED:

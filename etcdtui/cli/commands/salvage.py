@@ -32,7 +32,7 @@ def salvage(args: argparse.Namespace) -> int:
     given = options(args)
     with opened(args, read_only=False) as session:
         plan = prepared(session, args, given)
-        if plan.founds is None and not (args.dry_run or args.save):
+        if plan.new_cluster_id is None and not (args.dry_run or args.save):
             # This plan only stops the nodes. Scripts expect one JSON object, so its output is held back.
             with contextlib.redirect_stdout(io.StringIO() if args.output == "json" else sys.stdout) as output:
                 code = actions.decide(args, session, plan)

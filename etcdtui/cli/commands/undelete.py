@@ -34,7 +34,7 @@ from etcdtui.ops.shared.backups.address import is_address
 from etcdtui.ops.shared.backups.files import readable as readable_file
 from etcdtui.ops.shared.backups.files import verified_keys
 from etcdtui.ops.shared.backups.snapshots import directory_for, list_snapshots
-from etcdtui.ops.shared.keys.compare import Moment, Source, TracksRecreation, differences
+from etcdtui.ops.shared.keys.compare import Moment, OldValueSource, TracksRecreation, differences
 from etcdtui.ops.shared.keys.deleted_keys import DeletedKeysFile, is_deleted_keys_file
 from etcdtui.ops.shared.keys.key_map import KeyMap
 from etcdtui.ops.shared.keys.names import to_bytes, to_text
@@ -396,7 +396,7 @@ def _source(
     file: SnapshotFile | DeletedKeysFile | None,
     cluster: Callable[[], Session] | None,
     now: Moment | None,
-) -> Source:
+) -> OldValueSource:
     """Return the source that ``--from`` and ``--at`` select.
 
     Args:
@@ -412,7 +412,7 @@ def _source(
         return revisions.saved_deletion(file)
     if args.at == revisions.LAST:
         history = revisions.SnapshotHistory(file, now)
-        source = Source(history, f"{file.path.name}, {revisions.BEFORE}", history)
+        source = OldValueSource(history, f"{file.path.name}, {revisions.BEFORE}", history)
         return (
             source._replace(time_of=revisions.RevisionClock(revisions.history_name(cluster())))
             if cluster
@@ -423,7 +423,7 @@ def _source(
         hint = f"it has the revisions {file.compacted or 1} to {file.revision}"
         raise UsageError(f"{file.path}: revision {revision} is not in it", hint)
     file.at = revision or file.at
-    source = Source(file, f"{file.path.name} (revision {file.at}{when})")
+    source = OldValueSource(file, f"{file.path.name} (revision {file.at}{when})")
     return revisions.dated_by_cluster(source, cluster(), prefix) if cluster else source
 
 

@@ -90,7 +90,7 @@ def print_outcome(
 def _ids_in(plan: Plan | None, state: ClusterState | None) -> frozenset[int]:
     ids: list[int | None] = []
     if plan is not None:
-        ids += [plan.cluster_id, plan.founds, *plan.member_ids]
+        ids += [plan.cluster_id, plan.new_cluster_id, *plan.member_ids]
     if state is not None:
         ids += [state.cluster_id, *(member.id for member in state.members)]
     return frozenset(number for number in ids if number)

@@ -23,7 +23,7 @@ def is_seen_repaired(state: ClusterState, record: OperationRecord) -> bool:
     """Return whether the poll alone proves the repair. Otherwise the data must be read."""
     if record == UNREADABLE or not is_whole(state, record):
         return False
-    if not record.replaces_data or state.cluster_id == record.founds:
+    if not record.replaces_data or state.cluster_id == record.new_cluster_id:
         return True
 
     # The plan has stopped no member. After a reboot, etcd can have the same PID but no data.

@@ -37,7 +37,7 @@ class OperationRecord:
     voters: int = 0
     """The size of the cluster that replaces the old one; 0 if only the membership changes."""
     founds: int = 0
-    """The ID of that cluster, if it is restored from a snapshot."""
+    """The stored name of `new_cluster_id`."""
     joining: tuple[str, ...] = ()
     """The peer URLs of the members to add."""
     leaving: tuple[str, ...] = ()
@@ -54,6 +54,11 @@ class OperationRecord:
     """The etcd processes that ran when the latest plan began."""
     continued: str = ""
     """The start of the latest plan, in the format of `started`, if that is not the first plan."""
+
+    @property
+    def new_cluster_id(self) -> int:
+        """The ID of the cluster that a restore creates; 0 if there is none. It is stored as `founds`."""
+        return self.founds
 
     @property
     def replaces_data(self) -> bool:
@@ -106,7 +111,7 @@ def parse_records(text: str | bytes) -> tuple[OperationRecord, ...]:
 def _is_valid(record: OperationRecord) -> bool:
     has_ids = all(map(_PLAN_ID.fullmatch, (record.id, record.plan)))
     return has_ids and all(
-        0 <= number < 1 << 64 for number in (record.founds, record.revision, record.raft_term)
+        0 <= number < 1 << 64 for number in (record.new_cluster_id, record.revision, record.raft_term)
     )
 
 

@@ -99,7 +99,9 @@ def _requested(request: Request) -> dict[str, str]:
     return addresses
 
 
-def _move(hosts: HostAccess, node: str, address: str, own: MemberSettings, listed: Sequence[str]) -> _Move:
+def _move(
+    hosts: HostAccess, node: str, address: str, settings: MemberSettings, listed: Sequence[str]
+) -> _Move:
     """Determine the hosts in a node's URLs that the address replaces. Raises NodeError."""
     present = hosts.node_addresses(node)
     resolved = (address,) if parse_ip(address) else hosts.resolve_on(node, address)
@@ -111,27 +113,27 @@ def _move(hosts: HostAccess, node: str, address: str, own: MemberSettings, liste
             f"{node}: the host does not have the address {address}",
             f"it has {sanitize(', '.join(present), 200) or 'none'}; configure its network first",
         )
-    gone = [old for old in listen_addresses(own) if old not in present]
-    old_hosts = hosts_of([*listed, own.get(_PEER)])
+    gone = [old for old in listen_addresses(settings) if old not in present]
+    old_hosts = hosts_of([*listed, settings.get(_PEER)])
     if gone and parse_ip(address):
         # If only the address behind a DNS name has changed, the name stays.
         old_hosts = [old for old in old_hosts if parse_ip(old) or ip not in hosts.resolve_on(node, old)]
     behind_names = [old for name in old_hosts if not parse_ip(name) for old in hosts.resolve_on(node, name)]
-    old_ips = [*gone, *(old for old in (*old_hosts, *behind_names) if old in listen_addresses(own))]
+    old_ips = [*gone, *(old for old in (*old_hosts, *behind_names) if old in listen_addresses(settings))]
     is_lost = bool(gone) or any(
         old not in present if parse_ip(old) else not hosts.resolve_on(node, old) for old in old_hosts
     )
     return _Move(address, dict.fromkeys((*old_hosts, *gone), address), dict.fromkeys(old_ips, ip), is_lost)
 
 
-def _changes(own: MemberSettings, move: _Move | None, moves: Mapping[str, _Move]) -> dict[str, str]:
+def _changes(settings: MemberSettings, move: _Move | None, moves: Mapping[str, _Move]) -> dict[str, str]:
     """Return the settings of a node that the moves change."""
     everyone = {old: new for other in moves.values() for old, new in other.advertised.items()}
     hosts: dict[str, Mapping[str, str]] = {"initial-cluster": everyone}
     if move is not None:
         hosts |= dict.fromkeys((_PEER, _CLIENT), move.advertised) | dict.fromkeys(_LISTEN, move.listening)
-    new = {name: with_hosts(own.get(name), mapping) for name, mapping in hosts.items()}
-    return {name: value for name, value in new.items() if value != own.get(name)}
+    new = {name: with_hosts(settings.get(name), mapping) for name, mapping in hosts.items()}
+    return {name: value for name, value in new.items() if value != settings.get(name)}
 
 
 def _listed_urls(state: ClusterState, node: Node) -> tuple[str, ...]:
@@ -166,8 +168,12 @@ def plan_change_address(request: Request) -> Plan:
     }
     dependents = read_dependents(provider, nodes)
     _require_endpoints(provider, dependents.known, moves)
-    changes = {name: _changes(own, moves.get(name), moves) for name, own in current.items()}
-    edits = {name: settings_of(provider).preview_settings(name, own) for name, own in changes.items() if own}
+    changes = {name: _changes(settings, moves.get(name), moves) for name, settings in current.items()}
+    edits = {
+        name: settings_of(provider).preview_settings(name, changed)
+        for name, changed in changes.items()
+        if changed
+    }
     node_changes = {
         name: NodeChange(
             name,
@@ -193,9 +199,9 @@ def plan_change_address(request: Request) -> Plan:
     else:
         urls = {
             name: NewNode(
-                name, *(changes[name].get(key, own.get(key)).split(",")[0] for key in (_PEER, _CLIENT))
+                name, *(changes[name].get(key, settings.get(key)).split(",")[0] for key in (_PEER, _CLIENT))
             )
-            for name, own in current.items()
+            for name, settings in current.items()
         }
         unedited = [change for change in node_changes.values() if change.settings]
         plan = _without_quorum(request, moves, unedited, urls)
@@ -375,10 +381,13 @@ def _without_quorum(
     steps.append(wait_step("wait until all members are healthy", ClusterHealthy(), HEALTHY_TIMEOUT))
     steps.append(compare_step(joined=True))
     keys = "its v3 keys" if v2.loss else "all of its keys"
+    rejoining = []
+    if len(urls) > 1:
+        rejoining.append("the other members' data is archived, and they join again with new member IDs")
     notes = v2.around(
         f"there is no quorum: all members are stopped, and {name} continues alone with {keys}",
         f"{name} has the newest data (raft index {indexes[survivor]}); this is checked again after the stop",
-        *["the other members' data is archived, and they join again with new member IDs"] * (len(urls) > 1),
+        *rejoining,
         task("restart all clients with watches"),
     )
     steps[0] = replace(steps[0], guards=checks(NoQuorum(), *steps[0].guards))

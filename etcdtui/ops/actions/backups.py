@@ -18,15 +18,17 @@ def plan_save(request: Request) -> Plan:
     """Plan to save a snapshot, which changes nothing in the cluster. Raises UsageError."""
     state = request.state
     options = SaveOptions.of(request)
-    recipient = request.kept.recipient
+    recipient = request.snapshot_settings.recipient
     location = str(options.directory)
     location = str(parse(location)) if is_address(location) else location
     row = save_snapshot.source(state)
     keep = options.keep or 0
     days = options.days or 0
     member = row.member_id or 0
-    is_from_profile = keep > 0 and keep == request.kept.keep and not days
-    spares_named = is_from_profile and not save_snapshot.is_own_location(location, request.kept, state.name)
+    is_from_profile = keep > 0 and keep == request.snapshot_settings.keep and not days
+    spares_named = is_from_profile and not save_snapshot.is_own_location(
+        location, request.snapshot_settings, state.name
+    )
 
     args: SaveSnapshot | SaveToStore
     if recipient or is_address(location):
@@ -74,13 +76,13 @@ class SaveOptions(Options):
         "Directory",
         Kind.PATH,
         "on this machine, or an address such as s3://bucket/prod/",
-        default=lambda request: default_location(request.kept, request.state.name),
+        default=lambda request: default_location(request.snapshot_settings, request.state.name),
     )
     keep = option(
         "Snapshots to keep",
         Kind.INT,
         "older snapshots of this cluster in the directory are deleted; 0 keeps all",
-        default=lambda request: request.kept.keep or None,
+        default=lambda request: request.snapshot_settings.keep or None,
     )
     days = option("Delete only if older than (days)", Kind.INT, "if empty, snapshots of any age are deleted")
 

@@ -52,32 +52,32 @@ def bootstrappable(provider: Provider) -> Bootstrappable:
 
 
 def _bootstrap_step(provider: Bootstrappable, step: BootstrapStep) -> Step:
-    own = NoOtherCluster(provider.peer_urls())
+    no_other_cluster = NoOtherCluster(provider.peer_urls())
     return Step.of(
         CheckForBootstrap(step.id) if step.read_only else RunBootstrapStep(step.id),
         step.title,
         step.operation,
-        guards=(own,),
+        guards=(no_other_cluster,),
         verify=Bootstrapped(provider.member_names()) if step.starts else None,
         verify_timeout=HEALTHY_TIMEOUT,
-        undo=_removal_step(step.undo, own, ServesNobody()) if step.undo is not None else None,
+        undo=_removal_step(step.undo, no_other_cluster, ServesNobody()) if step.undo is not None else None,
         final=step.final,
     )
 
 
-def _refuse_other_clusters(own: NoOtherCluster, state: ClusterState) -> None:
+def _refuse_other_clusters(no_other_cluster: NoOtherCluster, state: ClusterState) -> None:
     """Raise GuardRefused if another cluster or an unknown member is running on the planned nodes."""
-    if not (verdict := check_no_other_cluster(own, state)).ok:
+    if not (verdict := check_no_other_cluster(no_other_cluster, state)).ok:
         raise GuardRefused(verdict.reason)
 
 
-def _removal_step(step: BootstrapStep, own: NoOtherCluster, gate: CheckArgs) -> Step:
+def _removal_step(step: BootstrapStep, no_other_cluster: NoOtherCluster, gate: CheckArgs) -> Step:
     """Convert a teardown step or an undo step. `gate` guards the step that stops all members."""
     return Step.of(
         RunBootstrapStep(step.id),
         step.title,
         step.operation,
-        guards=(own, gate) if step.ends else (own,),
+        guards=(no_other_cluster, gate) if step.ends else (no_other_cluster,),
         verify=NodesDown() if step.ends else None,
         verify_timeout=HEALTHY_TIMEOUT,
     )
@@ -153,15 +153,15 @@ def _bootstrapped(args: Bootstrapped, state: ClusterState) -> CheckResult:
     down = [n for n in state.nodes if n.run_state is RunState.FAILED or _is_stopped(n, args)]
     if down:
         # A member that exits because its peers are not up yet is restarted within the grace period.
-        return CheckResult(False, _reasons(down), lost=True, stable_for=NODE_FAILURE_GRACE)
+        return CheckResult(done=False, text=_reasons(down), lost=True, stable_for=NODE_FAILURE_GRACE)
     starting = [n for n in state.nodes if n.run_state is RunState.STARTING and n.detail]
     members = {member.name for member in state.members}
     if state.members_known and (missing := [n for n in args.members if n not in members]):
-        return CheckResult(False, f"{', '.join(map(sanitize, missing))} has not joined yet")
+        return CheckResult(done=False, text=f"{', '.join(map(sanitize, missing))} has not joined yet")
     result = run_check(ClusterHealthy(), state)
     if result.done or not starting:
         return result
-    return CheckResult(False, f"{result.text}; {_reasons(starting)}")
+    return CheckResult(done=False, text=f"{result.text}; {_reasons(starting)}")
 
 
 def _is_stopped(node: Node, args: Bootstrapped) -> bool:
@@ -240,11 +240,12 @@ def plan_destroy(request: Request) -> Plan:
     data = DestroyOptions.of(request).data
     if data not in (KEEP, DELETE):
         raise UsageError(f"data: expected {KEEP} or {DELETE}, got {sanitize(data, 40)!r}")
-    own = NoOtherCluster(provider.peer_urls(), provider.additional_peer_urls())
+    no_other_cluster = NoOtherCluster(provider.peer_urls(), provider.additional_peer_urls())
     steps = tuple(
-        _removal_step(step, own, NameTyped()) for step in provider.teardown_steps(delete=data == DELETE)
+        _removal_step(step, no_other_cluster, NameTyped())
+        for step in provider.teardown_steps(delete=data == DELETE)
     )
-    _refuse_other_clusters(own, request.state)
+    _refuse_other_clusters(no_other_cluster, request.state)
     name = sanitize(request.state.name)
     fate = "delete" if data == DELETE else "archive"
     later = provider.additional_nodes()

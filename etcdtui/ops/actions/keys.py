@@ -158,7 +158,7 @@ def check_writes_accepted(args: WritesAccepted, state: ClusterState) -> Answer:
 def _put(args: PutKey, context: Context) -> str:
     api = voter(context)
     key = to_bytes(args.key)
-    value = to_bytes(get_secret(args.kept))
+    value = to_bytes(get_secret(args.secret_id))
     # A lease whose grant times out has no keys, and expires.
     lease = api.lease_grant(args.ttl, CALL_TIMEOUT) if args.ttl else args.lease
     is_lease_unused = False

@@ -391,7 +391,7 @@ def plan_downgrade(request: Request) -> Plan:
 
 def _downgrade_sentences(state: ClusterState, target: Version) -> tuple[str, ...]:
     low = lowest(state)
-    if low is not None and target.minor < low.minor == (3, 5):
+    if low is not None and low.minor == (3, 5) and target.minor < low.minor:
         return (
             "the cluster version goes down to 3.4 with the first node; 3.4 cannot read users from 3.5, "
             "so it only works without users and authentication",

@@ -1,9 +1,11 @@
 """Steps and checks for users, roles and the access of API servers.
 
-Passwords are not stored. The field ``kept`` is the ID of one in memory, from `executors.put_secret`.
+Passwords are not stored. The field ``secret_id`` is the ID of one in memory, from `executors.put_secret`.
 """
 
 from __future__ import annotations
+
+from msgspec import field
 
 from etcdtui.ops.arguments.base import CheckArgs, Lock, StepArgs
 
@@ -11,7 +13,7 @@ from etcdtui.ops.arguments.base import CheckArgs, Lock, StepArgs
 class CreateRoot(StepArgs, frozen=True):
     verb = "auth.root"
     lock = Lock.CLUSTER
-    kept: str
+    secret_id: str = field(name="kept")
 
 
 class CreateUser(StepArgs, frozen=True):
@@ -20,7 +22,7 @@ class CreateUser(StepArgs, frozen=True):
     verb = "auth.user"
     lock = Lock.CLUSTER
     user: str
-    kept: str
+    secret_id: str = field(name="kept")
     access: str
     prefix: str
 
@@ -30,7 +32,7 @@ class EnableAuth(StepArgs, frozen=True):
 
     verb = "auth.enable"
     lock = Lock.CLUSTER
-    kept: str
+    secret_id: str = field(name="kept")
     own: bool = True
     """See `Step.own_undo`."""
 
@@ -48,7 +50,7 @@ class GrantRoot(StepArgs, frozen=True):
     verb = "auth.grant-root"
     lock = Lock.CLUSTER
     users: tuple[str, ...]
-    kept: str = ""
+    secret_id: str = field(default="", name="kept")
     """Set if etcdtui logs in with root's password."""
     ca_key: tuple[str, ...] = ()
     """The node and path of the CA's key, if etcdtui logs in at `node` with a temporary certificate."""

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from typing import Any
 
+from msgspec import field
+
 from etcdtui.ops.arguments.base import CheckArgs, Lock, StepArgs, Trait
 
 
@@ -17,7 +19,7 @@ class ChangeKey(StepArgs, frozen=True):
 class PutKey(ChangeKey, frozen=True):
     verb = "key.put"
     traits = Trait.EDITS_KEYS
-    kept: str
+    secret_id: str = field(name="kept")
     """The ID of the value in memory, from `executors.put_secret`."""
     lease: int
     ttl: int = 0

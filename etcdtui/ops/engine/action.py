@@ -45,7 +45,8 @@ class Request:
     options: Mapping[str, Any] = field(default_factory=dict)
     """The given options by name. Read them with `Options.of`."""
     plan_id: str = ""
-    kept: Snapshots = field(default_factory=Snapshots)
+    snapshot_settings: Snapshots = field(default_factory=Snapshots)
+    """The section ``snapshots`` of the configuration."""
     reader: Callable[[str], EtcdReader] | None = None
     """Returns an endpoint's client, for review details that are expensive to read. None skips them."""
     scan: Scan | None = None

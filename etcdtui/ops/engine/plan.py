@@ -9,6 +9,8 @@ Stored plans and audit logs keep some terms that the code and the documentation 
 - ``piece``: one of the provider's bootstrap steps
 - ``data.shelve``, ``data.unshelve``: archive a node's data for a restore or recovery, and move it back
 - ``shelf``: the ID of that archive
+- ``kept``: the ID of a password or value that is only in memory
+- ``own``: whether the step itself has made the change, so that it may be undone
 - ``node.set-aside``: archive the data of a node whose member is removed or replaced
 - ``node.discard``: delete the data of a removed node
 - ``node.empty``: replace the volumes of a pod. ``marks`` are their UIDs.
@@ -223,7 +225,7 @@ class Plan:
     dangerous: bool = False
     """Whether the plan may block the cluster or discard data. A schedule never runs such a plan."""
     founds: int | None = None
-    """ID of the new cluster that the plan creates in place of the old one."""
+    """The stored name of `new_cluster_id`."""
     origin: str = ""
     """ID of the interrupted plan whose place this plan takes; empty if there is none."""
     undoes: bool = field(default=False, init=False)
@@ -270,6 +272,11 @@ class Plan:
         object.__setattr__(self, "notes", self.notes or notes_of(self.consequences))
         object.__setattr__(self, "consequences", tuple(line for note in self.notes for line in _lines(note)))
 
+    @property
+    def new_cluster_id(self) -> int | None:
+        """ID of the new cluster that the plan creates in place of the old one. It is stored as `founds`."""
+        return self.founds
+
     def is_elsewhere(self, state: ClusterState) -> bool:
         """Return whether the plan is for a cluster in another place, whatever its ID."""
         if was_recreated(self.location.uid, state.location):
@@ -284,7 +291,7 @@ class Plan:
             return False
         if self.cluster_id is None or state.cluster_id is None:
             return self.cluster_name == state.name
-        return state.cluster_id in (self.cluster_id, self.founds)
+        return state.cluster_id in (self.cluster_id, self.new_cluster_id)
 
     def performs(self, *actions: str) -> bool:
         """Return whether the plan carries out one of these actions. An undo keeps `action`, but does not."""

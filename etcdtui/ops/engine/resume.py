@@ -190,10 +190,10 @@ def _is_superseded(entry: StoredPlan, store: PlanStore) -> bool:
         if not plan.location and was_recreated(plan.place, later.location):
             continue
         # If a clock was set back, the "later" plan may in fact have created this plan's cluster.
-        if later.founds is not None and later.founds in (plan.cluster_id, *plan.clusters):
+        if later.new_cluster_id is not None and later.new_cluster_id in (plan.cluster_id, *plan.clusters):
             continue
         # A recovery that keeps the cluster ID leaves other kinds of plans valid.
-        replaces = later.rebuilds and (plan.action in REBUILDS or later.founds is not None)
+        replaces = later.rebuilds and (plan.action in REBUILDS or later.new_cluster_id is not None)
         if replaces and other.id not in continued and _has_rebuilt(other):
             return True
     return False
@@ -259,7 +259,7 @@ def _is_gone(step: Step, state: ClusterState) -> bool:
 def serves_again(interrupted: InterruptedPlan, state: ClusterState) -> bool:
     """Return whether the cluster that a plan was replacing has quorum again, so clients may be writing."""
     plan = interrupted.entry.plan
-    if not state.members_known or state.cluster_id == plan.founds:
+    if not state.members_known or state.cluster_id == plan.new_cluster_id:
         return False
     is_recovery = any(step.is_a(CopyData, ForceNewCluster) for step in (*interrupted.done, *plan.steps))
     # A recovery adds members only after it has archived the data of the old cluster.

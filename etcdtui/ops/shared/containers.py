@@ -74,9 +74,8 @@ def leave_replacement(request: Request, row: EndpointRow) -> None:
     member = row.member
     if node is None or not node.container:
         return
-    if not (
-        healthy := [voter for voter in state.voters if voter is not row and is_healthy_voter(state, voter)]
-    ):
+    healthy = [voter for voter in state.voters if voter is not row and is_healthy_voter(state, voter)]
+    if not healthy:
         # Its data may be needed for a recovery.
         raise GuardRefused("no other member is healthy", f"see {Command('diagnose')}")
     access = on_hosts(request.provider)

@@ -38,7 +38,7 @@ from etcdtui.providers.local.cluster_file import JsonFile, locked
 from etcdtui.providers.offline import v2store
 from etcdtui.providers.offline.archive import (
     PART,
-    SHELF,
+    UNDOABLE_ARCHIVE,
     Archive,
     NodeData,
     Output,
@@ -162,7 +162,7 @@ class LocalData(RecoverableData):
         """Also archive `files`, and everything else that would be in a new member's way."""
         stamp = stamp or self.now()
         result = super().move_to_archive(stamp)
-        archive = Path(result.archive or self.archive_of(SHELF, stamp).path)
+        archive = Path(result.archive or self.archive_of(UNDOABLE_ARCHIVE, stamp).path)
         for path in filter(Path.exists, files if self._is_elsewhere else (self._real, *files)):
             archive.mkdir(mode=0o700, parents=True, exist_ok=True)
             target = archive / path.name
@@ -176,7 +176,7 @@ class LocalData(RecoverableData):
 
     def plan_unarchive(self, archive_id: str) -> Operation:
         operation = super().plan_unarchive(archive_id)
-        archive = self.archive_of(SHELF, archive_id)
+        archive = self.archive_of(UNDOABLE_ARCHIVE, archive_id)
 
         def perform() -> StepResult | str:
             result = operation.perform()

@@ -29,7 +29,7 @@ from etcdtui.providers.operation import Operation
 from etcdtui.providers.preludes import EXISTS, IN_USE, LIKE, SYNCED
 from etcdtui.providers.script import Script, script, script_file
 
-SHELF, FORMER_MEMBER_ARCHIVE = "shelf", "aside"
+UNDOABLE_ARCHIVE, FORMER_MEMBER_ARCHIVE = "shelf", "aside"
 """The kinds of archives: one that its plan can move back, and one for the data of a former member."""
 PART = "etcdtui-part"
 """The name of the directory that a snapshot is restored to, and the prefix of other work directories."""
@@ -273,11 +273,11 @@ class NodeData(ABC):
         return Archive(path, path)
 
     def archive_path(self, archive_id: str) -> str:
-        return self.archive_of(SHELF, archive_id).data
+        return self.archive_of(UNDOABLE_ARCHIVE, archive_id).data
 
     def plan_archive(self, archive_id: str) -> Operation:
         """Move the data to an archive, together with the node's start settings."""
-        archive = self.archive_of(SHELF, archive_id)
+        archive = self.archive_of(UNDOABLE_ARCHIVE, archive_id)
         conflict = f"{archive.data} holds data already, and {self.data_dir} holds other data"
 
         def perform() -> StepResult:
@@ -339,7 +339,7 @@ class NodeData(ABC):
 
     def plan_unarchive(self, archive_id: str) -> Operation:
         """Move archived data back, and revert the node's start settings. Does nothing without an archive."""
-        archive = self.archive_of(SHELF, archive_id)
+        archive = self.archive_of(UNDOABLE_ARCHIVE, archive_id)
         move = self.with_wal(self.script(self.unarchive_script, archive.data))
         delete = self.script(_DELETE_NOTE, archive.data, self.note_of(archive))
 

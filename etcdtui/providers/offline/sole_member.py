@@ -20,7 +20,7 @@ from etcdtui.model.settings.temporary import Place, temporary_flags
 from etcdtui.model.state.membership import cluster_id, member_id, restore_flags
 from etcdtui.model.state.space import time_for
 from etcdtui.model.text import sanitize
-from etcdtui.providers.offline.archive import MOVE, PART, SHELF, Archive, NodeData
+from etcdtui.providers.offline.archive import MOVE, PART, UNDOABLE_ARCHIVE, Archive, NodeData
 from etcdtui.providers.offline.data_dir import DataFiles, StoredData, inspect_survivor
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.preludes import BECOME, IN_USE, LIKE
@@ -224,7 +224,7 @@ class RecoverableData(NodeData):
         Args:
             sole: the expected method, for the summary.
         """
-        archive = self.archive_of(SHELF, archive_id)
+        archive = self.archive_of(UNDOABLE_ARCHIVE, archive_id)
 
         def perform() -> str:
             with self.stopped("copied"):

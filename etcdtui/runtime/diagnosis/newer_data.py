@@ -33,7 +33,7 @@ def find_newer_data(session: OpenCluster, state: ClusterState) -> Iterator[Findi
     yield from _compare(reader, former)
 
     for record in state.unfinished:
-        if record.replaces_data and state.cluster_id != record.founds and not is_restored(reader):
+        if record.replaces_data and state.cluster_id != record.new_cluster_id and not is_restored(reader):
             yield from _compare(reader, [node.name for node in state.nodes], record.id)
 
 

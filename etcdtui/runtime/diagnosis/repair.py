@@ -65,7 +65,7 @@ def _has_served_since(reader: CopyReader, record: OperationRecord) -> bool:
     served = {
         name: copy.data
         for name, copy in copies.items()
-        if copy.data.raft_term > 1 and copy.data.cluster_id != record.founds
+        if copy.data.raft_term > 1 and copy.data.cluster_id != record.new_cluster_id
     }
     if not served:
         return False
@@ -82,7 +82,7 @@ def _has_served_since(reader: CopyReader, record: OperationRecord) -> bool:
             continue
         # A recovery rewrites the log of its survivor, which then looks restored too.
         is_survivor = data.cluster_id == archive.data.cluster_id and (data.members == 1 or data.removed)
-        if record.founds or not is_survivor:
+        if record.new_cluster_id or not is_survivor:
             return True
     return False
 

@@ -24,7 +24,7 @@ from etcdtui.model.durations import parse_duration
 from etcdtui.model.text import sanitize
 from etcdtui.ops.actions.undelete.deletions import format_time
 from etcdtui.ops.shared.keys import undelete_flags
-from etcdtui.ops.shared.keys.compare import Moment, Source
+from etcdtui.ops.shared.keys.compare import Moment, OldValueSource
 from etcdtui.ops.shared.keys.deleted_keys import DeletedKeysFile
 from etcdtui.runtime.keys.browser import KeyReader, was_compacted
 from etcdtui.runtime.monitoring.history import History, history_file
@@ -408,24 +408,24 @@ def history_name(session: Session) -> str:
     return record_name(session.profile, session.state())
 
 
-def open_source(session: Session, word: str, prefix: bytes) -> Source:
+def open_source(session: Session, word: str, prefix: bytes) -> OldValueSource:
     """Return the keys of a cluster at the point in time that the operator typed. Raises UsageError."""
     if word not in ("", LAST):
-        return dated_by_cluster(Source(*open_revision(session, word)), session, prefix)
+        return dated_by_cluster(OldValueSource(*open_revision(session, word)), session, prefix)
     history = ClusterHistory(session, prefix)
     earlier = f"use {undelete_flags.FROM_SNAPSHOT} for earlier deletions"
     hint = f"history begins at revision {history.first}; {earlier}"
-    return Source(history, BEFORE, history, RevisionClock(history_name(session)), hint)
+    return OldValueSource(history, BEFORE, history, RevisionClock(history_name(session)), hint)
 
 
-def saved_deletion(file: DeletedKeysFile) -> Source:
+def saved_deletion(file: DeletedKeysFile) -> OldValueSource:
     """Return the keys that a deletion has saved."""
     origin = file.origin
     name = f"{file.path.name} (revision {origin.revision} of cluster {origin.cluster_id})"
-    return Source(file, name, SavedDeletion(file), lambda _revision: origin.time)
+    return OldValueSource(file, name, SavedDeletion(file), lambda _revision: origin.time)
 
 
-def dated_by_cluster(source: Source, session: Session, prefix: bytes) -> Source:
+def dated_by_cluster(source: OldValueSource, session: Session, prefix: bytes) -> OldValueSource:
     """Return a source that takes the revisions and times of deletions from the cluster's history."""
     history = ClusterHistory(session, prefix, is_optional=True)
     return source._replace(log=history, time_of=RevisionClock(history_name(session)))

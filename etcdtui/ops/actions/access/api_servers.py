@@ -125,7 +125,7 @@ def grant_step(request: Request, clients: Sequence[ApiClient], notes: list[Note]
     args = GrantRoot(users)
     call = f"Auth.UserAdd(no password) and Auth.UserGrantRole(root) for {names}, unless they exist"
     if password := AllowOptions.of(request).password:
-        args = GrantRoot(users, kept=executors.put_secret(password))
+        args = GrantRoot(users, secret_id=executors.put_secret(password))
         call = f"as root: {call}"
     elif not is_root:
         # Imported here, because cryptography loads slowly.
@@ -161,8 +161,8 @@ def _grant(args: GrantRoot, context: Context) -> str:
 
             api = stack.enter_context(contextlib.closing(dial_as_root(context, args.node, args.ca_key)))
         else:
-            if args.kept and context.provider.observer.log_in is not None:
-                context.provider.observer.log_in(Credentials(ROOT, executors.get_secret(args.kept)))
+            if args.secret_id and context.provider.observer.log_in is not None:
+                context.provider.observer.log_in(Credentials(ROOT, executors.get_secret(args.secret_id)))
                 context.fresh()
             api = voter(context)
         if ROOT not in api.role_names(CALL_TIMEOUT):

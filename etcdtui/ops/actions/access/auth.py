@@ -81,7 +81,7 @@ def check_can_change_users(_args: CanChangeUsers, state: ClusterState) -> Answer
 @executor(CreateRoot)
 def _root(args: CreateRoot, context: Context) -> str:
     api = voter(context)
-    root = Credentials(ROOT, executors.get_secret(args.kept))
+    root = Credentials(ROOT, executors.get_secret(args.secret_id))
     if api.auth_is_on(CALL_TIMEOUT):
         # etcd requires root when auth is enabled
         if ROOT not in api.user_names(CALL_TIMEOUT):  # pragma: no cover
@@ -104,7 +104,7 @@ def _root(args: CreateRoot, context: Context) -> str:
 def _user(args: CreateUser, context: Context) -> str:
     api = voter(context)
     name = args.user
-    user = Credentials(name, executors.get_secret(args.kept))
+    user = Credentials(name, executors.get_secret(args.secret_id))
     exists = name in api.user_names(CALL_TIMEOUT)
     roles = api.user_roles(name, CALL_TIMEOUT) if exists else ()
     # While authentication is disabled, an existing user with no role or only its own role is assumed to be
@@ -132,7 +132,7 @@ def _enable(args: EnableAuth, context: Context) -> StepResult | str:
     if provider.observer.log_in is None:
         raise NotOffered(f"{provider.name}: a {provider.kind} provider has no users")
     before = provider.observer.etcd_user()
-    root = Credentials(ROOT, executors.get_secret(args.kept))
+    root = Credentials(ROOT, executors.get_secret(args.secret_id))
     was_on = api.auth_is_on(CALL_TIMEOUT)
     if not was_on:
         _switch(context, api.auth_enable, on=True)

@@ -112,7 +112,7 @@ def _renew_with_kubeadm(node: str, args: NewFiles, context: Context) -> dict[str
 def are_kubeadm_files_valid(node: str, args: NewFiles, context: Context) -> CheckResult:
     """Check that the renewed certificates have not expired, as with a wrong clock."""
     pki = control_planes(context.provider).kubeadm(node).read()
-    files = [file for file in (pki.files.values() if pki else ()) if file.path in args.paths]
+    files = [file for file in pki.files.values() if file.path in args.paths] if pki else []
     until = min((leaf.not_valid_after_utc for file in files for leaf in load(file.pem)), default=utc_now())
     return CheckResult(until > utc_now(), f"{len(files)} new certificates on {node} last until {until:%F}")
 

@@ -169,11 +169,13 @@ def check_no_member(args: NoMember, state: ClusterState) -> Answer:
 @verification(StaysHealthy)
 def _is_steady(args: StaysHealthy, state: ClusterState) -> CheckResult:
     if not state.members_known:
-        return CheckResult(False, "the member list is not known yet")
+        return CheckResult(done=False, text="the member list is not known yet")
     if unhealthy := unhealthy_members(state, set(args.apart)):
-        return CheckResult(False, ", ".join(unhealthy))
+        return CheckResult(done=False, text=", ".join(unhealthy))
     return CheckResult(
-        True, f"healthy for {args.hold:g} s: {quorum_status(state).sentence()}", stable_for=args.hold
+        done=True,
+        text=f"healthy for {args.hold:g} s: {quorum_status(state).sentence()}",
+        stable_for=args.hold,
     )
 
 
@@ -189,9 +191,11 @@ def _joined(args: JoinedByScript, state: ClusterState) -> CheckResult:
     row = state.row_of_member(member.id) if member is not None else None
     if node is not None and node.run_state is RunState.FAILED:
         text = f"{name} has failed ({sanitize(node.detail)})"
-        return CheckResult(False, text, lost=(node.restarts or 0) >= MAX_NODE_RESTARTS, stable_for=3.0)
+        return CheckResult(
+            done=False, text=text, lost=(node.restarts or 0) >= MAX_NODE_RESTARTS, stable_for=3.0
+        )
     if member is None or row is None:
-        return CheckResult(False, f"{name} has not added itself yet")
+        return CheckResult(done=False, text=f"{name} has not added itself yet")
     return check_voter(state, row, name, set(), args.hold)
 
 

@@ -78,11 +78,11 @@ def _control_plane_tasks(
     if provider.control_planes is None or not member.name:
         return []
     dependents = read_dependents(provider, [node.name for node in state.nodes if not node.unreachable])
-    own = [dependent for dependent in dependents.known if row.node and dependent.node == row.node.name]
+    on_node = [dependent for dependent in dependents.known if row.node and dependent.node == row.node.name]
     others = sorted(
-        (d for d in dependents.known if d not in own), key=lambda dependent: not dependent.is_ready
+        (d for d in dependents.known if d not in on_node), key=lambda dependent: not dependent.is_ready
     )
-    if not others or (row.node and not row.node.unreachable and not own):
+    if not others or (row.node and not row.node.unreachable and not on_node):
         return dependents.warnings()
     tasks = provider.control_planes.tasks_after_removal(others[0].node, [member.name])
     return [*dependents.warnings(), *map(task, tasks)]

@@ -89,7 +89,7 @@ def _last_before_loss(request: Request, loss: DataLoss) -> str | None:
     """Return the last snapshot of the lost data. Later ones can be snapshots of the emptied store."""
     state = request.state
     candidates = list[snapshots.Saved]()
-    for place in filter(None, (request.kept.to, str(snapshots.directory_for(state.name)))):
+    for place in filter(None, (request.snapshot_settings.to, str(snapshots.directory_for(state.name)))):
         # Planning a restore downloads its snapshot, which a diagnosis must not do.
         if not is_address(place):
             with suppress(snapshots.SnapshotError):
@@ -371,7 +371,7 @@ def plan_recover_quorum(request: Request) -> Plan:
     name = sanitize(node.name)
     gone = _quorum_lost_guard(request, held)
     v2 = plan_transfer(request, [node.name], is_recovery=True)
-    if data_of(provider).tools is not None and not any(own.container for _, own in pairs):
+    if data_of(provider).tools is not None and not any(pair_node.container for _, pair_node in pairs):
         recovery = force_new_cluster(request, pairs, chosen, held, v2)
         steps = (
             *recovery.stops,
@@ -472,12 +472,12 @@ def force_new_cluster(
     data = held.get(node.name)
     founds = survivor.founds
     others = [pair for pair in pairs if pair[1].name != node.name]
-    own = recovery_steps.held_clusters([chosen], {node.name: data} if data else {})
-    if own and request.state.cluster_id not in (None, *own):
+    survivor_clusters = recovery_steps.held_clusters([chosen], {node.name: data} if data else {})
+    if survivor_clusters and request.state.cluster_id not in (None, *survivor_clusters):
         # The other nodes have formed a cluster with other IDs, so its member list does not apply.
         row = None
         others = [(None, other) for _, other in others]
-        founds = founds or own[0]
+        founds = founds or survivor_clusters[0]
     start = nodes.start_step(provider, row, node, wait=False, guard=False)
     steps = (
         *v2.steps,
@@ -544,10 +544,10 @@ def _writes_lost_by_recovery(
     yield effect(
         f"writes that never reached {name} will be lost, even acknowledged ones: {position}", topic=Topic.LOSS
     )
-    own = held.get(chosen[1].name)
-    if own is not None and own.raft_index > own.recovered_index:
+    survivor_data = held.get(chosen[1].name)
+    if survivor_data is not None and survivor_data.raft_index > survivor_data.recovered_index:
         yield warning(
-            f"its entries after raft index {own.recovered_index} are lost too: "
+            f"its entries after raft index {survivor_data.recovered_index} are lost too: "
             "its WAL is damaged there, or continues with an uncommitted change of the membership",
             topic=Topic.LOSS,
         )

@@ -169,7 +169,7 @@ def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan
         *salvage_file.describe(rescued),
         *salvage_file.compare_with_backup(
             rescued,
-            filter(None, (default_directory, request.kept.to)),
+            filter(None, (default_directory, request.snapshot_settings.to)),
             Identity.of(request.state)._replace(cluster_id=""),
         ),
         *copies.describe_others(choice),
@@ -204,7 +204,7 @@ def _confirm(args: ConfirmSalvage, context: Context) -> str:
 def _second_plan(plan: Plan) -> Remedy | None:
     """Offer the restore after a plan that only stopped the nodes."""
     options = tuple((name, str(value)) for name, value in plan.options.items())
-    return Remedy(SALVAGE.id, plan.target, options) if plan.founds is None else None
+    return Remedy(SALVAGE.id, plan.target, options) if plan.new_cluster_id is None else None
 
 
 class SalvageOptions(DirectoryOption):

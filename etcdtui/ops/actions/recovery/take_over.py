@@ -36,7 +36,7 @@ from etcdtui.ops.shared.recovery.alarms import CLEAR_ALARMS
 from etcdtui.ops.shared.recovery.steps import RESTART_WATCHERS
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import data_of, is_managed
-from etcdtui.providers.offline.archive import SHELF
+from etcdtui.providers.offline.archive import UNDOABLE_ARCHIVE
 from etcdtui.providers.offline.conflicts import KEEP_ONE, conflict_with_serving, rival_clusters
 from etcdtui.providers.offline.data_dir import (
     DataDamaged,
@@ -160,7 +160,7 @@ def _record_from_archives(request: Request) -> OperationRecord | None:
         return None
 
     newest = max(archives, key=lambda archive: archive.modified)
-    archive_id = newest.path.rpartition(f"{SHELF}-")[2]
+    archive_id = newest.path.rpartition(f"{UNDOABLE_ARCHIVE}-")[2]
     if not archive_id.isalnum():
         return None
     return OperationRecord(archive_id, archive_id, "the restore or recovery", "", "", voters=len(holders))
@@ -238,8 +238,10 @@ def _read_copies(
 
         current = copy.data
         # A recovery without space for a copy has used up the archive.
-        is_survivor = not record.founds and current.members == 1 and bool(current.removed)
-        is_new = not current.empty and (is_archived or is_survivor or current.cluster_id == record.founds)
+        is_survivor = not record.new_cluster_id and current.members == 1 and bool(current.removed)
+        is_new = not current.empty and (
+            is_archived or is_survivor or current.cluster_id == record.new_cluster_id
+        )
         return _Copies(node, current, archive, is_archived, is_new, copy.fingerprint)
 
     results = parallel("data", lambda node: (node.name, attempt(lambda: read(node))), holders)
@@ -330,7 +332,7 @@ def _go_back(
     _require_one_cluster(old)
     moved = [copy for copy in copies.values() if copy.is_new or copy.current.empty]
     steps = [*_move_back_steps(request, record, moved), _end_step(record)]
-    if record.founds:
+    if record.new_cluster_id:
         steps.append(recovery_steps.unstage_step(request.provider, tuple(copies)))
     quorum = quorum_of(max((data.members for data in old.values()), default=1))
     has_earlier = any(earlier.replaces_data for earlier in request.state.unfinished[:-1])
@@ -395,7 +397,9 @@ def _move_back_steps(request: Request, record: OperationRecord, copies: Sequence
 
 def _new_id(copy: _Copies, record: OperationRecord) -> int:
     """Return `ArchiveData.founds`. A survivor without an archive has the only copy, and must not be moved."""
-    return copy.current.cluster_id if record.founds and not copy.is_archived else record.founds
+    return (
+        copy.current.cluster_id if record.new_cluster_id and not copy.is_archived else record.new_cluster_id
+    )
 
 
 def _start_steps(request: Request, starting: Sequence[Node]) -> list[Step]:

@@ -15,7 +15,7 @@ from etcdtui.etcd.values import KeyValue
 from etcdtui.model.kubernetes.keys import NAMESPACES, VOLUMES, KubernetesKey
 from etcdtui.model.kubernetes.objects import identity
 from etcdtui.ops.shared.keys.catalog import Catalog
-from etcdtui.ops.shared.keys.compare import Source
+from etcdtui.ops.shared.keys.compare import OldValueSource
 from etcdtui.ops.shared.keys.key_map import KeyMap
 from etcdtui.ops.shared.keys.objects import body_of, field, is_terminating, read_volume
 
@@ -97,7 +97,7 @@ def before_terminating(
 class Deletions:
     """Describes the deletions in the log of a source."""
 
-    def __init__(self, source: Source, catalog: Catalog) -> None:
+    def __init__(self, source: OldValueSource, catalog: Catalog) -> None:
         self._log = source.log
         self._time_of = source.time_of
         self._catalog = catalog
@@ -174,7 +174,8 @@ class Deletions:
             if not self.has_survived(key, began) and began <= (deletion := self.of_container(key)).revision:
                 yield key, deletion
         stored = identity(last.value)
-        keys = [self._catalog.find_owner(owner, parts) for owner in (stored.owners if stored else ())]
+        owners = stored.owners if stored else ()
+        keys = [self._catalog.find_owner(owner, parts) for owner in owners]
         if parts.resource == VOLUMES and (volume := read_volume(last.value)) and volume.is_released:
             keys.append(volume.claim_key(last.key))
         yield from ((key, self.of(key)) for key in keys if key and not self.has_survived(key, began))

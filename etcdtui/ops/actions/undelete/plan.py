@@ -21,7 +21,7 @@ from etcdtui.ops.engine.answers import Answer, allow, refuse
 from etcdtui.ops.engine.executors import Context, executor, report_progress
 from etcdtui.ops.engine.plan import Plan, Step, all_args
 from etcdtui.ops.engine.records.store import PlanStore
-from etcdtui.ops.shared.keys.compare import LiveCluster, Source
+from etcdtui.ops.shared.keys.compare import LiveCluster, OldValueSource
 from etcdtui.ops.shared.keys.names import join_names, to_text
 from etcdtui.ops.shared.keys.objects import describe
 from etcdtui.ops.shared.maintenance.checks import QUOTA_FULL_PERCENT
@@ -29,7 +29,7 @@ from etcdtui.ops.shared.maintenance.executors import voter
 
 
 def prepare(
-    request: Request, store: PlanStore, source: Source, now: LiveCluster, options: UndeleteFilter
+    request: Request, store: PlanStore, source: OldValueSource, now: LiveCluster, options: UndeleteFilter
 ) -> tuple[Plan, Review]:
     """Select keys and return the plan that restores them. Call `discard` with its ID afterwards.
 
@@ -72,7 +72,7 @@ def discard(plan_id: str, store: PlanStore) -> None:
 
 
 def _plan(
-    request: Request, source: Source, review: Review, count: int, size: int, *, overwrites: bool
+    request: Request, source: OldValueSource, review: Review, count: int, size: int, *, overwrites: bool
 ) -> Plan:
     step = Step.of(
         UndeleteKeys(request.plan_id, count, size),

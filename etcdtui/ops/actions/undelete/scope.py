@@ -12,7 +12,7 @@ from etcdtui.model.kubernetes.objects import identity
 from etcdtui.ops.actions.undelete.deletions import Deletions
 from etcdtui.ops.shared.keys import undelete_flags as flags
 from etcdtui.ops.shared.keys.catalog import Catalog
-from etcdtui.ops.shared.keys.compare import Moment, Source
+from etcdtui.ops.shared.keys.compare import Moment, OldValueSource
 from etcdtui.ops.shared.keys.names import OWN_PREFIX, matches, to_text
 from etcdtui.ops.shared.keys.objects import body_of, field, read_volume, uid_of
 
@@ -53,7 +53,7 @@ class UndeleteFilter:
 
     def excludes(self, key: bytes) -> bool:
         """Return whether a key is etcdtui's own, or is ruled out by ``--except``."""
-        is_own = key.startswith(OWN_PREFIX) or key == self.lock_key != b""
+        is_own = key.startswith(OWN_PREFIX) or (self.lock_key != b"" and key == self.lock_key)
         return is_own or (bool(self.excluded) and _matches_any(key, self.excluded))
 
 
@@ -64,7 +64,7 @@ def _matches_any(key: bytes, patterns: tuple[str, ...]) -> bool:
 class Scope:
     """Applies a filter to the keys of a source. It only reads. `now` is None without a cluster."""
 
-    def __init__(self, options: UndeleteFilter, source: Source, now: Moment | None) -> None:
+    def __init__(self, options: UndeleteFilter, source: OldValueSource, now: Moment | None) -> None:
         self.options = options
         self.source = source
         self.catalog = Catalog(source.then, now)
@@ -99,7 +99,7 @@ class Scope:
         if parts.resource == VOLUMES and (volume := read_volume(kv.value)):
             return volume.claim_namespace
         stored = identity(kv.value)
-        if not stored or not depth < _MAX_OWNER_DEPTH:
+        if not stored or depth >= _MAX_OWNER_DEPTH:
             return ""
 
         for owner in stored.owners:

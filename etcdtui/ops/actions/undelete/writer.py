@@ -126,7 +126,9 @@ class Writer:
             return current is not None
         old = identity(chosen.value)
         new = identity(current.value)
-        return not chosen.revision and old is not None and new is not None and old.uid == new.uid != ""
+        if chosen.revision or old is None or new is None:
+            return False
+        return old.uid != "" and old.uid == new.uid
 
     def _explain(self, chosen: ChosenKey) -> str:
         current = self._api.get(chosen.key, CALL_TIMEOUT)

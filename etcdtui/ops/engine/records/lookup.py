@@ -30,7 +30,11 @@ def belongs_to(entry: StoredPlan, state: ClusterState) -> bool:
     if not is_same_place(plan, state.name, state.location):
         return False
     # The archives of a rebuild stay on the nodes, whichever cluster runs there now.
-    is_same_cluster = plan.cluster_id is None or state.cluster_id in (None, plan.cluster_id, plan.founds)
+    is_same_cluster = plan.cluster_id is None or state.cluster_id in (
+        None,
+        plan.cluster_id,
+        plan.new_cluster_id,
+    )
     return is_same_cluster or plan.action in REBUILDS
 
 

@@ -90,7 +90,7 @@ def gives_up_quorum(plan: Plan, state: ClusterState) -> bool:
 def _rebuilds(plan: Plan) -> bool:
     """Return whether the purpose of a plan is a working cluster, so that it must end with one."""
     is_recovery = plan.action == "recover-quorum" or any(step.is_a(CopyData) for step in plan.steps)
-    return not plan.undoes and (is_recovery or plan.founds is not None)
+    return not plan.undoes and (is_recovery or plan.new_cluster_id is not None)
 
 
 def check_step(required: Collection[Subject]) -> Step:

@@ -25,7 +25,7 @@ def identity_answers(plan: Plan, state: ClusterState, done: int = 0) -> list[Ans
         done: the number of completed steps. Members that those steps removed need not exist.
     """
     gone = removed_by(plan.steps[:done])
-    cluster = SameCluster(plan.cluster_id, plan.founds, plan.location.uid)
+    cluster = SameCluster(plan.cluster_id, plan.new_cluster_id, plan.location.uid)
     present = MembersPresent(tuple(mid for mid in plan.member_ids if mid not in gone))
     answers = [
         replace(_same_cluster(cluster, state), check=Check.of(cluster)),

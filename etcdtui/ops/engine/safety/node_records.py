@@ -148,7 +148,7 @@ def describe(plan: Plan, operator: Mapping[str, str | None], started: str) -> Op
             dict.fromkeys(f"the directory *{archive.shelf} of {archive.node}" for archive in archives)
         ),
         voters=restored or int(plan.has(Trait.FOUNDS)),
-        founds=(plan.founds or 0) if restored else 0,
+        founds=(plan.new_cluster_id or 0) if restored else 0,
         joining=tuple(dict.fromkeys(url for step in joins for url in step.args.get("peer_urls") or ())),
         leaving=tuple(url for removal in all_args(plan.steps, RemoveMember) for url in removal.peer_urls),
         revision=seen.revision,

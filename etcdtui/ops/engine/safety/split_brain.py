@@ -28,7 +28,7 @@ def stop_foreign_nodes(provider: Provider, plan: Plan, executed: int, state: Clu
     # A plan that was made while all pods were down has no cluster ID.
     majority = (cluster for cluster, count in counts.items() if 2 * count > len(state.nodes))
     expected = next(
-        (cluster for cluster in (plan.founds, plan.cluster_id, *majority) if cluster in counts), None
+        (cluster for cluster in (plan.new_cluster_id, plan.cluster_id, *majority) if cluster in counts), None
     )
     started = set(_started_nodes(plan.steps[:executed], state))
     return "; ".join(

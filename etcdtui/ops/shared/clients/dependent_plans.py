@@ -175,7 +175,7 @@ def _outage_warnings(plan: Plan, state: ClusterState, dependents: Sequence[Depen
         for dependent in dependents
         if dependent.readiness is not Readiness.NOT_READY or dependent.is_new
     ]
-    is_last = len(dependents) > len(working) == 1 and not working[0].is_new
+    is_last = len(dependents) > 1 and len(working) == 1 and not working[0].is_new
     if is_last and any(_stops(s) and _affected(s, working) for s in plan.steps):
         yield warning(f"only {working[0].label} is ready, and this plan interrupts it")
     elif lost := lost_dependents(plan.steps, state, (d for d in working if not d.is_pod)):

@@ -244,22 +244,22 @@ def _of_former_members(facts: Facts) -> Iterator[Discarded]:
 
 
 def _against_other_nodes(copy: Directory, reader: CopyReader) -> Side:
-    """Without a leader, it is enough that one other node has the writes."""
+    """Without a leader, the writes are safe if any other node has them."""
     if isinstance(copy.copy, Unknown):
         return copy.copy
     if copy.copy.is_blank:
         return Proof.NO_WRITES
 
-    own: list[OwnWrites] = []
+    proofs: list[OwnWrites] = []
     for other in reader.read(node.name for node in reader.state.nodes if node.name != copy.node):
         writes = reader.own_writes(copy, reader.directory(other))
         if isinstance(writes, Proof):
             return writes
         if isinstance(writes, OwnWrites):
-            own.append(writes)
-    if not own:
+            proofs.append(writes)
+    if not proofs:
         return Unknown("the cluster has no leader")
-    return own[0] if len(set(own)) == 1 else OwnWrites()
+    return proofs[0] if len(set(proofs)) == 1 else OwnWrites()
 
 
 def _unless_given_up(facts: Facts, copy: Directory, discarded: Discarded) -> Discarded:
@@ -299,7 +299,7 @@ def _of_operation(facts: Facts, record: OperationRecord) -> Iterator[Discarded]:
         for node in reader.read((node.name for node in facts.state.nodes), record.id)
     ]
     comparisons = {archive: reader.compare_with_cluster(archive) for archive in archives if has_data(archive)}
-    is_intended = facts.state.cluster_id == record.founds or is_restored(reader)
+    is_intended = facts.state.cluster_id == record.new_cluster_id or is_restored(reader)
 
     # One compared archive shows whether the cluster has the old data. Lost hosts then block nothing.
     unknown = [comparison.copy for comparison in comparisons.values() if isinstance(comparison.copy, Unknown)]
@@ -369,7 +369,7 @@ def _way_to_keep(facts: Facts, copy: DataCopy | Unknown) -> str:
     forward = facts.interrupted.forward
     is_foreign = False
     if isinstance(copy, DataCopy) and not all_args(forward.executed, CopyData):
-        is_new = copy.data.cluster_id == forward.entry.plan.founds
+        is_new = copy.data.cluster_id == forward.entry.plan.new_cluster_id
         is_foreign = not is_new and not ReviewedData.of(forward).has_log_of(copy)
         if is_foreign and forward.is_mid_rebuild and not copy.data.start.is_restored:
             # Keeping that cluster would give up all earlier data.
@@ -388,7 +388,7 @@ def _can_turn_around(facts: Facts, interrupted: InterruptedPlan, copy: DataCopy 
         return can_undo(interrupted, facts.state)
 
     forward = interrupted.forward
-    is_new = isinstance(copy, DataCopy) and copy.data.cluster_id == forward.entry.plan.founds
+    is_new = isinstance(copy, DataCopy) and copy.data.cluster_id == forward.entry.plan.new_cluster_id
     is_made_by_plan = is_new or bool(all_args(forward.executed, CopyData))
     return is_made_by_plan and not serves_again(forward, facts.state)
 
@@ -400,14 +400,14 @@ def _against_archive(facts: Facts, move: ArchiveData, copy: DataCopy) -> Side | 
     # A recovery restores the survivor's database too, and may keep the cluster ID.
     executed = facts.interrupted.forward.executed if facts.interrupted else ()
     is_survivor = any(survivor.node == move.node for survivor in all_args(executed, CopyData))
-    is_restored_by_plan = is_survivor or copy.data.cluster_id == facts.plan.founds
+    is_restored_by_plan = is_survivor or copy.data.cluster_id == facts.plan.new_cluster_id
     since_restore = writes_since_restore(copy)
     if isinstance(since_restore, Proof) or (is_restored_by_plan and isinstance(since_restore, OwnWrites)):
         return since_restore
 
     # Earlier releases named the archive only in the step that moves it back.
-    shelves = [back.shelf for back in all_args(facts.plan.steps, UnarchiveData) if back.node == move.node]
-    archive_id = move.makes_way_for or next(iter(shelves), "")
+    archive_ids = [back.shelf for back in all_args(facts.plan.steps, UnarchiveData) if back.node == move.node]
+    archive_id = move.makes_way_for or next(iter(archive_ids), "")
     if not archive_id:
         return OwnWrites()
 

@@ -139,14 +139,14 @@ def content_of(interrupted: InterruptedPlan, node: str, copy: DataCopy) -> Conte
     if data.empty:
         return Content.EMPTY
 
-    founds = interrupted.entry.plan.founds
+    new_cluster_id = interrupted.entry.plan.new_cluster_id
     founded = [step for step in interrupted.executed if step.has(Trait.FOUNDS) and step.node == node]
     # A recovery can keep the cluster ID, and its survivor then has the old writes.
     is_recovered = (
         any(not step.is_a(RestoreNode) for step in founded)
         and data.cluster_id in interrupted.entry.plan.clusters
     )
-    if founded and (data.cluster_id == founds or is_recovered):
+    if founded and (data.cluster_id == new_cluster_id or is_recovered):
         return Content.NEW
 
     reviewed = ReviewedData.of(interrupted)

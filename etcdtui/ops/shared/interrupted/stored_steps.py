@@ -55,25 +55,25 @@ def _with_current_data(plan: Plan, state: ClusterState, provider: Provider) -> P
 
 def _with_way_made(undo: Plan, interrupted: InterruptedPlan, reader: CopyReader) -> Plan:
     """Archive the data that someone else has put where an archive is to be moved back."""
-    shelves = {back.node: back.shelf for back in reversed(all_args(undo.steps, UnarchiveData))}
+    archive_ids = {back.node: back.shelf for back in reversed(all_args(undo.steps, UnarchiveData))}
     forward = interrupted.forward
-    if not shelves or forward.entry.plan.undoes:
+    if not archive_ids or forward.entry.plan.undoes:
         return undo
 
     foreign = foreign_nodes(forward, reader)
     moved = {move.node for move in all_args(undo.steps, ArchiveData)}
     added = []
-    for name, copy in split(reader.read((*shelves, *foreign)))[0].items():
+    for name, copy in split(reader.read((*archive_ids, *foreign)))[0].items():
         node = reader.state.node(name)
         if node is None or copy.data.empty or (name in moved and name not in foreign):
             continue
-        archive = reader.read([name], shelves[name])[name] if name in shelves else NO_DATA
+        archive = reader.read([name], archive_ids[name])[name] if name in archive_ids else NO_DATA
         has_archive = isinstance(archive, Unknown) or not archive.data.empty
         if name in foreign and not has_archive:
             text = f"cannot undo: {sanitize(name)} has the data of another cluster now, and no archive"
             raise GuardRefused(text, "keep the cluster as it is", command=interrupted.command("forget"))
         if has_archive and name not in moved:
-            added.append(make_way_step(reader.provider, node, shelves[name], undo.id))
+            added.append(make_way_step(reader.provider, node, archive_ids[name], undo.id))
 
     # All new data goes before any old data returns, so that a reboot cannot start both clusters.
     at = next(index for index, step in enumerate(undo.steps) if step.is_a(UnarchiveData))
@@ -82,10 +82,14 @@ def _with_way_made(undo: Plan, interrupted: InterruptedPlan, reader: CopyReader)
 
 def _without_needless_moves(undo: Plan, interrupted: InterruptedPlan, reader: CopyReader) -> Plan:
     """Leave the nodes running whose old data is back already."""
-    shelves = {move.node: move.shelf for move in all_args(undo.steps, UnarchiveData)}
-    back = [name for name, shelf in shelves.items() if _runs_on_old_data(name, shelf, interrupted, reader)]
+    archive_ids = {move.node: move.shelf for move in all_args(undo.steps, UnarchiveData)}
+    back = [
+        name
+        for name, archive_id in archive_ids.items()
+        if _runs_on_old_data(name, archive_id, interrupted, reader)
+    ]
     # Pods are stopped together, or not at all.
-    must_stop_all = bool(all_args(undo.steps, StopAll)) and len(back) < len(shelves)
+    must_stop_all = bool(all_args(undo.steps, StopAll)) and len(back) < len(archive_ids)
     if not back or must_stop_all:
         return undo
 
@@ -93,7 +97,7 @@ def _without_needless_moves(undo: Plan, interrupted: InterruptedPlan, reader: Co
     for step in undo.steps:
         is_back = step.node in back
         if is_back and step.is_a(UnarchiveData):
-            steps.append(revert_settings_step(step.node, shelves[step.node]))
+            steps.append(revert_settings_step(step.node, archive_ids[step.node]))
         elif not step.is_a(StopAll) and not (is_back and step.is_a(StopNode, ArchiveData)):
             steps.append(step)
 
@@ -101,13 +105,13 @@ def _without_needless_moves(undo: Plan, interrupted: InterruptedPlan, reader: Co
     return replace(undo, steps=tuple(steps), notes=(kept, *undo.notes))
 
 
-def _runs_on_old_data(name: str, shelf: str, interrupted: InterruptedPlan, reader: CopyReader) -> bool:
+def _runs_on_old_data(name: str, archive_id: str, interrupted: InterruptedPlan, reader: CopyReader) -> bool:
     """Return True only if both the data directory and the archive were read."""
     node = reader.state.node(name)
     if node is None or not node.run_state.has_process:
         return False
 
-    archive = reader.read([name], shelf)[name]
+    archive = reader.read([name], archive_id)[name]
     if isinstance(archive, Unknown) or not archive.data.empty or archive.fingerprint:
         return False
     current = reader.read([name])[name]

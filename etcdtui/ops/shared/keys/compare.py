@@ -54,7 +54,7 @@ class TracksRecreation(Protocol):
         """Return whether a key was written after its last deletion."""
 
 
-class Source(NamedTuple):
+class OldValueSource(NamedTuple):
     """The origin of the old values."""
 
     then: Moment

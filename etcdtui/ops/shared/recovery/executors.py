@@ -174,7 +174,7 @@ def _force_new(args: ForceNewCluster, context: Context) -> Operation:
     node = args.node
     held = stored_data(provider, node)
     if isinstance(held, Unknown) or held.members != 1:
-        shelf = "copied" if isinstance(held, Unknown) or held.empty else f"copied-{held.member_id:x}"
-        data_of(provider).plan_archive(node, shelf).run()
-        _copy(CopyData(node, shelf, keep=False), context)
+        archive_id = "copied" if isinstance(held, Unknown) or held.empty else f"copied-{held.member_id:x}"
+        data_of(provider).plan_archive(node, archive_id).run()
+        _copy(CopyData(node, archive_id, keep=False), context)
     return lifecycle_of(provider).plan_start(node)

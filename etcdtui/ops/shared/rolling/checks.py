@@ -106,7 +106,12 @@ def is_healthy(state: ClusterState, row: EndpointRow) -> bool:
     """Return whether a row's member is a healthy voter, or a learner that knows the leader."""
     status = row.reading.status
     if row.member is not None and row.member.is_learner:
-        return row.reading.answered and status is not None and status.leader == state.leader_id != 0
+        return (
+            row.reading.answered
+            and status is not None
+            and status.leader != 0
+            and status.leader == state.leader_id
+        )
     return is_healthy_voter(state, row)
 
 

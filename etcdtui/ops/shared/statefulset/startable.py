@@ -43,7 +43,7 @@ def check_pods_return(facts: Facts) -> Answers:
     reasons = list(filter(None, map(parts.pods.template_problem, names if restarts_only else ())))[:1]
     image = next((change.image for change in all_args(plan.steps, RestartWithVersion)), "")
     pods = name_list(names)
-    if names and (not facts.is_diagnosis):
+    if names and not facts.is_diagnosis:
         for problem in parts.pods.creation_problems(names, image):
             if isinstance(problem, Unknown):
                 yield Unknown(f"whether Kubernetes would create {pods} again ({problem.reason})")

@@ -20,7 +20,7 @@ from etcdtui.ops.actions.undelete.deletions import Deletion, format_time
 from etcdtui.ops.actions.undelete.plan import discard, prepare
 from etcdtui.ops.actions.undelete.scope import Scope, UndeleteFilter
 from etcdtui.ops.engine.plan import Outcome, Plan, Result
-from etcdtui.ops.shared.keys.compare import Source, differences
+from etcdtui.ops.shared.keys.compare import OldValueSource, differences
 from etcdtui.ops.shared.keys.deleted_keys import DeletedKeysFile, is_deleted_keys_file
 from etcdtui.ops.shared.keys.names import to_bytes, to_text
 from etcdtui.runtime.keys.browser import was_compacted
@@ -64,7 +64,7 @@ class SecretDiff(Panel[None]):
 class _Opened(NamedTuple):
     """The point in time that the cluster is compared with."""
 
-    source: Source
+    source: OldValueSource
     suggestions: tuple[tuple[str, int], ...]
     """Other points in time: how long ago, and the revision."""
 
@@ -173,7 +173,7 @@ class UndeleteScreen(ListScreen[_Row, bool]):
         prefix = self._options.prefix
         file = self._snapshot
         if file is not None:
-            source = Source(file, f"{sanitize(file.path.name)} (revision {file.at})")
+            source = OldValueSource(file, f"{sanitize(file.path.name)} (revision {file.at})")
             return _Opened(dated_by_cluster(source, session, prefix), ())
         if self._saved is not None:
             if not is_deleted_keys_file(self._saved):

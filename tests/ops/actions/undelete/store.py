@@ -8,7 +8,7 @@ from etcdtui.ops.actions.undelete.chosen import ChosenKeys
 from etcdtui.ops.actions.undelete.review import Review
 from etcdtui.ops.actions.undelete.scope import Scope, UndeleteFilter
 from etcdtui.ops.actions.undelete.selection import Selector
-from etcdtui.ops.shared.keys.compare import Source
+from etcdtui.ops.shared.keys.compare import OldValueSource
 
 
 def stored(kind="Any", uid="u", *owners, terminating=False, metadata=None, **fields):
@@ -69,13 +69,13 @@ class Store:
 
     def history(self):
         log = History(self)
-        return Source(log, "the history", log)
+        return OldValueSource(log, "the history", log)
 
     def snapshot(self):
         """Return a copy as a source whose deletions are dated by this store."""
         copy = Store()
         copy.revision, copy.versions = self.revision, {key: [*kvs] for key, kvs in self.versions.items()}
-        return Source(copy, "the snapshot", History(self))
+        return OldValueSource(copy, "the snapshot", History(self))
 
 
 class History:

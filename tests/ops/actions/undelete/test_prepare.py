@@ -12,7 +12,7 @@ from etcdtui.ops.actions.undelete.plan import discard, prepare
 from etcdtui.ops.actions.undelete.scope import UndeleteFilter
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.records.store import PlanStore
-from etcdtui.ops.shared.keys.compare import Source
+from etcdtui.ops.shared.keys.compare import OldValueSource
 from tests.ops.actions.undelete.objects import JOB, SHOP, WEB
 from tests.ops.actions.undelete.store import Store, stored
 from tests.ops.worlds import PlanningProvider, simple
@@ -26,7 +26,7 @@ def value_files():
 
 def planned(plans, now, then=THEN, prefix=b"/app/", name="p2"):
     request = Request(simple(3), PlanningProvider(), plan_id=name)
-    return prepare(request, plans, Source(then, "revision 7"), now, UndeleteFilter(prefix))[0]
+    return prepare(request, plans, OldValueSource(then, "revision 7"), now, UndeleteFilter(prefix))[0]
 
 
 def test_values_are_kept_while_the_plan_can_be_resumed(tmp_path):
