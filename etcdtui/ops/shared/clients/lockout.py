@@ -165,7 +165,7 @@ def guarded(plan: Plan, lockouts: Sequence[Lockout], hint: str) -> Plan:
     """Raise GuardRefused for a certain lockout. For a possible one, return a plan that needs an override."""
     if not (reason := require_access(lockouts, hint)):
         return plan
-    if plan.new_cluster_id and all(obstacle.unknown for obstacle, _ in lockouts):
+    if plan.new_cluster_id and all(client.unknown for client, _ in lockouts):
         # A cluster that needs a restore can rarely be read, and that must not block its recovery.
         return replace(plan, notes=(*plan.notes, warning(reason)))
     return with_override(plan, reason)

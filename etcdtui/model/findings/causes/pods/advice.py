@@ -56,7 +56,7 @@ def _repair(incident: Incident, row: EndpointRow, pod: Pod, failure: startup.Fai
     path = match[1] if (match := _PATH.search(error)) else data_dir
     mount = _mount_of(pod, path)
     kind = pod.mounts.get(mount, "")
-    volume = next((at for at, mounted in pod.mounts.items() if mounted == _CLAIM), "")
+    volume = next((at for at, mount_kind in pod.mounts.items() if mount_kind == _CLAIM), "")
     is_denied = code is Code.PERMISSION_DENIED
     if code is Code.DISK_FULL and (kind == _CLAIM or (volume and not path)):
         return _expand([pod])

@@ -291,11 +291,11 @@ class ControlPlane:
 
     def _request(self, server: _ApiServer, url: str) -> readyz.Response:
         # Every authenticated user may read /readyz and /version.
-        server_identity = (
+        client_files = (
             server.flags.get("kubelet-client-certificate", ""),
             server.flags.get("kubelet-client-key", ""),
         )
-        return readyz.request(self._host, url, filter(all, ((_KUBELET_CERT, _KUBELET_CERT), server_identity)))
+        return readyz.request(self._host, url, filter(all, ((_KUBELET_CERT, _KUBELET_CERT), client_files)))
 
     def _has_lost_address(self, server: _ApiServer) -> bool:
         """After a change of the host's address, /readyz still passes on loopback, but kubectl fails."""
