@@ -12,6 +12,7 @@ import threading
 import time
 from collections import Counter, defaultdict
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from concurrent.futures import Future
 from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
 from pathlib import Path
@@ -85,6 +86,11 @@ class ClockTasks:
         self._thread = Turns(self._clock, work, f"etcdtui-{name}")
         self._thread.start()
         return self._thread
+
+    def submit(self, _name: str, work: Call) -> Future[object]:
+        done = Future[object]()
+        done.set_result(work())
+        return done
 
     def close(self, timeout: float) -> None:
         self.closed.set()

@@ -367,6 +367,8 @@ class HeldLock:
         self._asked = 0.0
         self._tasks = Tasks("plan")
         self._renewal: Future[None] | None = None
+        self._early_read: Future[bool] | None = None
+        """Whether the key was free while the nodes were being locked."""
 
     # -- called by the runner --------------------------------------------------------------
 
@@ -379,6 +381,8 @@ class HeldLock:
         state = self._context.state()
         problem = _unwritable(state)
         self._began_without = bool(problem)
+        if self._nodes.wanted and not problem and self._context.provider.observer.is_remote:
+            self._early_read = self._tasks.submit("lock", self._is_known_to_be_free)
         if problem or self._nodes.wanted:
             self._take_nodes(overridden)
         if problem and state.leader_id is None:
@@ -484,7 +488,7 @@ class HeldLock:
         value = self._holder.encode()
         lease = 0
         for _ in range(_MAX_ATTEMPTS):
-            kv, holder = find(self._context, self._lock.key)
+            kv, holder = self._find_for_write()
             if kv is not None and holder is not None and holder != self._holder and not self._stale(holder):
                 self._revoke(lease)
                 raise _Taken(
@@ -501,6 +505,13 @@ class HeldLock:
                 return
         self._revoke(lease)
         raise EtcdError(f"the lock {sanitize(self._lock.key)} keeps changing owners")
+
+    def _find_for_write(self) -> tuple[KeyValue | None, LockOwner | None]:
+        """Like `find`, but the first answer may be the early one. The write fails if that is outdated."""
+        early, self._early_read = self._early_read, None
+        if early is not None and early.done() and early.result():
+            return None, None
+        return find(self._context, self._lock.key)
 
     def _stale(self, holder: LockOwner) -> bool:
         """Return whether a lock is abandoned: its process has exited, or the key is left over in old data.

@@ -328,3 +328,20 @@ def test_lock_is_not_retried_once_the_quorum_is_lost(cluster: Cluster) -> None:
     notes, began = list[str](), cluster.clock.now
     with held(LOCK, planned(cluster), cluster, notes.append):
         assert "without a quorum" in notes[0] and cluster.clock.now == began
+
+
+def test_key_of_a_remote_cluster_is_read_once_while_the_nodes_are_locked(cluster, monkeypatch):
+    monkeypatch.setattr(type(cluster.observer), "is_remote", True, raising=False)
+
+    with held(LOCK, planned(cluster), cluster, lambda _note: None):
+        assert (cluster.count("get"), cluster.sent) == (1, ["lock with lease 1"])
+
+
+def test_lock_that_is_taken_after_the_early_read_is_not_overwritten(cluster, monkeypatch):
+    monkeypatch.setattr(type(cluster.observer), "is_remote", True, raising=False)
+    cluster.on("get done", lambda: taken(cluster))
+
+    result = run(planned(cluster), cluster, lock=LOCK)
+
+    assert (result.outcome, cluster.sent) == (REFUSED, ["revoke lease 1"])
+    assert LockOwner.decode(cluster.keys[KEY].value).who == "ops@bastion"
