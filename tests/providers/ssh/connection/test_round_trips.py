@@ -119,3 +119,18 @@ def test_series_works_without_room_for_a_second_session(tmp_path):
         (host,) = provider.hosts().values()
         with host.shell.series():
             assert [host.shell.run(["echo", word]).text for word in "abc"] == ["a\n", "b\n", "c\n"]
+
+
+def test_early_session_outlasts_a_series_and_is_closed_if_unused(server, sent):
+    with closing(SshProvider(profile_of(server, server.root))) as provider:
+        (host,) = provider.hosts().values()
+        with host.shell.early_session():
+            wait_until(lambda: sent.count(MSG_CHANNEL_OPEN) == 1, "the session is open")
+            with host.shell.series():
+                pass
+            assert host.shell.run(["echo", "a"]).text == "a\n"
+        assert sent.count(MSG_CHANNEL_OPEN) == 1
+
+        with host.shell.early_session():
+            wait_until(lambda: sent.count(MSG_CHANNEL_OPEN) == 2, "another session is open")
+        wait_until(lambda: server.log.count("Close session") == 2, "both sessions are closed")

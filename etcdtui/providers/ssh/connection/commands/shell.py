@@ -145,6 +145,8 @@ class _Series(threading.local):
 
     is_active = False
     next_session: Future[paramiko.Channel] | None = None
+    early_session: Future[paramiko.Channel] | None = None
+    """See `Shell.early_session`. Unlike `next_session`, it outlasts the series of a probe."""
 
 
 class Shell:
@@ -194,21 +196,43 @@ class Shell:
                 series.next_session = None
                 close_when_done(unused)
 
+    @contextlib.contextmanager
+    def early_session(self) -> Iterator[None]:
+        """Open the session for the block's first command now.
+
+        If that command is a change, a probe must come just before it, to show that the connection is alive.
+        """
+        series = self._series
+        series.early_session = self._prepare_session(TIMEOUT)
+        try:
+            yield
+        finally:
+            if (unused := series.early_session) is not None:
+                series.early_session = None
+                close_when_done(unused)
+
+    def _prepare_session(self, timeout: float) -> Future[paramiko.Channel] | None:
+        connection = self.connection
+        if connection.is_local:
+            return None
+        return connection.tasks.submit("session", partial(connection.session, timeout, use=Use.IDLE))
+
     def _session(self, timeout: float) -> paramiko.Channel:
         """Return the session for a command. Raises ProviderError."""
         series = self._series
         connection = self.connection
-        prepared = series.next_session
-        series.next_session = None
+        if series.early_session is not None:
+            prepared, series.early_session = series.early_session, None
+        else:
+            prepared, series.next_session = series.next_session, None
         # It fails, for example, if sshd's MaxSessions is reached.
         channel = (
             prepared.result() if prepared and not (prepared.cancelled() or prepared.exception()) else None
         )
         if channel is None or not connection.sessions.claim(channel):
             channel = connection.session(timeout, must_finish=True)
-        if series.is_active and not connection.is_local:
-            prepare = partial(connection.session, timeout, use=Use.IDLE)
-            series.next_session = connection.tasks.submit("session", prepare)
+        if series.is_active and series.next_session is None:
+            series.next_session = self._prepare_session(timeout)
         return channel
 
     # -- as the login user -----------------------------------------------------------------------

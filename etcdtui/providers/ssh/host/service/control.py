@@ -88,17 +88,19 @@ class Service:
     def start(self, planned: str = "") -> str:
         """Start etcd. `planned` is the summary of the operation, if there is one."""
         complete_move(Files(self.host))
-        status = self._manager.status()
-        if self._manager.is_started(status):
-            return f"{self.host.name}: already running ({status.detail})"
+        with self.host.shell.early_session():
+            status = self._manager.status()
+            if self._manager.is_started(status):
+                return f"{self.host.name}: already running ({status.detail})"
 
-        self._manager.require_data()
-        end_moment()
-        return self._manager.start(self._log, planned)
+            self._manager.require_data()
+            end_moment()
+            return self._manager.start(self._log, planned)
 
     def stop(self, timeout: float) -> str:
-        status = self._manager.status()
-        return self._manager.stop(status, timeout)
+        with self.host.shell.early_session():
+            status = self._manager.status()
+            return self._manager.stop(status, timeout)
 
     def _kill(self) -> str:
         status = self._manager.status()

@@ -17,6 +17,7 @@ from etcdtui.providers.ssh.host.service.systemd import Systemd
 @pytest.mark.parametrize(("state", "is_stopped"), [("active", True), ("inactive", False)])
 def test_active_unit_is_stopped_before_its_etcd_has_started(state, is_stopped):
     host = mock.Mock(etcd=DetectedService(ServiceManager.SYSTEMD, "etcd.service"), configured=SshHost())
+    host.shell = mock.MagicMock()
     host.probe.return_value = ProbeResult(unit={"ActiveState": state})
     host.unit_property.return_value = ""
     service = Service(host, mock.Mock(), lambda: None)
