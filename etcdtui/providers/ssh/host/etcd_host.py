@@ -107,11 +107,7 @@ class EtcdHost(Host):
     @property
     def probed_pid(self) -> int | None:
         """etcd's PID in the last probe. A start knows it before a poll has updated `latest`."""
-        known = self.detection
-        if known.probe is None:
-            return None
-        _, _, pid = describe(known.probe, known.etcd, self.configured, "")
-        return pid
+        return self.detection.pid(self.configured)
 
     @property
     def probe_failed(self) -> bool:

@@ -167,10 +167,12 @@ class Detection:
         """Whether the data directory has been probed too. Without a hint, the first probe only finds it."""
         return self.probe is not None and bool(self.probe.data or not self.etcd.data_dir)
 
-    @property
-    def is_stopped(self) -> bool:
-        """Whether the last probe has found no process."""
-        return self.probe is not None and not self.probe.processes
+    def pid(self, configured: ServiceSettings) -> int | None:
+        """Return the PID of the member's etcd, if the last probe has found one."""
+        if self.probe is None:
+            return None
+        _, _, pid = describe(self.probe, self.etcd, configured, "")
+        return pid
 
     def needs_full_probe(self, now: float) -> bool:
         """The interval between full probes is short after a change, and then doubles."""
@@ -294,7 +296,7 @@ class Host:
                     probe = self._detection.answer(not_before, full=full)
                     self._is_probing = False
                     self._cv.notify_all()
-            if known.is_stopped and new.probe is not None and new.probe.processes:
+            if known.probed and new.pid(self.configured) not in (None, known.pid(self.configured)):
                 self.on_start()
             if probe is not None:
                 return probe
@@ -734,7 +736,7 @@ class _Detector:
     def _will_need_saved_command(self) -> bool:
         """Return whether only its saved command describes etcd, as of the last probe."""
         is_process = self.etcd.manager is ServiceManager.PROCESS and not self.configured.command
-        return is_process and self._known.is_stopped
+        return is_process and self._known.pid(self.configured) is None
 
     def _read_saved_command(self) -> dict[str, Any]:
         """Return the command that was read beside the probe. If there was none, a stop may have saved one."""

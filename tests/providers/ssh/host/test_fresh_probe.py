@@ -12,8 +12,8 @@ import pytest
 from etcdtui.config.remote import SshHost
 from etcdtui.errors import ProviderError
 from etcdtui.providers.shared_calls import SharedCalls
-from etcdtui.providers.ssh.host.detect.detection import DetectedService
-from etcdtui.providers.ssh.host.detect.probe import ProbeResult
+from etcdtui.providers.ssh.host.detect.detection import DetectedService, ServiceManager
+from etcdtui.providers.ssh.host.detect.probe import ProbeResult, Process
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.host import Detection
 from etcdtui.tasks import Tasks
@@ -82,14 +82,15 @@ def test_only_the_probe_that_finds_a_start_reports_it():
     host.on_start = mock.Mock()
     counts = []
 
-    for processes in ([mock.Mock()], [], [], [mock.Mock()], [mock.Mock()]):
+    for pids in ([7], [], [], [8], [8], [9]):
         now = time.monotonic()
-        found = Detection(started_at=now, probe=ProbeResult(processes=processes), probed=True)
+        probe = ProbeResult(processes=[Process(pid=pid, argv=("etcd",)) for pid in pids])
+        found = Detection(now, probe=probe, etcd=DetectedService(ServiceManager.PROCESS), probed=True)
         with mock.patch.object(host, "_detect", return_value=found):
             host.probe(not_before=now)
         counts.append(host.on_start.call_count)
 
-    assert counts == [0, 0, 0, 1, 1]
+    assert counts == [0, 0, 0, 1, 1, 2]
 
 
 def test_nobody_waits_for_a_closed_host(tasks):
