@@ -119,3 +119,14 @@ def test_timeout_to_an_address_that_no_host_has_confirms_no_firewall() -> None:
 
 def test_recordings_hold_nothing_private() -> None:
     assert not [file.name for file in FILES if PRIVATE.search(file.read_text(encoding="utf-8"))]
+
+
+def test_unusable_quota_is_blamed_without_an_earlier_start_or_another_member_to_compare() -> None:
+    recording = Recording.read(FOLDER / "tiny-quota.yaml")
+    incident = incident_of(recording)
+    row = next(row for row in incident.rows if row.name == "n2")
+    incident.node(row).starts = []
+    alone = replace(incident, facts=replace(incident.facts, settings={"n2": incident.settings(row)}))
+
+    cause = settings.low_limit(alone, row)
+    assert cause is not None and cause.remedies[0].options == (("names", "quota-backend-bytes"),)

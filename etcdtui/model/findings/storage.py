@@ -21,7 +21,16 @@ from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.consistency import replace_diverged, replace_manually
 from etcdtui.model.findings.leftovers import LIST_ARCHIVES
 from etcdtui.model.health import Finding, Remedy
-from etcdtui.model.state.space import low_disks, measured_quota, summary
+from etcdtui.model.settings.values import DEFAULT_QUOTA, QUOTA
+from etcdtui.model.state.space import (
+    describe_unusable_quota,
+    is_unusable_quota,
+    low_disks,
+    measured_quota,
+    spaces,
+    summary,
+    unusable_quotas,
+)
 from etcdtui.model.text import duration, sanitize, si_bytes
 from etcdtui.suggestions import Command
 
@@ -69,7 +78,9 @@ def alarms(state: ClusterState) -> Iterator[Finding]:
         labels = list(map(state.label, member_ids))
         text = f"{sanitize(kind, 20)} on {sanitize(', '.join(labels), 200)}"
         report = partial(critical, _ALARM_CODES.get(kind, Code.ALARM_UNKNOWN), text, about=labels)
-        if kind == "NOSPACE" and _were_removed(state, member_ids):
+        if kind == "NOSPACE" and (quotas := unusable_quotas(state)):
+            yield _raise_quota(state, report, *min(quotas.items()))
+        elif kind == "NOSPACE" and _were_removed(state, member_ids):
             cause = "The member was removed, but its alarm remains. etcd rejects writes."
             candidates = Remedy("disarm-alarm", options=(("alarm", kind),)), Remedy("free-space")
             yield report(*candidates, cause=cause, manual="etcdctl alarm disarm")
@@ -88,6 +99,17 @@ def alarms(state: ClusterState) -> Iterator[Finding]:
             yield _corrupt(state, report, member_ids)
         else:
             yield report(Remedy("disarm-alarm"), manual="etcdctl alarm disarm")
+
+
+def _raise_quota(state: ClusterState, report: Callable[..., Finding], name: str, quota: int) -> Finding:
+    """Report a quota under which a compaction would delete the history for nothing."""
+    # The other members may need more than the default.
+    setting = f"{QUOTA}={max(DEFAULT_QUOTA, *(space.quota or 0 for _, space in spaces(state)))}"
+    return report(
+        Remedy("settings-set", options=(("settings", setting),), override=len(state.members) == 1),
+        cause=f"{describe_unusable_quota(name, quota)}, so freeing space does not help.",
+        manual=f"set {setting}, restart the member, then etcdctl alarm disarm",
+    )
 
 
 def _were_removed(state: ClusterState, member_ids: list[int]) -> bool:
@@ -132,6 +154,9 @@ def database(state: ClusterState) -> Iterator[Finding]:
             text = f"{names([row])} has used {percent:.0f} % of its quota: {sizes}"
             if any(alarm.kind == "NOSPACE" for alarm in state.alarms or ()):
                 results.append(report(text, about=[row], follows="alarms"))
+                continue
+            if is_unusable_quota(quota):
+                results.append(_raise_quota(state, partial(report, text, about=[row]), row.name, quota))
                 continue
             if used is not None and used * 100 < quota * IN_USE_PERCENT:
                 remedy = Remedy("defrag", options=(("min_free_bytes", "0"), ("min_free_percent", "25")))

@@ -11,13 +11,15 @@ from dataclasses import dataclass
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, EndpointStatus
 from etcdtui.model.state.events import Severity
-from etcdtui.model.text import si_bytes
+from etcdtui.model.text import sanitize, si_bytes
 
 MIN_FREE_PERCENT = 45
 """Percent of the file that must be free before defragmenting is worth the pause."""
 MIN_FREE = 100 * 1024 * 1024
 """The minimum number of free bytes, which is required in addition."""
 QUOTA_UNKNOWN = "quota unknown (reported by etcd 3.6 and newer)"
+MIN_QUOTA_BYTES = 32 * 1024
+"""etcd's own records take 20 to 28 kB in a defragmented database, so a lower quota has no room for keys."""
 
 WAL_SEGMENT_BYTES = 64_000_000
 """The size that etcd preallocates for the next WAL file. etcd exits if that fails."""
@@ -119,6 +121,21 @@ def measured_quota(state: ClusterState, row: EndpointRow) -> int | None:
     """Return a member's quota from its metrics, since the status lacks it before 3.6. None if unknown."""
     measures = state.measures.get(row.endpoint)
     return round(measures.quota) if measures is not None and measures.quota and measures.quota > 0 else None
+
+
+def is_unusable_quota(quota: int | None) -> bool:
+    """Return whether a quota is known to be so low that no compaction or deletion makes room."""
+    return quota is not None and 0 < quota < MIN_QUOTA_BYTES
+
+
+def unusable_quotas(state: ClusterState) -> dict[str, int]:
+    """Return the quotas that `is_unusable_quota` rejects, by member name."""
+    quotas = {row.name: space.quota or 0 for row, space in spaces(state)}
+    return {name: quota for name, quota in quotas.items() if is_unusable_quota(quota)}
+
+
+def describe_unusable_quota(name: str, quota: int) -> str:
+    return f"{sanitize(name)} has a quota of {quota} bytes, which etcd's own records fill"
 
 
 def defrag_order(state: ClusterState) -> tuple[EndpointRow, ...]:

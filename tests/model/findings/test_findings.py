@@ -267,3 +267,13 @@ def test_loopback_client_urls_are_intended_only_with_k0s(server):
     )
     is_intended = server == Server.usual(Distribution.K0S)
     assert any(own.code == "loopback-advertised" for own in findings(state)) != is_intended
+
+
+@pytest.mark.parametrize("alarms", [(), (Alarm(2, "NOSPACE"),)], ids=["before the alarm", "alarm"])
+@pytest.mark.parametrize(("quota", "remedy"), [(8192, "settings-set"), (1_000_000, "free-space")])
+def test_space_is_freed_only_if_the_quota_can_hold_a_database(alarms, quota, remedy) -> None:
+    sizes = {"db_size": max(quota, 20_480), "db_size_in_use": max(quota, 16_384), "db_size_quota": quota}
+    problems = [
+        finding for finding in findings(snapshot(changes={2: sizes}, alarms=alarms)) if finding.remedy
+    ]
+    assert {finding.remedy for finding in problems} == {remedy}

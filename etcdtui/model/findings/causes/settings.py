@@ -30,6 +30,7 @@ from etcdtui.model.redaction import is_harmless, public_value
 from etcdtui.model.settings.effective import is_enabled, moved_peer_urls, split_urls
 from etcdtui.model.settings.values import QUOTA, TYPES, WORKING_RANGES, is_per_member, parse_value
 from etcdtui.model.state.advertised import advertises_loopback, is_loopback
+from etcdtui.model.state.space import is_unusable_quota
 
 _REASON = "etcd reads its settings only at startup."
 _LIKELY = "No rule explains the failure, so this setting is only its likely cause."
@@ -276,8 +277,12 @@ def low_limit(incident: Incident, row: EndpointRow) -> Cause | None:
     for name in (*_REQUEST_LIMITS, *[QUOTA] * bool(alarms)) if is_running(row) else ():
         value = incident.settings(row).get(name)
         difference = unusual.get(name)
-        if not value.isdecimal() or (name == QUOTA and difference is None and not _is_edited(incident, row)):
+        if not value.isdecimal():
             continue
+        # A small quota with which the member has worked is no fault: freeing space helps.
+        if name == QUOTA and not (difference or _is_edited(incident, row) or is_unusable_quota(int(value))):
+            continue
+
         lowest, if_lower, *_ = WORKING_RANGES[name]
         is_low = 0 < int(value) < int(parse_value(name, lowest))
         status = row.reading.answer

@@ -5,17 +5,21 @@ from __future__ import annotations
 from dataclasses import replace
 
 from etcdtui.debug_log import suppress
-from etcdtui.errors import AlreadyDone, EtcdtuiError, UsageError
+from etcdtui.errors import AlreadyDone, EtcdtuiError, GuardRefused, UsageError
 from etcdtui.etcd.kubernetes import COMPACTION_KEY
 from etcdtui.model.cluster import ClusterState, EndpointRow, revision_at
 from etcdtui.model.findings.settings import compaction_flaw
 from etcdtui.model.notes import Note, Topic, effect, suggestion, task
+from etcdtui.model.settings.values import QUOTA
 from etcdtui.model.state.space import (
     MIN_FREE,
     MIN_FREE_PERCENT,
     DefragRule,
     defrag_order,
+    describe_unusable_quota,
+    is_unusable_quota,
     space_of,
+    spaces,
     summary,
 )
 from etcdtui.model.text import duration, name_list, plural, sanitize, si_bytes
@@ -37,6 +41,7 @@ from etcdtui.ops.engine.plan import Plan, Step, guarded_like, wait_step
 from etcdtui.ops.shared.backups.save_snapshot import status_of
 from etcdtui.ops.shared.maintenance import steps as maintenance_steps
 from etcdtui.ops.shared.maintenance.compare import compare_step
+from etcdtui.ops.shared.maintenance.executors import running_quota
 from etcdtui.ops.shared.rolling.options import pause_option
 from etcdtui.ops.shortcuts import shortcut
 from etcdtui.suggestions import Command, Option
@@ -382,6 +387,8 @@ def plan_free_space(request: Request) -> Plan:
         if state.alarms is None:
             raise UsageError(f"{name}: the alarms are not known", hint)
         raise AlreadyDone(f"{name}: no NOSPACE alarm is raised", hint)
+    _require_usable_quota(request, options.quota)
+
     rows = defrag_order(state)
     now = maintenance_steps.current_revision(state)
     keep = options.keep
@@ -420,6 +427,17 @@ def plan_free_space(request: Request) -> Plan:
     return make_plan(
         request, FREE_SPACE.id, title, steps, consequences, rows, dangerous=is_single, closing=closing
     )
+
+
+def _require_usable_quota(request: Request, assumed_quota: int | None) -> None:
+    """Raise GuardRefused if the plan would delete the history, and then fail to end the alarm."""
+    for row, space in spaces(request.state):
+        quota = space.quota or running_quota(row, request.reader) or assumed_quota or 0
+        if is_unusable_quota(quota):
+            raise GuardRefused(
+                f"{describe_unusable_quota(row.name, quota)}, so deleting the history does not help",
+                f"raise the quota: {Command.action('settings set', settings=f'{QUOTA}=2GiB')}",
+            )
 
 
 def _recurrence_warning(request: Request, row: EndpointRow) -> tuple[Note, ...]:

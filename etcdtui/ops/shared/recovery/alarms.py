@@ -7,6 +7,7 @@ from collections.abc import Collection, Iterator
 from etcdtui.errors import NotPermitted
 from etcdtui.model.notes import Note, StepResult, effect, warning
 from etcdtui.model.settings.values import DEFAULT_QUOTA
+from etcdtui.model.state.space import is_unusable_quota
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.ops.arguments.maintenance import Compact, Defragment
 from etcdtui.ops.arguments.recovery import ClearAlarms
@@ -79,6 +80,10 @@ def _full_members(context: Context, assumed_quota: int) -> list[str]:
 
 def _free_space(context: Context) -> Iterator[str]:
     state = context.state()
+    if any(is_unusable_quota(running_quota(row, context.reader)) for row, _ in state.answering):
+        yield "the history is kept, because no compaction makes room below this quota"
+        return
+
     execute(Step.of(Compact(current_revision(state), physical=True), "", ""), context)
     for row in sorted(state.voters, key=lambda row: row.member_id == state.leader_id):
         yield execute(Step.of(Defragment(row.member_id or 0), "", ""), context).text

@@ -3,11 +3,14 @@
 from __future__ import annotations
 
 import json
+from dataclasses import replace
+from unittest.mock import Mock
 
+import pytest
 from hypothesis import given, settings
 
-from etcdtui.errors import EtcdtuiError
-from etcdtui.model.cluster import ClusterState, revision_at, with_revision
+from etcdtui.errors import EtcdError, EtcdtuiError, GuardRefused
+from etcdtui.model.cluster import Alarm, ClusterState, revision_at, with_revision
 from etcdtui.model.state.quorum import is_healthy_voter
 from etcdtui.ops.actions.maintenance import actions
 from etcdtui.ops.engine.action import Request
@@ -99,3 +102,23 @@ def test_defrag_guard_transfers_leadership_and_refuses_a_down_member() -> None:
     assert evaluate(Check("defrag-target", {"member": 2}), shot).ok
     gone = evaluate(Check("defrag-target", {"member": 2}), simple(3, down=(2,)))
     assert (gone.ok, gone.overridable) == (False, False)
+
+
+@pytest.mark.parametrize("source", ["status", "metrics", "option"])
+def test_free_space_keeps_the_history_if_no_database_fits_the_quota(source: str) -> None:
+    def plan(quota: int) -> Plan:
+        reading = up(1, db_size_quota=quota if source == "status" else None)
+        request = Request(snapshot([reading], alarms=[Alarm(1, "NOSPACE")]), PlanningProvider(), plan_id="p")
+        if source == "option":
+            request = replace(request, options={"quota": quota})
+        elif source == "metrics":
+            metric = "etcd_server_quota_backend_bytes"
+            api = Mock(**{"read_range.side_effect": EtcdError("no history")})
+            api.metrics.return_value.metrics = f"\n# TYPE {metric} gauge\n{metric} {quota}\n".encode()
+            request = replace(request, reader=lambda _: api)
+        return actions.plan_free_space(request)
+
+    with pytest.raises(GuardRefused, match=r"n1 has a quota of 8192 bytes.*settings set quota-backend-bytes"):
+        plan(8192)
+    for usable in (100_000, -1):
+        assert plan(usable).steps[0].verb == "store.compact"

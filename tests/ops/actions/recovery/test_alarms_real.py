@@ -10,7 +10,7 @@ from etcdtui.errors import Refused
 from etcdtui.ops.engine.plan import Outcome
 from tests.providers.local.support import etcdctl
 from tests.support.consoles import cluster, console, do, done, prepare, ready
-from tests.support.etcd import raise_alarm
+from tests.support.etcd import raise_alarm, running
 from tests.support.tools import CURRENT, OLD_TOO
 from tests.support.waiting import wait_until
 
@@ -84,3 +84,18 @@ def test_recovered_survivor_does_not_keep_the_alarm_of_a_lost_member(tmp_path):
         wait_until(lambda: session.fresh(5).leader_id is None, "no leader")
         done(do(session, "recover-quorum", override=provider.name))
         assert session.writer(ready(session, 1).leader_id).put(b"again", b"1", 20)
+
+
+@pytest.mark.slow
+@pytest.mark.timeout(120)
+def test_restore_keeps_the_history_if_no_database_fits_the_quota(tmp_path):
+    with running(tmp_path / "source", 1) as source:
+        for value in ("old", "new"):
+            source.etcdctl("put", "key", value)
+        source.etcdctl("snapshot", "save", str(file := tmp_path / "history.db"))
+
+    tiny = ("--quota-backend-bytes=8192",)
+    with cluster(tmp_path / "c", 1, CURRENT, tiny) as provider, console(provider, tmp_path) as session:
+        ready(session, 1)
+        do(session, "restore", override=provider.name, snapshot=str(file), revision_bump=0)
+        assert etcdctl(provider, "get", "key", "--rev=2", "--print-value-only").strip() == "old"
