@@ -6,6 +6,7 @@ from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 
 from etcdtui.model.observed.surroundings import FailedDependency, UnitFailure
+from etcdtui.model.unknown import Unknown
 
 TIMEOUT = 12.0
 """Seconds for one command, including all probes that it runs in parallel."""
@@ -42,3 +43,4 @@ class NodeAccess:
     failed_dependencies: tuple[FailedDependency, ...] = ()
     dependency_started: float = 0.0
     """Seconds after the boot at which a unit that a stopped etcd requires was last started."""
+    unread_dependencies: Unknown | None = None

@@ -35,16 +35,21 @@ _FILES = Script(_OF_FILE, 'for file; do of_file "$file" "$file"; done')
 _DATA_BESIDE = Script(
     _OF_FILE,
     r"""
+# etcd locks its WAL. Every account can read the locks, but only root sees the open files of other accounts.
+locks=$(cat /proc/locks) || exit
 for wal in "${1%/}"/*/member/wal; do
     set -- "$wal"/*.wal
     [ -f "$1" ] || continue
-    # shellcheck disable=SC2010 # only ls prints the targets of many links at once
-    case $(ls -l /proc/[0-9]*/fd 2>/dev/null | grep -cF -- " $wal/") in
-    0) of_file "$wal" "${wal%/member/wal}";;
-    esac
+    # Only the inode is compared: on btrfs and overlays, stat reports another device than the locks do.
+    inodes=$(stat -L -c %i -- "$@") || exit
+    for inode in $inodes; do
+        case $locks in *":$inode "*) continue 2;; esac
+    done
+    of_file "$wal" "${wal%/member/wal}"
 done
+echo finished
 """,
-    needs="grep ls",
+    needs="cat",
 )
 _SCRIPT = Script(
     SURROUNDINGS,
@@ -90,6 +95,8 @@ def read_node(
     """
     evidence.unit_failure = access.unit_failure
     evidence.failed_dependencies = access.failed_dependencies
+    if access.unread_dependencies is not None:
+        evidence.unread["required units"] = access.unread_dependencies
     if access.unit_failure is not None:
         paths = (*paths, *access.unit_failure.paths)
 
@@ -152,8 +159,15 @@ def read_files(access: NodeAccess, paths: Iterable[str]) -> dict[str, FileStatus
 
 
 def read_data_beside(access: NodeAccess, data_dir: str) -> dict[str, FileStatus]:
-    """Return the directories next to a data directory that have a WAL, which no process has open."""
-    files = _parse_files(access.run(script(_DATA_BESIDE, posixpath.dirname(data_dir)), TIMEOUT), "Z")
+    """Return the directories next to a data directory that have a WAL, which no process has locked.
+
+    Raises ProviderError, also if the locks are unknown.
+    """
+    output = access.run(script(_DATA_BESIDE, posixpath.dirname(data_dir)), TIMEOUT)
+    if "finished" not in output.splitlines():
+        raise NodeError("the locks on the WAL files cannot be read")
+
+    files = _parse_files(output, "Z")
     return {path: file for path, file in files.items() if file and path != data_dir}
 
 

@@ -298,7 +298,8 @@ class _Node:
         data_dir = self._settings.get("data-dir").rstrip("/")
         is_empty = evidence.files.get(f"{data_dir}/member", Unknown("not read")) is None
         if is_empty and data_dir.startswith("/"):
-            found = read_data_beside(access, data_dir)
+            with self._reading("other data directories"):
+                found = read_data_beside(access, data_dir)
             evidence.data_beside = {path: file for path, file in found.items() if not _is_retired(path)}
 
     def read_firewall(self) -> None:

@@ -205,8 +205,9 @@ def _plan_replacement(request: Request) -> Plan:
         url = (*member.peer_urls, new_node.peer_url)[0]
         return _replace_with_volume(request, row, replace(new_node, peer_url=url))
     removal = members_steps.remove_steps(state, row, member)
+    dependency_steps = attempt(lambda: _dependency_steps(provider, node, removal[0]))
     steps = (
-        *_dependency_steps(provider, node, removal[0]),
+        *(() if isinstance(dependency_steps, Unknown) else dependency_steps),
         *removal,
         *planner_for(provider).stop_removed(row),
         _archive_step(provider, node, members_steps.member_ref(row, member)),
@@ -217,6 +218,9 @@ def _plan_replacement(request: Request) -> Plan:
         _replacement_sentence(state, row, member),
         f"its data is archived; the new member on {sanitize(node.name)} copies everything from the leader",
     ]
+    if isinstance(dependency_steps, Unknown):
+        text = f"not checked: whether a unit that etcd requires has failed ({dependency_steps.reason})"
+        consequences.append(warning(sanitize(text, 500)))
     if reason := members_steps.why_learners_unsupported(state):
         consequences.append(warning(f"{reason}: the new member is a voter before it has caught up"))
     return _replacement_plan(request, row, steps, consequences)

@@ -9,7 +9,7 @@ from typing import Any, cast
 
 import pytest
 
-from etcdtui.errors import GuardRefused, UsageError
+from etcdtui.errors import GuardRefused, NodeError, UsageError
 from etcdtui.model.cluster import ClusterState, Member, RunState
 from etcdtui.model.state.membership import initial_cluster, joining_flags
 from etcdtui.ops.actions.members import steps
@@ -450,3 +450,14 @@ def test_failed_dependency_is_started_before_the_member_is_removed(has_failed: b
     expected = ["node.start-dependencies", "member.remove"] if has_failed else ["member.remove"]
     assert [step.verb for step in plan.steps[: len(expected)]] == expected
     assert plan.steps[0].guards
+    assert "not checked" not in said(plan)
+
+
+def test_unknown_dependencies_are_a_warning_of_the_replacement() -> None:
+    class WithoutSystemctl(Hosts):
+        def plan_start_dependencies(self, node):
+            raise NodeError("no bus")
+
+    plan = make("replace-member", world(3, 3), "n3", WithoutSystemctl())
+    assert "not checked: whether a unit that etcd requires has failed (no bus)" in said(plan)
+    assert plan.steps[0].verb == "member.remove"

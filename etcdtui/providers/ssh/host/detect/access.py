@@ -61,6 +61,7 @@ def host_access(host: EtcdHost) -> NodeAccess:
         unit_failure=failure,
         failed_dependencies=dependencies.failed,
         dependency_started=dependencies.last_start,
+        unread_dependencies=dependencies.unread,
         command=definition.command,
         variables=public_variables(unwrap_command(service.argv, service.env, lambda _: "").env),
         log_command=manager.log_advice(),

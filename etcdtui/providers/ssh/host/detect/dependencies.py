@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Sequence
 from typing import NamedTuple
 
 from etcdtui.model.monitoring.log_line import is_from_systemd
 from etcdtui.model.observed.surroundings import FailedDependency
 from etcdtui.model.redaction import without_secrets
+from etcdtui.model.unknown import Unknown
 from etcdtui.providers.inspection import TIMEOUT
 from etcdtui.providers.ssh.host.detect.unit import bus_words, journal
 
@@ -24,6 +25,8 @@ class Dependencies(NamedTuple):
     failed: tuple[FailedDependency, ...] = ()
     last_start: float = 0.0
     """Seconds after the boot at which one of them was last started."""
+    unread: Unknown | None = None
+    """Set if systemd has not described every unit, so that more of them may have failed."""
 
 
 def read_dependencies(unit: str, run: Run) -> Dependencies:
@@ -31,7 +34,8 @@ def read_dependencies(unit: str, run: Run) -> Dependencies:
     failed = []
     last_start = 0.0
     seen = {unit}
-    inactive = list(_show([unit], run))
+    inactive = _show([unit], run)
+    is_complete = bool(inactive)
     for _ in range(_MAX_DEPTH):
         required = sorted({name for properties in inactive for name in _required(properties)} - seen)
         if not required:
@@ -39,7 +43,9 @@ def read_dependencies(unit: str, run: Run) -> Dependencies:
         seen.update(required)
 
         inactive = []
-        for properties in _show(required, run):
+        shown = _show(required, run)
+        is_complete = is_complete and len(shown) == len(required)
+        for properties in shown:
             name = properties["Id"]
             if (microseconds := properties.get(_STARTED, "")).isdecimal():
                 last_start = max(last_start, float(microseconds) / 1e6)
@@ -52,15 +58,20 @@ def read_dependencies(unit: str, run: Run) -> Dependencies:
                 failed.append(FailedDependency(name, "failed", _last_line(name, run)))
             else:
                 inactive.append(properties)
-    return Dependencies(tuple(failed), last_start)
+
+    unread = None if is_complete else Unknown(f"`systemctl show` has failed for {unit} or its requirements")
+    return Dependencies(tuple(failed), last_start, unread)
 
 
-def _show(units: Iterable[str], run: Run) -> Iterator[dict[str, str]]:
+def _show(units: Sequence[str], run: Run) -> list[dict[str, str]]:
+    """systemd also describes a unit that does not exist, so only a failure leaves one out."""
     output = run(["systemctl", "show", *(f"-p{name}" for name in _PROPERTIES), "--", *units], TIMEOUT)
+    shown = []
     for block in output.split("\n\n"):
         properties = {name: value for name, _, value in (line.partition("=") for line in block.split("\n"))}
         if properties.get("Id"):
-            yield properties
+            shown.append(properties)
+    return shown
 
 
 def _required(properties: dict[str, str]) -> list[str]:

@@ -16,6 +16,16 @@ from etcdtui.model.untrusted import read_json
 from etcdtui.providers.script import Script, script, script_file
 
 _READ = Script(script_file(__name__, "journal.sh"), needs="date grep", optional="journalctl")
+_READ_TIMED = Script(
+    """
+# systemd before version 234 prints only whole seconds with a year.
+format=short-iso
+if journalctl --help 2>/dev/null | grep -q short-iso-precise; then format=short-iso-precise; fi
+exec journalctl --no-pager -q -u "$1" -n "$2" -o "$format"
+""",
+    needs="grep",
+    optional="journalctl",
+)
 _JSON_HEADER = re.compile(r"journal as JSON, zone ([+-](?:0\d|1[0-4])[0-5]\d)")
 _LEVELS = {"0": "C", "1": "C", "2": "C", "3": "E", "4": "W", "5": "N", "6": "I", "7": "D"}
 
@@ -23,6 +33,14 @@ _LEVELS = {"0": "C", "1": "C", "2": "C", "3": "E", "4": "W", "5": "N", "6": "I",
 def journal_command(unit: str, *options: str, is_dated: bool = False) -> list[str]:
     """Return the command whose output `journal_lines` parses."""
     return script(_READ, unit, "short-iso" if is_dated else "cat", *options)
+
+
+def timed_journal_command(unit: str, lines: int) -> list[str]:
+    """Return the command for the last lines as text, with times that are as exact as possible.
+
+    The time of a start is compared with that of its files, which a script can edit within the same second.
+    """
+    return script(_READ_TIMED, unit, str(lines))
 
 
 def journal_lines(lines: Iterable[str], *, is_dated: bool = False) -> Iterator[str]:

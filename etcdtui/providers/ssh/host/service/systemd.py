@@ -11,7 +11,6 @@ from functools import partial
 from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError
 from etcdtui.model.cluster import RunState
-from etcdtui.model.observed.surroundings import FailedDependency
 from etcdtui.model.settings.arguments import changed_flags, parse_flags
 from etcdtui.model.settings.effective import ReadFile
 from etcdtui.model.settings.environment import of_environment, parse_environment_file, parse_variables
@@ -21,7 +20,7 @@ from etcdtui.providers.operation import Operation
 from etcdtui.providers.script import Script, script
 from etcdtui.providers.settings.node_files import FileEdit
 from etcdtui.providers.ssh.connection.commands.shell import HostCommand
-from etcdtui.providers.ssh.host.detect.dependencies import read_dependencies
+from etcdtui.providers.ssh.host.detect.dependencies import Dependencies, read_dependencies
 from etcdtui.providers.ssh.host.detect.detection import ServiceManager
 from etcdtui.providers.ssh.host.detect.probe import ProbeResult, Process
 from etcdtui.providers.ssh.host.detect.shell_command import is_server
@@ -35,7 +34,7 @@ from etcdtui.providers.ssh.host.detect.unit import (
     working_directory,
 )
 from etcdtui.providers.ssh.host.files import Files
-from etcdtui.providers.ssh.host.service.journal import journal_command, journal_lines
+from etcdtui.providers.ssh.host.service.journal import journal_command, journal_lines, timed_journal_command
 from etcdtui.providers.ssh.host.service.manager import (
     PROBE_WAIT,
     SUPERVISOR_TIMEOUT,
@@ -136,15 +135,15 @@ class Systemd(Manager):
                 return f"systemd shows {host.etcd.unit} as {state}"
         return ""
 
-    def _failed_dependencies(self) -> tuple[FailedDependency, ...]:
+    def _dependencies(self) -> Dependencies:
         shell = self.host.shell
         return read_dependencies(
             self.host.etcd.unit, lambda argv, timeout: shell.run_privileged(argv, timeout=timeout).text
-        ).failed
+        )
 
     def _dependency_error(self) -> NodeError | None:
         """Return the error for a start that systemd has given up before it ran etcd."""
-        failed = self._failed_dependencies()
+        failed = self._dependencies().failed
         if not failed:
             return None
 
@@ -158,9 +157,13 @@ class Systemd(Manager):
     def plan_start_dependencies(self) -> Operation | None:
         """A unit stays failed after its repair, so only a start shows whether it works."""
         host = self.host
-        units = [dependency.unit for dependency in self._failed_dependencies()]
+        dependencies = self._dependencies()
+        units = [dependency.unit for dependency in dependencies.failed]
+        if not units and dependencies.unread is not None:
+            raise NodeError(f"{host.name}: {sanitize(dependencies.unread.reason)}")
         if not units:
             return None
+
         command = HostCommand(host.shell, ["systemctl", "start", "--", *units], timeout=DEPENDENCY_TIMEOUT)
         names = sanitize(", ".join(units), 300)
 
@@ -225,8 +228,8 @@ class Systemd(Manager):
 
     def log_search(self, lines: int) -> list[str]:
         """The journal's timestamps stay: etcd 3.4 logs none there."""
-        dated = [] if self.log_noise() else ["-o", "short-iso"]
-        return [*journal(self.host.etcd.unit), "-n", str(lines), *dated]
+        unit = self.host.etcd.unit
+        return [*journal(unit), "-n", str(lines)] if self.log_noise() else timed_journal_command(unit, lines)
 
     def log_since(self, moment: str) -> list[str] | None:
         return journal_command(self.host.etcd.unit, "--since", moment)
