@@ -23,7 +23,9 @@ from etcdtui.model.notes import Note, Topic, effect, task, warning
 from etcdtui.model.state.client_access import ROOT
 from etcdtui.model.text import name_list, plural, sanitize
 from etcdtui.ops.actions.access import api_servers as api_access
+from etcdtui.ops.actions.members.steps import why_learners_unsupported
 from etcdtui.ops.actions.recovery.stopped_node import save_database_step
+from etcdtui.ops.arguments.members import QuorumAfterChange
 from etcdtui.ops.arguments.nodes import NodeStopped, StartAll, StartNode
 from etcdtui.ops.arguments.recovery import (
     REVISION_BUMP,
@@ -593,9 +595,12 @@ def scale_back_tasks(state: ClusterState) -> Iterator[Note]:
         first = f"add {plural(missing, 'host')} or bring the lost ones back empty"
         yield task(f"before you scale back to {count} voters, {first}", topic=Topic.SCALE_BACK)
     elif count > 1:
-        yield task(
-            f"scale back to {count} voters", Command.action("scale", voters=count), topic=Topic.SCALE_BACK
-        )
+        text, scale = f"scale back to {count} voters", Command.action("scale", voters=count)
+        if why_learners_unsupported(state):
+            # The second member is a voter before it runs. The console asks for this waiver in its review.
+            text += "; without learners, writes fail until the second member runs"
+            scale = replace(scale, flags=("--waive", QuorumAfterChange.check))
+        yield task(text, scale, topic=Topic.SCALE_BACK)
 
 
 class FencedOption(Options):

@@ -102,13 +102,13 @@ def recover(site: Site) -> None:
         assert site.pids() == before
         line += " --waive quorum-gone"
 
-    site.shell.run(line)
+    output = site.shell.run(line)
     site.assert_serves(TARGET)
     if others:
-        _scale_back(site)
+        _scale_back(site, " ".join(output.split()))
 
 
-def _scale_back(site: Site) -> None:
+def _scale_back(site: Site, advice: str) -> None:
     line = f"etcdtui scale {site.installation.size} prod"
     if site.installation.version == "3.3":
         # Without learners, the quorum needs the second member before it runs.
@@ -116,6 +116,7 @@ def _scale_back(site: Site) -> None:
         site.assert_serves(TARGET)
         line += " --waive quorum-after-change"
 
+    assert re.findall(r"`(etcdtui scale [^`]*)`", advice)[-1] == line
     site.shell.run(line)
     site.assert_serves()
 

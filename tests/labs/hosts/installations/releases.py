@@ -29,6 +29,7 @@ def _fetch(folder: Path) -> None:
     if shutil.which("micromamba") is None:
         missing(f"etcd {OLDEST}", "put micromamba on PATH, which fetches it from conda-forge")
 
+    CACHE.mkdir(parents=True, exist_ok=True)
     with tempfile.TemporaryDirectory(dir=CACHE) as temporary:
         prefix = Path(temporary, "prefix")
         create = ["micromamba", "create", "--quiet", "--yes", "--no-deps", "--prefix", str(prefix)]

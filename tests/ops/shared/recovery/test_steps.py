@@ -32,7 +32,7 @@ from etcdtui.providers.operation import Operation
 from etcdtui.providers.parts.nodes import OfflineTools
 from etcdtui.suggestions import Command
 from tests.model.state.states import seen
-from tests.ops.actions.members.planning import with_node
+from tests.ops.actions.members.planning import with_node, world
 from tests.ops.actions.recovery.together import TogetherProvider
 from tests.ops.actions.rolling.planning import says
 from tests.ops.random_worlds import peer
@@ -194,6 +194,14 @@ def test_scaling_back_is_suggested_only_if_enough_nodes_are_reachable() -> None:
     assert "add 2 hosts" in short.text
     assert {(note.kind, note.topic) for note in (whole, short)} == {(NoteKind.TASK, Topic.SCALE_BACK)}
     assert not list(actions.scale_back_tasks(ALONE))
+
+
+@pytest.mark.parametrize(("version", "waiver"), [("3.3.15", " --waive quorum-after-change"), ("3.6.17", "")])
+def test_scaling_back_without_learners_has_its_waiver(version: str, waiver: str) -> None:
+    (note,) = actions.scale_back_tasks(world(3, 2, 3, leader=0, version=version))
+    assert note.command is not None and note.command.line(["prod"]) == f"etcdtui scale 3 prod{waiver}"
+    assert note.command.options == (("voters", "3"),), "the console asks for the waiver in its review"
+    assert ("writes fail" in note.text) == bool(waiver)
 
 
 def test_data_is_inspected_only_for_unresponsive_members() -> None:
