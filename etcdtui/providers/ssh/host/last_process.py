@@ -11,6 +11,7 @@ from typing import Any
 from etcdtui import paths
 from etcdtui.debug_log import suppress
 from etcdtui.model.formats import newer
+from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.model.untrusted import read_json
 from etcdtui.providers.ssh.host.detect.detection import DetectedService, ServiceManager
 
@@ -35,13 +36,15 @@ class LastProcess:
 
         if not running.binary:
             # Without root, the binary, directory and environment of another account's process are hidden.
-            if self.values(machine).get("argv") != list(running.argv):
+            if self.values(machine).get("argv") == list(running.argv):
+                return
+            if not _is_self_contained(running):
                 self.forget()
-            return
+                return
 
         values = {
             "machine": machine,
-            "binary": running.binary.removesuffix(" (deleted)"),
+            "binary": running.binary.removesuffix(" (deleted)") or running.argv[0],
             "argv": list(running.argv),
             "log": running.log_file,
             "uid": running.uid,
@@ -76,3 +79,13 @@ class LastProcess:
         if self._path is not None:
             with suppress(OSError):
                 self._path.unlink(missing_ok=True)
+
+
+def _is_self_contained(running: DetectedService) -> bool:
+    """Return whether the command starts the same etcd in any directory, and with any variables.
+
+    etcd ignores its variables only if it has a configuration file.
+    """
+    config_file = parse_flags(running.argv).get("config-file", "")
+    named = (path for name, path in running.settings.items() if path and name.endswith(("-dir", "-file")))
+    return all(path.startswith("/") for path in (*running.argv[:1], config_file, running.data_dir, *named))

@@ -30,11 +30,12 @@ PROCESS = Process(
 def look(tmp_path):
     """Return a function that detects the service as a new command would."""
 
-    def look(*processes, records=None, has_binary=True, **probe) -> DetectedService:
+    def look(*processes, records=None, has_binary=True, config="", **probe) -> DetectedService:
         host = host_module.Host("n1", mock.Mock(), mock.MagicMock(), SshHost())
         host.last_process = LastProcess(tmp_path / "n1.json")
         host.kept = lambda what="": (records or {}).get(what, {})
         host.exists = lambda _: has_binary
+        host.usual_files = mock.Mock(read=lambda _: config.encode())
 
         result = ProbeResult(processes=list(processes), **{"machine_id": "first", **probe})
         with mock.patch.object(host_module._Detector, "_run_probe", return_value=result):
@@ -94,6 +95,40 @@ def test_process_that_is_seen_without_root_neither_is_saved_nor_erases_the_saved
 
     look(replace(hidden, argv=("./etcd", "--name=other")))
     assert look().manager is ServiceManager.UNKNOWN
+
+
+CONFIGURED = Process(pid=7, uid=0, argv=("/tmp/etcd/etcd", "--config-file", "/etc/etcd.yml"))
+"""As another account sees it."""
+
+
+def test_process_with_a_configuration_file_is_remembered_without_root(look):
+    look(CONFIGURED, config="data-dir: /d")
+
+    exited = look(config="data-dir: /d")
+    assert (exited.manager, exited.argv, exited.uid) == (ServiceManager.PROCESS, CONFIGURED.argv, 0)
+    assert exited.data_dir == "/d"
+
+
+@pytest.mark.parametrize(
+    ("argv", "config"),
+    [
+        (("./etcd", "--config-file=/etc/etcd.yml"), "data-dir: /d"),
+        (("/bin/etcd", "--config-file=etcd.yml"), "data-dir: /d"),
+        (("/bin/etcd", "--data-dir=/d"), ""),
+        (CONFIGURED.argv, "name: n1"),
+        (CONFIGURED.argv, "data-dir: /d\nwal-dir: wal"),
+    ],
+    ids=["binary", "file", "variables", "default data-dir", "wal-dir"],
+)
+def test_process_that_depends_on_hidden_facts_is_not_remembered(look, argv, config):
+    look(replace(CONFIGURED, argv=argv), config=config)
+    assert look(config=config).manager is ServiceManager.UNKNOWN
+
+
+def test_process_that_root_has_seen_keeps_its_log(look):
+    look(replace(PROCESS, argv=CONFIGURED.argv), config="data-dir: /d")
+    look(CONFIGURED, config="data-dir: /d")
+    assert look(config="data-dir: /d").log_file == "/tmp/etcd/log"
 
 
 def test_process_is_forgotten_once_a_unit_has_run_etcd(look):
