@@ -101,6 +101,7 @@ from etcdtui.ops.arguments.settings import Reconfigure
 from etcdtui.ops.engine.guards import GUARDS
 from etcdtui.ops.engine.preconditions import Precondition, Repeat, Table, listed
 from etcdtui.ops.shared.checks.disk_space import check_database_space
+from etcdtui.ops.shared.checks.foreign_wal import ARCHIVE_WAL, check_wal_of_member
 from etcdtui.ops.shared.checks.observed import check_identity, check_settled
 from etcdtui.ops.shared.checks.only_copy import check_only_copy, check_records_readable
 from etcdtui.ops.shared.checks.permissions import NEED_ROOT_ROLE, check_root_role
@@ -198,6 +199,7 @@ PRECONDITIONS = (
     Precondition(WritesKept.check, (RemoveLeftovers,), check_archives, Repeat.BEFORE_STEP, leads=True),
     Precondition(WritesKept.check, (RemoveLeftovers,), check_volumes, Repeat.BEFORE_STEP, leads=True),
     Precondition(WritesKept.check, (RemoveLeftovers,), check_staged_data, Repeat.BEFORE_STEP),
+    Precondition("wal-of-member", ARCHIVE_WAL, check_wal_of_member, Repeat.NEVER, is_slow=_always),
     Precondition("not-needed", (RemoveLeftovers,), check_not_needed, Repeat.BEFORE_STEP),
     Precondition(HasDiskSpace.check, (StageRestore,), check_restore_space, Repeat.NEVER),
     Precondition(HasDiskSpace.check, (PrepareNode, Defragment), check_database_space),

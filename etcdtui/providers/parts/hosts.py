@@ -92,7 +92,13 @@ class HostAccess(Protocol):
         """Return the programs that a node lacks for this work. May block and raise ProviderError."""
 
     def plan_start_dependencies(self, node: str) -> Operation | None:
-        """Start the failed units that a stopped etcd's unit requires; None if there are none. May block."""
+        """Start the failed units that a stopped etcd's unit requires; None if there are none.
+
+        May block. Raises ProviderError if their state is unknown.
+        """
+
+    def separate_wal_dir(self, node: str) -> str:
+        """Return the path of a node's ``wal-dir``; empty if the WAL is in etcd's default place."""
 
     def plan_setup(self, node: NewNode, ca_key: str, taken: Collection[str]) -> HostSetup:
         """Check a host and its certificates, and change nothing.

@@ -187,6 +187,8 @@ class Inspector(NamedTuple):
     """Kubernetes' own account of all pods, by node. Raises ProviderError."""
     find_leftovers: Callable[[bool], Survey] | None = None
     """Searches all nodes. The argument says whether it may create helper pods."""
+    unlocked_nodes: Callable[[], frozenset[str]] = frozenset
+    """The nodes on which more can be read since sudo has accepted a password. Never prompts."""
 
     def without_helpers(self) -> Inspector:
         """Return an inspector that starts neither a pod nor a trial etcd."""

@@ -138,6 +138,16 @@ class SshReading(_Part):
         with (host := self._host(node)).shell.series():
             return read_shared(host, "config", lambda: read_config(host))
 
+    def unlocked_nodes(self) -> frozenset[str]:
+        from etcdtui.providers.ssh.connection.commands.sudo import Root
+
+        shells = {name: host.shell for name, host in self.hosts().items()}
+        return frozenset(
+            name
+            for name, shell in shells.items()
+            if shell.root is Root.PASSWORD and shell.has_passwordless_root()
+        )
+
     def node_access(self, node: str) -> NodeAccess:
         from etcdtui.providers.ssh.host.detect.access import host_access
 
@@ -384,6 +394,12 @@ class SshHostAccess(_Part):
 
     def plan_start_dependencies(self, node: str) -> Operation | None:
         return self._host(node).service.plan_start_dependencies()
+
+    def separate_wal_dir(self, node: str) -> str:
+        from etcdtui.providers.offline.wal_dir import is_separate
+
+        detected = self._host(node).etcd
+        return detected.wal_dir if is_separate(detected.data_dir, detected.wal_dir) else ""
 
     def tarball_checksum(self, path: str) -> str:
         from etcdtui.providers.ssh.host.releases.versions import checked_tarball

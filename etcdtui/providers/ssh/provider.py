@@ -116,6 +116,7 @@ class SshProvider(Provider, LoggedIn):
             inspect_data=read.inspect_data,
             dependents=read.dependents,
             api_client=read.api_client,
+            unlocked_nodes=read.unlocked_nodes,
         )
 
     def hosts(self) -> dict[str, EtcdHost]:

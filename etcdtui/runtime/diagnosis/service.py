@@ -151,7 +151,6 @@ class DiagnosisService:
     ) -> HealthReport:
         from etcdtui.model.findings import findings as polled_findings
         from etcdtui.model.findings.causes.roots import without_conflicts
-        from etcdtui.model.findings.mounts import read_error
         from etcdtui.providers.moment import end_moment
         from etcdtui.runtime.diagnosis.earlier_traffic import with_earlier_traffic
         from etcdtui.runtime.diagnosis.failed_fixes import killed_members
@@ -165,14 +164,7 @@ class DiagnosisService:
             facts = early.facts
             evidence = early.evidence
         else:
-            with closing(Tasks("")) as tasks:
-                checking = tasks.submit("data", partial(self._session.check_data, state, "thorough"))
-                facts = self._read_facts(state)
-                state = checking.result()
-            if any(read_error(replace(state, facts=facts), row) for row in state.rows):
-                # The check of the data may have asked for the sudo password meanwhile.
-                end_moment()
-                facts = self._read_facts(state)
+            state, facts = self._read_data_and_facts(state)
             evidence = None
         state = with_earlier_traffic(
             replace(state, facts=facts.condensed(time.time())), self._session.profile
@@ -197,6 +189,24 @@ class DiagnosisService:
             with_clients(self._session, state, report.findings), state, report.changed_at
         )
         return replace(report, findings=without_conflicts(planned), measures=tuple(state.measures.values()))
+
+    def _read_data_and_facts(self, state: ClusterState) -> tuple[ClusterState, ClusterFacts]:
+        from etcdtui.model.findings.mounts import read_error
+        from etcdtui.providers.moment import end_moment
+
+        unlocked_nodes = self._session.provider.inspector.unlocked_nodes
+        unlocked_before = unlocked_nodes()
+        with closing(Tasks("")) as tasks:
+            checking = tasks.submit("data", partial(self._session.check_data, state, "thorough"))
+            facts = self._read_facts(state)
+            state = checking.result()
+
+        # The check of the data may have asked for the sudo password. Otherwise a read would fail again.
+        has_failed = any(read_error(replace(state, facts=facts), row) for row in state.rows)
+        if has_failed and unlocked_nodes() - unlocked_before:
+            end_moment()
+            facts = self._read_facts(state)
+        return state, facts
 
     def read_clues(self, state: ClusterState, findings: Sequence[Finding]) -> tuple[Clue, ...]:
         """Probe the nodes, and return the evidence that the findings do not explain. `run` includes it."""

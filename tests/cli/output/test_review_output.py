@@ -9,6 +9,8 @@ from etcdtui.cli.output import printing
 from etcdtui.cli.output.review_output import Detail, format_review
 from etcdtui.errors import UsageError
 from etcdtui.model.notes import effect
+from etcdtui.ops.engine.answers import Answer, Check
+from etcdtui.ops.engine.consent import Consent
 from etcdtui.ops.engine.plan import Plan, Step
 from tests.ops.worlds import simple
 from tests.ui.scripted import on_other_hosts
@@ -42,3 +44,17 @@ def test_review_names_the_member_and_quotes_calls_and_diffs():
         "1. stop etcd2 (n2)",
         "docker stop n2",
     ]
+
+
+@pytest.mark.parametrize(
+    ("is_at_prompt", "waived", "label"),
+    [(True, "risk", "ACCEPTED RISK"), (True, "other", "REFUSED"), (False, "risk", "REFUSED")],
+)
+def test_full_review_at_a_prompt_does_not_look_refused_after_a_waiver(is_at_prompt, waived, label):
+    plan = Plan("p", "test", "test", "lab", None, (Step("node.stop", {}, "stop", "run"),))
+    verdicts = (Answer(ok=False, reason="no quorum", overridable=True, check=Check("risk")),)
+    consent = Consent(waived=frozenset({waived}))
+
+    review = format_review(plan, verdicts, simple(), (), Detail.STEPS, consent, is_at_prompt=is_at_prompt)
+    (line,) = (line for line in review.splitlines() if "no quorum" in line)
+    assert line.startswith(label)
