@@ -278,18 +278,20 @@ compiled: $(DEV)
 	@ls tests/__pycache__/test_docs.*-pytest-*.pyc >/dev/null 2>&1 || $(BIN)/python -m pytest --collect-only -q >/dev/null || :
 
 $(BIN)/python:
-	$(PYTHON) -c 'import sys; sys.exit("Python 3.11 or newer is needed: make PYTHON=python3.11 ...") if sys.version_info < (3, 11) else None'
-	$(PYTHON) -m venv $(VENV)
+	@$(PYTHON) -c 'import sys; sys.exit("Python 3.11 or newer is needed: make PYTHON=python3.11 ...") if sys.version_info < (3, 11) else None'
+	@echo "Creating a Python environment in $(VENV)."
+	@$(PYTHON) -m venv $(VENV)
 
 # PyPI's etcd is old, so download a current version from GitHub while pip runs. From a mirror: make demo ETCD_RELEASES=URL
 ETCD_RELEASES ?= https://github.com/etcd-io/etcd/releases/download
-# Reports that pip is still at work. It ends with its shell, also after Ctrl+C.
+# Reports that pip is still at work. It ends with its shell, also after Ctrl+C. In a terminal, it shares a line with the
+# download's progress bar, which it must erase first.
 CLOCK = (seconds=0; while sleep 1 && kill -0 $$$$ 2>/dev/null; do seconds=$$((seconds + 1)); \
-	[ $$((seconds % 5)) != 0 ] || echo "waiting for pip: $${seconds}s"; done)
+	[ $$((seconds % 5)) != 0 ] || { [ ! -t 1 ] || printf '\r\033[K'; echo "waiting for pip: $${seconds}s"; }; done)
 # The demo needs only some of the locked packages. pip accepts no hashes in such an installation, so it gets the versions alone.
 $(DEMO): pyproject.toml requirements/dev.txt | $(BIN)/python
 	@sed -n '/==/s/ \\$$//p' requirements/dev.txt >$(VENV)/versions.txt
-	@echo "Installing the Python packages into $(VENV). This is needed once, and takes one to five minutes."
+	@echo "Installing the Python packages, once. This takes one to five minutes."
 	@$(BIN)/python -m etcdtui.providers.local.download $(ETCD_RELEASES) & download=$$!; \
 	$(CLOCK) & clock=$$!; \
 	$(INSTALL) -c $(VENV)/versions.txt -e '.[demo]'; code=$$?; kill $$clock; \

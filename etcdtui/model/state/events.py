@@ -241,6 +241,9 @@ def initial_event(state: ClusterState) -> Event | None:
     ]
     if all(row.state in (State.DOWN, State.UNKNOWN) for row in state.rows):
         return Event(state.wall_time, "provider", Severity.CRITICAL, f"{NO_ANSWER}: {', '.join(out)}")
+    if state.as_planned and state.activities:
+        return Event(state.wall_time, "provider", Severity.OK, f"connected: {sanitize(state.activities)}")
+
     total = quorum_status(state)
     leader = state.leader_id
     summary = total.sentence()

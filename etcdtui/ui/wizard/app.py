@@ -408,13 +408,23 @@ class WizardApp(InputApp[Draft]):
     def on_resize(self) -> None:
         self._draw()
 
-    def _draw(self) -> None:
+    def _current_results(self) -> dict[str, PreflightResult]:
+        """Return the results, except those of hosts that have left the table."""
         rows = range(len(self.draft.rows)) if self.draft.kind == HOSTS else ()
         hosts = {pages.host_of(self.draft, row) for row in rows}
-        results = {place: result for place, result in self.results.items() if place in hosts or not place}
+        return {place: result for place, result in self.results.items() if place in hosts or not place}
+
+    def _will_fail(self) -> bool:
+        """Return whether the last checks have found an obstacle. The profile can be saved anyway."""
+        return any(result.wrong for result in self._current_results().values())
+
+    def _draw(self) -> None:
+        results = self._current_results()
         # The review lists the problems itself.
         problems = () if self.at == REVIEW_PAGE else self.problems
         lines = pages.message_lines(self.draft, self.focused, problems, results, self._state())
+        if self.at == REVIEW_PAGE and self._will_fail():
+            lines.insert(0, (Span("The bootstrap will fail until you fix this:", "strong"),))
         if self._preflight_error:
             lines.append((Span("✖ ", "bad"), Span(self._preflight_error, "bad")))
         self.query_one("#messages", Static).update(prose(lines))
@@ -432,7 +442,8 @@ class WizardApp(InputApp[Draft]):
 
     def _keys(self) -> str:
         if self.at == REVIEW_PAGE:
-            go = "y: save the profile and open the console · " if self._previewed and self.ready else ""
+            save = "save the profile anyway" if self._will_fail() else "save the profile and open the console"
+            go = f"y: {save} · " if self._previewed and self.ready else ""
             return f"{go}↑↓ PgUp PgDn: scroll · Esc: back"
         table = "^n: add · ^x: delete · " if self.page_id == "member-table" else ""
         choose = "←→: select · " if self.focused is not None and self.focused.has_class("choice") else ""

@@ -1,6 +1,6 @@
 from dataclasses import replace
 
-from etcdtui.model.cluster import Alarm, Reading, RunState, State
+from etcdtui.model.cluster import Activity, Alarm, Reading, RunState, State
 from etcdtui.model.state.events import Severity, between, initial_event
 from tests.model.build import down, hint_of, member, node, snapshot, up
 
@@ -82,6 +82,13 @@ def test_alarms_and_nodes() -> None:
 def test_unreadable_alarms_are_not_reported_as_disarmed() -> None:
     loud = snapshot([up(1)], alarms=[Alarm(1, "NOSPACE")])
     assert texts(loud, replace(loud, alarms=None)) == []
+
+
+def test_initial_event_does_not_count_a_starting_member_as_a_failure() -> None:
+    state = snapshot([down(1), up(2), up(3)])
+    starting = replace(state.rows[0], activity=Activity.STARTING)
+    event = initial_event(replace(state, rows=(starting, *state.rows[1:]), as_planned=True))
+    assert event is not None and (event.severity, event.text) == (Severity.OK, "connected: n1 is starting")
 
 
 def test_initial_event_waits_for_the_first_polls() -> None:

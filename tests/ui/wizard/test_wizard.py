@@ -209,6 +209,15 @@ async def test_review_warns_of_a_cluster_without_tls_and_ctrl_c_cancels() -> Non
     assert app.return_value is None
 
 
+@pytest.mark.parametrize(("port", "will_fail"), [("2379", True), ("12379", False)])
+async def test_review_says_if_the_bootstrap_will_fail(port: str, will_fail: bool) -> None:
+    async with wizard(draft=Draft(rows=[{"host": "h1", "client_port": port}])) as (app, pilot, _script):
+        await pilot.press("pagedown", "pagedown", "pagedown")
+        await until(pilot, lambda: "y: save" in text(app) and bool(app.results))
+        assert ("The bootstrap will fail until you fix this:" in text(app)) == will_fail
+        assert ("y: save the profile anyway" in text(app)) == will_fail
+
+
 async def test_wizard_opens_on_a_namespace() -> None:
     async with wizard(draft=Draft({"kind": KUBE, "namespace": "db"})) as (app, pilot, _script):
         await pilot.press("pagedown", "pagedown", "pagedown")

@@ -23,7 +23,7 @@ from etcdtui.model.settings import etcd_config
 from etcdtui.model.settings.config_file import load_or_empty
 from etcdtui.model.settings.etcd_config import Settings
 from etcdtui.model.state.advertised import parse_ip
-from etcdtui.model.text import sanitize, si_bytes
+from etcdtui.model.text import name_list, sanitize, si_bytes
 from etcdtui.providers.certs import provided
 from etcdtui.providers.certs.issue import BACKDATE_PERIOD, utc_now
 from etcdtui.providers.preludes import EXISTS
@@ -255,8 +255,10 @@ def _host_problems(report: HostReport, token: str, tarball: str) -> list[str]:
         out.append(f"a member of another cluster ({sanitize(report.token, 60)}) already exists on this host")
     hints = {"systemd": f": set {setting_name('run')} to process"}
     out += [f"{tool} is not installed" + hints.get(tool, "") for tool in report.lacks]
-    address = setting_name("address")
-    out += [f"{sanitize(name)} cannot be resolved on this host: set {address}" for name in report.unknown]
+    if report.unknown:
+        out.append(
+            f"{name_list(report.unknown)} cannot be resolved on this host: set {setting_name('address')}"
+        )
     if report.closed and not ours:
         out.append(f"{', '.join(dict.fromkeys(report.closed))} cannot be written to: set other directories")
     if report.unit == "foreign":

@@ -250,7 +250,9 @@ def test_preflight_reports_are_turned_into_errors_and_advice() -> None:
             "e": sight("space 100"),
             "f": slow,
             "g": sight("machine Linux aarch64", "unit 0"),
-            "h": sight("lacks systemd", "lacks tar", "unknown m1", "closed /etc", "closed /etc"),
+            "h": sight(
+                "lacks systemd", "lacks tar", "unknown m2", "unknown m1", "closed /etc", "closed /etc"
+            ),
         },
         "t",
         "etcd-v3.5.1-linux-amd64.tar.gz",
@@ -265,7 +267,7 @@ def test_preflight_reports_are_turned_into_errors_and_advice() -> None:
         "g: the unit was not written by etcdtui: set another `unit`",
         "h: systemd is not installed: set `run` to process",
         "h: tar is not installed",
-        "h: m1 cannot be resolved on this host: set `address`",
+        "h: m1, m2 cannot be resolved on this host: set `address`",
         "h: /etc cannot be written to: set other directories",
         "the clocks differ: a is 3.0 s ahead of b; leases and certificates need synchronized clocks",
     )
