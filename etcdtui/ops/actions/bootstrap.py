@@ -195,8 +195,9 @@ def plan_bootstrap(request: Request) -> Plan:
     cluster = f"{sanitize(request.state.name)}: {plural(len(provider.member_names()), 'member')}"
     boot = provider.profile.bootstrap
     remedy = 'set "TLS" in the wizard, or `tls` in the profile, to generated'
+    exposures = exposure(boot) if boot else ()
     notes = (
-        *(warning(f"{problem.text}: {remedy}") for problem in (exposure(boot) if boot else ())),
+        *(warning(f"{problem.text}: {remedy}") for problem in exposures),
         effect("existing files and data are never overwritten"),
         *map(effect, provider.advice()),
         suggestion("save a first snapshot", Command("snapshot save")),

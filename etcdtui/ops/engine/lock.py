@@ -357,7 +357,7 @@ class HeldLock:
         self._note = note
         self._holder = holder_of(plan)
         self._nodes = PlanNodeLock(context.provider, plan, self._holder)
-        self._founds = plan.founds
+        self._new_cluster_id = plan.new_cluster_id
         self._origin = plan.origin
         self.waived: list[str] = []
         """The refusals that `begin` has passed with the operator's consent."""
@@ -519,7 +519,9 @@ class HeldLock:
         A lock older than this plan is a leftover if the plan creates the cluster, or restarts it while
         holding the node locks. The plan that stopped the nodes could not delete the key.
         """
-        own_cluster = self._founds is not None and self._context.state().cluster_id == self._founds
+        own_cluster = (
+            self._new_cluster_id is not None and self._context.state().cluster_id == self._new_cluster_id
+        )
         brought_back = self._began_without and self._nodes.held
         return holder.is_stale or ((own_cluster or brought_back) and 0 < holder.since < self._holder.since)
 

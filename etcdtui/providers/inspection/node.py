@@ -102,7 +102,8 @@ def read_node(
 
     place = "pod" if access.is_pod else "container" if access.is_contained else "host"
     words = [f"directory={path}" for path in directories]
-    words += (f"source={path}" for path in (*_DEFAULTS * bool(access.unit), *access.sources))
+    defaults = _DEFAULTS if access.unit else ()
+    words += (f"source={path}" for path in (*defaults, *access.sources))
     words = [word for word in dict.fromkeys((*words, "--", *paths)) if word and word.isprintable()]
     before = time.time()
     output = access.run(

@@ -35,7 +35,7 @@ from etcdtui.providers.ssh.host.releases.plain_binary import VERSIONS_DIR
 from etcdtui.providers.ssh.host.releases.versions import TARBALL_DIR
 from etcdtui.providers.ssh.host.service.image import CACHES
 from etcdtui.providers.ssh.host.service.managers import manager_of
-from etcdtui.providers.ssh.host.settings.sources import Source, read
+from etcdtui.providers.ssh.host.settings.sources import SettingsSource, read
 from etcdtui.tasks import parallel
 
 _SCRATCH_DIRS = ("/tmp", "/var/tmp")  # noqa: S108  # only listed
@@ -111,7 +111,7 @@ def _etcd_places(host: EtcdHost, configured: HostTls | None) -> list[Place]:
     return places + named_places(_named_paths(host, probe, source))
 
 
-def _named_paths(host: EtcdHost, probe: ProbeResult, source: Source | None) -> list[str]:
+def _named_paths(host: EtcdHost, probe: ProbeResult, source: SettingsSource | None) -> list[str]:
     """Return the paths with which etcd was started, and with which it starts next. Raises NodeError."""
     detected = host.etcd
     if detected.unit and not probe.unit:

@@ -229,7 +229,10 @@ class _Node:
         if not earlier:
             # Without a log, the other members show where the WAL may have been.
             earlier = [current | {"wal-dir": other.get("wal-dir")} for other in self._all_settings.values()]
-        for settings in () if access.is_contained else (current, *earlier):
+        if access.is_contained:
+            return
+
+        for settings in (current, *earlier):
             if data := re.sub("/+$", "", settings.get("data-dir", "")):
                 wal = settings.get("wal-dir") or f"{data}/member/wal"
                 yield from (data + part for part in ("", "/member", "/member/snap", "/member/snap/db"))

@@ -137,9 +137,11 @@ def rejected_setting(incident: Incident, row: EndpointRow) -> Cause | None:
             explains=tuple(finding for cause in causes for finding in cause.explains),
         )
     # If all members have a new restriction, none is unusual. The certificates have worked before.
-    for error, terms in errors.items() if is_running(row) and _is_edited(incident, row) else ():
-        if rules := [name for name in filter(_SECURITY.fullmatch, settings.values) if mentions(terms, name)]:
-            return _to_check(incident, row, rules, error)
+    if is_running(row) and _is_edited(incident, row):
+        for error, terms in errors.items():
+            rules = [name for name in filter(_SECURITY.fullmatch, settings.values) if mentions(terms, name)]
+            if rules:
+                return _to_check(incident, row, rules, error)
     return None
 
 
@@ -218,9 +220,10 @@ def wrong_initial_cluster(incident: Incident, row: EndpointRow) -> Cause | None:
     others = {url for member in incident.members if member != row.member for url in member.peer_urls}
     listed = {entry.partition("=")[2] for entry in split_urls(settings.get("initial-cluster"))}
     has_no_peer = bool(others) and others.isdisjoint(listed)
-    symptom = re.search(
-        JOIN_ERROR + "|couldn't find local name" + "|cannot fetch cluster info" * has_no_peer, error
-    )
+    pattern = JOIN_ERROR + "|couldn't find local name"
+    if has_no_peer:
+        pattern += "|cannot fetch cluster info"
+    symptom = re.search(pattern, error)
     if row.member is None or row.member.started or not symptom or not settings.get("name"):
         return None
     if set(split_urls(settings.get("initial-advertise-peer-urls"))) != set(row.member.peer_urls):
@@ -250,7 +253,7 @@ def forced_new_cluster(incident: Incident, row: EndpointRow) -> Cause | None:
     """Report nodes that have split from each other. Removing the flag does not undo that."""
     settings = incident.settings(row)
     split = incident.problems("membership")
-    removed = incident.problems("removed member") * (len(incident.members) == 1)
+    removed = incident.problems("removed member") if len(incident.members) == 1 else []
     if not is_enabled(settings, "force-new-cluster") or not (split or removed) or not is_running(row):
         return None
     where = settings.values["force-new-cluster"].where
@@ -272,9 +275,14 @@ def forced_new_cluster(incident: Incident, row: EndpointRow) -> Cause | None:
 
 def low_limit(incident: Incident, row: EndpointRow) -> Cause | None:
     """Report a quota or a request limit that makes a running member reject ordinary requests."""
+    if not is_running(row):
+        return None
+
     unusual = differences(incident, row)
     alarms = incident.with_code(Code.ALARM_NOSPACE)
-    for name in (*_REQUEST_LIMITS, *[QUOTA] * bool(alarms)) if is_running(row) else ():
+    size_findings = incident.problems("database size") if alarms else []
+    limits = (*_REQUEST_LIMITS, QUOTA) if alarms else _REQUEST_LIMITS
+    for name in limits:
         value = incident.settings(row).get(name)
         difference = unusual.get(name)
         if not value.isdecimal():
@@ -295,7 +303,7 @@ def low_limit(incident: Incident, row: EndpointRow) -> Cause | None:
                 cause,
                 code=Code.LIMIT_TOO_LOW,
                 remedies=(_remedy(difference, override=len(incident.members) == 1),),
-                explains=(*cause.explains, *alarms, *incident.problems("database size") * bool(alarms)),
+                explains=(*cause.explains, *alarms, *size_findings),
                 is_warning=incident.serves(row) and not alarms,
             )
     return None

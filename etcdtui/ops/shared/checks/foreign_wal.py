@@ -35,7 +35,7 @@ def check_wal_of_member(facts: Facts) -> Answers:
 def _judge(facts: Facts, node: str, wal_dir: str) -> Answer | Unknown:
     files = data_of(facts.provider).data_files(node)
     cluster_id = stored_cluster_id(files)
-    if cluster_id in (0, facts.state.cluster_id, facts.plan.founds):
+    if cluster_id in (0, facts.state.cluster_id, facts.plan.new_cluster_id):
         return allow()
 
     # A member that has founded a cluster by mistake has a database that lists the WAL's member.

@@ -64,7 +64,7 @@ from etcdtui.providers.ssh.host.host import RECORDS
 from etcdtui.providers.ssh.host.service.managers import manager_type
 from etcdtui.providers.ssh.host.settings.changes import change_settings
 from etcdtui.providers.ssh.host.settings.node_config import read_config
-from etcdtui.providers.ssh.host.settings.sources import Source, owner, read
+from etcdtui.providers.ssh.host.settings.sources import SettingsSource, owner, read
 from etcdtui.providers.ssh.host.shared_reads import read_shared
 from etcdtui.providers.ssh.host.writer import WRITER
 from etcdtui.suggestions import Command
@@ -261,7 +261,7 @@ class HostData(RecoverableData):
     # -- start settings ------------------------------------------------------------------------------
 
     @cached_property
-    def _source(self) -> Source:
+    def _source(self) -> SettingsSource:
         """The settings before the operation."""
         return read(self._host, self._probe)
 

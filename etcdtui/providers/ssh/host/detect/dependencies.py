@@ -81,5 +81,5 @@ def _required(properties: dict[str, str]) -> list[str]:
 
 def _last_line(unit: str, run: Run) -> str:
     lines = run([*journal(unit), "-n", "20"], TIMEOUT).splitlines()
-    own = [line for line in lines if line.strip() and not is_from_systemd(line)]
-    return without_secrets(own[-1]) if own else ""
+    etcd_lines = [line for line in lines if line.strip() and not is_from_systemd(line)]
+    return without_secrets(etcd_lines[-1]) if etcd_lines else ""

@@ -22,7 +22,7 @@ from etcdtui.providers.ssh.host.detect.unit import environment_files, start_of
 from etcdtui.providers.ssh.host.service.managers import manager_type
 from etcdtui.providers.ssh.host.settings.addresses import adapt_to_host
 from etcdtui.providers.ssh.host.settings.file_edits import ADVERTISED, assignment, exec_start
-from etcdtui.providers.ssh.host.settings.source import ADMIN_UNIT_DIR, Source
+from etcdtui.providers.ssh.host.settings.source import ADMIN_UNIT_DIR, SettingsSource
 from etcdtui.suggestions import Option
 
 _FILE = re.compile(r"/etc/(default|sysconfig|conf\.d|etcd[\w.-]*)(/[\w-][\w.-]*)*")
@@ -83,7 +83,7 @@ def adapt_path(path: str, swaps: Mapping[str, str]) -> str:
 
 
 def files_like(
-    pattern: Source,
+    pattern: SettingsSource,
     changes: Changes,
     unit: Mapping[str, str],
     name: str,
@@ -143,7 +143,7 @@ def files_like(
     return {**out, path: text}
 
 
-def _environment(pattern: Source, settings: Mapping[str, str], swaps: Mapping[str, str]) -> str:
+def _environment(pattern: SettingsSource, settings: Mapping[str, str], swaps: Mapping[str, str]) -> str:
     """Return an environment file with etcd's settings and the sibling's defaults for etcdctl."""
     theirs = "\n".join(pattern.files.values())
     is_plain = bool(theirs.strip()) and '"' not in theirs
@@ -155,7 +155,7 @@ def _environment(pattern: Source, settings: Mapping[str, str], swaps: Mapping[st
     return "\n".join(["# Written by etcdtui.", *lines, ""])
 
 
-def command_like(pattern: Source, changes: Changes, name: str) -> list[str]:
+def command_like(pattern: SettingsSource, changes: Changes, name: str) -> list[str]:
     """Return the command line for a host whose sibling runs etcd as a manually started process.
 
     The arguments and errors are the same as for `files_like`.
@@ -166,7 +166,7 @@ def command_like(pattern: Source, changes: Changes, name: str) -> list[str]:
     return [program, *([f"--config-file={pattern.config_file}"] if pattern.config_file else _flags(flags))]
 
 
-def image_of(pattern: Source, name: str) -> str:
+def image_of(pattern: SettingsSource, name: str) -> str:
     """Return the image that a sibling's static pod runs. Raises NodeError."""
     try:
         return str(etcd_container(load(pattern.manifest_text))["image"])
@@ -181,7 +181,7 @@ def log_like(path: str, data_dir: str) -> str:
     return path if re.fullmatch(r"/[^\0-\x1f]+\.log", path) else f"{data_dir}.log"
 
 
-def _flags_like(pattern: Source, changes: Changes, name: str) -> dict[str, str]:
+def _flags_like(pattern: SettingsSource, changes: Changes, name: str) -> dict[str, str]:
     """Return etcd's settings for the host. Raises NodeError if they would put data in a system directory."""
     settings = {**pattern.settings, **changes}
     data, wal = (str(settings.get(key) or "") for key in ("data-dir", "wal-dir"))
@@ -218,7 +218,7 @@ def _flags(settings: Mapping[str, Any]) -> list[str]:
     return [f"--{key}={value}" for key, value in settings.items()]
 
 
-def _manifest(pattern: Source, flags: Mapping[str, str], name: str) -> str:
+def _manifest(pattern: SettingsSource, flags: Mapping[str, str], name: str) -> str:
     """Return a static pod manifest that runs the sibling's image and mounts only etcd's own files."""
     image = image_of(pattern, name)
     files = {posixpath.dirname(str(v)) for k, v in flags.items() if k.endswith("-file") and v}

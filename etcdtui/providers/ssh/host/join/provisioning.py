@@ -49,7 +49,7 @@ from etcdtui.providers.ssh.host.settings.addresses import (
     with_host,
 )
 from etcdtui.providers.ssh.host.settings.changes import change_settings
-from etcdtui.providers.ssh.host.settings.source import ADMIN_UNIT_DIR, Source
+from etcdtui.providers.ssh.host.settings.source import ADMIN_UNIT_DIR, SettingsSource
 from etcdtui.providers.ssh.host.settings.sources import owner, read
 from etcdtui.suggestions import Option
 
@@ -248,7 +248,7 @@ class Provisioning:
 
     def like_sibling(
         self, host: EtcdHost, sibling: EtcdHost, node: NewNode, initial_cluster: Mapping[str, str]
-    ) -> tuple[Source, dict[str, str], str]:
+    ) -> tuple[SettingsSource, dict[str, str], str]:
         """Return a sibling's setup, the settings that differ on the new host, and the new member's name.
 
         Raises NodeError if the data directory is unknown.
@@ -322,7 +322,7 @@ def _prepare_former_member(host: EtcdHost, node: NewNode, initial_cluster: Mappi
     return f"{host.name}: {'was already prepared' if already else 'prepared'} to join as {node.peer_url}"
 
 
-def _write(host: EtcdHost, sibling: EtcdHost, pattern: Source, texts: Mapping[str, str]) -> None:
+def _write(host: EtcdHost, sibling: EtcdHost, pattern: SettingsSource, texts: Mapping[str, str]) -> None:
     """Write the files that start etcd on the host."""
     account = owner(host.files, pattern)
     for path, text in texts.items():
@@ -394,19 +394,19 @@ def tls_settings(settings: Mapping[str, str]) -> dict[str, str]:
     return {name: settings[name] for name in names if settings.get(name, "").startswith("/")}
 
 
-def _service_like(sibling: EtcdHost, pattern: Source, host: EtcdHost) -> DetectedService:
+def _service_like(sibling: EtcdHost, pattern: SettingsSource, host: EtcdHost) -> DetectedService:
     uid = host.shell.uid if sibling.etcd.uid == sibling.shell.uid else sibling.etcd.uid
     return DetectedService(manager=pattern.manager, unit=pattern.unit, manifest=pattern.manifest, uid=uid)
 
 
-def _account(host: EtcdHost, sibling: EtcdHost, pattern: Source) -> str:
+def _account(host: EtcdHost, sibling: EtcdHost, pattern: SettingsSource) -> str:
     """Return the account that will run etcd, by name or number."""
     if manager_type(pattern.manager).keeps_command:
         return str(_service_like(sibling, pattern, host).uid)
     return pattern.user or "0"
 
 
-def program_of(source: Source) -> str:
+def program_of(source: SettingsSource) -> str:
     """Return the etcd binary; empty if it comes from a container image."""
     return "" if manager_type(source.manager).has_manifest else source.program
 
@@ -489,7 +489,9 @@ def _decommission(host: EtcdHost) -> StepResult | str:
     return StepResult(f"{host.name}: decommissioned; {data}", archive=archive)
 
 
-def _retirement_record(host: EtcdHost, before: Source, files: list[str], ending: str) -> dict[str, Any]:
+def _retirement_record(
+    host: EtcdHost, before: SettingsSource, files: list[str], ending: str
+) -> dict[str, Any]:
     detected = host.etcd
     return {
         "runs": str(before.manager), "unit": before.unit, "enabled": before.enabled,

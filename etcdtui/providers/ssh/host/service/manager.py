@@ -28,7 +28,7 @@ from etcdtui.providers.ssh.host.detect.status import describe
 from etcdtui.providers.ssh.host.detect.supervision import Action
 from etcdtui.providers.ssh.host.files import Files
 from etcdtui.providers.ssh.host.host import Host
-from etcdtui.providers.ssh.host.settings.source import Source
+from etcdtui.providers.ssh.host.settings.source import SettingsSource
 from etcdtui.providers.ssh.host.shared_reads import full_probe
 
 PROBE_WAIT = 15.0
@@ -390,16 +390,16 @@ class Manager:
         """Return the command line whose binary determines the version of the next start."""
         return self.host.etcd.argv
 
-    def read_source(self, probe: ProbeResult) -> Source:
+    def read_source(self, probe: ProbeResult) -> SettingsSource:
         """Return the part of the source that depends on the manager."""
         raise NodeError(f"{self.host.name}: cannot determine how etcd is started: {self.host.etcd.why}")
 
     @staticmethod
-    def changed_files(source: Source, changes: Changes) -> dict[str, str]:
+    def changed_files(source: SettingsSource, changes: Changes) -> dict[str, str]:
         """Return the new file contents, by path, for a source without a config file."""
         return {}
 
-    def edits(self, source: Source, changes: Changes) -> list[FileEdit]:
+    def edits(self, source: SettingsSource, changes: Changes) -> list[FileEdit]:
         """Return the edits for a change of settings, apart from that of a config file."""
         if source.config_file:
             return []
@@ -409,7 +409,7 @@ class Manager:
     def reload(self, *, enable: str = "") -> None:
         """Make changed files count for the next start. `enable` names a service to start at boot."""
 
-    def data_owner(self, source: Source) -> str:
+    def data_owner(self, source: SettingsSource) -> str:
         """Return the data directory's owner as a chown argument. Empty to keep the user who creates it."""
         return ""
 
@@ -419,7 +419,7 @@ class Manager:
         """Return the summary and the commands of `retire`."""
         return "mark the files that start etcd as retired", ()
 
-    def own_files(self, source: Source, probe: ProbeResult) -> list[str]:
+    def own_files(self, source: SettingsSource, probe: ProbeResult) -> list[str]:
         """Return the files that configure this etcd, except files that belong to a package."""
         return [source.config_file] if source.config_file else []
 

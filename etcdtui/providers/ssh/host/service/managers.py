@@ -26,7 +26,7 @@ _MANAGERS: Mapping[ServiceManager, type[Manager]] = {
 
 
 def manager_type(kind: ServiceManager) -> type[Manager]:
-    """Return the class for a `Source` or a stored record, which may describe another host."""
+    """Return the class for a `SettingsSource` or a stored record, which may describe another host."""
     return _MANAGERS[kind]
 
 

@@ -32,7 +32,7 @@ from etcdtui.providers.ssh.host.service.manager import (
     NextStart,
     ServiceState,
 )
-from etcdtui.providers.ssh.host.settings.source import COMMAND_LINE, Source, command_of
+from etcdtui.providers.ssh.host.settings.source import COMMAND_LINE, SettingsSource, command_of
 
 _SPAWN = Script(script_file(__name__, "process_spawn.sh"), needs="cat nohup tr")
 # etcd logs to stderr, which docker and podman output separately from stdout.
@@ -87,16 +87,16 @@ class PlainProcess(Manager):
         variables = start.variables + of_environment(added, "start command")
         return NextStart(argv, start.where, variables, is_exact=not self.host.etcd.contained)
 
-    def read_source(self, probe: ProbeResult) -> Source:
-        return Source(ServiceManager.PROCESS, self.host.etcd.argv)
+    def read_source(self, probe: ProbeResult) -> SettingsSource:
+        return SettingsSource(ServiceManager.PROCESS, self.host.etcd.argv)
 
-    def edits(self, source: Source, changes: Changes) -> list[FileEdit]:
+    def edits(self, source: SettingsSource, changes: Changes) -> list[FileEdit]:
         if source.config_file or self.host.configured.command:
             return super().edits(source, changes)
         before = "\n".join(command_of(source, {}))
         return [FileEdit(COMMAND_LINE, before, "\n".join(command_of(source, changes)), needs_stop=True)]
 
-    def data_owner(self, source: Source) -> str:
+    def data_owner(self, source: SettingsSource) -> str:
         if Files(self.host).need_root:
             return str(self.host.etcd.uid)
         # Without a process, only the command shows that etcd will not run as the login account.
@@ -153,8 +153,8 @@ class Supervised(Manager):
             return shlex.join([*tool, "--tail", "100", self.host.etcd.label or self.host.etcd.service])
         return super().log_advice()
 
-    def read_source(self, probe: ProbeResult) -> Source:
-        return Source(ServiceManager.SUPERVISED, self.host.etcd.argv)
+    def read_source(self, probe: ProbeResult) -> SettingsSource:
+        return SettingsSource(ServiceManager.SUPERVISED, self.host.etcd.argv)
 
 
 def _start_process(host: Host) -> Control:

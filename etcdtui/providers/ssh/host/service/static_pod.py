@@ -48,7 +48,7 @@ from etcdtui.providers.ssh.host.settings.file_edits import (
     changed_manifest,
 )
 from etcdtui.providers.ssh.host.settings.pod_probes import with_moved_probes
-from etcdtui.providers.ssh.host.settings.source import Source
+from etcdtui.providers.ssh.host.settings.source import SettingsSource
 from etcdtui.suggestions import Command
 
 POLL = 0.05
@@ -348,20 +348,20 @@ class StaticPod(Manager):
         reason = sanitize(f"the image in {self._manifest} determines the etcd version")
         raise NodeError(f"{self.host.name}: {reason}", "change it there")
 
-    def read_source(self, probe: ProbeResult) -> Source:
+    def read_source(self, probe: ProbeResult) -> SettingsSource:
         text = self.host.text(self._manifest if probe.manifest == "present" else self._stopped_manifest)
-        return Source(
+        return SettingsSource(
             ServiceManager.STATIC_POD, self.host.etcd.argv, manifest=self._manifest, manifest_text=text
         )
 
     @staticmethod
-    def changed_files(source: Source, changes: Changes) -> dict[str, str]:
+    def changed_files(source: SettingsSource, changes: Changes) -> dict[str, str]:
         try:
             return {stopped_manifest(source.manifest): changed_manifest(source.manifest_text, changes)}
         except ValueError as error:
             raise NodeError(f"{source.manifest}: {error}", "fix the file on the host") from None
 
-    def edits(self, source: Source, changes: Changes) -> list[FileEdit]:
+    def edits(self, source: SettingsSource, changes: Changes) -> list[FileEdit]:
         text = source.manifest_text
         if not source.config_file:
             _require_plain_flags(self.host, source, changes)
@@ -371,11 +371,11 @@ class StaticPod(Manager):
     def plan_retire(self) -> tuple[str, Sequence[HostCommand]]:
         return f"mark {self._stopped_manifest} as retired", ()
 
-    def own_files(self, source: Source, probe: ProbeResult) -> list[str]:
+    def own_files(self, source: SettingsSource, probe: ProbeResult) -> list[str]:
         return [self._stopped_manifest]
 
 
-def _manifest_edit(host: Host, source: Source, text: str, changes: Changes) -> FileEdit:
+def _manifest_edit(host: Host, source: SettingsSource, text: str, changes: Changes) -> FileEdit:
     """Return the edit that writes `text` with updated probes. Raises GuardRefused if they would fail."""
     try:
         text = with_moved_probes(text, source.settings, changes)
@@ -387,7 +387,7 @@ def _manifest_edit(host: Host, source: Source, text: str, changes: Changes) -> F
     return FileEdit(source.manifest, source.manifest_text, text, needs_stop=True)
 
 
-def _require_plain_flags(host: Host, source: Source, changes: Changes) -> None:
+def _require_plain_flags(host: Host, source: SettingsSource, changes: Changes) -> None:
     variables = parse_variables(command_in(source.manifest_text).env)
     if held := sorted(changes.keys() & variables.keys()):
         reason = f"sets {variable_of(held[0])} as a variable"

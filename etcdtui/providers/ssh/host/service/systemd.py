@@ -50,7 +50,7 @@ from etcdtui.providers.ssh.host.settings.file_edits import (
     changed_exec_start,
     drop_in,
 )
-from etcdtui.providers.ssh.host.settings.source import ADMIN_UNIT_DIR, Source
+from etcdtui.providers.ssh.host.settings.source import ADMIN_UNIT_DIR, SettingsSource
 
 RESTART_WAIT = 60.0
 """Maximum seconds to wait for systemd to restart a unit after its ``RestartSec``."""
@@ -287,12 +287,12 @@ class Systemd(Manager):
         host = self.host
         return start_of(host.probe(full=True).unit, host.text).argv or host.etcd.argv
 
-    def read_source(self, probe: ProbeResult) -> Source:
+    def read_source(self, probe: ProbeResult) -> SettingsSource:
         host = self.host
         unit = probe.unit
         start = start_of(probe.unit, host.text)
         variables = {key: value for key, value in unit_variables(unit).items() if key.startswith("ETCD_")}
-        source = Source(
+        source = SettingsSource(
             ServiceManager.SYSTEMD,
             start.written,
             program=start.program,
@@ -313,7 +313,7 @@ class Systemd(Manager):
         return replace(source, own_drop_in=drop_ins[source.drop_in_path])
 
     @staticmethod
-    def changed_files(source: Source, changes: Changes) -> dict[str, str]:
+    def changed_files(source: SettingsSource, changes: Changes) -> dict[str, str]:
         """Change each setting where it is defined: etcd rejects a setting that is both flag and variable."""
         given = source.given or parse_flags(source.argv)
         flags = {name: value for name, value in changes.items() if name in given}
@@ -345,7 +345,7 @@ class Systemd(Manager):
             out[source.drop_in_path] = drop_in(argv, environment)
         return out
 
-    def edits(self, source: Source, changes: Changes) -> list[FileEdit]:
+    def edits(self, source: SettingsSource, changes: Changes) -> list[FileEdit]:
         if source.config_file:
             return []
         host = self.host
@@ -366,7 +366,7 @@ class Systemd(Manager):
         if enable:
             files.run(["systemctl", "-q", "enable", enable])
 
-    def data_owner(self, source: Source) -> str:
+    def data_owner(self, source: SettingsSource) -> str:
         return source.user
 
     def _disable(self) -> HostCommand:
@@ -376,7 +376,7 @@ class Systemd(Manager):
         summary = f"disable {self.host.etcd.unit}, and mark its unit and environment files as retired"
         return summary, (self._disable(),)
 
-    def own_files(self, source: Source, probe: ProbeResult) -> list[str]:
+    def own_files(self, source: SettingsSource, probe: ProbeResult) -> list[str]:
         environment = [path for path, text in source.files.items() if parse_environment_file(text)]
         # Skip a template unit file, which other units share.
         fragment = probe.unit.get("FragmentPath", "")
@@ -389,7 +389,7 @@ class Systemd(Manager):
         self.reload()
 
 
-def _require_variables(source: Source, flags: Changes) -> None:
+def _require_variables(source: SettingsSource, flags: Changes) -> None:
     """Raise NodeError if a flag that must change is hard-coded in a shell wrapper instead of a variable."""
     held = parse_variables(source.environment)
     for text in source.files.values():

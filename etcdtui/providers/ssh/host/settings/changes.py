@@ -11,10 +11,10 @@ from etcdtui.model.settings.setting import Changes
 from etcdtui.providers.ssh.host.detect.supervision import Action
 from etcdtui.providers.ssh.host.files import Files
 from etcdtui.providers.ssh.host.service.managers import manager_type
-from etcdtui.providers.ssh.host.settings.source import Source, command_of
+from etcdtui.providers.ssh.host.settings.source import SettingsSource, command_of
 
 
-def changed(source: Source, changes: Changes) -> dict[str, str]:
+def changed(source: SettingsSource, changes: Changes) -> dict[str, str]:
     """Return the new file contents, by path, that apply the changes. Empty for a plain process.
 
     Raises NodeError if a config file or manifest is invalid.
@@ -27,7 +27,9 @@ def changed(source: Source, changes: Changes) -> dict[str, str]:
         raise NodeError(f"{source.config_file}: {error}", "fix the file on the host") from None
 
 
-def change_settings(files: Files, before: Source, changes: Changes, *, is_restore: bool = False) -> None:
+def change_settings(
+    files: Files, before: SettingsSource, changes: Changes, *, is_restore: bool = False
+) -> None:
     """Change the settings of a stopped node for its next start. Raises NodeError or GuardRefused."""
     host = files.host
     host.require(Action.CONFIGURE)

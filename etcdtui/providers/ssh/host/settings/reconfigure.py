@@ -92,7 +92,7 @@ class Reconfiguration:
         return tuple(dict.fromkeys(line.split()[0] for line in lines if line.strip()))
 
 
-def _edits(host: Host, source: settings.Source, changes: Changes) -> tuple[FileEdit, ...]:
+def _edits(host: Host, source: settings.SettingsSource, changes: Changes) -> tuple[FileEdit, ...]:
     _require_editable(host, source)
     edits = []
     if source.config_file:
@@ -107,7 +107,7 @@ def _edits(host: Host, source: settings.Source, changes: Changes) -> tuple[FileE
     return tuple(edit for edit in edits if edit.before != edit.after)
 
 
-def _require_editable(host: Host, source: settings.Source) -> None:
+def _require_editable(host: Host, source: settings.SettingsSource) -> None:
     """Raise GuardRefused if another tool has the settings, and say where the change belongs."""
     service = host.etcd
     reason, hint = service.refusal(Action.CONFIGURE)

@@ -16,7 +16,7 @@ ADMIN_UNIT_DIR = "/etc/systemd/system"
 
 
 @dataclass(frozen=True, slots=True)
-class Source:
+class SettingsSource:
     """The files and command line from which a host's etcd gets its settings."""
 
     manager: ServiceManager
@@ -52,7 +52,7 @@ class Source:
         return f"{ADMIN_UNIT_DIR}/{self.unit}.d/etcdtui.conf"
 
 
-def command_of(source: Source, changes: Changes) -> list[str]:
+def command_of(source: SettingsSource, changes: Changes) -> list[str]:
     """Return a process's command line with the changes applied. Environment variables become flags."""
     given = parse_flags(source.argv)
     if source.config_file:

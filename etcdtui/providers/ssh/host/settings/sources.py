@@ -11,11 +11,11 @@ from etcdtui.providers.ssh.host.detect.probe import ProbeResult
 from etcdtui.providers.ssh.host.files import Files
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.service.managers import manager_of, manager_type
-from etcdtui.providers.ssh.host.settings.source import Source as Source
+from etcdtui.providers.ssh.host.settings.source import SettingsSource as SettingsSource
 from etcdtui.providers.ssh.host.shared_reads import full_probe
 
 
-def read(host: Host, probe: ProbeResult | None = None) -> Source:
+def read(host: Host, probe: ProbeResult | None = None) -> SettingsSource:
     """Read the sources of etcd's settings on a host. `probe` is a full probe that was just made.
 
     Raises ProviderError, or NodeError if none are detected.
@@ -36,6 +36,6 @@ def read(host: Host, probe: ProbeResult | None = None) -> Source:
     return replace(source, config_file=path, config_text=host.text(path))
 
 
-def owner(files: Files, source: Source) -> str:
+def owner(files: Files, source: SettingsSource) -> str:
     """See `Manager.data_owner`. The source may belong to another host."""
     return manager_type(source.manager)(files.host).data_owner(source)

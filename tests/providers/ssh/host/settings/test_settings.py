@@ -27,7 +27,7 @@ from etcdtui.providers.ssh.host.settings.addresses import (
 )
 from etcdtui.providers.ssh.host.settings.changes import changed
 from etcdtui.providers.ssh.host.settings.file_edits import changed_environment, changed_manifest, exec_start
-from etcdtui.providers.ssh.host.settings.sources import Source
+from etcdtui.providers.ssh.host.settings.sources import SettingsSource
 
 JOIN = {"initial-cluster": "a=http://10.0.0.1:2380", "initial-cluster-state": "existing"}
 ENV = '# ours\nETCD_NAME="a"\nETCD_INITIAL_CLUSTER="x=y"\nOTHER=1\n'
@@ -43,7 +43,7 @@ def test_flags_are_replaced_in_every_syntax() -> None:
 
 
 def test_setting_is_never_both_a_flag_and_a_variable() -> None:
-    source = Source(
+    source = SettingsSource(
         ServiceManager.SYSTEMD, ("/usr/bin/etcd", "--initial-cluster-state=new", "$ARGS"),
         unit="etcd.service", files={"/etc/default/etcd": ENV},
     )  # fmt: skip
@@ -61,10 +61,12 @@ Restart=always
 """
 
 
-def administered(text: str = ADMIN) -> Source:
+def administered(text: str = ADMIN) -> SettingsSource:
     argv = text.split("ExecStart=")[1].split("\nRestart")[0].replace("\\\n", " ").split()
     file = "/etc/systemd/system/etcd.service"
-    return Source(ServiceManager.SYSTEMD, tuple(argv), unit="etcd.service", unit_file=file, unit_text=text)
+    return SettingsSource(
+        ServiceManager.SYSTEMD, tuple(argv), unit="etcd.service", unit_file=file, unit_text=text
+    )
 
 
 def test_flag_is_changed_in_the_admin_unit_file_instead_of_a_drop_in() -> None:
@@ -124,7 +126,7 @@ def test_environment_file_values_are_quoted_correctly() -> None:
 
 
 def test_unit_environment_settings_stay_variables() -> None:
-    source = Source(
+    source = SettingsSource(
         ServiceManager.SYSTEMD,
         ("/usr/bin/etcd",),
         unit="etcd.service",
@@ -136,7 +138,7 @@ def test_unit_environment_settings_stay_variables() -> None:
     assert "Environment=ETCD_INITIAL_CLUSTER_STATE=existing" in text
 
 
-def sibling(**other: Any) -> Source:
+def sibling(**other: Any) -> SettingsSource:
     settings = {
         "name": "a",
         "data-dir": "/srv/kv",
@@ -144,7 +146,7 @@ def sibling(**other: Any) -> Source:
         "log-outputs": "/etc/cron.d/x",
     }
     argv = ("/opt/etcd/etcd", *(f"--{k}={v}" for k, v in settings.items()))
-    made = Source(ServiceManager.SYSTEMD, argv, settings=settings, unit="kv.service", user="etcd")
+    made = SettingsSource(ServiceManager.SYSTEMD, argv, settings=settings, unit="kv.service", user="etcd")
     made = replace(made, **other)
     return replace(made, program=made.argv[0])
 
@@ -201,7 +203,7 @@ def test_new_static_pod_mounts_only_etcd_directories() -> None:
 
 
 def test_config_file_takes_precedence_and_invalid_file_is_reported() -> None:
-    source = Source(
+    source = SettingsSource(
         ServiceManager.SYSTEMD, ("/opt/etcd", "--config-file=/etc/e.yml"), unit="kv.service",
         config_file="/etc/e.yml", config_text="# Whose it is.\nname: a\nlogger: zap\n",
     )  # fmt: skip
@@ -209,7 +211,7 @@ def test_config_file_takes_precedence_and_invalid_file_is_reported() -> None:
     assert text.startswith("# Whose it is.\n")
     assert yaml.safe_load(text) == {"name": "a", "logger": "zap", **JOIN}
     with pytest.raises(NodeError, match=r"/etc/e\.yml: not a mapping"):
-        changed(Source(ServiceManager.SYSTEMD, config_file="/etc/e.yml", config_text="- a"), JOIN)
+        changed(SettingsSource(ServiceManager.SYSTEMD, config_file="/etc/e.yml", config_text="- a"), JOIN)
 
 
 def test_manifest_edit_changes_only_flags_and_the_kubeadm_annotation() -> None:
