@@ -64,7 +64,12 @@ class VacancyWatch:
 
     def shown(self, state: ClusterState) -> ClusterState:
         """Return the state without the rows of members that are only planned."""
-        return state if self.found is None else replace(state, rows=(), nodes=(), provider_error="")
+        if self.found is not None:
+            return replace(state, rows=(), nodes=(), provider_error="")
+
+        # Until a bootstrap has configured the hosts, its rows are bare URLs.
+        is_installing = state.as_planned and not (state.nodes or state.answers or state.members_known)
+        return replace(state, rows=()) if is_installing else state
 
     def hides(self, event: Event) -> bool:
         """Return whether an event only reports that nothing answers. A lost connection stays visible."""

@@ -8,7 +8,7 @@ import pytest
 
 from etcdtui.config.remote import SshProfile
 from etcdtui.model.bootstrap.plan import HostsBootstrap
-from etcdtui.model.cluster import ClusterState, RunState, State
+from etcdtui.model.cluster import Activity, ClusterState, RunState, State
 from etcdtui.model.state.events import Severity
 from etcdtui.providers.setup.vacancy import Vacancy
 from etcdtui.ui import vacancy
@@ -64,6 +64,18 @@ async def test_planned_members_are_not_down(monkeypatch: pytest.MonkeyPatch) -> 
 
         await feed(pilot, session, healthy())
         assert "Searched" not in await shows(app, pilot, "3 of 3 voters healthy")
+
+
+async def test_bootstrap_shows_members_once_they_have_nodes(monkeypatch: pytest.MonkeyPatch) -> None:
+    row = replace(PLANNED.rows[0], activity=Activity.STARTING)
+    installing = replace(PLANNED, rows=(replace(row, node=None),), as_planned=True)
+    session = on_hosts(NOTHING, None, monkeypatch)
+    async with console(session) as (app, pilot):
+        session.feed(installing)
+        assert "not managed" not in await shows(app, pilot, "waiting for the first member")
+
+        session.feed(replace(installing, rows=(row,), nodes=(row.node,)))
+        await shows(app, pilot, "n1 is starting")
 
 
 async def test_stopped_members_with_data_are_down(monkeypatch: pytest.MonkeyPatch) -> None:

@@ -432,7 +432,8 @@ class TunneledEndpoint:
             if refusal.code == 1:
                 raise Forbidden(describe_channel_error(refusal, label)) from None
             if refusal.code == 2 and time.monotonic() - began < 1.0:
-                why = f"connection refused: nothing listens on {name}:{port} of {host.name}"
+                where = "" if name == host.name else f" of {host.name}"
+                why = f"connection refused: nothing listens on {name}:{port}{where}"
                 # Back off only while the PID is the same. A newly started etcd is tried immediately.
                 same_process = last is not None and last.pid == pid
                 first_pause = _PAUSE if pid is None else _STARTING_PAUSE
