@@ -32,25 +32,7 @@ of_file() { # NAME PATH...: NAME is printed if a path is missing
     needs="stat",
 )
 _FILES = Script(_OF_FILE, 'for file; do of_file "$file" "$file"; done')
-_DATA_BESIDE = Script(
-    _OF_FILE,
-    r"""
-# etcd locks its WAL. Every account can read the locks, but only root sees the open files of other accounts.
-locks=$(cat /proc/locks) || exit
-for wal in "${1%/}"/*/member/wal; do
-    set -- "$wal"/*.wal
-    [ -f "$1" ] || continue
-    # Only the inode is compared: on btrfs and overlays, stat reports another device than the locks do.
-    inodes=$(stat -L -c %i -- "$@") || exit
-    for inode in $inodes; do
-        case $locks in *":$inode "*) continue 2;; esac
-    done
-    of_file "$wal" "${wal%/member/wal}"
-done
-echo finished
-""",
-    needs="cat",
-)
+_DATA_BESIDE = Script(_OF_FILE, script_file(__name__, "node_data_beside.sh"), needs="cat")
 _SCRIPT = Script(
     SURROUNDINGS,
     _OF_FILE,

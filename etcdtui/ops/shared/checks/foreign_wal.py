@@ -20,7 +20,7 @@ ARCHIVE_WAL = (ArchiveOldData, DecommissionNode, ArchiveData)
 def check_wal_of_member(facts: Facts) -> Answers:
     """Refuse to move a separate WAL that belongs neither to the cluster nor to the node's database.
 
-    Two etcds on a host can have the same ``wal-dir``. The move itself notices only one that runs.
+    Two etcds on a host can have the same ``wal-dir``. The move itself notices only a running etcd.
     """
     if (hosts := facts.provider.host_access) is None:
         return

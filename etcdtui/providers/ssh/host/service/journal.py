@@ -38,7 +38,7 @@ def journal_command(unit: str, *options: str, is_dated: bool = False) -> list[st
 def timed_journal_command(unit: str, lines: int) -> list[str]:
     """Return the command for the last lines as text, with times that are as exact as possible.
 
-    The time of a start is compared with that of its files, which a script can edit within the same second.
+    A start is compared with its files' change times, and a script can edit a file within the same second.
     """
     return script(_READ_TIMED, unit, str(lines))
 

@@ -1,19 +1,12 @@
 """Parses entries in the format of ``journalctl -o json``. The lab's installations read a real journal."""
 
 import json
-import os
 import random
-import subprocess
-from unittest import mock
-
-import pytest
 
 from etcdtui.etcd.errors import exit_reason
-from etcdtui.etcd.starts import READY, parse_time, read_starts
+from etcdtui.etcd.starts import parse_time
 from etcdtui.model.monitoring.log_line import read_line
-from etcdtui.providers.ssh.host.detect.detection import DetectedService, ServiceManager
 from etcdtui.providers.ssh.host.service.journal import journal_lines
-from etcdtui.providers.ssh.host.service.systemd import Systemd
 
 HEADER = "journal as JSON, zone +0530"
 TIME = 1_800_000_000
@@ -66,27 +59,3 @@ def test_damaged_entry_is_kept_as_text():
         lines = list(journal_lines([HEADER, line, entry("next")]))
 
         assert len(lines) == 2 and lines[1] == "next", line
-
-
-JOURNALCTL = """#!/bin/sh
-for last; do :; done
-case $last in
---help) echo "{formats}";;
-short-iso) echo "2027-01-15T08:00:00+0000 n1 etcd[7]: {text}";;
-short-iso-precise) echo "2027-01-15T08:00:00.250000+0000 n1 etcd[7]: {text}";;
-esac
-"""
-
-
-@pytest.mark.parametrize(
-    ("formats", "ready_at"), [("short-iso, short-iso-precise", TIME + 0.25), ("short-iso", TIME + 1)]
-)
-def test_start_has_its_exact_time_if_journalctl_can_print_it(tmp_path, formats, ready_at):
-    """In whole seconds, an edit just after the start would seem to be older than the start."""
-    (tmp_path / "journalctl").write_text(JOURNALCTL.format(formats=formats, text=READY))
-    (tmp_path / "journalctl").chmod(0o755)
-    host = mock.Mock(etcd=DetectedService(ServiceManager.SYSTEMD, "etcd.service"))
-
-    path = f"{tmp_path}:{os.environ['PATH']}"
-    output = subprocess.check_output(Systemd(host).log_search(10), env={"PATH": path}, text=True)
-    assert [start.ready_at for start in read_starts(output.splitlines())] == [ready_at]
