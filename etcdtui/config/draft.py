@@ -45,9 +45,8 @@ WHERE, PLAN, HOW = "where", "plan", "how"
 
 def _field(key: str, label: str, text: str, location: str = "", default: Any = "", **more: Any) -> About:
     """Define a wizard field for a profile key outside the `bootstrap` section."""
-    page = HOW if "needs" in more else WHERE
-    more = {"kind": SettingKind.TEXT, **more}
-    return About(label, text, key=key, location=location, default=default, page=page, **more)
+    more = {"kind": SettingKind.TEXT, "page": HOW if "needs" in more else WHERE, **more}
+    return About(label, text, key=key, location=location, default=default, **more)
 
 
 _PROVIDED = ("tls", Tls.PROVIDED)
@@ -64,6 +63,8 @@ _PROFILE = (
         "kubeconfig", "kubeconfig", "path; default: $KUBECONFIG or ~/.kube/config", KUBE,
         kind=SettingKind.FILE,
     ),
+    _field("helper_image", "Helper image", "such as busybox; for restores, if etcd's image has no shell",
+           KUBE, page=PLAN),
     _field("tls.cert", "Client certificate", "local PEM file, used by etcdtui", HOSTS, kind=SettingKind.FILE,
            needs=_PROVIDED),
     _field("tls.key", "Client key", "local PEM file", HOSTS, kind=SettingKind.FILE, needs=_PROVIDED),
@@ -237,10 +238,20 @@ class Draft:
         places = {problem.where for problem in collected}
         collected += [problem for problem in bootstrap.problems(self.plan()) if problem.where not in places]
         collected += [replace(p, text=f"{p.text}: choose generated") for p in bootstrap.exposure(self.plan())]
+        if self._cannot_restore():
+            text = "needed for a restore, because the default image has no shell"
+            collected.append(Problem("helper_image", text, hard=False))
+
         # Report only one error for a row that is still empty.
         empty = tuple(f"members[{n}]." for n in range(len(self.rows)) if not self.cell(n, "host"))
         shown = [p for p in collected if not p.where.startswith(empty) or p.where.endswith(".host")]
         return tuple(sorted(dict.fromkeys(shown), key=lambda problem: not problem.hard))
+
+    def _cannot_restore(self) -> bool:
+        """Return whether the pods are known to lack a shell. Another image may have one."""
+        if self.kind != KUBE or self.text("helper_image"):
+            return False
+        return self.text("image") == self.field("image").proposal
 
     def _invalid(self) -> Iterator[Problem]:
         """Yield a problem for each unparsable value and each missing file."""
@@ -292,6 +303,7 @@ def draft_of(profile: SshProfile | KubeProfile, saved: Mapping[str, Any] | None,
             "namespace": profile.namespace,
             "statefulset": profile.statefulset,
             "kubeconfig": str(profile.kubeconfig or ""),
+            "helper_image": profile.helper_image,
         }
 
     if saved is not None:

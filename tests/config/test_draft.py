@@ -137,3 +137,13 @@ def test_wizard_takes_the_namespace_of_flags(tmp_path: Path) -> None:
     )
     assert not draft.extends_profile
     assert {"kind": "kube", "context": "ctx", "namespace": "db"}.items() <= draft.mapping().items()
+
+
+def test_default_image_asks_for_a_helper_image_and_the_profile_gets_it() -> None:
+    def advice(**values: str) -> list[bool]:
+        problems = Draft({"kind": "kubernetes", **values}).problems()
+        return [problem.hard for problem in problems if problem.where == "helper_image"]
+
+    assert advice() == [False]
+    assert advice(helper_image="busybox") == advice(image="example.net/etcd:v3.6.17") == []
+    assert Draft({"kind": "kubernetes", "helper_image": "busybox"}).mapping()["helper_image"] == "busybox"

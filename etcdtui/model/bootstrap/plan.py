@@ -222,8 +222,8 @@ class KubeBootstrap(Bootstrap):
         limits=(1, 99), saved=True)] = 3
     # Always save the image, because the default changes between etcdtui versions.
     image: Annotated[str, About(
-        "Image", "any image that contains etcd; no shell required", "an image", saved=True,
-        )] = f"gcr.io/etcd-development/etcd:v{RELEASE}"
+        "Image", "any image that contains etcd; without a shell, also set a helper image", "an image",
+        saved=True)] = f"gcr.io/etcd-development/etcd:v{RELEASE}"
     version: Annotated[str, About(
         "etcd version", "such as 3.6.17; default: from the image tag", "etcd's version in quotes")] = ""
     storage: Annotated[str, About(
