@@ -151,6 +151,20 @@ class UnstageRestore(StepArgs, frozen=True):
     nodes: tuple[str, ...] = ()
 
 
+class StageBesidePods(_Restore, frozen=True):
+    """Do the work of a later `StageRestore` while the pods still run, where a helper pod can start."""
+
+    verb = "restore.stage-beside"
+    traits = Trait.AUXILIARY
+
+
+class UnstageBesidePods(StepArgs, frozen=True):
+    """Delete the temporary directories and the helper pods of `StageBesidePods`."""
+
+    verb = "restore.unstage-beside"
+    nodes: tuple[str, ...]
+
+
 class RestoreNode(_Restore, frozen=True):
     """Restore a snapshot on a node. `v2` and `revision` are as in `CopyData`."""
 

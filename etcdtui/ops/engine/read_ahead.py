@@ -1,4 +1,4 @@
-"""The reads that the checks of a start or a restart will ask for, so that all hosts can be asked at once.
+"""The reads that the checks of a start, stop or restart will ask for, so that they can run at once.
 
 These lists only save time. A read that is missing here happens when its check asks for it.
 """
@@ -23,11 +23,19 @@ def moment_of_review(
     action_id: str, provider: Provider, state: ClusterState, row: EndpointRow | None
 ) -> AbstractContextManager[None]:
     """Return the context in which to plan an action. It reports the reads that are still running."""
-    if provider.host_access is None or row is None or row.node is None:
+    if row is None or row.node is None:
         return nullcontext()
 
     inspector = provider.inspector
     node = row.node
+    if provider.orchestration is not None and action_id in ("start-node", "stop-node", "restart-node"):
+        reads = _on_each([node], "pod", inspector.dependents)
+        # With `responds`, this reads only the volume's objects.
+        reads |= _on_each([node], "volume", partial(provider.orchestration.machines.obstacle, responds=True))
+        return one_moment(reads.values())
+    if provider.host_access is None:
+        return nullcontext()
+
     if action_id == "start-node" and node.run_state.has_ended:
         reads = _on_each([node], "settings", inspector.node_config)
         reads |= _on_each(state.nodes, "data", inspector.inspect_data)

@@ -33,7 +33,7 @@ from etcdtui.model.notes import Note, NoteKind, StepResult, Topic, archived, tas
 from etcdtui.model.text import natural_order, sanitize
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.base import Trait
-from etcdtui.ops.arguments.cluster import RepeatClosingCheck, WaitForDependents
+from etcdtui.ops.arguments.cluster import RepeatClosingCheck, Wait, WaitForDependents
 from etcdtui.ops.engine.answers import Answer, refuse
 from etcdtui.ops.engine.cancelling import (
     FIRST,
@@ -818,8 +818,15 @@ class _Run:
             return did
         idle = IdleBreaker(self.context)
 
+        # A wait has changed nothing since the poll for its guards.
+        reuses_poll = step.is_a(Wait) and self._can_share(self.state)
+
         def evaluate() -> CheckResult:
-            self.state = self._fresh()
+            nonlocal reuses_poll
+            if not reuses_poll or time.monotonic() - self.polled_at >= MAX_POLL_AGE:
+                self.state = self._fresh()
+            reuses_poll = False
+
             if self.link.is_in_doubt(step, self.state) and self._wait_for_link(step, Outcome.UNKNOWN):
                 self.state = self._fresh()
             state = self.state

@@ -579,4 +579,4 @@ class KubeProvider(KubePods):
         )
 
     def dependents(self, node: str) -> tuple[Dependent, ...]:
-        return pod_readiness(self.siblings.of(node).refresh(), node)
+        return pod_readiness(self.siblings.of(node).refresh_once(), node)

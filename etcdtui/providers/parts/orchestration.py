@@ -14,6 +14,7 @@ if TYPE_CHECKING:
 
     from etcdtui.model.notes import Note, StepResult
     from etcdtui.model.unknown import Unknown
+    from etcdtui.providers.offline.archive import Restore
     from etcdtui.providers.offline.data_dir import DataFiles
     from etcdtui.providers.operation import Operation
     from etcdtui.providers.parts.nodes import NewNode
@@ -32,6 +33,9 @@ class Pods(Protocol):
 
     def in_place_notes(self, node: str) -> tuple[Note, ...]:
         """Describe the end and the side effects of a stop that keeps the node. Empty for any other stop."""
+
+    def expect_exit(self, node: str) -> None:
+        """Stop polling a node for a moment. Its member was removed, so its etcd hangs and then exits."""
 
     def plan_stop_all(self) -> Operation:
         """Stop all nodes and record their number."""
@@ -187,6 +191,12 @@ class Volumes(Protocol):
 
     def open_files(self, node: str, archive_id: str = "") -> AbstractContextManager[DataFiles | None]:
         """Give read access to a pod's data or archive, whether it runs or not. None without a volume."""
+
+    def stage_beside(self, node: str, restore: Restore) -> str:
+        """Do the work of `Data.plan_stage_restore` while the node runs, if its volume can be shared."""
+
+    def unstage_beside(self, node: str) -> StepResult | str:
+        """Delete what `stage_beside` has left, whether the node runs or not. Raises ProviderError."""
 
     def plan_dry_run(self) -> Operation:
         """Check everything that a restore needs, and clean up."""

@@ -43,6 +43,8 @@ _OPTIONAL: dict[str, object] = {
     **dict.fromkeys(("reverted_reason", "leaving_reason", "template_problem"), ""),
     "archive_path": "",
     **dict.fromkeys(("plan_stage_restore", "plan_unstage_restore", "plan_fence"), Operation("", str)),
+    "expect_exit": None,
+    **dict.fromkeys(("stage_beside", "unstage_beside"), ""),
     "known_records": (),
     "save_records": None,
     "in_place_notes": (),

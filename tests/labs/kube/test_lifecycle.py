@@ -64,10 +64,13 @@ def test_stop_does_not_overwrite_a_concurrent_replica_change(
     provider = console.session.provider
     assert isinstance(provider, KubeProvider)
 
-    def meanwhile(*_: object) -> None:
-        three.run("scale", "statefulset/etcd", "--replicas=4")
+    disconnected_from = provider.disconnected_from
 
-    monkeypatch.setattr(provider, "delete_helpers_if", meanwhile)
+    def meanwhile(node: str) -> object:
+        three.run("scale", "statefulset/etcd", "--replicas=4")
+        return disconnected_from(node)
+
+    monkeypatch.setattr(provider, "disconnected_from", meanwhile)
     result = console.session.execute(console.prepare("stop-node", "etcd-2"))
     assert result.outcome.value == "failed"
     assert "StatefulSet etcd was changed by another client in the meantime" in result.message

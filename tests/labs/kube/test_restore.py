@@ -107,6 +107,37 @@ def test_restore_goes_back_on_cancel_and_waits_for_the_api_server(place: Place, 
 
 
 @pytest.mark.long
+def test_restore_is_prepared_beside_the_pods_or_else_after_their_stop(place: Place, tmp_path: Path) -> None:
+    place.config_files(3, image=SHELL)
+    place.wait_ready(3)
+    pods = {name: pod["metadata"]["uid"] for name, pod in place.pods().items()}
+
+    def entries() -> set[str]:
+        return {name for pod in pods for name in place.run("exec", pod, "--", "ls", "/var/lib/etcd").split()}
+
+    with console_on(place, tmp_path) as console:
+        console.ready(3)
+        place.etcdctl("put", "color", "blue")
+        file = saved(console, tmp_path / "saved")
+        place.etcdctl("put", "color", "red")
+
+        result = cancel_in(console.session, console.prepare("restore", snapshot=file), "restore.stage-beside")
+        assert (result.outcome, result.rollback) == (Outcome.CANCELLED, Rollback.UNDONE), result.message
+        assert result.step_results[-1].text.count("the restored data is ready") == 3
+        assert {name: pod["metadata"]["uid"] for name, pod in place.pods().items()} == pods
+        assert entries() == {"data"}
+
+        # At most one helper pod fits beside the three pods.
+        place.run("create", "quota", "pods", "--hard=pods=4")
+        place.wait_quota("pods")
+        plan = console.prepare("restore", snapshot=file)
+        result = done(console.session.execute(plan, override="test"))
+        assert any("its data is prepared after the stop" in step.text for step in result.step_results)
+        assert place.etcdctl("get", "color", "--print-value-only").strip() == "blue"
+        no_helper_is_left(place)
+
+
+@pytest.mark.long
 def test_detected_data_dir_is_remembered_while_the_pods_are_stopped(place: Place, tmp_path: Path) -> None:
     """The path is set in a Secret, which etcdtui does not read, and the image has no shell."""
     made = objects(Shape(settings="variables"), place.name, place.kube.image())

@@ -13,6 +13,7 @@ import pytest
 from etcdtui.errors import AuditError, DeadlineExceeded, NodeError, OutcomeUnknown, PlanStale, StoreError
 from etcdtui.model.cluster import RunState
 from etcdtui.model.notes import StepResult, Topic, effect
+from etcdtui.ops.arguments.cluster import RepeatClosingCheck
 from etcdtui.ops.arguments.nodes import NodeRunState
 from etcdtui.ops.engine import runner
 from etcdtui.ops.engine.plan import Check, Outcome, Result, Step
@@ -151,7 +152,7 @@ def test_guards_share_only_a_new_poll_with_the_verification(
 ):
     """The cluster is polled before and after a check. A third poll may come before the next step."""
     monkeypatch.setattr(type(cluster.observer), "is_remote", is_remote, raising=False)
-    check = replace(WAIT, verify=Check.of(NodeRunState("n2", states=("running",))))
+    check = Step.of(RepeatClosingCheck(()), "check", "", verify=NodeRunState("n2", states=("running",)))
     plan = planned(cluster)
     plan = replace(plan, steps=(check, *plan.steps))
     cluster.on("fresh", lambda: cluster.wait(poll_time), 2)
@@ -165,6 +166,26 @@ def test_guards_share_only_a_new_poll_with_the_verification(
 
     assert run(plan, cluster, progress=watch).outcome is DONE
     assert counts[0] == polls
+
+
+@pytest.mark.parametrize(
+    ("is_remote", "pause", "polls"),
+    [(True, 0, 1), (True, 0.6, 2), (False, 0, 2)],
+    ids=["shared", "old poll", "local cluster"],
+)
+def test_wait_begins_with_the_poll_of_its_guards_only_if_that_is_new(
+    cluster, monkeypatch, is_remote, pause, polls
+):
+    monkeypatch.setattr(type(cluster.observer), "is_remote", is_remote, raising=False)
+    wait = replace(WAIT, verify=Check.of(NodeRunState("n2", states=("running",))))
+    plan = replace(planned(cluster), steps=(wait,))
+
+    def watch(report: Progress) -> None:
+        if report.phase is StepPhase.RUN:
+            cluster.wait(pause)
+
+    assert run(plan, cluster, progress=watch).outcome is DONE
+    assert cluster.count("fresh") == polls
 
 
 def polls_until_run(cluster: Cluster, index: int) -> int:

@@ -16,7 +16,7 @@ from etcdtui.errors import (
 )
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.errors import is_member_missing, is_transient, is_unhealthy_cluster
-from etcdtui.model.cluster import ClusterState, Member
+from etcdtui.model.cluster import ClusterState, EndpointRow, Member
 from etcdtui.model.notes import Note, StepResult, unchecked
 from etcdtui.model.state.membership import MIN_CONNECTED, initial_cluster, member_by_urls
 from etcdtui.model.state.quorum import is_healthy_voter, transferee
@@ -52,6 +52,7 @@ from etcdtui.polling import wait_until
 from etcdtui.providers.capabilities import NewNode, on_hosts, provisioning_of
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.orchestrated import orchestrated
+from etcdtui.tasks import parallel
 
 PERSIST_ATTEMPTS = 3
 LIST_TIMEOUT = 2.0
@@ -59,6 +60,8 @@ LIST_TIMEOUT = 2.0
 CONFIRM_TIMEOUT = 10.0
 """Timeout in seconds for all responding members to apply a removal."""
 POLL_INTERVAL = 0.1
+MAX_GUARDED_AGE = 0.4
+"""Seconds from the start of a poll after which an executor does not use it any more."""
 RETRY_INTERVAL = 0.5
 """Seconds to wait before retrying a change that etcd refused because its members were not connected yet."""
 PEER_CONNECT_TIMEOUT = 60.0
@@ -110,7 +113,7 @@ def _add(args: AddMember, context: Context) -> str:
 
 @executor(PromoteMember)
 def _promote(args: PromoteMember, context: Context) -> str:
-    state = context.fresh()
+    state = _guarded_state(context)
     member = find(args, state.members)
     name = member_name_in(args, state)
     if member is None:
@@ -173,6 +176,9 @@ def _remove_member(args: RemoveMember, context: Context) -> StepResult:
     )
     if args.halt and args.node:
         halt(HaltNode(args.node), context)
+    if args.node and context.provider.orchestration is not None:
+        context.provider.orchestration.pods.expect_exit(args.node)
+
     notes: tuple[Note, ...] = ()
     if not member.is_learner:
         notes = _persist_removal(name, _request_target(state, member.id), context)
@@ -229,11 +235,23 @@ def _stable_state(args: MembershipChange, context: Context) -> ClusterState:
     On timeout, the latest state is returned anyway.
     """
     deadline = time.monotonic() + MIN_CONNECTED + 2
-    while True:
-        state = context.fresh()
-        if (wait := min(predict(args, state).wait, deadline - time.monotonic())) <= 0:
-            return state
+    state = _guarded_state(context)
+    while (wait := min(predict(args, state).wait, deadline - time.monotonic())) > 0:
         time.sleep(max(wait, POLL_INTERVAL))
+        state = context.fresh()
+    return state
+
+
+def _guarded_state(context: Context) -> ClusterState:
+    """Return a fresh state. On a remote cluster, the poll for the step's guards counts if it is that new."""
+    state = context.state()
+    not_before = time.monotonic() - MAX_GUARDED_AGE
+    readings = [row.reading for row in state.voters]
+    are_new = all(reading.answered and (reading.read_at or 0) > not_before for reading in readings)
+    is_complete = state.members_known and not (state.members_error or state.provider_error)
+    if context.provider.observer.is_remote and are_new and is_complete:
+        return state
+    return context.fresh()
 
 
 def _request_target(state: ClusterState, exclude: int | None = None) -> int:
@@ -357,20 +375,19 @@ def _poll_member_lists(args: OfMember, context: Context) -> tuple[int, list[str]
     """Return the number of responding members and the names of the members that still list the member."""
     state = context.fresh()
     listed = {m.id for m in state.members}
-    answered = 0
-    listing = []
-    for row in state.rows:
-        # The removed member can still respond briefly, with an outdated member list.
-        if not row.reading.answered or row.member_id not in listed or row.member_id == args.member:
-            continue
+    # The removed member can still respond briefly, with an outdated member list.
+    rows = [row for row in state.rows if row.reading.answered and row.member_id in listed - {args.member}]
+
+    def still_lists(row: EndpointRow) -> bool | None:
         try:
-            members = context.writer(row.member_id).member_list(state.scaled(LIST_TIMEOUT))
+            members = context.writer(row.member_id or 0).member_list(state.scaled(LIST_TIMEOUT))
         except EtcdtuiError:
-            continue
-        answered += 1
-        if find(args, members) is not None:
-            listing.append(sanitize(row.name))
-    return answered, listing
+            return None
+        return find(args, members) is not None
+
+    answers = parallel("member lists", still_lists, rows)
+    listing = [sanitize(row.name) for row, answer in zip(rows, answers, strict=True) if answer]
+    return sum(answer is not None for answer in answers), listing
 
 
 # -- the nodes -----------------------------------------------------------------------------
@@ -378,7 +395,7 @@ def _poll_member_lists(args: OfMember, context: Context) -> tuple[int, list[str]
 
 @executor(PrepareNode)
 def _prepare(args: PrepareNode, context: Context) -> Operation:
-    state = context.fresh()
+    state = _guarded_state(context)
     new_node = NewNode(args.node, args.peer_url, args.client_url, args.member_name)
     if (member := member_by_urls(state.members, [new_node.peer_url])) is None:
         raise Refused(

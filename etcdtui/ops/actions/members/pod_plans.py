@@ -162,10 +162,15 @@ def _grow(request: Request, wanted: int, now: int, budget: pods.DisruptionBudget
     learner = members_steps.learners(state)
     max_learners = members_steps.max_learners(request)
     steps = list[Step]()
+    comparison = compare_step(joined=True)
     holds = members_steps.join_holds(now, wanted, learner=learner and not scripted)
     for number, (new_node, hold) in enumerate(zip(new_nodes, holds, strict=True), now + 1):
         if new_node in scripted:
             joins = _scripted_join_steps(provider, new_node, number)
+        elif new_node is new_nodes[-1] and learner:
+            # The watch counts from the member's first answer, so the other work fits into it.
+            joins = members_steps.join_steps(provider, new_node, learner=True, most=max_learners, hold=0)
+            joins += [comparison, _watch_step(new_node, hold)]
         else:
             joins = members_steps.join_steps(
                 provider, new_node, learner=learner, most=max_learners, hold=hold
@@ -174,11 +179,19 @@ def _grow(request: Request, wanted: int, now: int, budget: pods.DisruptionBudget
     notes = members_steps.join_notes(state, new_nodes, learner=learner, voters=wanted - len(state.voters))
     if scripted:
         notes = ("the pods add themselves as voters",)
-    steps += [*_resized_steps(provider, wanted), compare_step(joined=True)]
+    steps += _resized_steps(provider, wanted)
+    if comparison not in steps:
+        steps.append(comparison)
     names = [new_node.name for new_node in new_nodes]
     return Scaling(
         steps, (*notes, members_steps.ONE_AT_A_TIME), added=names, dangerous=bool(scripted) or not learner
     )
+
+
+def _watch_step(new_node: NewNode, hold: float) -> Step:
+    who = OfMember(None, (new_node.peer_url,), new_node.name)
+    step = members_steps.joined_step(new_node.name, who, hold, is_new=True)
+    return replace(step, title=f"check that all voters stay healthy for {hold:g} s")
 
 
 def _shrink(

@@ -44,6 +44,7 @@ from etcdtui.ops.shared.copies.retirement import source_node
 from etcdtui.ops.shared.copies.reviewed import old_data_steps
 from etcdtui.ops.shared.copies.stores import Directory, Serving, Snapshot
 from etcdtui.providers.base import UNATTENDED, Provider
+from etcdtui.providers.capabilities import has_pods
 from etcdtui.providers.leftovers.files import or_unread
 from etcdtui.providers.offline.recent_writes import DataCopy
 from etcdtui.providers.parts.leftovers import Leftovers
@@ -99,7 +100,7 @@ class ArchiveJudge(contextlib.AbstractContextManager["ArchiveJudge"]):
     def __call__(self, plan: Plan, results: Sequence[StepResult], state: ClusterState) -> None:
         self._plan = plan
         part = self._provider.leftovers
-        if part is None or plan.removes_cluster or not any(step.is_a(*_ARCHIVING) for step in self._steps):
+        if part is None or plan.removes_cluster or not any(map(self._archives, self._steps)):
             return
 
         self._open_snapshot()
@@ -124,6 +125,10 @@ class ArchiveJudge(contextlib.AbstractContextManager["ArchiveJudge"]):
 
             groups = by_node(archives).values()
             parallel("archives", lambda group: list(map(store, group)), groups)
+
+    def _archives(self, step: Step) -> bool:
+        """A decommissioned pod leaves its data where it is."""
+        return step.is_a(*_ARCHIVING) and not (step.is_a(DecommissionNode) and has_pods(self._provider))
 
     def _record_recovery(self, cluster: Serving, mark: ClusterMark) -> None:
         copies = all_args(self._steps, CopyData)

@@ -104,12 +104,10 @@ def foreign_data(provider: Provider, plan: Plan, step: Step, state: ClusterState
         return ""
     name = step.node
     try:
-        # The cluster is down now, and a full inspection of a host takes a dozen round trips.
-        if (
-            clusters
-            and has_hosts(provider)
-            and stored_cluster_id(data_of(provider).data_files(name)) in clusters
-        ):
+        # The cluster is down now, and a full inspection takes a dozen round trips.
+        # A restore has already started the helper pods, to prepare its data.
+        is_at_hand = has_hosts(provider) or (provider.inspector.needs_helper_pod and plan.has(Trait.FOUNDS))
+        if clusters and is_at_hand and stored_cluster_id(data_of(provider).data_files(name)) in clusters:
             return ""
         data = provider.inspector.inspect_data(name)
     except DataDamaged:

@@ -9,7 +9,7 @@ from etcdtui.model.state.space import WAL_SEGMENT_BYTES
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.model.unknown import Unknown, attempt, split
 from etcdtui.ops.arguments.nodes import HasDiskSpace
-from etcdtui.ops.arguments.recovery import CheckSnapshot, StageRestore
+from etcdtui.ops.arguments.recovery import CheckSnapshot, StageBesidePods, StageRestore
 from etcdtui.ops.engine.plan import all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts, Moment
 from etcdtui.ops.shared.checks.disk_space import no_space
@@ -51,7 +51,7 @@ def missing_space(provider: Provider, nodes: Sequence[str], size: int) -> str | 
 
 def check_restore_space(facts: Facts) -> Answers:
     # The files of an earlier attempt take up space that the step frees again.
-    if any(step.is_a(StageRestore) for step in facts.executed):
+    if any(step.is_a(StageRestore, StageBesidePods) for step in facts.executed):
         return
     sizes = {check.path: check.size for check in all_args((*facts.executed, *facts.steps), CheckSnapshot)}
     for stage in all_args(facts.steps, StageRestore):

@@ -299,8 +299,9 @@ def rebuild(
     }
     healthy = NewClusterHealthy(founds, len(pairs))
     timeout = provider.timeouts.new_cluster
-    stage = _stage_step(provider, StageRestore("", str(path), members, token, bump))
-    # A running pod keeps its volume, and a recovery saves its snapshot only after the stop.
+    staging = StageRestore("", str(path), members, token, bump)
+    stage = _stage_step(provider, staging)
+    # A running pod may not be able to share its volume, and a recovery saves its snapshot after the stop.
     is_early = has_snapshot and not provider.inspector.needs_helper_pod
     steps = (
         *v2.steps,
@@ -312,7 +313,10 @@ def rebuild(
         CLEAR_ALARMS,
         *statefulset.archive_former_steps(provider, request.plan_id),
     )
-    return ClusterRebuild((stage,) if is_early else (), steps, founds)
+    if is_early:
+        return ClusterRebuild((stage,), steps, founds)
+    beside_pods = statefulset.early_staging_steps(pairs, staging) if has_snapshot else ()
+    return ClusterRebuild(beside_pods, steps, founds)
 
 
 def unstage_step(provider: Provider, names: tuple[str, ...]) -> Step:

@@ -5,6 +5,7 @@ If a connection breaks, both sides are closed. The next dial opens a new connect
 
 from __future__ import annotations
 
+import math
 import re
 import select
 import socket
@@ -59,8 +60,10 @@ class PortForward:
         """Returns a reason if the pod's Kubernetes node is not Ready. Its kubelet may respond anyway."""
         self.current_pod: Callable[[], str] | None = None
         """Returns the name of the pod for the next connection, if it can change. May raise ProviderError."""
-        self.is_suspended = False
-        """Whether new connections are closed at once."""
+        self.suspended_until = -math.inf
+        """The monotonic time until which new connections are closed at once."""
+        self.on_recovery: Callable[[], None] = lambda: None
+        """Is called when the pod answers again after an error."""
         self.paused_until = float("-inf")
         self._last_loss: tuple[float, str] = (float("-inf"), "")
         self._access = access
@@ -109,7 +112,7 @@ class PortForward:
         self.cut()
 
     def _serve(self, connection: socket.socket) -> None:
-        if self.is_suspended:
+        if time.monotonic() < self.suspended_until:
             self._record_error("its pod is being stopped", lost=False)
             connection.close()
             return
@@ -197,9 +200,12 @@ class PortForward:
             self._record_error(self._explain(data.decode(errors="replace")), lost=False)
             return False
         if channel == 0 and data:
+            had_failed = bool(self.error)
             self._record_error("", lost=False)
             with suppress(OSError):
                 near.sendall(data)
+            if had_failed:
+                self.on_recovery()
         return True
 
     def _explain(self, reason: str) -> str:
@@ -243,9 +249,10 @@ def _is_pod_error(message: str) -> bool:
 
 
 class PortForwards:
-    """The port-forwards of one provider, opened on first use."""
+    """The port-forwards of one provider, opened on first use. See `PortForward.on_recovery`."""
 
-    def __init__(self) -> None:
+    def __init__(self, on_recovery: Callable[[], None] = lambda: None) -> None:
+        self._on_recovery = on_recovery
         self._lock = threading.Lock()
         self._by_pod_port: dict[tuple[str, int], PortForward] = {}
         self.directory = make_directory()
@@ -262,6 +269,7 @@ class PortForwards:
                 address = new_path(self.directory)
                 with os_errors(ProviderError, address):
                     forward = access.tasks.own(PortForward(access, path, port, address), PortForward.close)
+                forward.on_recovery = self._on_recovery
                 self._by_pod_port[pod, port] = forward
             return forward
 
@@ -270,18 +278,22 @@ class PortForwards:
         for forward in self._of(pod):
             forward.cut()
 
-    @contextmanager
-    def suspended(self, pod: str) -> Iterator[None]:
-        """Have no connection to a pod. Through a port-forward, a client delays etcd's exit by a second."""
-        forwards = self._of(pod)
-        for forward in forwards:
-            forward.is_suspended = True
+    def suspend_for(self, pod: str, seconds: float) -> None:
+        """Close a pod's connections, and open no new ones for some time."""
+        for forward in self._of(pod):
+            forward.suspended_until = time.monotonic() + seconds
             forward.cut()
+
+    @contextmanager
+    def suspended(self, *pods: str) -> Iterator[None]:
+        """Have no connection to pods. Through a port-forward, a client delays etcd's exit by a second."""
+        for pod in pods:
+            self.suspend_for(pod, math.inf)
         try:
             yield
         finally:
-            for forward in forwards:
-                forward.is_suspended = False
+            for forward in (forward for pod in pods for forward in self._of(pod)):
+                forward.suspended_until = -math.inf
 
     def _of(self, pod: str) -> list[PortForward]:
         with self._lock:

@@ -7,6 +7,7 @@ import time
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import AbstractContextManager
 from dataclasses import replace
+from functools import partial
 from typing import Any
 from urllib.parse import urlsplit
 
@@ -30,6 +31,7 @@ from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState, n
 from etcdtui.providers.kube.statefulset.ownership.own_changes import OwnChanges
 from etcdtui.providers.kube.statefulset.pods.update_strategy import ON_DELETE, with_on_delete
 from etcdtui.providers.kube.statefulset.selection import AmbiguousTarget
+from etcdtui.providers.moment import read_once
 from etcdtui.providers.operation import is_for_review
 
 POD_TERMINATION_GRACE = 90.0
@@ -46,6 +48,8 @@ API_PROBE_TIMEOUT = 1.0
 """Timeout in seconds for probing the API server when a member does not respond."""
 ACCESS_REVIEW_TIMEOUT = 3.0
 MAX_PATCH_ATTEMPTS = 5
+REMOVED_EXIT_TIME = 3.0
+"""Seconds within which a removed member exits. It waits one second, and answers no request meanwhile."""
 
 
 class KubeProviderBase(LoggedIn):
@@ -70,7 +74,7 @@ class KubeProviderBase(LoggedIn):
         self.profile = profile
         self._tls = tls
         self._login = Login(credentials)
-        self._forwards = PortForwards()
+        self._forwards = PortForwards(partial(self._pod_changed, "", None))
         self.tasks = IoTasks(self.name)
         self._connecting = threading.RLock()
         """Held during the first login and the search for the StatefulSet, so that each runs only once."""
@@ -147,6 +151,10 @@ class KubeProviderBase(LoggedIn):
             raise
         self._observe(started_at, state, "")
         return state
+
+    def refresh_once(self) -> StatefulSetState:
+        """Like `refresh`, but the checks of one moment share the read."""
+        return read_once((self, "state"), self.refresh)
 
     def _observe(self, started_at: float, state: StatefulSetState | None, error: str) -> None:
         """Store the result of a read, unless a read that started later has already succeeded."""
@@ -259,9 +267,13 @@ class KubeProviderBase(LoggedIn):
         finally:
             self._callbacks.remove(changed.set)
 
-    def disconnected_from(self, node: str) -> AbstractContextManager[None]:
-        """Close the port-forwards to a pod, and keep them closed while it is stopped."""
-        return self._forwards.suspended(node)
+    def disconnected_from(self, *nodes: str) -> AbstractContextManager[None]:
+        """Close the port-forwards to pods, and keep them closed while the pods are stopped."""
+        return self._forwards.suspended(*nodes)
+
+    def disconnect_briefly(self, node: str) -> None:
+        """Close the port-forwards to a pod whose member was removed, until its etcd has exited."""
+        self._forwards.suspend_for(node, REMOVED_EXIT_TIME)
 
     def wait_until_terminating(self, node: str) -> None:
         """Wait until the deletion of a pod has begun. Raises NodeError."""
@@ -316,11 +328,23 @@ class KubeProviderBase(LoggedIn):
         patch = {"metadata": {"annotations": annotations or {}}, **request.body}
         self.update_object(request.path, lambda data: with_on_delete(data, patch), STRATEGIC_PATCH)
 
-    def update_object(self, path: str, patch_for: Callable[[Json], Json], kind: str = MERGE_PATCH) -> None:
-        """Read an object and send the patch derived from it, if any. Retries after a conflict."""
+    def update_object(
+        self,
+        path: str,
+        patch_for: Callable[[Json], Json],
+        kind: str = MERGE_PATCH,
+        *,
+        known: Json | None = None,
+    ) -> None:
+        """Read an object and send the patch derived from it, if any. Retries after a conflict.
+
+        Args:
+            known: the object as it was just read, for the first attempt.
+        """
         reader = self.reader()
         for attempts_left in reversed(range(MAX_PATCH_ATTEMPTS)):
-            data = reader.api.get(path)
+            data = known or reader.api.get(path)
+            known = None
             if not (patch := patch_for(data)):
                 return
             meta = {**patch.get("metadata", {}), "resourceVersion": data["metadata"].get("resourceVersion")}

@@ -353,3 +353,21 @@ def test_removal_that_may_not_survive_a_crash_is_a_warning(
     result = run(plan, cluster.fail("alarms", LOST, times=failures))
     assert result.outcome is DONE
     assert any("removal of n3 survives a crash" in note.text for note in result.notes) is warns
+
+
+@pytest.mark.parametrize(
+    ("is_remote", "age", "polls"),
+    [(True, 0.1, 0), (True, 0.5, 1), (False, 0.1, 1)],
+    ids=["new", "old", "local"],
+)
+def test_executor_uses_the_poll_of_its_guards_only_if_it_is_remote_and_new(
+    cluster: Cluster, monkeypatch: pytest.MonkeyPatch, is_remote: bool, age: float, polls: int
+) -> None:
+    monkeypatch.setattr(type(cluster.observer), "is_remote", is_remote, raising=False)
+    polled = cluster.fresh()
+    monkeypatch.setattr(cluster, "state", lambda: polled)
+    cluster.wait(age)
+
+    before = cluster.count("fresh")
+    executors._guarded_state(cluster)
+    assert cluster.count("fresh") - before == polls

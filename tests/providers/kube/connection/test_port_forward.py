@@ -99,3 +99,19 @@ def test_suspended_port_forward_opens_no_connection_to_the_pod(monkeypatch: pyte
 
         connect()
         assert attempts == ["/api/v1/namespaces/x/pods/etcd-0/portforward"]
+
+
+def test_only_the_first_answer_after_an_error_is_reported(tmp_path: Path) -> None:
+    reports = []
+    remote = SimpleNamespace(recv_data_frame=lambda **_: (2, SimpleNamespace(data=b"\0answer")))
+    near: Any = SimpleNamespace(sendall=lambda _: None)
+
+    with closing(PortForward(None, "/pods/etcd-0", 2379, tmp_path / "0.sock")) as forward:  # type: ignore[arg-type]
+        forward.on_recovery = lambda: reports.append("recovered")
+        forward._receive(near, remote, {})
+        assert not reports
+
+        forward._record_error("connection refused", lost=False)
+        forward._receive(near, remote, {})
+        forward._receive(near, remote, {})
+        assert reports == ["recovered"]

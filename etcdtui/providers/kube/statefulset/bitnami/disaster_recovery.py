@@ -19,6 +19,7 @@ from etcdtui.providers.kube.statefulset.bitnami.image_scripts import (
 )
 from etcdtui.providers.kube.statefulset.bitnami.scripts import BITNAMI_SCRIPTS
 from etcdtui.providers.kube.statefulset.observe.resources import DISASTER_RECOVERY, environment
+from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState
 from etcdtui.providers.kube.statefulset.provider_base import OBJECT_POLL_INTERVAL, KubeProviderBase
 from etcdtui.providers.script import Script
 
@@ -56,12 +57,17 @@ class DisasterRecovery:
 
     def suspend(self, node: str = "") -> None:
         """Turn it off before a pod starts, or all pods, unless the script will find healthy peers."""
-        others = [name for name in self._client.refresh_all().node_names if name != node]
+        self.suspend_in(self._client.refresh_all(), node)
+
+    def suspend_in(self, state: StatefulSetState, node: str) -> bool:
+        """Like `suspend`, with a state that was just read. Return whether the template may have changed."""
+        others = [name for name in state.node_names if name != node]
         if not (value := self._enabling_value()):
-            return
+            return False
         # One of two members has no quorum without the other.
         if not (node and len(others) > 1 and self._succeeds(others, _IS_UNAFFECTED)):
             self._set("no", value)
+        return True
 
     def resume(self) -> tuple[Note, ...]:
         """Turn it on again if all pods are healthy. Otherwise return a note for the operator."""

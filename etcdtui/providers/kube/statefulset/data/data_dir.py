@@ -22,7 +22,7 @@ from etcdtui.model.releases.versions import parse_version
 from etcdtui.model.settings.temporary import Place
 from etcdtui.model.state.membership import member_id
 from etcdtui.model.state.unfinished import OperationRecord
-from etcdtui.model.text import name_list, si_bytes
+from etcdtui.model.text import name_list, sanitize, si_bytes
 from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.providers.kube.connection.api import ApiError
 from etcdtui.providers.kube.connection.websocket import execute
@@ -162,6 +162,11 @@ class PodData(NodeData):
         """The helper pod. It can only be created for a stopped node."""
         return self._pods.create(self.node, self._peer_urls)
 
+    def work_in(self, helper: Helper) -> PodData:
+        """Use a helper pod beside the running pod. That is only for staging, which leaves the data alone."""
+        self._helper = helper
+        return self
+
     def call(self, argv: Sequence[str], timeout: float, stdin: bytes = b"", *, etcd: bool = False) -> Output:
         timeout = max(timeout, HELPER_DATABASE_TIMEOUT)
         blocks = [stdin] if stdin else []
@@ -259,6 +264,7 @@ class DataDir:
         self._pods = HelperPods(client)
         self._exited: dict[str, StoredData] = {}
         """The data of pods whose etcd has exited, by `run_of`."""
+        self._staged_beside: dict[str, Restore] = {}
 
     def _data(self, node: str, peer_urls: str = "") -> PodData:
         return PodData(self._client, self._pods, self._scaling, node, peer_urls)
@@ -322,10 +328,44 @@ class DataDir:
         self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str, *, bump: int = 0
     ) -> Operation:
         restore = Restore(snapshot, initial_cluster, token, bump)
-        return self._data(node, initial_cluster[node]).plan_stage_restore(restore)
+        staging = self._data(node, initial_cluster[node]).plan_stage_restore(restore)
+
+        def perform() -> StepResult | str:
+            if self._staged_beside.pop(node, None) != restore:
+                return staging.perform()
+            # If that data has been lost since, the restore stages it again.
+            self._pods.create(node, initial_cluster[node])
+            return f"{node}: the restored data is ready"
+
+        return replace(staging, perform=perform)
 
     def plan_unstage_restore(self, node: str) -> Operation:
         return self._data(node).plan_unstage_restore()
+
+    def stage_beside(self, node: str, restore: Restore) -> str:
+        try:
+            helper = self._pods.create_early(node, restore.members[node])
+        except ProviderError as error:
+            # A quota or the machine may have no room for it before the pod is gone.
+            return f"{sanitize(error.message, 200)}; its data is prepared after the stop"
+
+        self._data(node).work_in(helper).plan_stage_restore(restore).perform()
+        self._staged_beside[node] = restore
+        return f"{node}: the restored data is ready"
+
+    def unstage_beside(self, node: str) -> StepResult | str:
+        self._staged_beside.pop(node, None)
+        if node not in self._client.refresh().etcd.wanted:
+            helper = self._pods.create(node)
+        elif self._pods.can_share(node):
+            helper = self._pods.create_early(node, "")
+        else:
+            return f"{node}: nothing was prepared beside it"
+
+        try:
+            return self._data(node).work_in(helper).plan_unstage_restore().perform()
+        finally:
+            self._client.delete_helpers(helper.pod)
 
     def plan_restore(
         self, node: str, snapshot: str, initial_cluster: Mapping[str, str], token: str, *, bump: int = 0,
@@ -429,11 +469,13 @@ class DataDir:
     def inspect_data(self, node: str, *, may_create_pod: bool = True) -> StoredData:
         """Inspect the data on a pod's volume, through a helper pod unless it runs; see `Inspector`."""
         place = self._pods.place(node)
-        pvcs = self._client.state().etcd.pvc_names(node)
-        if not set(pvcs) <= self._client.pvc_uids().keys():
+        state = self._client.refresh_once()
+        pvcs = set(state.etcd.pvc_names(node))
+        # The state notices a deleted PVC at once, but a new one may take some seconds.
+        are_listed = not isinstance(state.pvcs, Unknown) and pvcs <= state.pvcs.keys()
+        if not (are_listed or pvcs <= self._client.pvc_uids().keys()):
             return StoredData(place.data_dir)
         self._pods.require_shell()
-        state = self._client.refresh()
         if problem := self._client.node_problem(node):
             raise NodeError(f"{node}: {problem}")
         # The scripts of such a pod can delete its data, so it must be known before the pod restarts.

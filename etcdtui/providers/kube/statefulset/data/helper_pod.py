@@ -37,6 +37,7 @@ from etcdtui.providers.kube.statefulset.observe.resources import (
     matches,
 )
 from etcdtui.providers.kube.statefulset.observe.spec import EtcdSet, read_set
+from etcdtui.providers.kube.statefulset.observe.state import pod_state
 from etcdtui.providers.kube.statefulset.observe.volumes import DataPlace, place_of
 from etcdtui.providers.kube.statefulset.provider_base import (
     OBJECT_POLL_INTERVAL,
@@ -373,15 +374,29 @@ class HelperPods:
         self._client.wait_until_gone(node, etcd.grace + POD_TERMINATION_GRACE)
         place = self.place(node, data)
         is_new = self._create_pvcs(data, etcd, node)
-        configured = next((n.peer_urls for n in self._client.state().nodes(tls=False) if n.name == node), ())
-        hosts = {urlsplit(url).hostname or "" for url in (*configured, *peer_urls.split(","))}
-        manifest = helper_pod(
-            data, node, place, self._client.profile.helper_image, filter(_is_hostname, hosts)
-        )
-        helper = self._start(manifest, node, place)
+        helper = self._start(self._shared_manifest(data, node, place, peer_urls), node, place)
         if is_new:
             self.script(helper, _FENCE_NEW, place.data_dir, operator())
         return helper
+
+    def create_early(self, node: str, peer_urls: str) -> Helper:
+        """Start the pod that `create` will return, beside the node's running pod. Raises ProviderError."""
+        state = self._client.state()
+        machine = pod_state(state.pods[node], state.etcd.container).machine if node in state.pods else ""
+        if not machine or self._client.node_problem(node) or not self.can_share(node):
+            raise NotOffered(f"{node}: no other pod can mount its volume now")
+
+        data = self._client.statefulset()
+        place = self.place(node, data)
+        manifest = self._shared_manifest(data, node, place, peer_urls)
+        # Pods can share a ReadWriteOnce volume only on one machine.
+        manifest["spec"]["nodeName"] = machine
+        return self._start(manifest, node, place)
+
+    def _shared_manifest(self, data: JsonView, node: str, place: DataPlace, peer_urls: str) -> Json:
+        configured = next((n.peer_urls for n in self._client.state().nodes(tls=False) if n.name == node), ())
+        hosts = {urlsplit(url).hostname or "" for url in (*configured, *peer_urls.split(","))}
+        return helper_pod(data, node, place, self._client.profile.helper_image, filter(_is_hostname, hosts))
 
     def create_trial(self) -> Helper:
         """Start a helper pod without PVCs to check that helper pods can run. Raises ProviderError."""

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Callable
 from functools import partial
 
 from etcdtui.debug_log import suppress
@@ -54,11 +55,17 @@ def hand_over(client: KubeProviderBase) -> tuple[Note, ...]:
     names = set(referenced_objects(data))
     if secret := client.profile.tls_secret:
         names.add(f"secrets/{secret}")
-    releases = [partial(client.update_object, reader.set_path, release_patch)]
+    releases: list[Callable[[], None]] = [partial(_release_set, client, data)]
     releases += (partial(_release_object, client, name) for name in names)
+    releases.append(partial(_release_budgets, client))
     parallel("handover", lambda release: release(), releases)
-    _release_budgets(client)
+    reader.invalidate()
     return tuple(tasks)
+
+
+def _release_set(client: KubeProviderBase, data: Json) -> None:
+    """Try `data` first. If the StatefulSet has changed since, the patch conflicts and is made again."""
+    client.update_object(client.reader().set_path, release_patch, known=data if release_patch(data) else None)
 
 
 def _release_object(client: KubeProviderBase, name: str) -> None:
@@ -70,8 +77,12 @@ def _release_object(client: KubeProviderBase, name: str) -> None:
 def _release_budgets(client: KubeProviderBase) -> None:
     """Give up our fields of PodDisruptionBudgets. The documented Role may list them, but not get them."""
     reader = client.reader()
-    for budget in client.refresh_all().budgets or ():
-        if patch := release_patch(budget):
+    names = {budget["metadata"]["name"] for budget in client.state().budgets or ()}
+    if not names:
+        return
+
+    for budget in reader.api.get(reader.budgets_path)["items"]:
+        if budget["metadata"]["name"] in names and (patch := release_patch(budget)):
             with suppress(ApiForbidden):
                 reader.api.patch(f"{reader.budgets_path}/{budget['metadata']['name']}", patch)
 

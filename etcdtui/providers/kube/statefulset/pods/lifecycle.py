@@ -111,9 +111,10 @@ class Lifecycle:
             self.check_creation(node)
 
         def perform() -> str:
-            require_creation(self._client.refresh())
-            self._disaster_recovery.suspend(node)
-            etcd = self._without_stale_hold(self._client.reader().read_set())
+            now = self._client.refresh_all()
+            require_creation(now)
+            is_outdated = self._disaster_recovery.suspend_in(now, node)
+            etcd = self._without_stale_hold(self._client.reader().read_set() if is_outdated else now.etcd)
             if count <= etcd.replicas:
                 return f"{node}: the StatefulSet is already starting it"
 
@@ -362,6 +363,9 @@ class Lifecycle:
             return "its pod is terminating"
         return ""
 
+    def expect_exit(self, node: str) -> None:
+        self._client.disconnect_briefly(node)
+
     def plan_halt(self, node: str) -> Operation:
         return self._halting.plan_halt(node)
 
@@ -442,13 +446,16 @@ class Lifecycle:
             etcd = self._client.reader().read_set()
             notes: tuple[Note, ...] = ()
             lacks_hold = hold and not etcd.is_held
-            if etcd.replicas or etcd.scaled_away or lacks_hold:
+            must_scale = etcd.replicas or etcd.scaled_away or lacks_hold
+            if must_scale:
                 self.pre_stop.block(*etcd.wanted)
-                notes = self._scale_to_zero(etcd, hold=hold)
 
-            # Pods from an earlier scale-down may be left too.
-            self.end_pods(self.deletions(*state.pods, hold=hold) | deletions)
-            self._client.wait_for_scale_down(state.pods, etcd.grace + POD_TERMINATION_GRACE)
+            with self._client.disconnected_from(*state.pods):
+                if must_scale:
+                    notes = self._scale_to_zero(etcd, hold=hold)
+                # Pods from an earlier scale-down may be left too.
+                self.end_pods(self.deletions(*state.pods, hold=hold) | deletions)
+                self._client.wait_for_scale_down(state.pods, etcd.grace + POD_TERMINATION_GRACE)
 
             if not etcd.replicas:
                 return StepResult(f"{etcd.name}: already scaled to 0 replicas", notes)
@@ -561,8 +568,9 @@ class Lifecycle:
         replicas = request.body["spec"]["replicas"]
         wanted = [decided.pod(decided.start + offset) for offset in range(replicas)]
         if replicas:
-            starting = (pod for pod in wanted if pod not in decided.wanted)
-            clear_for_start(self._client, [pvc for pod in starting for pvc in decided.pvc_names(pod)])
+            starting = [pod for pod in wanted if pod not in decided.wanted]
+            if starting or self._client.review_helpers:
+                clear_for_start(self._client, [pvc for pod in starting for pvc in decided.pvc_names(pod)])
             decided = self._without_stale_hold(decided)
 
         is_stopped = stopped_from > replicas

@@ -19,6 +19,7 @@ from etcdtui.providers.kube.statefulset.observe.resources import selector_text
 from etcdtui.providers.kube.statefulset.observe.state import is_ready, node_problem_of, pod_state
 from etcdtui.providers.kube.statefulset.observe.volumes import DataPlace
 from etcdtui.providers.kube.statefulset.provider_base import OBJECT_POLL_INTERVAL, KubeProviderBase
+from etcdtui.providers.moment import read_once
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.parts.orchestration import Obstacle, Stuck
 from etcdtui.providers.progress import report_progress
@@ -56,7 +57,8 @@ class Machines:
         for name in volumes:
             # A Role cannot grant access to volumes and Nodes. Then only a pending pod shows the problem.
             with suppress(ApiError):
-                volume = self._client.reader().api.get(f"/api/v1/persistentvolumes/{name}")
+                path = f"/api/v1/persistentvolumes/{name}"
+                volume = read_once((self._client, path), partial(self._client.reader().api.get, path))
                 if problem := self._mount_problem(volume):
                     return Obstacle(Stuck.PINNED, f"{node}: its volume {problem}", is_latent=has_machine)
         if status and volumes and status.waiting_reason == "Unschedulable":

@@ -1,11 +1,17 @@
-"""The order in which a plan removes several members and their pods. No cluster runs."""
+"""The order in which a plan adds or removes several members and their pods. No cluster runs."""
 
 from __future__ import annotations
 
 from dataclasses import replace
 
 from etcdtui.model.cluster import Reading, State
-from etcdtui.ops.arguments.members import DecommissionNode, DiscardData, NodeDecommissioned, RemoveMember
+from etcdtui.ops.arguments.members import (
+    DecommissionNode,
+    DiscardData,
+    Joined,
+    NodeDecommissioned,
+    RemoveMember,
+)
 from etcdtui.ops.engine.action import Request
 from tests.providers.kube.sets import shape_of
 from tests.providers.kube.statefulset.pods.offline import BY_ID, Objects
@@ -44,3 +50,15 @@ def test_pod_that_does_not_respond_is_gone_before_the_next_removal(offline):
     assert outline(shrinking_steps(offline, silent="etcd-2")) == [
         "member.remove etcd-2", "node.retire etcd-2", "member.remove etcd-1", "node.retire etcd-1",
     ]  # fmt: skip
+
+
+def test_data_is_compared_while_the_last_new_voter_is_watched(offline):
+    shape = shape_of()
+    provider = offline(Objects(shape))
+    request = Request(seen(provider, shape), provider, None, {"voters": 5}, "p")
+    steps = BY_ID["scale"].plan(request).steps
+
+    verbs = [step.verb for step in steps]
+    assert verbs[-3:] == ["node.require-data", "hash.compare", "wait"] and verbs.count("hash.compare") == 1
+    watch = steps[-1].verify.args_of(Joined)
+    assert (watch.node, watch.hold) == ("etcd-4", 5)
