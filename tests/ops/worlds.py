@@ -22,8 +22,8 @@ from etcdtui.providers.parts.nodes import Data, OfflineTools, Provisioning, Sett
 from etcdtui.providers.parts.orchestration import (
     Budget,
     Machines,
+    ObjectOwner,
     Orchestration,
-    Owner,
     Pods,
     Replicas,
     Volumes,
@@ -123,7 +123,7 @@ class ManagingProvider(PlanningProvider, stubs(Provisioning, Data, Settings)):
         return ()
 
 
-class OrchestratedProvider(ManagingProvider, stubs(Pods, Replicas, Volumes, Budget, Owner, Machines)):
+class OrchestratedProvider(ManagingProvider, stubs(Pods, Replicas, Volumes, Budget, ObjectOwner, Machines)):
     """A fake StatefulSet provider. Each test overrides the methods that its plan needs."""
 
     timeouts = POD_TIMEOUTS

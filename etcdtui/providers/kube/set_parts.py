@@ -22,7 +22,7 @@ from etcdtui.providers.parts.orchestration import Manager
 
 
 class SetParts:
-    """Holds the parts, and implements `Owner`."""
+    """Holds the parts, and implements `ObjectOwner`."""
 
     def __init__(self, client: KubeProviderBase, siblings: Siblings[Any]) -> None:
         self._client = client

@@ -249,7 +249,7 @@ class Manager(NamedTuple):
     resume: tuple[str, ...] = ()
 
 
-class Owner(Protocol):
+class ObjectOwner(Protocol):
     """The source of the objects, such as a Helm release or the profile. It gets them back after each plan."""
 
     def end_plan(self) -> tuple[Note, ...]:
@@ -301,5 +301,5 @@ class Orchestration(NamedTuple):
     replicas: Replicas
     volumes: Volumes
     budget: Budget
-    owner: Owner
+    owner: ObjectOwner
     machines: Machines

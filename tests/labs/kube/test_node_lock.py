@@ -35,7 +35,7 @@ def test_lease_is_exclusive_until_it_is_released_or_expires(
         other.release()
         assert first.nodes_locked() is None
         # A console that has crashed stops renewing its Lease.
-        monkeypatch.setattr(node_lock.NodeLock, "_renew", lambda _self: None)
+        monkeypatch.setattr(node_lock.LeaseNodeLock, "_renew", lambda _self: None)
         first.lock_nodes("a dead one")
         monkeypatch.undo()
         monkeypatch.setattr(node_lock, "LEASE_DURATION", 4.0)

@@ -79,7 +79,9 @@ def unmounted(provider: Provider, names: Sequence[str]) -> dict[str, GuardRefuse
         except (ProviderError, OutcomeUnknown) as error:
             return GuardRefused(f"the mounts of {sanitize(name)} are unknown: {error.message}", CHECK_DISK)
 
-    return {name: own for name, own in zip(names, parallel("data", refusal, names), strict=True) if own}
+    return {
+        name: reason for name, reason in zip(names, parallel("data", refusal, names), strict=True) if reason
+    }
 
 
 def _missing_mount(provider: Provider, name: str) -> GuardRefused | None:
@@ -119,7 +121,7 @@ def foreign_data(provider: Provider, plan: Plan, step: Step, state: ClusterState
         return ""
     if member is not None and data.member_id != member:
         return f"{sanitize(name)} now holds the data of member {data.member_id:x}, not of {member:x}"
-    if clusters and data.cluster_id not in (*clusters, plan.founds):
+    if clusters and data.cluster_id not in (*clusters, plan.new_cluster_id):
         text = f"{sanitize(name)} now holds the data of another cluster ({data.cluster_id:x})"
         return f"{text}: {data.sentence()}"
     return ""

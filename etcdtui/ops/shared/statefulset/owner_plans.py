@@ -20,7 +20,7 @@ from etcdtui.ops.engine.plan import Plan, all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts, Moment
 from etcdtui.ops.shared.clients.dependent_plans import retires_node, started_nodes
 from etcdtui.providers.base import Provider
-from etcdtui.providers.parts.orchestration import Drift, Manager, Owner
+from etcdtui.providers.parts.orchestration import Drift, Manager, ObjectOwner
 from etcdtui.suggestions import Command
 
 
@@ -107,8 +107,8 @@ def _afterwards(manager: Manager, *, is_lasting: bool) -> Note:
     return task(f"{text}: {', then '.join(manager.resume)}", topic=Topic.OWNER)
 
 
-def _lasting_notes(plan: Plan, owner: Owner, state: ClusterState) -> tuple[Note, ...]:
-    """Return the `Owner.revert_warnings` if the plan changes the number of nodes, their version or files."""
+def _lasting_notes(plan: Plan, owner: ObjectOwner, state: ClusterState) -> tuple[Note, ...]:
+    """Return the owner's `revert_warnings` if the plan changes the node count, version or files."""
     added = [name for name in started_nodes(plan.steps) if state.node(name) is None]
     removed = [step.node for step in plan.steps if retires_node(step)]
     changes = (step.args_of(RestartWithVersion) or step.args_of(SwitchVersion) for step in plan.steps)

@@ -48,7 +48,7 @@ class Lease:
         lease = self.read()
         return lease is not None and bool(lease["spec"].get("holderIdentity"))
 
-    def lock_nodes(self, holder: str, *, force: bool = False) -> NodeLock:
+    def lock_nodes(self, holder: str, *, force: bool = False) -> LeaseNodeLock:
         """Acquire the Lease, taking it over if its holder has exited. Raises NodesLocked or ProviderError."""
         name = str(uuid.uuid4())
         body = {"metadata": {"annotations": {HOLDER: holder}}, "spec": _renewal_spec(name)}
@@ -58,7 +58,7 @@ class Lease:
                 raise _locked_error(lease)
             # 409 means that another console acquired it first.
             with api_errors(ignore=[409]):
-                return NodeLock(self, name, self.write(body, lease), self._client.tasks)
+                return LeaseNodeLock(self, name, self.write(body, lease), self._client.tasks)
 
     def write(self, wanted: Json, lease: Json | None) -> Json:
         """Create the Lease, or patch it if `lease` is given.
@@ -104,7 +104,7 @@ class Lease:
         return False
 
 
-class NodeLock:
+class LeaseNodeLock:
     """A Lease that this console holds and renews in the background."""
 
     def __init__(self, lease: Lease, name: str, written: Json, owner: IoTasks) -> None:

@@ -448,7 +448,9 @@ class KubeProviderBase(LoggedIn):
         """Show the deletion of a pod while the StatefulSet and its related objects are still being read."""
         return tuple(
             replace(node, brief="terminating", detail=f"terminating · {node.detail}")
-            if self._deleted_runs.get(node.name) == node.run != "" and node not in self._terminating
+            if node.run != ""
+            and self._deleted_runs.get(node.name) == node.run
+            and node not in self._terminating
             else node
             for node in nodes
         )

@@ -43,7 +43,7 @@ class OwnerAdvice:
     def revert_warnings(
         self, added: Collection[str], removed: Collection[str], version: str
     ) -> tuple[Note, ...]:
-        """See `Owner.revert_warnings`."""
+        """See `ObjectOwner.revert_warnings`."""
         if not self._source:
             return ()
         etcd = self._etcd
@@ -53,7 +53,7 @@ class OwnerAdvice:
         return (*self._warnings(size, version or image_version(etcd.image)), advice)
 
     def tasks_to_keep(self) -> tuple[Note, ...]:
-        """See `Owner.tasks_to_keep`."""
+        """See `ObjectOwner.tasks_to_keep`."""
         if not self._source:
             return ()
         etcd = self._etcd

@@ -23,7 +23,7 @@ from etcdtui.providers.kube.statefulset.pods.update_strategy import (
     without_join_settings,
 )
 from etcdtui.providers.kube.statefulset.settings.password_secret import root_password_sources
-from etcdtui.providers.parts.orchestration import Owner
+from etcdtui.providers.parts.orchestration import ObjectOwner
 from etcdtui.suggestions import CURRENT_CONTEXT
 
 CHART = {"ETCD_ON_K8S": "yes", "ETCD_LOG_LEVEL": "info", "ETCD_CLUSTER_DOMAIN": "d", "ETCD_AUTO_TLS": "true"}
@@ -184,7 +184,7 @@ def test_specific_helm_warning_replaces_the_general_one(specific):
     text = f"Helm release db manages this StatefulSet and may revert the change: {helm.advice}"
     general = (warning(text, topic=Topic.OWNER),)
     advice = effect("advice follows", topic=Topic.KEEP_CHANGE)
-    owner = create_autospec(Owner, instance=True)
+    owner = create_autospec(ObjectOwner, instance=True)
     provider = Mock(orchestration=Mock(owner=owner))
     owner.managers.return_value = (helm,)
     owner.revert_warnings.return_value = (*specific, advice)
