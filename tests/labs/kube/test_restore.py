@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 from contextlib import ExitStack
 from pathlib import Path
+from unittest import mock
 
 import pytest
 import yaml
@@ -16,6 +17,7 @@ from etcdtui.model.findings.rules import ranked
 from etcdtui.ops.engine.consent import Consent
 from etcdtui.ops.engine.plan import Outcome, Plan, Rollback
 from etcdtui.providers.kube.provider import KubeProvider
+from etcdtui.runtime.session import Session
 from tests.labs.kube.scenes import Combination, carried_out, no_helper_is_left, saved, session_for
 from tests.labs.kube.support import as_somebody, console_on, documented_rules, names
 from tests.providers.kube.sets import Shape, objects
@@ -28,6 +30,12 @@ pytestmark = [pytest.mark.kube, pytest.mark.timeout(600), pytest.mark.usefixture
 
 SHELL = image()
 HELPER = "localhost/busybox:latest"
+
+
+def cut_off_restore(session: Session, plan: Plan, restored: int) -> None:
+    """Abort a restore once only some of the pods have the new data."""
+    with mock.patch("etcdtui.ops.engine.runner.companions", return_value=[]):
+        cut_off(session, plan, [step.verb for step in plan.steps].index("node.restore") + restored, "test")
 
 
 def test_snapshot_is_restored_where_the_image_has_no_shell(place: Place, tmp_path: Path) -> None:
@@ -165,7 +173,6 @@ def test_detected_data_dir_is_remembered_while_the_pods_are_stopped(place: Place
 def test_interrupted_restore_of_self_registering_pods_is_undone_and_resumed(
     place: Place, tmp_path: Path
 ) -> None:
-    """The steps are: check, dry run, stop, 3 x archive, 3 x restore, start, wait, compare, count."""
     place.self_managed(3)
     place.wait_ready(3)
     with console_on(place, tmp_path) as console:
@@ -173,7 +180,7 @@ def test_interrupted_restore_of_self_registering_pods_is_undone_and_resumed(
         place.etcdctl("put", "color", "blue")
         file = saved(console, tmp_path / "saved")
         place.etcdctl("put", "color", "red")
-        cut_off(console.session, console.prepare("restore", snapshot=file), 8, "test")
+        cut_off_restore(console.session, console.prepare("restore", snapshot=file), 1)
     with console_on(place, tmp_path) as later:
         later.until(lambda shot: len(shot.nodes) == 3)
         (left,) = later.session.changes.interrupted()
@@ -183,7 +190,7 @@ def test_interrupted_restore_of_self_registering_pods_is_undone_and_resumed(
         assert place.etcdctl("get", "color", "--print-value-only").strip() == "red"
         no_helper_is_left(place)
         plan = later.prepare("restore", snapshot=file)
-        cut_off(later.session, plan, 9, "test")
+        cut_off_restore(later.session, plan, 2)
     with console_on(place, tmp_path) as last:
         last.until(lambda shot: len(shot.nodes) == 3)
         (left,) = last.session.changes.interrupted()
@@ -357,9 +364,7 @@ def test_colleague_takes_over_half_a_restore(place: Place, tmp_path: Path, resto
         file = saved(console, tmp_path / "saved")
         place.etcdctl("put", "color", "red")
         plan = console.prepare("restore", snapshot=file)
-        cut_off(
-            console.session, plan, [step.verb for step in plan.steps].index("node.restore") + restored, "test"
-        )
+        cut_off_restore(console.session, plan, restored)
     with console_on(place, tmp_path / "colleague") as colleague:
         first = ranked(colleague.session.diagnosis.run().findings)[0]
         assert (first.code, first.remedy) == ("operation-unfinished", "take-over")

@@ -48,7 +48,7 @@ API_PROBE_TIMEOUT = 1.0
 """Timeout in seconds for probing the API server when a member does not respond."""
 ACCESS_REVIEW_TIMEOUT = 3.0
 MAX_PATCH_ATTEMPTS = 5
-REMOVED_EXIT_TIME = 3.0
+REMOVED_EXIT_TIMEOUT = 3.0
 """Seconds within which a removed member exits. It waits one second, and answers no request meanwhile."""
 
 
@@ -273,7 +273,7 @@ class KubeProviderBase(LoggedIn):
 
     def disconnect_briefly(self, node: str) -> None:
         """Close the port-forwards to a pod whose member was removed, until its etcd has exited."""
-        self._forwards.suspend_for(node, REMOVED_EXIT_TIME)
+        self._forwards.suspend_for(node, REMOVED_EXIT_TIMEOUT)
 
     def wait_until_terminating(self, node: str) -> None:
         """Wait until the deletion of a pod has begun. Raises NodeError."""
