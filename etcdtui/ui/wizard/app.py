@@ -409,7 +409,7 @@ class WizardApp(InputApp[Draft]):
         self._draw()
 
     def _current_results(self) -> dict[str, PreflightResult]:
-        """Return the results, except those of hosts that have left the table."""
+        """Return the results of the hosts that are still in the table."""
         rows = range(len(self.draft.rows)) if self.draft.kind == HOSTS else ()
         hosts = {pages.host_of(self.draft, row) for row in rows}
         return {place: result for place, result in self.results.items() if place in hosts or not place}

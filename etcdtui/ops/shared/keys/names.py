@@ -29,7 +29,7 @@ def count_keys(count: int) -> str:
 
 
 MAX_NAMES = 50
-"""The maximum number of keys that one list shows."""
+"""The maximum number of keys in a list."""
 
 
 def join_names(names: Sequence[str], limit: int = MAX_NAMES, total: int = 0) -> str:
