@@ -18,6 +18,7 @@ from etcdtui.model.unknown import Unknown
 from etcdtui.ops.actions.nodes.start_stop import stopped_first
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import only_reads
+from etcdtui.ops.engine.node_data import unread_warning
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.preconditions import Facts, review
 from etcdtui.ops.engine.resume import InterruptedPlan
@@ -31,7 +32,6 @@ from etcdtui.ops.shared.clients.dependent_plans import with_dependents
 from etcdtui.ops.shared.clients.patroni import with_patroni
 from etcdtui.ops.shared.copies.reading import CopyReader
 from etcdtui.ops.shared.copies.reviewed import with_data_seen
-from etcdtui.ops.shared.nodes.data_checks import unread_warning
 from etcdtui.ops.shared.statefulset.owner_plans import with_owner_warnings
 from etcdtui.providers.base import Provider
 

@@ -41,7 +41,6 @@ from etcdtui.ops.engine.executors import only_reads
 from etcdtui.ops.engine.node_names import find_target, with_current_node_names
 from etcdtui.ops.engine.plan import Mode, Outcome, Plan, Result, Rollback, Step, all_args, check_plan
 from etcdtui.ops.engine.preconditions import Facts, RunningChecks, current_answers
-from etcdtui.ops.engine.read_ahead import moment_of_review
 from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.retry import retry_during_transition
@@ -53,6 +52,7 @@ from etcdtui.ops.reach import draft_plan, require_nodes, unlock_records
 from etcdtui.ops.registry import actions_for
 from etcdtui.ops.shared.backups import files as snapshot_copies
 from etcdtui.ops.shared.checks.only_copy import depends_on_data
+from etcdtui.ops.shared.cleanup.removal import sweep_after
 from etcdtui.ops.shared.copies.archiving import ArchiveJudge, record_consent
 from etcdtui.ops.shared.copies.reading import CopyReader
 from etcdtui.ops.shared.copies.successors import record_successor, was_replaced_by
@@ -65,6 +65,7 @@ from etcdtui.ops.shared.interrupted.reviewed_inputs import (
 )
 from etcdtui.ops.shared.interrupted.staleness import changes_since, foreign_nodes
 from etcdtui.ops.shared.interrupted.stored_steps import adapt_stored
+from etcdtui.ops.shared.nodes.read_ahead import moment_of_review
 from etcdtui.ops.shared.planners.choice import planner_for
 from etcdtui.ops.shared.saved_steps import has_same_steps
 from etcdtui.ops.shared.summary import summarize
@@ -506,6 +507,7 @@ class ActionService:
                 store=self.store,
                 check_data=self._recheck_data if self._has_pods_at_risk(plan) else None,
                 after_steps=judge,
+                clean_up=sweep_after,
             )
 
     def _has_pods_at_risk(self, plan: Plan) -> bool:

@@ -32,13 +32,13 @@ from etcdtui.ops.arguments.recovery import CheckNewestData, NoQuorum
 from etcdtui.ops.engine.action import Action, Kind, Request, Scope, make_plan, option
 from etcdtui.ops.engine.answers import Answer, allow, refuse
 from etcdtui.ops.engine.executors import Context, executor
+from etcdtui.ops.engine.node_data import read_data
 from etcdtui.ops.engine.plan import Plan, Step, checks, wait_step
 from etcdtui.ops.engine.plan_migration import notes_of
 from etcdtui.ops.engine.safety.service import read_dependents
 from etcdtui.ops.shared.ca_key import CaKeyOption
 from etcdtui.ops.shared.checks.archived_data import require_finished
 from etcdtui.ops.shared.maintenance.compare import compare_step
-from etcdtui.ops.shared.nodes.data_checks import read_data
 from etcdtui.ops.shared.reconfigure import NodeChange, Restart, change_steps
 from etcdtui.ops.shared.recovery import steps as recovery_steps
 from etcdtui.ops.shared.recovery.v2_keys import plan_transfer

@@ -13,8 +13,8 @@ from etcdtui.errors import PlanStale
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import split
+from etcdtui.ops.engine.node_data import read_data
 from etcdtui.ops.engine.plan import Plan
-from etcdtui.ops.shared.nodes.data_checks import read_data
 from etcdtui.providers.base import Provider
 
 _NOT_NODES = (

@@ -57,6 +57,7 @@ from etcdtui.ops.engine.fan_out import companions
 from etcdtui.ops.engine.idle import IdleBreaker
 from etcdtui.ops.engine.link import MAX_LOSSES, Link, LinkTimeout
 from etcdtui.ops.engine.lock import HeldLock, held
+from etcdtui.ops.engine.node_data import foreign_data, unread_warning
 from etcdtui.ops.engine.node_text import node_detail
 from etcdtui.ops.engine.plan import (
     Check,
@@ -78,8 +79,6 @@ from etcdtui.ops.engine.safety.split_brain import stop_foreign_nodes
 from etcdtui.ops.engine.safety.transition import is_in_transition
 from etcdtui.ops.engine.verifications import CheckResult, run_check
 from etcdtui.ops.engine.waiting import CHECK_INTERVAL, WaitEnd, wait_for
-from etcdtui.ops.shared.cleanup.removal import sweep_after
-from etcdtui.ops.shared.nodes.data_checks import foreign_data, unread_warning
 from etcdtui.providers.capabilities import has_hosts, has_pods
 from etcdtui.providers.operation import Operation, observed_by
 from etcdtui.providers.timeouts import extended_timeouts
@@ -155,6 +154,7 @@ class Progress:
     """The running plan, which is an undo once the reviewed plan goes back."""
 
 
+CleanUp = Callable[[Plan, Context], Sequence[Note]]
 AfterSteps = Callable[[Plan, Sequence[StepResult], ClusterState], None]
 """Gets the plan with the arguments that its executors have recorded, and the steps' results."""
 
@@ -187,6 +187,7 @@ def run(
     store: PlanStore | None = None,
     check_data: Callable[[ClusterState], ClusterState] | None = None,
     after_steps: AfterSteps | None = None,
+    clean_up: CleanUp | None = None,
 ) -> Result:
     """Execute a reviewed plan, blocking until it finishes.
 
@@ -203,6 +204,7 @@ def run(
         check_data: updates `ClusterState.data_loss` before the first step and before each restart.
         after_steps: is called after the closing check, while the lock is still held.
             After a cancellation, its progress reports raise StepCancelled, which it must catch.
+        clean_up: is called once the plan is done, while the lock is still held. It returns tasks.
 
     Raises:
         PlanStale: the endpoints belong to another cluster, or a member is gone. Nothing was changed.
@@ -217,7 +219,17 @@ def run(
             stop = cancel or threading.Event()
             consent = consent or Consent(override, accept_data_loss)
             run = _Run(
-                plan, context, preconditions, log, consent, progress, stop, executors, check_data, after_steps
+                plan,
+                context,
+                preconditions,
+                log,
+                consent,
+                progress,
+                stop,
+                executors,
+                check_data,
+                after_steps,
+                clean_up,
             )
             result = run.all(None if only_reads(plan.steps) else lock)
             result = log.end(replace(result, waivable=run.waivable, waived=tuple(run.waived)))
@@ -241,6 +253,7 @@ class _Run:
     executors: Mapping[str, Executor]
     check_data: Callable[[ClusterState], ClusterState] | None = None
     after_steps: AfterSteps | None = None
+    clean_up: CleanUp | None = None
     lock: HeldLock | None = None
     index: int = 0
     has_begun: bool = False
@@ -404,7 +417,8 @@ class _Run:
         """Let the provider revert its temporary changes. A failure does not change the plan's outcome."""
         if is_done:
             self.notes += node_records.finish(self.plan, self.context)
-            self.notes += sweep_after(self.plan, self.context)
+            if self.clean_up is not None:
+                self.notes += self.clean_up(self.plan, self.context)
         provider = self.context.provider
         if not self.has_begun or only_reads(self.plan.steps) or provider.orchestration is None:
             return

@@ -12,8 +12,8 @@ from etcdtui.ops.arguments.maintenance import Defragment
 from etcdtui.ops.arguments.nodes import RestartNode, StartNode, StopNode
 from etcdtui.ops.arguments.recovery import CopyData, ForceNewCluster, SaveV2Keys
 from etcdtui.ops.engine.executors import only_reads
+from etcdtui.ops.engine.node_data import read_data
 from etcdtui.ops.engine.plan import Plan
-from etcdtui.ops.shared.nodes.data_checks import read_data
 from etcdtui.providers.base import Provider
 
 _DISRUPTS = Trait.STOPS | Trait.RESTARTS | Trait.CHANGES_MEMBERS

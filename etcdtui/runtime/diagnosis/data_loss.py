@@ -244,7 +244,7 @@ class DataLossWatcher:
     ) -> dict[str, StoredData | Unknown]:
         if not state.nodes:
             return {}
-        from etcdtui.ops.shared.nodes.data_checks import stored_data
+        from etcdtui.ops.engine.node_data import stored_data
 
         disks: dict[str, StoredData | Unknown] = {}
         names = []

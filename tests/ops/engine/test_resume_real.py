@@ -16,8 +16,8 @@ import pytest
 
 from etcdtui.errors import GuardRefused, PlanStale
 from etcdtui.model.cluster import RunState
+from etcdtui.ops.engine.node_data import foreign_data
 from etcdtui.ops.engine.plan import Outcome, Step
-from etcdtui.ops.shared.nodes.data_checks import foreign_data
 from etcdtui.runtime.session import Session
 from tests.ops.actions.maintenance.filling import fill
 from tests.providers.local.support import node

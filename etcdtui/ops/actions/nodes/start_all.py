@@ -15,6 +15,7 @@ from etcdtui.ops.actions.nodes.start_stop import may_be_looping, start_sentence
 from etcdtui.ops.arguments.cluster import ClusterHealthy, HasQuorum
 from etcdtui.ops.arguments.nodes import DataIsOlder
 from etcdtui.ops.engine.action import Action, Request, Scope, make_plan
+from etcdtui.ops.engine.node_data import stored_data, unread_warning
 from etcdtui.ops.engine.plan import Check, Plan, Step, wait_step
 from etcdtui.ops.shared.checks.archived_data import require_finished
 from etcdtui.ops.shared.nodes.data_checks import (
@@ -24,9 +25,7 @@ from etcdtui.ops.shared.nodes.data_checks import (
     check_start,
     data_without_leader,
     quorum_to_elect,
-    stored_data,
     unmounted,
-    unread_warning,
 )
 from etcdtui.ops.shared.nodes.steps import (
     start_all_step,

@@ -26,8 +26,8 @@ from etcdtui.ops.engine.action import (
     option,
     require_member_list,
 )
+from etcdtui.ops.engine.node_data import stored_data
 from etcdtui.ops.engine.plan import Plan, Step, checks
-from etcdtui.ops.shared.nodes.data_checks import stored_data
 from etcdtui.ops.shared.reconfigure import NodeChange, change_steps
 from etcdtui.providers.capabilities import has_hosts, settings_of
 from etcdtui.providers.settings.node_files import FileEdit

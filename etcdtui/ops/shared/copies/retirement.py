@@ -41,6 +41,7 @@ from etcdtui.ops.arguments.recovery import (
     UnarchiveData,
 )
 from etcdtui.ops.engine.answers import Answer, refuse
+from etcdtui.ops.engine.node_data import stored_data
 from etcdtui.ops.engine.plan import Mode, Step, all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts, Moment
 from etcdtui.ops.engine.records.last_seen import last_seen
@@ -51,7 +52,6 @@ from etcdtui.ops.shared.copies.logs import began_empty, has_same_log
 from etcdtui.ops.shared.copies.reading import CopyReader, Damaged
 from etcdtui.ops.shared.copies.reviewed import ReviewedData, old_data_steps
 from etcdtui.ops.shared.copies.stores import Directory
-from etcdtui.ops.shared.nodes.data_checks import stored_data
 from etcdtui.providers.offline.data_dir import StoredData
 from etcdtui.providers.offline.recent_writes import DataCopy
 from etcdtui.suggestions import Command, Option

@@ -9,10 +9,10 @@ from etcdtui.model.notes import StepResult
 from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.nodes import KillNode, RestartNode, StartAll, StartNode, StopAll, StopNode
 from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, Done, executor, report_progress
-from etcdtui.ops.engine.read_ahead import moment_of_start
 from etcdtui.ops.engine.records.last_seen import accept, accept_serving
 from etcdtui.ops.engine.safety.transition import is_in_transition
 from etcdtui.ops.shared.nodes.data_checks import check_start
+from etcdtui.ops.shared.nodes.read_ahead import moment_of_start
 from etcdtui.polling import attempts
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import lifecycle_of

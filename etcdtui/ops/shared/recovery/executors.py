@@ -18,8 +18,9 @@ from etcdtui.ops.arguments.recovery import (
     UpdateSoleMember,
 )
 from etcdtui.ops.engine.executors import Context, executor
+from etcdtui.ops.engine.node_data import stored_data
 from etcdtui.ops.engine.records.last_seen import accept
-from etcdtui.ops.shared.nodes.data_checks import maybe_intact, stored_data
+from etcdtui.ops.shared.nodes.data_checks import maybe_intact
 from etcdtui.ops.shared.recovery.v2_keys import add_saved_keys
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import data_of, lifecycle_of, offline_tools

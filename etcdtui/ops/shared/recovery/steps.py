@@ -27,8 +27,9 @@ from etcdtui.ops.arguments.recovery import (
     UpdateSoleMember,
 )
 from etcdtui.ops.engine.action import Request
+from etcdtui.ops.engine.node_data import read_data
 from etcdtui.ops.engine.plan import Step, wait_step
-from etcdtui.ops.shared.nodes.data_checks import quorum_to_elect, read_data
+from etcdtui.ops.shared.nodes.data_checks import quorum_to_elect
 from etcdtui.ops.shared.nodes.steps import Pair
 from etcdtui.ops.shared.planners.choice import planner_for
 from etcdtui.ops.shared.recovery import pods as statefulset

@@ -12,8 +12,8 @@ from etcdtui.model.text import name_list, sanitize
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.rolling import RestartWithVersion, SwitchVersion
 from etcdtui.ops.engine.answers import refuse
+from etcdtui.ops.engine.node_data import read_data
 from etcdtui.ops.engine.preconditions import Answers, Facts
-from etcdtui.ops.shared.nodes.data_checks import read_data
 from etcdtui.ops.shared.rolling.preconditions import target_version
 from etcdtui.providers.offline.data_dir import StoredData
 from etcdtui.suggestions import Command

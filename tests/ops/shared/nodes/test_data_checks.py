@@ -13,15 +13,10 @@ from msgspec import UNSET
 
 from etcdtui.errors import GuardRefused, NodeError, OutcomeUnknown
 from etcdtui.model.cluster import ClusterState, RunState
+from etcdtui.ops.engine.node_data import foreign_data
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.records import last_seen
-from etcdtui.ops.shared.nodes.data_checks import (
-    REPLACE,
-    START_OTHERS,
-    StartCheck,
-    check_start,
-    foreign_data,
-)
+from etcdtui.ops.shared.nodes.data_checks import REPLACE, START_OTHERS, StartCheck, check_start
 from etcdtui.providers.offline.data_dir import StoredData
 from etcdtui.providers.offline.raft_log import TIME_RANGE, LogStart
 from tests.ops.actions.rolling.planning import says

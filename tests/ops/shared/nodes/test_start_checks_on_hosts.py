@@ -7,6 +7,7 @@ import pytest
 
 from etcdtui.errors import AlreadyDone, GuardRefused
 from etcdtui.model.cluster import RunState
+from etcdtui.ops.engine.node_data import foreign_data
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.records import last_seen
 from etcdtui.ops.shared.nodes import data_checks
@@ -16,7 +17,6 @@ from etcdtui.ops.shared.nodes.data_checks import (
     check_start,
     check_votes,
     data_without_leader,
-    foreign_data,
 )
 from tests.ops.actions.members.planning import with_node
 from tests.ops.actions.nodes.planning import disks, order, planned
