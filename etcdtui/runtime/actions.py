@@ -457,7 +457,7 @@ class ActionService:
 
     def _gives_up_data(self, plan: Plan, *, accepted: bool) -> bool:
         """Return whether the cluster's earlier data no longer counts after this plan."""
-        if plan.performs("bootstrap") or plan.removes_cluster or plan.has(Trait.FOUNDS):
+        if plan.creates_cluster or plan.removes_cluster or plan.has(Trait.FOUNDS):
             return True
         if not accepted:
             return False

@@ -10,9 +10,6 @@ from msgspec import UNSET, UnsetType, field
 from etcdtui.model.settings.setting import Changes
 from etcdtui.ops.arguments.base import Args, Arguments, Lock, StepArgs, Trait
 
-SETTINGS_ACTIONS = ("settings-set", "settings-unset")
-"""The actions whose settings the operator chooses. Other actions derive theirs from the cluster."""
-
 
 class Restart(StrEnum):
     """Whether and how nodes are restarted for a change."""

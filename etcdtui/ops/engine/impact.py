@@ -63,7 +63,7 @@ def _protects_data(verdict: Answer) -> bool:
 
 
 def _loss(plan: Plan) -> Note:
-    if plan.has(Trait.REPLACES_DATA) or (plan.undoes and plan.action == "bootstrap"):
+    if plan.has(Trait.REPLACES_DATA) or (plan.undoes and plan.removes_cluster):
         return warning("possible: the current data is taken out of service")
     if deleting := [step for step in plan.steps if step.has(Trait.DELETES_DATA)]:
         return warning(f"data is deleted in {_name_steps(deleting)}")
@@ -73,7 +73,7 @@ def _loss(plan: Plan) -> Note:
 
 
 def _writes(plan: Plan, state: ClusterState | None) -> Note:
-    if plan.action == "bootstrap" and not plan.undoes:
+    if plan.creates_cluster:
         return effect("begin once the new cluster has a quorum")
     if state is None or not state.members_known or quorum_status(state).is_uncertain:
         return warning("unknown: too few members respond")

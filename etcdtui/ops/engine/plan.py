@@ -43,6 +43,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.base import CHECKS, VERBS, Arguments, CheckArgs, StepArgs, Trait
 from etcdtui.ops.arguments.base import Args as Args
 from etcdtui.ops.arguments.cluster import Wait
+from etcdtui.ops.arguments.purposes import Purpose, purpose_of
 from etcdtui.ops.engine.answers import Answer
 from etcdtui.ops.engine.answers import AnyCheck as AnyCheck
 from etcdtui.ops.engine.answers import Check as Check
@@ -202,9 +203,6 @@ class Mode(StrEnum):
         return self in (Mode.RESUMED, Mode.UNDO, Mode.RESUMED_UNDO)
 
 
-REBUILDS = ("restore", "recover-quorum", "salvage")
-
-
 @dataclass(frozen=True, slots=True)
 class Plan:
     """The steps that an action will run on one cluster."""
@@ -298,17 +296,30 @@ class Plan:
         return self.action in actions and not self.undoes
 
     @property
+    def purpose(self) -> Purpose:
+        """The purpose of the action, also if this plan undoes it."""
+        return purpose_of(self.action)
+
+    def pursues(self, purpose: Purpose) -> bool:
+        """Return whether the plan carries out an action with this purpose. An undo does not."""
+        return purpose in self.purpose and not self.undoes
+
+    @property
     def rebuilds(self) -> bool:
-        return self.performs(*REBUILDS)
+        return self.pursues(Purpose.REBUILDS)
+
+    @property
+    def creates_cluster(self) -> bool:
+        return self.pursues(Purpose.CREATES_CLUSTER)
 
     @property
     def removes_cluster(self) -> bool:
-        return self.action == ("bootstrap" if self.undoes else "destroy")
+        return (Purpose.CREATES_CLUSTER if self.undoes else Purpose.REMOVES_CLUSTER) in self.purpose
 
     @property
     def may_lack_nodes(self) -> bool:
         """Whether it creates or removes the cluster, so that its StatefulSet or nodes may not exist."""
-        return self.action in ("bootstrap", "destroy")
+        return Purpose.CREATES_CLUSTER in self.purpose or Purpose.REMOVES_CLUSTER in self.purpose
 
     def restarts_with_data(self, step: Step) -> bool:
         """Return whether a step may start etcd on data that has to be compared again first."""

@@ -22,6 +22,7 @@ from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.cluster import ResetDependents, Wait
 from etcdtui.ops.arguments.members import AddMember, ArchiveOldData, MemberGone, PrepareNode, RemoveMember
 from etcdtui.ops.arguments.nodes import StartNode, StopNode
+from etcdtui.ops.arguments.purposes import Purpose
 from etcdtui.ops.arguments.recovery import (
     ArchiveData,
     CopyData,
@@ -36,7 +37,6 @@ from etcdtui.ops.engine import executors
 from etcdtui.ops.engine.action import member_ids
 from etcdtui.ops.engine.node_names import with_current_node_names
 from etcdtui.ops.engine.plan import (
-    REBUILDS,
     WAIT_CALL,
     Args,
     Mode,
@@ -75,7 +75,7 @@ class InterruptedPlan:
         plan = self.entry.plan
         steps = (*self.entry.before, *plan.steps) if plan.undoes else self.executed
         has_moved = any(s.is_a(ArchiveData, SaveStoppedNode) or s.has(Trait.REPLACES_DATA) for s in steps)
-        return has_moved and (plan.action in REBUILDS or bool(plan.clusters))
+        return has_moved and (Purpose.REBUILDS in plan.purpose or bool(plan.clusters))
 
     @property
     def id(self) -> str:
@@ -193,7 +193,7 @@ def _is_superseded(entry: StoredPlan, store: PlanStore) -> bool:
         if later.new_cluster_id is not None and later.new_cluster_id in (plan.cluster_id, *plan.clusters):
             continue
         # A recovery that keeps the cluster ID leaves other kinds of plans valid.
-        replaces = later.rebuilds and (plan.action in REBUILDS or later.new_cluster_id is not None)
+        replaces = later.rebuilds and (Purpose.REBUILDS in plan.purpose or later.new_cluster_id is not None)
         if replaces and other.id not in continued and _has_rebuilt(other):
             return True
     return False

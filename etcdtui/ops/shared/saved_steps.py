@@ -10,6 +10,7 @@ from etcdtui.model.unknown import split
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.maintenance import Defragment
 from etcdtui.ops.arguments.nodes import RestartNode, StartNode, StopNode
+from etcdtui.ops.arguments.purposes import Purpose
 from etcdtui.ops.arguments.recovery import CopyData, ForceNewCluster, SaveV2Keys
 from etcdtui.ops.engine.executors import only_reads
 from etcdtui.ops.engine.node_data import read_data
@@ -94,7 +95,7 @@ def _outline(plan: Plan, saved: Plan) -> list[_Change]:
         for verb in ((StopNode.verb, StartNode.verb) if step.is_a(RestartNode) else (step.verb,))
     ]
     survivor = next((step.node for step in changing if step.is_a(CopyData, ForceNewCluster)), None)
-    if plan.action != "recover-quorum" or survivor is None:
+    if Purpose.FROM_SURVIVOR not in plan.purpose or survivor is None:
         return changes
     # Releases rebuild the survivor in different ways, and archive the other nodes before or after that.
     return [_Change("recover", survivor, None), *sorted((c for c in changes if c.node != survivor), key=repr)]

@@ -244,7 +244,7 @@ def _begun(entry: StoredPlan) -> Iterator[tuple[Step, Cause]]:
 
 
 def _is_bootstrap(entry: StoredPlan) -> bool:
-    return entry.plan.action == "bootstrap" and not entry.plan.undoes
+    return entry.plan.creates_cluster
 
 
 def _cause(entry: StoredPlan, row: EndpointRow) -> Cause | None:

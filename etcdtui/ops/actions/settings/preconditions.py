@@ -18,7 +18,8 @@ from etcdtui.model.settings.versions import V2_OFF_SINCE
 from etcdtui.model.state.space import largest_database
 from etcdtui.model.text import describe_v2_keys, sanitize, si_bytes
 from etcdtui.model.unknown import Unknown
-from etcdtui.ops.arguments.settings import SETTINGS_ACTIONS, Reconfigure
+from etcdtui.ops.arguments.purposes import Purpose
+from etcdtui.ops.arguments.settings import Reconfigure
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.answers import refuse
 from etcdtui.ops.engine.plan import all_args
@@ -31,7 +32,7 @@ from etcdtui.tasks import parallel
 
 def check_new_settings(facts: Facts) -> Answers:
     edits = [edit for edit in all_args(facts.steps, Reconfigure) if edit.settings]
-    if not edits or not facts.plan.performs(*SETTINGS_ACTIONS):
+    if not edits or not facts.plan.pursues(Purpose.CHOSEN_SETTINGS):
         return
     require_all_nodes(facts.state)
     names = [edit.node for edit in edits]

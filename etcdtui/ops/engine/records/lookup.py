@@ -11,7 +11,8 @@ from datetime import datetime
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.identity import share_address, share_uid, sites_differ, was_recreated
 from etcdtui.model.location import Location
-from etcdtui.ops.engine.plan import REBUILDS, Plan
+from etcdtui.ops.arguments.purposes import Purpose
+from etcdtui.ops.engine.plan import Plan
 from etcdtui.ops.engine.records.store import StoredPlan
 from etcdtui.providers.machine import requalified
 
@@ -35,7 +36,7 @@ def belongs_to(entry: StoredPlan, state: ClusterState) -> bool:
         plan.cluster_id,
         plan.new_cluster_id,
     )
-    return is_same_cluster or plan.action in REBUILDS
+    return is_same_cluster or Purpose.REBUILDS in plan.purpose
 
 
 def is_same_place(plan: Plan, name: str, location: Location) -> bool:

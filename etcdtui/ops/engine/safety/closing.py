@@ -18,6 +18,7 @@ from etcdtui.model.state.service import QUORUM, WRITES, Condition, Subject, etcd
 from etcdtui.ops.arguments.cluster import RepeatClosingCheck, WaitForDependents
 from etcdtui.ops.arguments.maintenance import PROBE
 from etcdtui.ops.arguments.members import AddMember
+from etcdtui.ops.arguments.purposes import Purpose
 from etcdtui.ops.arguments.recovery import CopyData, UnarchiveData
 from etcdtui.ops.engine.cancelling import ALL_NODES, left_down
 from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor
@@ -89,7 +90,7 @@ def gives_up_quorum(plan: Plan, state: ClusterState) -> bool:
 
 def _rebuilds(plan: Plan) -> bool:
     """Return whether the purpose of a plan is a working cluster, so that it must end with one."""
-    is_recovery = plan.action == "recover-quorum" or any(step.is_a(CopyData) for step in plan.steps)
+    is_recovery = Purpose.FROM_SURVIVOR in plan.purpose or any(step.is_a(CopyData) for step in plan.steps)
     return not plan.undoes and (is_recovery or plan.new_cluster_id is not None)
 
 

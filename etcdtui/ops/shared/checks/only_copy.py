@@ -7,6 +7,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.backups import SaveStoppedNode
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.members import UpdatePeerUrls
+from etcdtui.ops.arguments.purposes import Purpose
 from etcdtui.ops.arguments.recovery import ArchiveData, CopyData
 from etcdtui.ops.engine.answers import refuse
 from etcdtui.ops.engine.plan import Plan
@@ -20,7 +21,7 @@ _ENDANGERS_DATA = Trait.SAVES_SNAPSHOT | Trait.STARTS | Trait.MAY_RESTART | Trai
 def depends_on_data(plan: Plan) -> bool:
     """Return whether a plan can do harm if the cluster has lost its data."""
     # In the middle of a rebuild, `check_writes_kept` protects the data instead.
-    is_own = plan.action == "bootstrap" or plan.is_mid_rebuild
+    is_own = Purpose.CREATES_CLUSTER in plan.purpose or plan.is_mid_rebuild
     return not is_own and any(
         s.has(_ENDANGERS_DATA) or s.is_a(UpdatePeerUrls, ArchiveData) for s in plan.steps
     )

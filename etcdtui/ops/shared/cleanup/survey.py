@@ -14,6 +14,7 @@ from etcdtui.model.observed.evidence import parse_address
 from etcdtui.model.state.unfinished import OperationRecord, merge_records
 from etcdtui.model.text import natural_order, sanitize
 from etcdtui.ops.arguments.base import Lock
+from etcdtui.ops.arguments.purposes import Purpose, purpose_of
 from etcdtui.ops.engine.executors import required_lock
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.shared.copies.notes import current_note
@@ -85,7 +86,8 @@ def reason_to_keep(leftover: Leftover, state: ClusterState) -> str:
         if not is_older_archive and kind is not kinds.UPLOAD:
             return f"{record.sentence()}: end it first, see {Command('diagnose')}"
 
-    may_be_undone = any(record.is_own and record.action != "cleanup" for record in state.outdated_records)
+    purposes = (purpose_of(record.action) for record in state.outdated_records if record.is_own)
+    may_be_undone = any(Purpose.REMOVES_LEFTOVERS not in purpose for purpose in purposes)
     if kind is kinds.BACKUP and may_be_undone:
         return f"an interrupted plan may need it for its undo, see {Command('plans')}"
 

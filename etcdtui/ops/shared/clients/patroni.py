@@ -18,6 +18,7 @@ from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.maintenance import Defragment
 from etcdtui.ops.arguments.members import AddMember, PromoteMember, RemoveMember
 from etcdtui.ops.arguments.nodes import StartNode, StopAll
+from etcdtui.ops.arguments.purposes import Purpose
 from etcdtui.ops.engine.plan import Plan, Step
 
 SEARCH_TIMEOUT = 3.0
@@ -27,7 +28,8 @@ MAX_NAMES = 10
 def with_patroni(plan: Plan, state: ClusterState, reader: Callable[[str], EtcdReader]) -> Plan:
     """Return the plan with review lines for Patroni, if it interrupts quorum and a member has such keys."""
     # Without a responding member, the outage has begun. Only a restore can make it worse for Patroni.
-    if not (state.answers or plan.performs("restore")) or not interrupts_quorum(plan.steps, state):
+    may_harm = state.answers or plan.pursues(Purpose.FROM_SNAPSHOT)
+    if not may_harm or not interrupts_quorum(plan.steps, state):
         return plan
 
     search = _search(state, reader)
@@ -114,7 +116,7 @@ def _notes(clusters: Sequence[PatroniCluster], plan: Plan, *, has_quorum: bool) 
             f"{subject}: PostgreSQL is demoted to read-only until etcd has quorum again{unless}; "
             f"{pause} cannot work without quorum"
         )
-    if plan.performs("restore") and not first.is_v2:
+    if plan.pursues(Purpose.FROM_SNAPSHOT) and not first.is_v2:
         yield warning(
             f"{subject} gets the pause setting and the leader of the snapshot. If the primary has "
             "changed since, it can be demoted despite a pause: pause and stop Patroni on all nodes, and "

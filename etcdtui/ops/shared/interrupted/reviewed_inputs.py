@@ -19,6 +19,7 @@ from etcdtui.ops.arguments.bootstrap import SetUpHost
 from etcdtui.ops.arguments.certs import NewFiles, NewLeaf, ReplaceLocalFiles
 from etcdtui.ops.arguments.cleanup import RemoveLeftovers
 from etcdtui.ops.arguments.members import AddMember, PrepareNode
+from etcdtui.ops.arguments.purposes import Purpose
 from etcdtui.ops.arguments.recovery import CheckSnapshot, RestoreNode, SaveV2Keys, StageRestore
 from etcdtui.ops.arguments.rolling import InstallVersion
 from etcdtui.ops.arguments.settings import Reconfigure
@@ -125,10 +126,10 @@ def find_unreviewed(
     reviewed: Sequence[Step], new: Plan, state: ClusterState, provider: Provider
 ) -> Unreviewed | None:
     """Return the first input or target of a new plan that the reviewed steps do not have."""
-    known = {checksum for _, checksum in _input_files(new.action, reviewed)}
+    known = {checksum for _, checksum in _input_files(new.purpose, reviewed)}
     # Earlier releases stored no checksum for a tarball that was given without one.
     if known:
-        for path, checksum in _input_files(new.action, new.steps):
+        for path, checksum in _input_files(new.purpose, new.steps):
             if checksum not in known:
                 return _replaced_file(path)
 
@@ -136,12 +137,12 @@ def find_unreviewed(
     return Unreviewed(sanitize(f"it would {problem}, which was not reviewed", 400)) if problem else None
 
 
-def _input_files(action: str, steps: Sequence[Step]) -> list[tuple[str, str]]:
+def _input_files(purpose: Purpose, steps: Sequence[Step]) -> list[tuple[str, str]]:
     """Return the path and the checksum of each file that the operator has supplied."""
     files = [(install.source, install.sha256) for install in all_args(steps, InstallVersion)]
     files += [(leaf.source[0], leaf.fingerprint) for leaf in _new_leaves(steps) if leaf.source]
     # Other actions write their own snapshot.
-    if action == "restore":
+    if Purpose.FROM_SNAPSHOT in purpose:
         files += [(_snapshot_file(check), check.sha256) for check in all_args(steps, CheckSnapshot)]
     return [(path, checksum) for path, checksum in files if checksum]
 

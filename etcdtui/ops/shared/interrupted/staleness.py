@@ -14,8 +14,9 @@ from etcdtui.model.text import name_list, sanitize
 from etcdtui.model.unknown import Unknown, split
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.members import AddMember
+from etcdtui.ops.arguments.purposes import Purpose
 from etcdtui.ops.arguments.recovery import ArchiveData, RestoreNode
-from etcdtui.ops.engine.plan import REBUILDS, all_args
+from etcdtui.ops.engine.plan import all_args
 from etcdtui.ops.engine.resume import InterruptedPlan, serves_again, with_member_id
 from etcdtui.ops.engine.safety.expectations import differences, reverted
 from etcdtui.ops.engine.safety.identity import removed_by
@@ -46,7 +47,7 @@ def changes_since(interrupted: InterruptedPlan, reader: CopyReader) -> tuple[str
     if plan.may_lack_nodes or not acts_on_members:
         return ()
 
-    if plan.undoes and (interrupted.is_mid_rebuild or plan.action in REBUILDS):
+    if plan.undoes and (interrupted.is_mid_rebuild or Purpose.REBUILDS in plan.purpose):
         changes = list(_replaced_data(interrupted.forward, reader))
     elif old_data_steps((*interrupted.done, *plan.steps)):
         changes = list(_data_changes(interrupted, reader))

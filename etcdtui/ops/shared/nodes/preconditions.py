@@ -9,6 +9,7 @@ from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import name_list
 from etcdtui.ops.arguments.base import CheckArgs, Trait
 from etcdtui.ops.arguments.nodes import QuorumAfterLoss, StopAll, StopNode
+from etcdtui.ops.arguments.purposes import Purpose
 from etcdtui.ops.arguments.recovery import NoQuorum, QuorumLost, SalvageNeeded
 from etcdtui.ops.arguments.settings import Reconfigure
 from etcdtui.ops.engine.answers import refuse
@@ -35,7 +36,7 @@ def check_stops(facts: Facts) -> Answers:
     state = facts.state
     if not state.members_known or not quorum_status(state).has_quorum:
         return
-    if plan.performs("destroy") or _has_guard(plan, QuorumLost, SalvageNeeded, NoQuorum):
+    if plan.pursues(Purpose.REMOVES_CLUSTER) or _has_guard(plan, QuorumLost, SalvageNeeded, NoQuorum):
         return
     if plan.is_mid_rebuild and facts.interrupted and not serves_again(facts.interrupted.forward, state):
         # The rebuild has created this cluster, and `check_writes_kept` protects its data.

@@ -18,8 +18,9 @@ from etcdtui.model.settings.versions import is_version_specific
 from etcdtui.model.text import name_list, sanitize
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.nodes import StartNode, StopNode
+from etcdtui.ops.arguments.purposes import Purpose
 from etcdtui.ops.arguments.rolling import RestartWithVersion, SwitchVersion
-from etcdtui.ops.arguments.settings import SETTINGS_ACTIONS, Reconfigure, Restart
+from etcdtui.ops.arguments.settings import Reconfigure, Restart
 from etcdtui.ops.engine.plan import all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts, Moment
 from etcdtui.ops.shared.nodes.startable import require_startable
@@ -138,7 +139,7 @@ def check_restarts(facts: Facts) -> Answers:
     plan = facts.plan
     edits = [edit for edit in all_args(facts.steps, Reconfigure) if edit.restarts]
     # The present files prove nothing about a node that gets other certificates, data or addresses.
-    gets_other_files = plan.performs("certs-renew", "change-address") or any(
+    gets_other_files = plan.pursues(Purpose.OTHER_FILES) or any(
         edit.undo or edit.restart is not Restart.ROLLING for edit in edits
     )
     if gets_other_files or plan.has(Trait.REPLACES_DATA | Trait.CHANGES_MEMBERS):
@@ -153,7 +154,7 @@ def check_restarts(facts: Facts) -> Answers:
 
     changes_version = any(step.is_a(SwitchVersion, RestartWithVersion) for step in plan.steps)
     # A trial start has one set of changes for all nodes.
-    changed = edits[0].settings if edits and plan.performs(*SETTINGS_ACTIONS) else None
+    changed = edits[0].settings if edits and plan.pursues(Purpose.CHOSEN_SETTINGS) else None
     with without_trials() if facts.moment is Moment.STEP else contextlib.nullcontext():
         notes = check_restart(
             facts.provider, facts.state, sorted(nodes), changes_version=changes_version, changed=changed
