@@ -12,6 +12,7 @@ from typing import Any
 
 import grimp
 
+from etcdtui.ops.arguments.purposes import PURPOSES
 from etcdtui.ops.engine.executors import EXECUTORS
 from etcdtui.ops.engine.verifications import VERIFICATIONS
 from etcdtui.ops.preconditions import PRECONDITIONS
@@ -135,6 +136,19 @@ def test_every_action_with_a_key_has_its_shortcut() -> None:
     from etcdtui.ops.shortcuts import SHORTCUTS
 
     assert [action.id for action in ACTIONS if action.key] == [entry.id for entry in SHORTCUTS]
+
+
+def test_every_purpose_belongs_to_an_action() -> None:
+    assert PURPOSES.keys() <= {action.id for action in ACTIONS}
+
+
+def test_engine_and_shared_code_name_no_action() -> None:
+    """They ask the `Action`, or the `Purpose` of a plan."""
+    ids = {action.id for action in ACTIONS}
+    files = [*(ROOT / "etcdtui/ops/engine").rglob("*.py"), *(ROOT / "etcdtui/ops/shared").rglob("*.py")]
+    comparison = re.compile(r"(?:action(?:_id|\.id)? (?:==|!=|in|not in) |performs)\(?\"([a-z-]+)\"")
+    naming = [file.name for file in files if ids & set(comparison.findall(file.read_text()))]
+    assert not naming
 
 
 def test_console_of_a_healthy_cluster_imports_no_planner(tmp_path: Path) -> None:

@@ -10,20 +10,8 @@ from etcdtui.model.cluster import ClusterState
 from etcdtui.model.health import Finding
 from etcdtui.model.text import sanitize
 from etcdtui.ops.engine.action import Field, Kind, Scope
-from etcdtui.ops.registry import ACTIONS
+from etcdtui.ops.registry import find_action
 from etcdtui.suggestions import Invocation
-
-OWN_COMMAND = frozenset(
-    {
-        "settings-set",
-        "settings-unset",
-        "snapshot-save",
-        "certs-renew",
-        "certs-renew-kubeadm",
-        "certs-rotate-ca",
-    }
-)
-"""Actions that have a command of another name: ``snapshot save``."""
 
 
 def flag_of(field: Field) -> str:
@@ -36,12 +24,12 @@ def remedy_line(finding: Finding, state: ClusterState, target: Sequence[str]) ->
     Args:
         target: the arguments that select the cluster; see `target_arguments`.
     """
-    action = next((action for action in ACTIONS if action.id == finding.remedy), None)
+    action = find_action(finding.remedy)
     if action is None:
         return ""
 
     remedy = finding.remedies[0]
-    words = action.id.split("-", 1) if action.id in OWN_COMMAND else [action.id.removesuffix("-node")]
+    words = action.command.split()
     if action.scope is Scope.NODE and (row := state.row_by_key(remedy.row)) is not None:
         # A member's name is untrusted: it may be ambiguous, unprintable, or look like a flag.
         usable = state.find(row.name) == row and re.fullmatch(r"\w[\w.:/@-]*", row.name, re.ASCII)

@@ -12,25 +12,18 @@ from etcdtui.model.cluster import ClusterState, EndpointRow, Node
 from etcdtui.model.notes import unchecked, warning
 from etcdtui.model.text import name_list, sanitize
 from etcdtui.ops.arguments.cluster import OnlyControlPlane
+from etcdtui.ops.arguments.purposes import Purpose, purpose_of
 from etcdtui.ops.arguments.recovery import CheckSnapshot
-from etcdtui.ops.engine.action import Action, Request
+from etcdtui.ops.engine.action import Action, Reach, Request
 from etcdtui.ops.engine.executors import only_reads
 from etcdtui.ops.engine.plan import Plan, all_args, with_guard
 from etcdtui.ops.engine.preconditions import Facts, review
 from etcdtui.ops.preconditions import all_preconditions
-from etcdtui.ops.registry import ACTIONS
+from etcdtui.ops.registry import find_action
 from etcdtui.ops.shared.distributions.review import with_distribution
 from etcdtui.ops.shared.statefulset.lost_pods import LostOption, with_lost_pods
 from etcdtui.providers.base import Provider
 from etcdtui.providers.operation import for_review
-
-_CONTROL_ONE_SERVICE = ("start-node", "stop-node", "restart-node", "kill-node")
-_CONTROL_ALL_SERVICES = ("start-all", "stop-all", "rolling-restart")
-_NEED_OWN_HOST = (*_CONTROL_ONE_SERVICE, "replace-member", "salvage")
-_NEED_ALL_HOSTS = (
-    *_CONTROL_ALL_SERVICES, "settings-set", "settings-unset", "upgrade", "downgrade",
-    "scale", "change-address", "certs-renew", "certs-rotate-ca", "restore", "recover-quorum", "salvage",
-)  # fmt: skip
 
 
 def plan_within_reach(action: Action, request: Request) -> Plan:
@@ -54,7 +47,8 @@ def draft_plan(action: Action, request: Request) -> Plan:
 def adapt_to_nodes(plan: Plan, request: Request) -> Plan:
     """Adapt a plan to distributions and lost pods. Raises GuardRefused or UsageError."""
     is_reviewed = request.reader is not None
-    fields = {field for action in ACTIONS if action.id == plan.action for field in action.fields}
+    action = find_action(plan.action)
+    fields = set(action.fields if action else ())
     has_lost = not plan.mode.continues and set(LostOption.fields) <= fields
     lost = LostOption.of(request).lost if has_lost else None
     with for_review(is_reviewed):
@@ -69,24 +63,24 @@ def unlock_records(action_id: str, row: EndpointRow | None, provider: Provider, 
     Only the hosts on which the action needs root anyway ask for their password.
     """
     access = provider.host_access
-    if access is None:
+    action = find_action(action_id)
+    if access is None or action is None:
         return False
 
-    changes_files = action_id not in (*_CONTROL_ONE_SERVICE, *_CONTROL_ALL_SERVICES)
+    changes_files = Reach.ONLY_SERVICES not in action.reach
     has_read = False
-    for node in _affected_nodes(action_id, row, state):
+    for node in _affected_nodes(action.reach, row, state):
         if node.unread_operations and access.unlock_records(node.name, changes_files=changes_files):
             has_read = True
     return has_read
 
 
-def _affected_nodes(action_id: str, row: EndpointRow | None, state: ClusterState) -> list[Node]:
-    if action_id in _CONTROL_ONE_SERVICE:
+def _affected_nodes(reach: Reach, row: EndpointRow | None, state: ClusterState) -> list[Node]:
+    if Reach.ALL_HOSTS in reach or Reach.ALL_RECORDS in reach:
+        return list(state.nodes)
+    if Reach.OWN_HOST in reach:
         target = row.node.name if row and row.node else ""
         return [node for node in state.nodes if node.name == target]
-    # A replacement changes one node, but leaves its record on all of them.
-    if action_id in (*_NEED_ALL_HOSTS, "replace-member", "take-over"):
-        return list(state.nodes)
     return []
 
 
@@ -107,20 +101,23 @@ def _plan(action: Action, request: Request) -> Plan:
     row = request.row
     if provider.host_access is None or not (hint := provider.observer.reach_hint()):
         return action.plan(request)
-    name = action.id.removesuffix("-node").replace("settings-", "settings ").replace("certs-", "certs ")
-    if action.id in _NEED_OWN_HOST and row is not None and row.node is None:
+
+    name = action.command
+    purpose = purpose_of(action.id)
+    if Reach.OWN_HOST in action.reach and row is not None and row.node is None:
         raise GuardRefused(f"{name} needs the host of {sanitize(row.name)}", hint)
     # A diagnosis has no reader, and must not ask for a password.
-    if action.id in (*_NEED_OWN_HOST, *_NEED_ALL_HOSTS) and request.reader is not None:
+    if action.reach & (Reach.OWN_HOST | Reach.ALL_HOSTS) and request.reader is not None:
         provider.host_access.require_root()
-    if action.id in _NEED_ALL_HOSTS:
-        provider.host_access.require_hosts(state, name, unless_lost=action.id == "recover-quorum")
+    if Reach.ALL_HOSTS in action.reach:
+        provider.host_access.require_hosts(state, name, unless_lost=Purpose.FROM_SURVIVOR in purpose)
+
     plan = action.plan(request)
     for snapshot in all_args(plan.steps, CheckSnapshot):
         provider.host_access.require_hosts(
             state, name, former=_peer_urls_in(Path(snapshot.copy_of or snapshot.path))
         )
-    if action.id == "restore" and len(provider.host_access.hosts()) == 1:
+    if Purpose.FROM_SNAPSHOT in purpose and len(provider.host_access.hosts()) == 1:
         # A member that has lost its data knows no others, and the snapshot may be older than they are.
         text = "no other member was found. If there are others, add --ssh, or the cluster is split"
         plan = replace(plan, notes=(*plan.notes, warning(text)))

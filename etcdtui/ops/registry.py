@@ -26,7 +26,18 @@ from etcdtui.ops.engine.plan import Plan
 from etcdtui.ops.shortcuts import is_available
 from etcdtui.providers.base import Provider
 
-__all__ = ["ACTIONS", "Action", "Request", "Scope", "actions_for", "follow_up", "keys", "revoke", "undelete"]
+__all__ = [
+    "ACTIONS",
+    "Action",
+    "Request",
+    "Scope",
+    "actions_for",
+    "find_action",
+    "follow_up",
+    "keys",
+    "revoke",
+    "undelete",
+]
 
 ACTIONS: tuple[Action, ...] = (
     nodes.START_NODE,
@@ -78,7 +89,12 @@ def actions_for(provider: Provider, read_only: bool) -> tuple[Action, ...]:
     return tuple(a for a in ACTIONS if is_available(a, provider, read_only))
 
 
+def find_action(action_id: str) -> Action | None:
+    """Return None for a plan that belongs to no action, such as the change of a key."""
+    return next((action for action in ACTIONS if action.id == action_id), None)
+
+
 def follow_up(plan: Plan) -> Remedy | None:
     """Return the action to offer after a plan has succeeded; None if there is none."""
-    action = next((action for action in ACTIONS if plan.performs(action.id)), None)
-    return None if action is None else action.follow_up(plan)
+    action = find_action(plan.action)
+    return None if action is None or plan.undoes else action.follow_up(plan)

@@ -26,7 +26,7 @@ from etcdtui.model.notes import Topic, task, warning
 from etcdtui.model.state.events import Severity
 from etcdtui.model.state.topology import moved
 from etcdtui.model.text import sanitize
-from etcdtui.ops.actions.members.host_setup import adds_on_hosts, learner_removal
+from etcdtui.ops.actions.members.host_setup import learner_removal
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.cluster import WaitForDependents
 from etcdtui.ops.arguments.recovery import EndOperation
@@ -49,7 +49,7 @@ from etcdtui.ops.engine.safety.identity import is_same_cluster, removed_by
 from etcdtui.ops.pipeline import Situation, make_safe
 from etcdtui.ops.preconditions import all_preconditions
 from etcdtui.ops.reach import draft_plan, require_nodes, unlock_records
-from etcdtui.ops.registry import actions_for
+from etcdtui.ops.registry import actions_for, find_action
 from etcdtui.ops.shared.backups import files as snapshot_copies
 from etcdtui.ops.shared.checks.only_copy import depends_on_data
 from etcdtui.ops.shared.cleanup.removal import sweep_after
@@ -80,12 +80,8 @@ _SEVERITY = {
     Outcome.REFUSED: Severity.WARNING,
 }
 
-_RUN_STATE_ACTIONS = frozenset({"start-node", "stop-node", "kill-node", "start-all", "stop-all"})
-_REBUILDING_ACTIONS = frozenset({"restore", "recover-quorum"})
-"""Actions whose source of data depends on `ClusterState.data_loss`."""
 
-
-def _refuse_other_cluster(action_id: str, state: ClusterState, row: EndpointRow) -> None:
+def _refuse_other_cluster(action: Action, state: ClusterState, row: EndpointRow) -> None:
     """Raise GuardRefused if the action would touch the etcd of another cluster."""
     node = row.node
     status = row.reading.status
@@ -97,7 +93,7 @@ def _refuse_other_cluster(action_id: str, state: ClusterState, row: EndpointRow)
             f"{name} runs the etcd of another cluster: {sanitize(node.detail)}",
             "use a profile of that cluster; if a restore has replaced it, stop etcd on the host first",
         )
-    if action_id not in ("replace-member", "stop-node", "kill-node"):
+    if not action.takes_old_member:
         raise GuardRefused(f"{name} has the data from before a restore or recovery", "replace it")
 
 
@@ -201,7 +197,7 @@ class ActionService:
             # A row that was selected before its member was known has another key now.
             key = row and (moved(row, state) if row.member_id is None else None)
             current = row and (state.row_by_key(key or row.key) or row)
-            with moment_of_review(action_id, self._session.provider, state, current):
+            with moment_of_review(self._action(action_id), self._session.provider, state, current):
                 return self._plan(action_id, state, current, options, stale)
 
         try:
@@ -227,11 +223,11 @@ class ActionService:
         action = self._action(action_id)
         # A pod that runs another cluster is still ours. Its replacement has a guard against data loss.
         if row is not None and not (
-            action_id == "replace-member" and planner_for(self._session.provider).has_volumes
+            action.takes_foreign_pod and planner_for(self._session.provider).has_volumes
         ):
-            _refuse_other_cluster(action_id, state, row)
+            _refuse_other_cluster(action, state, row)
         values = engine_action.values(action, options or {})
-        if action_id in _REBUILDING_ACTIONS:
+        if action.needs_data_check:
             state = self._session.check_data(state, "planning")
         else:
             state = self._with_repairs(state)
@@ -273,6 +269,7 @@ class ActionService:
     def _make_safe(
         self, plan: Plan, request: Request, interrupted: InterruptedPlan | None, copies: CopyReader
     ) -> Plan:
+        action = find_action(plan.action)
         situation = Situation(
             request,
             self._session,
@@ -280,7 +277,7 @@ class ActionService:
             tuple(held_before.unreadable(request.state)),
             interrupted,
             executed=_executed_before(plan, interrupted),
-            is_data_checked=plan.action in _REBUILDING_ACTIONS and not plan.mode.continues,
+            is_data_checked=action is not None and action.needs_data_check and not plan.mode.continues,
         )
         plan = make_safe(plan, situation)
         self._reviewed_at = {plan.id: time.monotonic()}
@@ -332,7 +329,7 @@ class ActionService:
         plan = with_current_node_names(plan, state)
         row = find_target(plan, state, self._session.provider) if plan.target else None
         new_plan = self.prepare(plan.action, row, reviewed_options(plan, plan.steps))
-        if not has_same_steps(plan, new_plan, state, self._session.provider):
+        if not has_same_steps(self._action(plan.action), plan, new_plan, state, self._session.provider):
             steps = ", ".join(step.title for step in new_plan.steps)
             raise PlanStale(f"the steps have changed since the plan was saved: {steps}", "make a new plan")
         if other := find_unreviewed(plan.steps, new_plan, state, self._session.provider):
@@ -406,7 +403,7 @@ class ActionService:
             result = self._go_back(result, progress)
         elif result.outcome is Outcome.FAILED and result.steps_done < plan.undone_before:
             result = self._undo_failed(plan, result, progress)
-        elif result.outcome in (Outcome.FAILED, Outcome.UNKNOWN) and adds_on_hosts(plan, session.provider):
+        elif result.outcome in (Outcome.FAILED, Outcome.UNKNOWN) and self._adds_on_hosts(plan):
             result = self._remove_learner(plan, result, progress)
         if result.outcome is Outcome.REFUSED and (reason := self.already_done(plan)):
             result = Result(plan, Outcome.DONE, reason)
@@ -469,7 +466,8 @@ class ActionService:
 
         systemd or the kubelet may restart etcd between planning and the guards, which then refuse the plan.
         """
-        if plan.action not in _RUN_STATE_ACTIONS or plan.mode.continues:
+        action = find_action(plan.action)
+        if action is None or not action.sets_run_state or plan.mode.continues:
             return ""
         state = self._session.state()
         if not is_same_cluster(plan, state):
@@ -550,6 +548,11 @@ class ActionService:
             return replace(result, aftermath=aftermath, rollback=Rollback.FAILED)
         return _rolled_back(result, self._run(undo, NO_CONSENT, progress), Rollback.UNDONE)
 
+    def _adds_on_hosts(self, plan: Plan) -> bool:
+        action = find_action(plan.action)
+        is_addition = action is not None and action.adds_members and not plan.undoes
+        return is_addition and self._session.provider.host_access is not None
+
     def _remove_learner(
         self, plan: Plan, result: Result, progress: Callable[[runner.Progress], None] | None
     ) -> Result:
@@ -588,7 +591,7 @@ class ActionService:
 
         action = next((action for action in self.actions() if old.performs(action.id)), None)
         if action is not None and (changes := changes_since(interrupted, copies)):
-            return self._plan_again(_Stale(interrupted, changes, copies), request)
+            return self._plan_again(action, _Stale(interrupted, changes, copies), request)
         if action is not None and action.replanned:
             with suppress(UsageError):
                 return self._prepare(action.id, None, old.options, _Stale(interrupted, (), copies))
@@ -605,14 +608,14 @@ class ActionService:
         require_nodes(stored, self._session.provider, state)
         return self._with_records(stored.action, state.row_by_key(stored.target), state)
 
-    def _plan_again(self, stale: _Stale, request: Request) -> Plan:
+    def _plan_again(self, action: Action, stale: _Stale, request: Request) -> Plan:
         interrupted = stale.interrupted
-        old = interrupted.entry.plan
         try:
-            if goal := reached_goal(interrupted, request, stale.copies):
+            if goal := reached_goal(action.goal, interrupted, request, stale.copies):
                 raise AlreadyDone(goal)
-            options = options_to_continue(interrupted, request.provider)
-            return self._prepare(old.action, current_target(interrupted, request.state), options, stale)
+            options = options_to_continue(action, interrupted, request.provider)
+            row = current_target(action.goal, interrupted, request.state)
+            return self._prepare(action.id, row, options, stale)
         except AlreadyDone as done:
             return closing_plan(interrupted, request, done.message)
         except (UsageError, GuardRefused, ProviderError) as error:

@@ -246,7 +246,7 @@ class AppActions(Console):
     def _perform(self, action_id: str, row: str, offered: Sequence[Remedy]) -> None:
         for action in self.actions:
             if action.id == action_id:
-                if row := row or self._row_to_fix(action_id):
+                if row := row or self._row_to_fix(action):
                     self.main.endpoints.move_to(row)
                 target = self.main.state.row_by_key(row) if row else self.main.selected
                 self.flow.begin(action, target, self._remedy_options(action_id, target, offered))
@@ -260,15 +260,15 @@ class AppActions(Console):
     def _reach_hint(self) -> str:
         return f": {hint}" if (hint := self.session.provider.observer.reach_hint()) else ""
 
-    def _row_to_fix(self, action_id: str) -> str:
+    def _row_to_fix(self, action: Action) -> str:
         """Return the row named in the header if the action is its remedy and the selected node runs."""
         worst = self.main.worst
         selected = self.main.selected
-        if worst is None or worst.remedy != action_id:
+        if worst is None or worst.remedy != action.id:
             return ""
         runs = selected is None or selected.node is None or selected.node.run_state is RunState.RUNNING
         # Other actions are also valid for the selected member, and the operator may mean that member.
-        return worst.row if runs and action_id in ("start-node", "replace-member") else ""
+        return worst.row if runs and action.is_for_down_node else ""
 
     def _remedy_options(
         self, action_id: str, row: EndpointRow | None, offered: Sequence[Remedy]

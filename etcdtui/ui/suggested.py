@@ -78,7 +78,7 @@ class Offers(NamedTuple):
             )
             return Offer(view, (view, *words)) if is_known else None
         name = command.name.replace(" ", "-")
-        action = next((action for action in self.actions if name in (action.id, name_of(action))), None)
+        action = next((action for action in self.actions if name in (action.id, action.name)), None)
         if action is None:
             return None
         parsed = _parse_words(action, command) if command.options is None else command
@@ -96,7 +96,7 @@ class Offers(NamedTuple):
     def _action(self, action: Action, command: Command) -> Offer | None:
         fields = {field.name: field for field in action.fields}
         options = dict[str, str]()
-        words = [name_of(action), *([command.node] if command.node else ())]
+        words = [action.name, *([command.node] if command.node else ())]
         for name, value in command.options or ():
             if (field := fields.get(name)) is None:
                 return None
@@ -156,10 +156,10 @@ class Offers(NamedTuple):
         action, field = owner
         if not field.in_form:
             target = [member or "NODE"] if action.scope is Scope.NODE else []
-            return f"`{self.in_palette([name_of(action), *target, *words])}`"
+            return f"`{self.in_palette([action.name, *target, *words])}`"
 
         text = f'the option "{field.label}"' + (f" ({option.value})" if option.value != "" else "")
-        return text if action is current else f"{text} of `{self.in_palette([name_of(action)])}`"
+        return text if action is current else f"{text} of `{self.in_palette([action.name])}`"
 
     def startable(self, commands: Sequence[Command], state: ClusterState) -> Iterator[Command]:
         """Yield the commands that can be started as they are, each once."""
@@ -226,8 +226,3 @@ def undelete_options(words: Sequence[str]) -> UndeleteOptions | None:
         else:
             return None
     return options
-
-
-def name_of(action: Action) -> str:
-    """Return an action's name on the command line and in the palette."""
-    return action.id.removesuffix("-node")

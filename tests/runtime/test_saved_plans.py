@@ -6,6 +6,7 @@ import pytest
 
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.engine.plan import Plan, Step
+from etcdtui.ops.registry import find_action
 from etcdtui.ops.shared import saved_steps
 from tests.ops.worlds import simple
 
@@ -19,7 +20,7 @@ def plan(action, *steps):
 
 def is_accepted(saved, new):
     """n1 is the leader, and n5 is down."""
-    return saved_steps.has_same_steps(saved, new, simple(5, down=(5,)), None)
+    return saved_steps.has_same_steps(find_action(new.action), saved, new, simple(5, down=(5,)), None)
 
 
 def each(verbs, order):

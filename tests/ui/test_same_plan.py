@@ -42,14 +42,15 @@ REQUEST = Request(
 @pytest.mark.parametrize("action", ACTIONS, ids=lambda action: action.id)
 def test_omitted_options_mean_the_same_everywhere(action, monkeypatch):
     fields = [field for field in action.fields if not field.required and field.kind is not Kind.SECRET]
-    action = replace(action, fields=tuple(replace(field, offered=None, choices=()) for field in fields))
+    action = replace(
+        action, word_list=None, fields=tuple(replace(field, offered=None, choices=()) for field in fields)
+    )
     typed = type("Typed", (Options,), {field.name: field for field in fields})
 
     def resolved(given):
         return vars(typed.of(replace(REQUEST, options=values(action, given))))
 
     monkeypatch.setattr(action_arguments, "ACTIONS", [action])
-    monkeypatch.setattr(action_arguments, "WORD_LISTS", {})
     parser = action_arguments.add_action(Parser().add_subparsers(), action, "stop")
     command = action_arguments.options(parser.parse_args(["n1"] if action.scope is Scope.NODE else []))
     form = {prompt.name: prompt.proposal for prompt in prompts(action, REQUEST)}
@@ -124,9 +125,7 @@ def required_values(stage):
 
 
 def command_of(action, node, stage):
-    words = [action.id.removesuffix("-node")]
-    if action.id in action_arguments.OWN_COMMAND:
-        words = action.id.split("-", 1)
+    words = action.command.split()
     if action.scope is Scope.NODE:
         words.append(node)
 

@@ -22,23 +22,18 @@ from etcdtui.model.settings.pasted import split_assignments
 from etcdtui.model.settings.setting import flag_name
 from etcdtui.model.settings.values import is_setting
 from etcdtui.model.text import lower_first
-from etcdtui.ops.command_lines import OWN_COMMAND, flag_of
-from etcdtui.ops.engine.action import Action, Field, Kind, Scope, as_typed, values
+from etcdtui.ops.command_lines import flag_of
+from etcdtui.ops.engine.action import Action, Field, Kind, Scope, WordList, as_typed, values
 from etcdtui.ops.registry import ACTIONS
 from etcdtui.user_files import first_line, read_user_file, user_path
 
 CONFIRMATION_FIELD = "again"
 """Name of a field in which a secret is repeated."""
-WORD_LISTS = {"settings-set": "NAME=VALUE", "settings-unset": "NAME", "change-address": "NODE=ADDRESS"}
-"""Actions whose required field takes several words, with the name of one word."""
-
-ON_SEVERAL = frozenset({"defrag"})
-"""Actions that can run on several clusters, as from a timer."""
 
 
 def add_actions(commands: Subparsers, only: str | None = None) -> list[Parser]:
-    """Add the command of every action, or `only` one. Its name is ``stop`` for ``stop-node``, else its ID."""
-    named = {action.id.removesuffix("-node"): action for action in ACTIONS if action.id not in OWN_COMMAND}
+    """Add the command of every action, or `only` one."""
+    named = {action.name: action for action in ACTIONS if not action.subcommand}
     return [add_action(commands, action, name) for name, action in named.items() if only in (None, name)]
 
 
@@ -46,7 +41,7 @@ def add_action(commands: Subparsers, action: Action, name: str) -> Parser:
     command = add_command(commands, name, lower_first(action.help))
     command.examples = action.examples
     command.set_defaults(action=action.id)
-    if action.id.startswith("settings-"):
+    if action.word_list and action.word_list.takes_flags:
         command.takes_flag = lambda word: "=" in word or is_setting(flag_name(word))
     if action.scope is Scope.NODE:
         command.add_argument(
@@ -54,7 +49,7 @@ def add_action(commands: Subparsers, action: Action, name: str) -> Parser:
         )
     for field in action.fields:
         if field.required and field.kind is not Kind.SECRET:
-            word = WORD_LISTS.get(action.id)
+            word = action.word_list.word if action.word_list else ""
             metavar, count = (word, "+") if word else (_metavar(field), None)
             command.add_argument(_dest(field), metavar=metavar, nargs=count, help=_help(field))
             if word:
@@ -70,7 +65,7 @@ def add_action(commands: Subparsers, action: Action, name: str) -> Parser:
     if action.id == "cleanup":
         add_wide(command)
     add_target(command)
-    if action.id in ON_SEVERAL:
+    if action.on_several_clusters:
         add_several(command)
     add_decision(command).add_argument(
         "--save", metavar="FILE", help="save the plan for `etcdtui run` and exit"
@@ -102,8 +97,9 @@ def options(args: argparse.Namespace) -> dict[str, Any]:
             if not all(word.strip() for word in words):
                 raise UsageError(f"{flag_of(field)}: the value is empty")
             given[field.name] = ",".join(words)
-    if action.id in WORD_LISTS:
-        given[action.fields[0].name] = _without_profile(args, given[action.fields[0].name] or [])
+    if action.word_list:
+        name = action.fields[0].name
+        given[name] = _without_profile(args, action.word_list, given[name] or [])
     secret = [
         field for field in action.fields if field.kind is Kind.SECRET and field.name != CONFIRMATION_FIELD
     ]
@@ -116,10 +112,10 @@ def options(args: argparse.Namespace) -> dict[str, Any]:
     return values(action, given)
 
 
-def _without_profile(args: argparse.Namespace, words: list[str]) -> str:
+def _without_profile(args: argparse.Namespace, word_list: WordList, words: list[str]) -> str:
     """Join a list of words. argparse has added the optional PROFILE to it, so move that to `args`."""
     assignments, before = (list(split_assignments("\n".join(part))) for part in (words, words[:-1]))
-    is_value = args.action == "settings-set" and assignments[: len(before)] != before
+    is_value = word_list.takes_values and assignments[: len(before)] != before
     if (
         len(words) > 1
         and not is_value

@@ -89,7 +89,7 @@ def sections() -> dict[str, list[str]]:
     actions: dict[str, list[str]] = {subject: [] for subject in SUBJECTS}
     for action in ACTIONS:
         if action.examples:
-            actions[ACTION_SUBJECTS[action.group]].append(action.id.removesuffix("-node"))
+            actions[ACTION_SUBJECTS[action.group]].append(action.name)
     return {subject: [*actions[subject], *names.split()] for subject, names in SUBJECTS.items()}
 
 

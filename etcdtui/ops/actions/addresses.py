@@ -29,7 +29,7 @@ from etcdtui.ops.actions.settings import set_unset as settings_actions
 from etcdtui.ops.actions.settings.preconditions import read_settings
 from etcdtui.ops.arguments.cluster import ClusterHealthy, HasQuorum
 from etcdtui.ops.arguments.recovery import CheckNewestData, NoQuorum
-from etcdtui.ops.engine.action import Action, Kind, Request, Scope, make_plan, option
+from etcdtui.ops.engine.action import Action, Kind, Reach, Request, Scope, WordList, make_plan, option
 from etcdtui.ops.engine.answers import Answer, allow, refuse
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.node_data import read_data
@@ -440,4 +440,6 @@ CHANGE_ADDRESS = Action(
     fields=AddressOptions.fields,
     group="members",
     resumable=True,
+    word_list=WordList("NODE=ADDRESS"),
+    reach=Reach.ALL_HOSTS,
 )

@@ -94,4 +94,5 @@ SNAPSHOT_SAVE = Action(
     plan=plan_save,
     fields=SaveOptions.fields,
     group="maintenance",
+    subcommand="snapshot save",
 )

@@ -35,7 +35,7 @@ from etcdtui.ops.arguments.rolling import (
     InstallVersion,
     SwitchVersion,
 )
-from etcdtui.ops.engine.action import Action, Field, Request, Scope, make_plan
+from etcdtui.ops.engine.action import Action, Field, Reach, Request, Scope, make_plan
 from etcdtui.ops.engine.plan import AnyCheck, Plan, Step, wait_step, with_guard
 from etcdtui.ops.shared.containers import leave_upgrade
 from etcdtui.ops.shared.planners.choice import planner_for
@@ -122,6 +122,7 @@ ROLLING_RESTART = Action(
     plan=plan_rolling_restart,
     fields=PauseOption.fields,
     group="rolling",
+    reach=Reach.ALL_HOSTS | Reach.ONLY_SERVICES,
 )
 
 
@@ -336,6 +337,7 @@ UPGRADE = Action(
     plan=plan_upgrade,
     fields=_version_fields(upgrade_choices, "one minor version at a time", _recommended_upgrade),
     group="rolling",
+    reach=Reach.ALL_HOSTS,
 )
 
 
@@ -416,6 +418,7 @@ DOWNGRADE = Action(
     plan=plan_downgrade,
     fields=_version_fields(downgrade_choices, "the version that the members ran before"),
     group="rolling",
+    reach=Reach.ALL_HOSTS,
 )
 
 

@@ -3,10 +3,10 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from enum import StrEnum
-from typing import Any, ClassVar, Literal, Self, overload
+from enum import Enum, Flag, StrEnum, auto
+from typing import Any, ClassVar, Literal, NamedTuple, Self, overload
 
 from etcdtui.config.profiles import Snapshots
 from etcdtui.errors import MembersUnknown, UsageError
@@ -168,6 +168,46 @@ def option(label: str, kind: Kind, hint: str = "", **details: Any) -> Any:
     return Field("", label, kind, hint, **details)
 
 
+class Reach(Flag):
+    """The hosts that an action works on, if the profile reaches its nodes over SSH."""
+
+    NONE = 0
+    OWN_HOST = auto()
+    ALL_HOSTS = auto()
+    ALL_RECORDS = auto()
+    """It changes the record of unfinished operations on each host that it reaches."""
+    ONLY_SERVICES = auto()
+    """It starts and stops services there, and changes no files."""
+
+
+class Goal(Enum):
+    """The state in which an interrupted plan has nothing left to do, whoever has brought it about."""
+
+    MEMBERSHIP = auto()
+    """Its removed members are gone, and its added members are healthy voters."""
+    NEW_MEMBER = auto()
+    """As `MEMBERSHIP`, but a new plan would add a second member beside one that is not healthy yet."""
+    SNAPSHOT = auto()
+    """The cluster has been restored from its snapshot."""
+    QUORUM = auto()
+    """The cluster has its quorum again, and all of its data."""
+
+
+class WordList(NamedTuple):
+    """The form of a required field that takes several words on the command line."""
+
+    word: str
+    """The name of one word, for `--help`."""
+    takes_flags: bool = False
+    """Whether a word may be a flag of etcd."""
+    takes_values: bool = False
+    """Whether a word may be the value of the flag before it."""
+
+
+Reads = dict[str, Callable[[], object]]
+"""Reads from hosts by their description, such as ``the data of n1``."""
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
 class Action:
     """An operation that is available as a key in the console and as a command on the command line."""
@@ -185,16 +225,62 @@ class Action:
     """Builds the plan without changing anything. Raises UsageError or GuardRefused if no plan is possible."""
     fields: tuple[Field, ...] = ()
     """The `fields` of the action's `Options`."""
+    follow_up: Callable[[Plan], Remedy | None] = lambda _plan: None
+    """Returns the action to offer after a plan has succeeded. It gets its own review."""
+
+    # -- the command line and the console
     group: str = "node"
     """The section of `etcdtui --help-all`: node, rolling, members, maintenance, recovery or bootstrap."""
     examples: tuple[str, ...] = ()
     """Command lines for `--help` and the manual page, without the leading ``etcdtui``."""
+    subcommand: str = ""
+    """Its words if it is part of another command, such as ``snapshot save``."""
+    word_list: WordList | None = None
+    on_several_clusters: bool = False
+    """Whether one command can run it on several clusters, as from a timer."""
+    is_for_down_node: bool = False
+    """Whether its key means the member in the console's header, if the selected one runs."""
+
+    # -- planning
+    reach: Reach = Reach.NONE
+    read_ahead: Callable[[Provider, ClusterState, Node], Reads | None] | None = None
+    """Returns the reads that its checks will ask hosts for, so that they start together; None for none."""
+    reads_pod_ahead: bool = False
+    """Whether its checks read the pod and the volume of its node, so that both reads start together."""
+    needs_data_check: bool = False
+    """Whether its source of data depends on `ClusterState.data_loss`."""
+    takes_old_member: bool = False
+    """Whether its node may run the cluster from before a restore or recovery."""
+    takes_foreign_pod: bool = False
+    """Whether its pod may run any other cluster. Its plan must then protect that data."""
+
+    # -- running
+    sets_run_state: bool = False
+    """Whether it only starts or stops nodes, which systemd or the kubelet may have done since the review."""
+    adds_members: bool = False
+    """Whether a failure on hosts removes the learner that it has added."""
+
+    # -- saved and interrupted plans
+    starts_by_log: bool = False
+    """Whether it starts nodes in the order of their logs, so that nodes with equal logs may swap turns."""
+    goal: Goal | None = None
+    """Only needed if a new plan would do the work twice. Other planners raise AlreadyDone."""
+    pinned_options: Callable[[Sequence[Step], Provider], Mapping[str, Any]] = lambda _steps, _provider: {}
+    """Returns the options with which a new plan makes the same choices as these steps."""
     replanned: bool = False
     """Whether an interrupted plan is resumed by planning again instead of running its remaining steps."""
     resumable: bool = False
     """Whether running the action again supersedes an interrupted plan of the same action."""
-    follow_up: Callable[[Plan], Remedy | None] = lambda _plan: None
-    """Returns the action to offer after a plan has succeeded. It gets its own review."""
+
+    @property
+    def name(self) -> str:
+        """Its name in the palette and in messages: ``stop`` for ``stop-node``, else its ID."""
+        return self.id.removesuffix("-node")
+
+    @property
+    def command(self) -> str:
+        """The words that run it on the command line."""
+        return self.subcommand or self.name
 
 
 def target(request: Request, action: str) -> tuple[EndpointRow, Node]:

@@ -59,7 +59,7 @@ def foreign_data(provider: Provider, plan: Plan, step: Step, state: ClusterState
         return ""
     if member is not None and data.member_id != member:
         return f"{sanitize(name)} now holds the data of member {data.member_id:x}, not of {member:x}"
-    if clusters and data.cluster_id not in (*clusters, plan.founds):
+    if clusters and data.cluster_id not in (*clusters, plan.new_cluster_id):
         text = f"{sanitize(name)} now holds the data of another cluster ({data.cluster_id:x})"
         return f"{text}: {data.sentence()}"
     return ""

@@ -12,6 +12,7 @@ from etcdtui.ops.arguments.maintenance import Defragment
 from etcdtui.ops.arguments.nodes import RestartNode, StartNode, StopNode
 from etcdtui.ops.arguments.purposes import Purpose
 from etcdtui.ops.arguments.recovery import CopyData, ForceNewCluster, SaveV2Keys
+from etcdtui.ops.engine.action import Action
 from etcdtui.ops.engine.executors import only_reads
 from etcdtui.ops.engine.node_data import read_data
 from etcdtui.ops.engine.plan import Plan
@@ -26,7 +27,7 @@ class _Change(NamedTuple):
     member: int | None
 
 
-def has_same_steps(saved: Plan, new: Plan, state: ClusterState, provider: Provider) -> bool:
+def has_same_steps(action: Action, saved: Plan, new: Plan, state: ClusterState, provider: Provider) -> bool:
     """Return whether two plans make the same changes. Members of equal rank may have swapped their turns.
 
     The order of such members depends on the release, and on the order of the hosts in the profile.
@@ -38,7 +39,7 @@ def has_same_steps(saved: Plan, new: Plan, state: ClusterState, provider: Provid
     if _by_node(before, state) != _by_node(now, state):
         return False
     logs: dict[str, object] = {}
-    if new.action == "start-all":
+    if action.starts_by_log:
         held, unread = split(read_data(provider, [change.node for change in now if change.node]))
         logs = {name: data.progress for name, data in held.items()} | {name: name for name in unread}
     disruptive = {StopNode.verb, Defragment.verb, *(step.verb for step in new.steps if step.has(_DISRUPTS))}

@@ -31,7 +31,7 @@ from etcdtui.tasks import run_all
 
 PLANNING_TIMEOUT = 30.0
 """Seconds for planning the remedies of all findings. Some plans read data directories over SSH."""
-_ACTION_IDS = {action.id.removesuffix("-node"): action.id for action in ACTIONS}
+_ACTION_IDS = {action.name: action.id for action in ACTIONS}
 _DATA_CHECKS = (DataIsOlder, KeepsData, OnlyCopy, WritesKept)
 
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from etcdtui.ops.actions.certs import checks, executors  # noqa: F401  # they register the steps
 from etcdtui.ops.actions.certs.options import RenewOptions, RotateOptions
-from etcdtui.ops.engine.action import Action, Request, Scope
+from etcdtui.ops.engine.action import Action, Reach, Request, Scope
 from etcdtui.ops.engine.plan import Plan
 from etcdtui.providers.base import Provider
 
@@ -41,6 +41,8 @@ RENEW = Action(
     fields=RenewOptions.fields,
     group="maintenance",
     resumable=True,
+    subcommand="certs renew",
+    reach=Reach.ALL_HOSTS,
 )
 
 RENEW_KUBEADM = Action(
@@ -52,6 +54,7 @@ RENEW_KUBEADM = Action(
     plan=_plan_kubeadm_renewal,
     group="maintenance",
     resumable=True,
+    subcommand="certs renew-kubeadm",
 )
 
 ROTATE_CA = Action(
@@ -64,4 +67,6 @@ ROTATE_CA = Action(
     fields=RotateOptions.fields,
     group="maintenance",
     resumable=True,
+    subcommand="certs rotate-ca",
+    reach=Reach.ALL_HOSTS,
 )

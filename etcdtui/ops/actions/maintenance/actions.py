@@ -275,6 +275,7 @@ DEFRAG = Action(
     plan=plan_defrag,
     fields=DefragOptions.fields,
     group="maintenance",
+    on_several_clusters=True,
 )
 
 

@@ -13,9 +13,10 @@ from etcdtui.ops.actions.members import steps as members_steps
 from etcdtui.ops.actions.members.checks import refusal
 from etcdtui.ops.actions.members.host_setup import with_host_setup
 from etcdtui.ops.actions.members.pods import DisruptionBudget
-from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, make_plan, option
+from etcdtui.ops.engine.action import Action, Goal, Kind, Options, Request, Scope, make_plan, option
 from etcdtui.ops.engine.plan import Plan
 from etcdtui.ops.shared.ca_key import ca_key_option
+from etcdtui.ops.shared.interrupted.reviewed_inputs import same_host
 from etcdtui.ops.shared.maintenance.compare import compare_step
 from etcdtui.ops.shared.planners.choice import planner_for
 from etcdtui.ops.shortcuts import shortcut
@@ -195,6 +196,9 @@ ADD_MEMBER = Action(
     plan=plan_add_member,
     fields=AddOptions.fields,
     group="members",
+    adds_members=True,
+    goal=Goal.NEW_MEMBER,
+    pinned_options=same_host,
 )
 
 

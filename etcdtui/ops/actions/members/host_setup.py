@@ -16,7 +16,6 @@ from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.shared.ca_key import CaKeyOption
-from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import NewNode
 from etcdtui.user_files import user_path
 
@@ -57,11 +56,6 @@ def _set_up(args: SetUpHost, context: Context) -> StepResult | str:
         raise NotOffered(f"{provider.name}: {provider.kind} providers have no hosts")
     operation = provider.host_access.plan_setup(_new_node(args), args.ca_key, ()).operation
     return f"{args.node}: up to date" if operation is None else operation.run()
-
-
-def adds_on_hosts(plan: Plan, provider: Provider) -> bool:
-    is_addition = plan.performs("add-member", "scale", "replace-member")
-    return is_addition and provider.host_access is not None
 
 
 def learner_removal(undo: Plan, state: ClusterState) -> Plan | None:

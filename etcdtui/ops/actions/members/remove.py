@@ -18,7 +18,7 @@ from etcdtui.ops.actions.members.host_setup import with_host_setup
 from etcdtui.ops.actions.members.pod_plans import new_member_on, replacement_steps
 from etcdtui.ops.arguments.members import ArchiveOldData, HoldsNoVote, OfMember, StartDependencies
 from etcdtui.ops.arguments.nodes import NodeRunState
-from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, make_plan, option
+from etcdtui.ops.engine.action import Action, Goal, Kind, Options, Reach, Request, Scope, make_plan, option
 from etcdtui.ops.engine.node_text import node_detail
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.safety.service import read_dependents
@@ -152,6 +152,7 @@ REMOVE_MEMBER = Action(
     scope=Scope.NODE,
     plan=plan_remove_member,
     group="members",
+    goal=Goal.MEMBERSHIP,
 )
 
 
@@ -368,4 +369,10 @@ REPLACE_MEMBER = Action(
     plan=plan_replace_member,
     fields=ReplaceOptions.fields,
     group="members",
+    is_for_down_node=True,
+    reach=Reach.OWN_HOST | Reach.ALL_RECORDS,
+    takes_old_member=True,
+    takes_foreign_pod=True,
+    adds_members=True,
+    goal=Goal.MEMBERSHIP,
 )

@@ -20,7 +20,7 @@ from etcdtui.ops.arguments.members import (
     RemoveMember,
     VotersAsPlanned,
 )
-from etcdtui.ops.engine.action import Action, Request, Scope, make_plan
+from etcdtui.ops.engine.action import Action, Reach, Request, Scope, make_plan
 from etcdtui.ops.engine.plan import Plan, Step, checks
 from etcdtui.ops.shared.maintenance.compare import compare_step
 from etcdtui.ops.shared.planners.choice import planner_for
@@ -164,4 +164,6 @@ SCALE = Action(
     plan=plan_scale,
     fields=ScaleOptions.fields,
     group="members",
+    reach=Reach.ALL_HOSTS,
+    adds_members=True,
 )

@@ -14,7 +14,7 @@ from etcdtui.model.unknown import Unknown
 from etcdtui.ops.actions.nodes.start_stop import may_be_looping, start_sentence
 from etcdtui.ops.arguments.cluster import ClusterHealthy, HasQuorum
 from etcdtui.ops.arguments.nodes import DataIsOlder
-from etcdtui.ops.engine.action import Action, Request, Scope, make_plan
+from etcdtui.ops.engine.action import Action, Reach, Request, Scope, make_plan
 from etcdtui.ops.engine.node_data import stored_data, unread_warning
 from etcdtui.ops.engine.plan import Check, Plan, Step, wait_step
 from etcdtui.ops.shared.checks.archived_data import require_finished
@@ -254,4 +254,7 @@ START_ALL = Action(
     examples=("start-all prod",),
     scope=Scope.CLUSTER,
     plan=plan_start_all,
+    reach=Reach.ALL_HOSTS | Reach.ONLY_SERVICES,
+    sets_run_state=True,
+    starts_by_log=True,
 )

@@ -26,7 +26,7 @@ from etcdtui.ops.arguments.recovery import (
     StageRestore,
     UnarchiveData,
 )
-from etcdtui.ops.engine.action import Action, Request, Scope, make_plan, target
+from etcdtui.ops.engine.action import Action, Reach, Request, Scope, make_plan, target
 from etcdtui.ops.engine.answers import Answer, refuse
 from etcdtui.ops.engine.cancelling import stopped_nodes
 from etcdtui.ops.engine.node_text import node_detail
@@ -35,6 +35,7 @@ from etcdtui.ops.engine.safety.transition import is_down
 from etcdtui.ops.shared.checks.quorum import lost_rows
 from etcdtui.ops.shared.nodes import pods
 from etcdtui.ops.shared.nodes.data_checks import awaits_kubelet, check_start, check_votes
+from etcdtui.ops.shared.nodes.read_ahead import reads_for_restart, reads_for_start
 from etcdtui.ops.shared.nodes.steps import (
     REPLACE,
     Pair,
@@ -192,6 +193,11 @@ START_NODE = Action(
     examples=("start n2 prod",),
     scope=Scope.NODE,
     plan=plan_start_node,
+    is_for_down_node=True,
+    reach=Reach.OWN_HOST | Reach.ONLY_SERVICES,
+    reads_pod_ahead=True,
+    read_ahead=reads_for_start,
+    sets_run_state=True,
 )
 
 
@@ -228,6 +234,10 @@ STOP_NODE = Action(
     examples=("stop n2 prod --dry-run", "stop n2 prod"),
     scope=Scope.NODE,
     plan=plan_stop_node,
+    reach=Reach.OWN_HOST | Reach.ONLY_SERVICES,
+    reads_pod_ahead=True,
+    takes_old_member=True,
+    sets_run_state=True,
 )
 
 
@@ -266,6 +276,9 @@ RESTART_NODE = Action(
     examples=("restart n2 prod --yes",),
     scope=Scope.NODE,
     plan=plan_restart_node,
+    reach=Reach.OWN_HOST | Reach.ONLY_SERVICES,
+    reads_pod_ahead=True,
+    read_ahead=reads_for_restart,
 )
 
 
@@ -337,6 +350,9 @@ KILL_NODE = Action(
     examples=("kill n2 prod",),
     scope=Scope.NODE,
     plan=plan_kill_node,
+    reach=Reach.OWN_HOST | Reach.ONLY_SERVICES,
+    takes_old_member=True,
+    sets_run_state=True,
 )
 
 
@@ -381,4 +397,6 @@ STOP_ALL = Action(
     examples=("stop-all prod --waive quorum-after-loss",),
     scope=Scope.CLUSTER,
     plan=plan_stop_all,
+    reach=Reach.ALL_HOSTS | Reach.ONLY_SERVICES,
+    sets_run_state=True,
 )

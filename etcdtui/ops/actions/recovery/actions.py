@@ -35,7 +35,7 @@ from etcdtui.ops.arguments.recovery import (
     RestoreNode,
     ServesAlone,
 )
-from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, make_plan, option
+from etcdtui.ops.engine.action import Action, Goal, Kind, Options, Reach, Request, Scope, make_plan, option
 from etcdtui.ops.engine.answers import refuse
 from etcdtui.ops.engine.plan import Plan, Step, all_args, wait_step, with_guard
 from etcdtui.ops.engine.preconditions import Answers, Facts
@@ -47,6 +47,7 @@ from etcdtui.ops.shared.clients import lockout
 from etcdtui.ops.shared.copies.retirement import source_node
 from etcdtui.ops.shared.copies.reviewed import old_data_steps
 from etcdtui.ops.shared.distributions import procedures
+from etcdtui.ops.shared.interrupted.reviewed_inputs import same_snapshot, same_survivor
 from etcdtui.ops.shared.maintenance import steps as maintenance_steps
 from etcdtui.ops.shared.maintenance.compare import compare_step, count_step
 from etcdtui.ops.shared.nodes import steps as nodes
@@ -277,6 +278,10 @@ RESTORE = Action(
     plan=plan_restore,
     fields=RestoreOptions.fields,
     group="recovery",
+    reach=Reach.ALL_HOSTS,
+    needs_data_check=True,
+    goal=Goal.SNAPSHOT,
+    pinned_options=same_snapshot,
 )
 
 
@@ -639,4 +644,8 @@ RECOVER_QUORUM = Action(
     plan=plan_recover_quorum,
     fields=RecoverOptions.fields,
     group="recovery",
+    reach=Reach.ALL_HOSTS,
+    needs_data_check=True,
+    goal=Goal.QUORUM,
+    pinned_options=same_survivor,
 )

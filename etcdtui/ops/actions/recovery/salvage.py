@@ -23,7 +23,7 @@ from etcdtui.ops.actions.recovery import actions as recovery_actions
 from etcdtui.ops.actions.recovery import salvage_file
 from etcdtui.ops.actions.recovery.salvage_choice import NodeCopies
 from etcdtui.ops.arguments.recovery import REVISION_BUMP, ConfirmSalvage, SalvageNeeded
-from etcdtui.ops.engine.action import Action, Kind, Request, Scope, make_plan, option, target
+from etcdtui.ops.engine.action import Action, Kind, Reach, Request, Scope, make_plan, option, target
 from etcdtui.ops.engine.answers import Answer, allow, refuse
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.plan import Plan, Step, with_guard
@@ -227,4 +227,5 @@ SALVAGE = Action(
     follow_up=_second_plan,
     fields=SalvageOptions.fields,
     group="recovery",
+    reach=Reach.OWN_HOST | Reach.ALL_HOSTS,
 )

@@ -21,7 +21,7 @@ from etcdtui.model.waivers import WAIVE_OUTAGE
 from etcdtui.ops.actions.recovery.actions import scale_back_tasks
 from etcdtui.ops.arguments.cluster import ClusterHealthy, HasQuorum
 from etcdtui.ops.arguments.recovery import ConfirmCopies, EndOperation, NoQuorum
-from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, make_plan, option
+from etcdtui.ops.engine.action import Action, Kind, Options, Reach, Request, Scope, make_plan, option
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.lock import node_lock_refusal
 from etcdtui.ops.engine.plan import Plan, Step, wait_step, with_guard
@@ -473,4 +473,5 @@ TAKE_OVER = Action(
     plan=plan_take_over,
     fields=TakeOverOptions.fields,
     group="recovery",
+    reach=Reach.ALL_RECORDS,
 )

@@ -24,7 +24,17 @@ from etcdtui.model.settings.values import DEFAULT_QUOTA, MODE, QUOTA, RETENTION,
 from etcdtui.model.text import name_list, sanitize
 from etcdtui.ops.actions.settings.preconditions import check_changes, read_settings, require_all_nodes
 from etcdtui.ops.arguments.settings import ExpectedSettings, Restart, UpdateProfile
-from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, make_plan, option
+from etcdtui.ops.engine.action import (
+    Action,
+    Kind,
+    Options,
+    Reach,
+    Request,
+    Scope,
+    WordList,
+    make_plan,
+    option,
+)
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.plan import Args, Plan, Step
 from etcdtui.ops.engine.verifications import CheckResult
@@ -296,6 +306,9 @@ SET = Action(
     plan=plan_set,
     fields=SetOptions.fields,
     group="rolling",
+    subcommand="settings set",
+    word_list=WordList("NAME=VALUE", takes_flags=True, takes_values=True),
+    reach=Reach.ALL_HOSTS,
 )
 
 
@@ -318,4 +331,7 @@ UNSET = Action(
     plan=plan_unset,
     fields=UnsetOptions.fields,
     group="rolling",
+    subcommand="settings unset",
+    word_list=WordList("NAME", takes_flags=True),
+    reach=Reach.ALL_HOSTS,
 )

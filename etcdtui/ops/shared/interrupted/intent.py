@@ -16,7 +16,7 @@ from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.cluster import Wait
 from etcdtui.ops.arguments.members import AddMember
 from etcdtui.ops.arguments.recovery import CheckSnapshot, EndOperation, RestoreNode
-from etcdtui.ops.engine.action import Request, make_plan
+from etcdtui.ops.engine.action import Goal, Request, make_plan
 from etcdtui.ops.engine.plan import Mode, Plan, Step, all_args
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.safety.identity import removed_by
@@ -34,7 +34,9 @@ CLOSE = "close"
 """The action of a `closing_plan` in the audit log."""
 
 
-def reached_goal(interrupted: InterruptedPlan, request: Request, reader: CopyReader) -> str:
+def reached_goal(
+    goal: Goal | None, interrupted: InterruptedPlan, request: Request, reader: CopyReader
+) -> str:
     """Describe the goal if it is reached, for the actions whose planners would do their work twice."""
     plan = interrupted.entry.plan
     steps = (*interrupted.entry.before, *plan.steps)
@@ -42,13 +44,13 @@ def reached_goal(interrupted: InterruptedPlan, request: Request, reader: CopyRea
     if not state.members_known or state.members_error or state.leader_id is None:
         return ""
 
-    if plan.performs("add-member", "remove-member", "replace-member"):
+    if goal in (Goal.MEMBERSHIP, Goal.NEW_MEMBER):
         return "the membership is as planned" if _has_members(steps, state) else ""
     if not all(is_healthy_voter(state, row) for row in state.voters):
         return ""
-    if plan.performs("restore") and foreign_nodes(interrupted, reader) and _has_snapshot(steps, reader):
+    if goal is Goal.SNAPSHOT and foreign_nodes(interrupted, reader) and _has_snapshot(steps, reader):
         return "the cluster serves, and has been restored with the data of the snapshot"
-    if plan.performs("recover-quorum") and _has_all_writes(interrupted, reader):
+    if goal is Goal.QUORUM and _has_all_writes(interrupted, reader):
         return "the cluster has its quorum again, and all of its data"
     return ""
 
@@ -98,11 +100,13 @@ def _continues_reviewed_log(interrupted: InterruptedPlan, reader: CopyReader) ->
     return is_same_log and status.revision >= reviewed.seen.revision
 
 
-def current_target(interrupted: InterruptedPlan, state: ClusterState) -> EndpointRow | None:
+def current_target(
+    goal: Goal | None, interrupted: InterruptedPlan, state: ClusterState
+) -> EndpointRow | None:
     """Return the row to plan the action for. Raises UsageError if a new plan would hit another member."""
     plan = interrupted.entry.plan
     steps = (*interrupted.entry.before, *plan.steps)
-    if plan.performs("add-member"):
+    if goal is Goal.NEW_MEMBER:
         for add in all_args(steps, AddMember):
             if member := member_by_urls(state.members, add.peer_urls):
                 text = f"{sanitize(member.label)} has been added, but is not a healthy voter yet"

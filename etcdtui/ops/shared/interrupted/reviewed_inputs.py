@@ -23,6 +23,7 @@ from etcdtui.ops.arguments.purposes import Purpose
 from etcdtui.ops.arguments.recovery import CheckSnapshot, RestoreNode, SaveV2Keys, StageRestore
 from etcdtui.ops.arguments.rolling import InstallVersion
 from etcdtui.ops.arguments.settings import Reconfigure
+from etcdtui.ops.engine.action import Action
 from etcdtui.ops.engine.plan import Mode, Plan, Step, all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.engine.resume import InterruptedPlan, way_back
@@ -72,24 +73,30 @@ def _ends_with(path: Path, typed: str | None) -> bool:
     return bool(parts) and path.parts[-len(parts) :] == parts
 
 
-def options_to_continue(interrupted: InterruptedPlan, provider: Provider) -> dict[str, Any]:
+def options_to_continue(action: Action, interrupted: InterruptedPlan, provider: Provider) -> dict[str, Any]:
     """Return the options that make a new plan choose the snapshot and the node of an interrupted one."""
-    plan = interrupted.entry.plan
     steps = interrupted.all_steps
-    options = reviewed_options(plan, steps)
+    return {**reviewed_options(interrupted.entry.plan, steps), **action.pinned_options(steps, provider)}
 
-    if plan.performs("restore") and all_args(steps, DeleteCachedSnapshot):
-        # The downloaded or decrypted copy stays while its plan is unfinished. Its source may have changed.
+
+def same_snapshot(steps: Sequence[Step], _provider: Provider) -> dict[str, str]:
+    """The downloaded or decrypted copy stays while its plan is unfinished. Its source may have changed."""
+    options = {}
+    if all_args(steps, DeleteCachedSnapshot):
         for check in all_args(steps, CheckSnapshot):
             if has_checksum(Path(_snapshot_file(check)), check):
                 options["snapshot"] = _snapshot_file(check)
-
-    if plan.performs("recover-quorum") and (survivor := source_node(steps)):
-        options["node"] = survivor
-    if plan.performs("add-member") and has_hosts(provider):
-        for prepare in all_args(steps, PrepareNode):
-            options["node"] = prepare.node
     return options
+
+
+def same_survivor(steps: Sequence[Step], _provider: Provider) -> dict[str, str]:
+    survivor = source_node(steps)
+    return {"node": survivor} if survivor else {}
+
+
+def same_host(steps: Sequence[Step], provider: Provider) -> dict[str, str]:
+    prepared = all_args(steps, PrepareNode)
+    return {"node": prepared[-1].node} if prepared and has_hosts(provider) else {}
 
 
 def _snapshot_file(check: CheckSnapshot) -> str:

@@ -11,42 +11,48 @@ from contextlib import AbstractContextManager, nullcontext
 from functools import partial
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState
+from etcdtui.ops.engine.action import Action, Reads
 from etcdtui.providers.base import Provider
 from etcdtui.providers.moment import one_moment
 from etcdtui.providers.progress import report_progress
 
-_Reads = dict[str, Callable[[], object]]
-"""By their description, such as ``the data of n1``."""
-
 
 def moment_of_review(
-    action_id: str, provider: Provider, state: ClusterState, row: EndpointRow | None
+    action: Action, provider: Provider, state: ClusterState, row: EndpointRow | None
 ) -> AbstractContextManager[None]:
     """Return the context in which to plan an action. It reports the reads that are still running."""
     if row is None or row.node is None:
         return nullcontext()
 
-    inspector = provider.inspector
     node = row.node
-    if provider.orchestration is not None and action_id in ("start-node", "stop-node", "restart-node"):
-        reads = _on_each([node], "pod", inspector.dependents)
+    if provider.orchestration is not None and action.reads_pod_ahead:
+        pod = _on_each([node], "pod", provider.inspector.dependents)
         # With `responds`, this reads only the volume's objects.
-        reads |= _on_each([node], "volume", partial(provider.orchestration.machines.obstacle, responds=True))
-        return one_moment(reads.values())
-    if provider.host_access is None:
+        volume = _on_each([node], "volume", partial(provider.orchestration.machines.obstacle, responds=True))
+        return one_moment((pod | volume).values())
+    if provider.host_access is None or action.read_ahead is None:
         return nullcontext()
 
-    if action_id == "start-node" and node.run_state.has_ended:
-        reads = _on_each([node], "settings", inspector.node_config)
-        reads |= _on_each(state.nodes, "data", inspector.inspect_data)
-    elif action_id == "restart-node" and node.run_state.has_process:
-        reads = _on_each(state.nodes, "settings", inspector.node_config)
-        reads |= _on_each([node], "data", inspector.inspect_data)
-    else:
+    reads = action.read_ahead(provider, state, node)
+    if reads is None:
         return nullcontext()
 
-    reads |= _on_each(state.nodes, "dependents", inspector.dependents)
+    reads |= _on_each(state.nodes, "dependents", provider.inspector.dependents)
     return one_moment(_reporting(reads))
+
+
+def reads_for_start(provider: Provider, state: ClusterState, node: Node) -> Reads | None:
+    if not node.run_state.has_ended:
+        return None
+    settings = _on_each([node], "settings", provider.inspector.node_config)
+    return settings | _on_each(state.nodes, "data", provider.inspector.inspect_data)
+
+
+def reads_for_restart(provider: Provider, state: ClusterState, node: Node) -> Reads | None:
+    if not node.run_state.has_process:
+        return None
+    settings = _on_each(state.nodes, "settings", provider.inspector.node_config)
+    return settings | _on_each([node], "data", provider.inspector.inspect_data)
 
 
 def moment_of_start(provider: Provider, state: ClusterState, name: str) -> AbstractContextManager[None]:
@@ -57,15 +63,15 @@ def moment_of_start(provider: Provider, state: ClusterState, name: str) -> Abstr
     return one_moment(_on_each([node], "settings", provider.inspector.node_config).values())
 
 
-def _on_each(nodes: Sequence[Node], subject: str, read: Callable[[str], object] | None) -> _Reads:
-    reads: _Reads = {}
+def _on_each(nodes: Sequence[Node], subject: str, read: Callable[[str], object] | None) -> Reads:
+    reads: Reads = {}
     for node in nodes:
         if read is not None and node.run_state is not RunState.UNKNOWN:
             reads[f"the {subject} of {node.name}"] = partial(read, node.name)
     return reads
 
 
-def _reporting(reads: _Reads) -> list[Callable[[], None]]:
+def _reporting(reads: Reads) -> list[Callable[[], None]]:
     running = list(reads)
     in_order = threading.Lock()
 

@@ -1,6 +1,7 @@
 """Actions on a node that runs a member of another cluster. The cluster state is built by hand."""
 
 from etcdtui.errors import GuardRefused
+from etcdtui.ops.registry import find_action
 from etcdtui.ops.shared.copies.successors import record_successor, was_replaced_by
 from etcdtui.runtime.actions import _refuse_other_cluster
 from tests.ops.worlds import CLUSTER, answer, member, node, picture, url
@@ -12,7 +13,7 @@ def refusal(action):
     readings = {url(1): answer(1), url(2): answer(2), url(3): answer(33, leader=0, cluster=OLD)}
     state = picture((member(1), member(2)), tuple(map(node, (1, 2, 3))), readings)
     try:
-        _refuse_other_cluster(action, state, state.find("n3"))
+        _refuse_other_cluster(find_action(action), state, state.find("n3"))
     except GuardRefused as error:
         return error.message
     return ""

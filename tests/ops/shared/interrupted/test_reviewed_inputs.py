@@ -15,7 +15,7 @@ from etcdtui.ops.engine.action import Kind, values
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.records.store import StepState, StoredPlan
 from etcdtui.ops.engine.resume import InterruptedPlan
-from etcdtui.ops.registry import ACTIONS
+from etcdtui.ops.registry import ACTIONS, find_action
 from etcdtui.ops.shared.interrupted.reviewed_inputs import (
     find_unreviewed,
     options_to_continue,
@@ -95,7 +95,9 @@ def test_relative_path_of_an_earlier_release_is_taken_from_its_steps(name, typed
     [("recover-quorum", CopyData("n2", "p1"), "n2"), ("add-member", node("prepare", 4), "n4")],
 )
 def test_default_node_stays_the_reviewed_one(action, args, chosen):
-    assert options_to_continue(interrupted(plan_of(action, [args])), HOSTS) == {"node": chosen}
+    assert options_to_continue(find_action(action), interrupted(plan_of(action, [args])), HOSTS) == {
+        "node": chosen
+    }
 
 
 def test_cached_copy_takes_the_place_of_its_address_while_it_is_intact(tmp_path):
@@ -103,10 +105,10 @@ def test_cached_copy_takes_the_place_of_its_address_while_it_is_intact(tmp_path)
     copy.write_bytes(bytes(512) + b"\xaa" * 32)
     args = [CheckSnapshot(str(copy), "aa" * 32, size=544), DeleteCachedSnapshot("s.db")]
     restore = interrupted(plan_of("restore", args, {"snapshot": "s3://b/s.db"}))
-    assert options_to_continue(restore, HOSTS) == {"snapshot": str(copy)}
+    assert options_to_continue(find_action("restore"), restore, HOSTS) == {"snapshot": str(copy)}
 
     copy.write_bytes(bytes(544))
-    assert options_to_continue(restore, HOSTS) == {"snapshot": "s3://b/s.db"}
+    assert options_to_continue(find_action("restore"), restore, HOSTS) == {"snapshot": "s3://b/s.db"}
 
 
 @pytest.mark.parametrize(
