@@ -1,1 +1,1 @@
-"""Starts, stops, restarts and kills nodes."""
+"""The actions that start, stop, restart and kill nodes."""

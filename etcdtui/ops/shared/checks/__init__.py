@@ -1,1 +1,1 @@
-"""The checks of many types of step: disk space, permissions, tools and archived data."""
+"""The preconditions of many types of step, such as quorum, disk space, permissions and tools."""
