@@ -56,7 +56,7 @@ RESTART = "node.stop node.start"
     ],
 )
 def test_only_members_of_equal_rank_may_swap_their_turns(saved, new, expected):
-    assert is_accepted(plan("any", *saved), plan("any", *new)) is expected
+    assert is_accepted(plan("rolling-restart", *saved), plan("rolling-restart", *new)) is expected
 
 
 def test_defragmentation_keeps_the_leader_last():

@@ -7,10 +7,10 @@ import pytest
 
 from etcdtui.errors import AlreadyDone, GuardRefused
 from etcdtui.model.cluster import RunState
+from etcdtui.ops.engine import node_data
 from etcdtui.ops.engine.node_data import foreign_data
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.records import last_seen
-from etcdtui.ops.shared.nodes import data_checks
 from etcdtui.ops.shared.nodes.data_checks import (
     StartCheck,
     awaits_kubelet,
@@ -162,7 +162,7 @@ def test_data_without_a_leader_omits_old_statuses_and_members_without_a_node():
 def test_host_is_inspected_fully_only_if_its_cluster_id_is_foreign(
     monkeypatch, cluster_id, clusters, inspected, is_refused
 ):
-    monkeypatch.setattr(data_checks, "stored_cluster_id", lambda data: data.cluster_id)
+    monkeypatch.setattr(node_data, "stored_cluster_id", lambda data: data.cluster_id)
     provider = Hosts(n1=replace(full(1), cluster_id=cluster_id))
     plan = Plan("p1", "test", "test", "lab", CLUSTER, (), clusters=clusters)
     step = Step("data.shelve", {"node": "n1"}, "", "")
