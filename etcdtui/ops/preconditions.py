@@ -26,7 +26,7 @@ from etcdtui.ops.actions.members.checks import (
 from etcdtui.ops.actions.members.pods import check_no_member, check_pods_join
 from etcdtui.ops.actions.nodes.start_stop import check_keeps_data
 from etcdtui.ops.actions.purge.review import check_purge_is_safe
-from etcdtui.ops.actions.recovery.actions import check_rebuilt_nodes
+from etcdtui.ops.actions.recovery.preconditions import check_rebuilt_nodes
 from etcdtui.ops.actions.recovery.salvage import check_salvage_needed
 from etcdtui.ops.actions.settings.preconditions import check_new_settings
 from etcdtui.ops.actions.settings.v2_default import check_v2_stays_on

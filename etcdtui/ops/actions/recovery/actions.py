@@ -32,20 +32,15 @@ from etcdtui.ops.arguments.recovery import (
     ClearAlarms,
     CopyData,
     QuorumLost,
-    RestoreNode,
     ServesAlone,
 )
 from etcdtui.ops.engine.action import Action, Goal, Kind, Options, Reach, Request, Scope, make_plan, option
-from etcdtui.ops.engine.answers import refuse
-from etcdtui.ops.engine.plan import Plan, Step, all_args, wait_step, with_guard
-from etcdtui.ops.engine.preconditions import Answers, Facts
+from etcdtui.ops.engine.plan import Plan, Step, wait_step, with_guard
 from etcdtui.ops.shared.backups import save_snapshot, snapshots
 from etcdtui.ops.shared.backups.address import is_address
 from etcdtui.ops.shared.backups.files import forget_steps, local_file
 from etcdtui.ops.shared.checks.archived_data import require_finished
 from etcdtui.ops.shared.clients import lockout
-from etcdtui.ops.shared.copies.retirement import source_node
-from etcdtui.ops.shared.copies.reviewed import old_data_steps
 from etcdtui.ops.shared.distributions import procedures
 from etcdtui.ops.shared.interrupted.reviewed_inputs import same_snapshot, same_survivor
 from etcdtui.ops.shared.maintenance import steps as maintenance_steps
@@ -414,22 +409,6 @@ def require_survivor_mounted(provider: Provider, pairs: tuple[Pair, ...], surviv
     for _, node in pairs:
         if node.name in refusals and (len(refusals) == len(pairs) or node.is_named(survivor)):
             raise refusals[node.name]
-
-
-def check_rebuilt_nodes(facts: Facts) -> Answers:
-    """Check that a rebuild reaches all running members, and the real data disks."""
-    if facts.plan.undoes:
-        return
-    restored = [restore.node for restore in all_args(facts.steps, RestoreNode)]
-    if restored and facts.plan.performs("restore", "salvage"):
-        require_all_managed(facts.request)
-
-    names = dict.fromkeys((*restored, *(archive.node for archive in old_data_steps(facts.steps))))
-    for name, refusal in unmounted(facts.provider, list(names)).items():
-        if name in (*restored, source_node(facts.steps)):
-            raise refusal
-        # Such a disk may have newer data, or the vote that the quorum lacks.
-        yield refuse(str(refusal), loses_data=True)
 
 
 def find_survivor(pairs: tuple[Pair, ...], held: Mapping[str, StoredData], name: str) -> Pair:
