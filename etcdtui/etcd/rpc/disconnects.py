@@ -47,7 +47,7 @@ class IdleConnection:
         while not self._has_settings:
             if not self._receive():
                 return False
-        self.socket.setblocking(False)
+        self.socket.setblocking(False)  # noqa: FBT003  (takes no keyword)
         return True
 
     def is_open(self) -> bool:

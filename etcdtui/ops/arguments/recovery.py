@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from msgspec import field
+
 from etcdtui.ops.arguments.base import Args, CheckArgs, Lock, StepArgs, Trait
 
 REVISION_BUMP = 1_000_000_000
@@ -47,8 +49,7 @@ class AbandonVolume(StepArgs, frozen=True):
 
 class _Archive(StepArgs, frozen=True):
     node: str
-    shelf: str
-    """The archive ID."""
+    archive_id: str = field(name="shelf")
 
 
 class _Move(_Archive, frozen=True, omit_defaults=True):

@@ -39,7 +39,7 @@ def before_step(plan: Plan, index: int, context: Context) -> list[Note]:
         # A member that fails to start now has a problem of its own.
         return forget(plan, context)
     # A restore that was planned again has new archives, and so a record of its own.
-    if earlier is not None and not any(archive.shelf == plan.id for archive in archives):
+    if earlier is not None and not any(archive.archive_id == plan.id for archive in archives):
         if index:
             return []
         records[records.index(earlier)] = replace(
@@ -120,7 +120,7 @@ def _now() -> str:
 
 def _new_record(plan: Plan, context: Context) -> OperationRecord:
     def locate(archive: ArchiveData) -> str:
-        path = attempt(lambda: data_of(context.provider).archive_path(archive.node, archive.shelf))
+        path = attempt(lambda: data_of(context.provider).archive_path(archive.node, archive.archive_id))
         return sanitize(f"{archive.node}:{'?' if isinstance(path, Unknown) else path}", 300)
 
     return replace(
@@ -143,9 +143,9 @@ def describe(plan: Plan, operator: Mapping[str, str | None], started: str) -> Op
     seen = plan.data_seen or DataSeen(0)
     return replace(
         record,
-        id=archives[0].shelf if archives else plan.id,
+        id=archives[0].archive_id if archives else plan.id,
         archives=tuple(
-            dict.fromkeys(f"the directory *{archive.shelf} of {archive.node}" for archive in archives)
+            dict.fromkeys(f"the directory *{archive.archive_id} of {archive.node}" for archive in archives)
         ),
         voters=restored or int(plan.has(Trait.FOUNDS)),
         founds=(plan.new_cluster_id or 0) if restored else 0,

@@ -136,7 +136,7 @@ class ArchiveJudge(contextlib.AbstractContextManager["ArchiveJudge"]):
             return
         members = cluster.copy.data.removed if isinstance(cluster.copy, DataCopy) else ()
         logs = self._plan.data_seen.logs if self._plan.data_seen else ()
-        record_recovery(Recovery(copies[-1].node, copies[-1].shelf, mark, members, logs))
+        record_recovery(Recovery(copies[-1].node, copies[-1].archive_id, mark, members, logs))
 
     def _open_snapshot(self) -> None:
         if self._snapshot is None and not self._plan.undoes:
@@ -209,7 +209,9 @@ class _Case:
     @property
     def _keeps_id(self) -> bool:
         """Whether the plan has rebuilt the cluster under its old ID, which older notes would still fit."""
-        return bool(all_args(self.steps, CopyData)) and not self.plan.undoes and self.plan.founds is None
+        return (
+            bool(all_args(self.steps, CopyData)) and not self.plan.undoes and self.plan.new_cluster_id is None
+        )
 
     def is_outdated(self, archive: Leftover) -> bool:
         note = read_note(archive)
@@ -222,7 +224,7 @@ class _Case:
 
     def _is_old_data(self, archive: Leftover) -> bool:
         is_rebuild = not self.plan.undoes and any(step.has(Trait.FOUNDS) for step in self.steps)
-        archive_ids = {step.shelf for step in old_data_steps(self.steps)}
+        archive_ids = {step.archive_id for step in old_data_steps(self.steps)}
         return is_rebuild and any(archive.path.endswith(archive_id) for archive_id in archive_ids)
 
     def _of_old_cluster(self, archive: Leftover) -> Side:
@@ -258,7 +260,7 @@ class _Case:
         if (
             self.plan.undoes
             and isinstance(copy.copy, DataCopy)
-            and copy.copy.data.cluster_id == self.plan.founds
+            and copy.copy.data.cluster_id == self.plan.new_cluster_id
         ):
             return writes_since_restore(copy.copy)
         return writes

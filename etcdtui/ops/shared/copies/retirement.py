@@ -406,7 +406,9 @@ def _against_archive(facts: Facts, move: ArchiveData, copy: DataCopy) -> Side | 
         return since_restore
 
     # Earlier releases named the archive only in the step that moves it back.
-    archive_ids = [back.shelf for back in all_args(facts.plan.steps, UnarchiveData) if back.node == move.node]
+    archive_ids = [
+        back.archive_id for back in all_args(facts.plan.steps, UnarchiveData) if back.node == move.node
+    ]
     archive_id = move.makes_way_for or next(iter(archive_ids), "")
     if not archive_id:
         return OwnWrites()
@@ -487,7 +489,9 @@ def _since_snapshot(facts: Facts) -> Iterator[Note]:
         facts.reader(CopyReader).read(archive.node for archive in old_data_steps(facts.steps)).values()
     )
     moved = old_data_steps(facts.executed)
-    copies += facts.reader(CopyReader).read((archive.node for archive in moved), archives[-1].shelf).values()
+    copies += (
+        facts.reader(CopyReader).read((archive.node for archive in moved), archives[-1].archive_id).values()
+    )
     old = [copy.data for copy in copies if isinstance(copy, DataCopy) and not copy.data.empty]
     saved = counts[0].revisions[-1]
     amount = "how many is unknown, because the old data could not be read"

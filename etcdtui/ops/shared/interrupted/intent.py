@@ -78,7 +78,7 @@ def _has_snapshot(steps: tuple[Step, ...], reader: CopyReader) -> bool:
 def _has_all_writes(interrupted: InterruptedPlan, reader: CopyReader) -> bool:
     state = reader.state
     copies = [reader.directory(row.node.name) for row in state.rows if row.node and row.member is None]
-    copies += (reader.directory(move.node, move.shelf) for move in old_data_steps(interrupted.executed))
+    copies += (reader.directory(move.node, move.archive_id) for move in old_data_steps(interrupted.executed))
 
     # Without the old data to compare, only raft shows that the cluster has it.
     source = source_node(interrupted.all_steps)

@@ -55,7 +55,7 @@ def _with_current_data(plan: Plan, state: ClusterState, provider: Provider) -> P
 
 def _with_way_made(undo: Plan, interrupted: InterruptedPlan, reader: CopyReader) -> Plan:
     """Archive the data that someone else has put where an archive is to be moved back."""
-    archive_ids = {back.node: back.shelf for back in reversed(all_args(undo.steps, UnarchiveData))}
+    archive_ids = {back.node: back.archive_id for back in reversed(all_args(undo.steps, UnarchiveData))}
     forward = interrupted.forward
     if not archive_ids or forward.entry.plan.undoes:
         return undo
@@ -82,7 +82,7 @@ def _with_way_made(undo: Plan, interrupted: InterruptedPlan, reader: CopyReader)
 
 def _without_needless_moves(undo: Plan, interrupted: InterruptedPlan, reader: CopyReader) -> Plan:
     """Leave the nodes running whose old data is back already."""
-    archive_ids = {move.node: move.shelf for move in all_args(undo.steps, UnarchiveData)}
+    archive_ids = {move.node: move.archive_id for move in all_args(undo.steps, UnarchiveData)}
     back = [
         name
         for name, archive_id in archive_ids.items()

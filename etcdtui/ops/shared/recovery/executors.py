@@ -37,7 +37,7 @@ def _archive(args: ArchiveData, context: Context) -> StepResult:
     if args.makes_way_for and attempt(lambda: _has_old_data(args, context.provider)) is True:
         return StepResult(f"{args.node}: its old data is already back")
     try:
-        return data_of(context.provider).plan_archive(args.node, args.shelf).run()
+        return data_of(context.provider).plan_archive(args.node, args.archive_id).run()
     except NodeError as error:
         if not args.optional:
             raise
@@ -69,7 +69,7 @@ def _has_old_data(args: ArchiveData, provider: Provider) -> bool:
 @executor(UnarchiveData)
 def _unarchive(args: UnarchiveData, context: Context) -> StepResult:
     try:
-        result = data_of(context.provider).plan_unarchive(args.node, args.shelf).run()
+        result = data_of(context.provider).plan_unarchive(args.node, args.archive_id).run()
     except NodeError as error:
         if not args.optional:
             raise
@@ -85,7 +85,7 @@ def _unarchive(args: UnarchiveData, context: Context) -> StepResult:
 @executor(RevertStartSettings)
 def _revert_start_settings(args: RevertStartSettings, context: Context) -> StepResult:
     try:
-        return data_of(context.provider).plan_revert_start_settings(args.node, args.shelf).run()
+        return data_of(context.provider).plan_revert_start_settings(args.node, args.archive_id).run()
     except ProviderError as error:
         # The member serves, so this must not keep the plan open.
         text = f"the start settings of {sanitize(args.node)} were not reverted"
@@ -149,7 +149,7 @@ def _with_initial_revision(result: StepResult, data: StoredData | Unknown) -> St
 def _copy(args: CopyData, context: Context) -> StepResult:
     provider = context.provider
     node = args.node
-    result = offline_tools(provider).plan_copy(node, args.shelf, keep=args.keep, bump=args.bump).run()
+    result = offline_tools(provider).plan_copy(node, args.archive_id, keep=args.keep, bump=args.bump).run()
     if args.v2:
         add_saved_keys(provider, node, args.v2)
     if not isinstance(held := stored_data(provider, node), Unknown):

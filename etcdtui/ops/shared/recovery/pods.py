@@ -85,7 +85,7 @@ def archive_former_steps(provider: Provider, archive_id: str) -> Iterator[Step]:
 def _archive_former(args: ArchiveFormerNode, context: Context) -> StepResult:
     """Archive the data. The new cluster serves by now, so a failure is only a warning."""
     try:
-        return orchestrated(context.provider).volumes.plan_archive_former(args.node, args.shelf).run()
+        return orchestrated(context.provider).volumes.plan_archive_former(args.node, args.archive_id).run()
     except ProviderError as error:
         text = f"{sanitize(args.node)} may still have its old data"
         advice = "delete its PVC before you raise the replicas, or the old cluster can start again"

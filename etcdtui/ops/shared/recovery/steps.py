@@ -254,7 +254,7 @@ def revert_settings_step(node: str, archive_id: str) -> Step:
 def make_way_step(provider: Provider, node: Node, archive_id: str, suffix: str, founds: int = 0) -> Step:
     """Return the step that archives the new data of a node, so that an archive can be moved back."""
     args = ArchiveData(node.name, f"{archive_id}-{suffix}", makes_way_for=archive_id, founds=founds)
-    return replace(archive_step(provider, node, args.shelf).with_args(args), undo=None)
+    return replace(archive_step(provider, node, args.archive_id).with_args(args), undo=None)
 
 
 # -- a new cluster from one snapshot -----------------------------------------------------------

@@ -56,7 +56,7 @@ def dial(hop: Hop, closed: threading.Event) -> socket.socket:
 def _connect(sock: socket.socket, address: Any, timeout: float, closed: threading.Event) -> None:
     deadline = time.monotonic() + timeout
     poll = select.poll()
-    sock.setblocking(False)
+    sock.setblocking(False)  # noqa: FBT003  (takes no keyword)
     with suppress(BlockingIOError):
         sock.connect(address)
     poll.register(sock, select.POLLOUT)
