@@ -20,7 +20,14 @@ from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.arguments.backups import SaveStoppedNode
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.cluster import ResetDependents, Wait
-from etcdtui.ops.arguments.members import AddMember, ArchiveOldData, MemberGone, PrepareNode, RemoveMember
+from etcdtui.ops.arguments.members import (
+    AddMember,
+    ArchiveOldData,
+    DecommissionNode,
+    MemberGone,
+    PrepareNode,
+    RemoveMember,
+)
 from etcdtui.ops.arguments.nodes import StartNode, StopNode
 from etcdtui.ops.arguments.purposes import Purpose
 from etcdtui.ops.arguments.recovery import (
@@ -314,6 +321,7 @@ def finish_plan(interrupted: InterruptedPlan, state: ClusterState, plan_id: str)
     steps = [
         *_start_again(interrupted, state),
         *_stop_again(interrupted, state),
+        *_scale_down_again(interrupted, state),
         *_save_v2_again(interrupted),
         *_check_v2_again(interrupted),
         *steps,
@@ -392,6 +400,13 @@ def _stop_again(interrupted: InterruptedPlan, state: ClusterState) -> list[Step]
     needed = {step.node for step, _ in interrupted.open if step.has(Trait.NEEDS_STOPPED_NODE)}
     running = {n.name for n in state.nodes if n.run_state.has_process}
     return [_repeat(step) for name, step in last.items() if step.is_a(StopNode) and name in needed & running]
+
+
+def _scale_down_again(interrupted: InterruptedPlan, state: ClusterState) -> list[Step]:
+    """Return the steps that begin the unfinished decommissionings of listed nodes. Their pods may be back."""
+    unfinished = {step.node for step, _ in interrupted.open if step.is_a(DecommissionNode)}
+    begun = {step.node: step for step in interrupted.done if step.is_a(DecommissionNode)}
+    return [_repeat(step) for name, step in begun.items() if name in unfinished and state.node(name)]
 
 
 def _save_v2_again(interrupted: InterruptedPlan) -> list[Step]:

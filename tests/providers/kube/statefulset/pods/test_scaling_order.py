@@ -4,6 +4,8 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+import pytest
+
 from etcdtui.model.cluster import Reading, State
 from etcdtui.ops.arguments.members import (
     DecommissionNode,
@@ -13,6 +15,9 @@ from etcdtui.ops.arguments.members import (
     RemoveMember,
 )
 from etcdtui.ops.engine.action import Request
+from etcdtui.ops.engine.records.store import StepState, StepStatus, StoredPlan
+from etcdtui.ops.engine.resume import InterruptedPlan, finish_plan
+from etcdtui.providers.process_identity import current
 from tests.providers.kube.sets import shape_of
 from tests.providers.kube.statefulset.pods.offline import BY_ID, Objects
 from tests.providers.kube.statefulset.pods.offline import offline as offline
@@ -62,3 +67,27 @@ def test_data_is_compared_while_the_last_new_voter_is_watched(offline):
     assert verbs[-3:] == ["node.require-data", "hash.compare", "wait"] and verbs.count("hash.compare") == 1
     watch = steps[-1].verify.args_of(Joined)
     assert (watch.node, watch.hold) == ("etcd-4", 5)
+
+
+@pytest.mark.parametrize(
+    ("listed", "repeated"),
+    [
+        ((), []),
+        (("etcd-1",), ["node.retire begin etcd-1"]),
+        (("etcd-1", "etcd-2"), ["node.retire begin etcd-2", "node.retire begin etcd-1"]),
+    ],
+)
+def test_resume_scales_down_again_if_the_pods_are_back(offline, listed, repeated):
+    shape = shape_of()
+    provider = offline(Objects(shape))
+    state = seen(provider, shape)
+    plan = BY_ID["scale"].plan(Request(state, provider, None, {"voters": 1}, "p"))
+
+    failed = next(at for at, step in enumerate(plan.steps) if step.args.get("part") == "finish")
+    marks = (StepStatus.DONE if at < failed else StepStatus.PENDING for at in range(len(plan.steps)))
+    entry = StoredPlan(plan, tuple(map(StepState, marks)), "lab", "kube", current(), {}, "")
+    nodes = tuple(node for node in state.nodes if node.name in ("etcd-0", *listed))
+    rest = finish_plan(InterruptedPlan(entry, ""), replace(state, nodes=nodes), "rest")
+
+    steps = [step for step in rest.steps if step.is_a(DecommissionNode)]
+    assert outline(steps) == [*repeated, "node.retire finish etcd-2", "node.retire finish etcd-1"]
