@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from contextvars import ContextVar
 from functools import partial
 
@@ -19,6 +20,22 @@ def report_progress(text: str, done: float = 0, total: float = 0) -> None:
     """
     if (listener := LISTENER.get()) is not None:
         listener(text, share(done, total))
+
+
+@contextmanager
+def progress_of(purpose: str) -> Iterator[None]:
+    """Start the reports within the block with their purpose, where the step's title does not give it."""
+    listener = LISTENER.get()
+
+    def report(text: str, fraction: float | None) -> None:
+        if listener is not None:
+            listener(f"{purpose}: {text}", fraction)
+
+    token = LISTENER.set(report)
+    try:
+        yield
+    finally:
+        LISTENER.reset(token)
 
 
 def slowest_only(count: int) -> list[Listener]:

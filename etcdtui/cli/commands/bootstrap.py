@@ -148,7 +148,8 @@ def _run_wizard(args: argparse.Namespace, first: Draft) -> Profile | None:
         # Print the profile, so that the user does not have to enter it again.
         sys.stdout.write(as_yaml({draft.name: draft.mapping()}))
         raise
-    print(f"Profile {draft.name} saved to {file}; bootstrap it with `etcdtui bootstrap {draft.name}`")
+    # This is read after the console has closed, whether or not it has created the cluster.
+    print(f"Profile {draft.name} saved to {file}; open it with `etcdtui launch {draft.name}`")
     if backup and draft.extends_profile:
         print(f"The previous file is in {backup}")
     return written.profile

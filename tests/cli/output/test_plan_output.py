@@ -13,7 +13,7 @@ from etcdtui.model.views.member_names import SAME_NAMES, MemberNames
 from etcdtui.ops.engine.executors import reporting_to
 from etcdtui.ops.engine.plan import Outcome, Plan, Result, Summary
 from etcdtui.ops.engine.runner import Progress, StepPhase
-from etcdtui.providers.progress import report_progress
+from etcdtui.providers.progress import progress_of, report_progress
 from tests.cli.command import environment
 from tests.cli.incidents import run_in_terminal
 
@@ -64,6 +64,15 @@ def test_transfer_is_one_line_with_a_bar_and_literal_text():
             report_progress("500 MB of about 1.0 GB", 500, 1000)
         (line,) = screen()
     assert "[red]\ufffd[2Jlong" in line and "━" * 8 in line and line.endswith("500 MB of about 1.0 GB")
+
+
+def test_work_after_the_last_step_reports_its_own_purpose():
+    with live_plan() as (display, screen):
+        report = partial(Progress, 0, 1, StepPhase.VERIFY, title="wait")
+        with reporting_to(lambda text, _fraction: display.show(report(text))), progress_of("comparing"):
+            report_progress("reading n1")
+        (line,) = screen()
+    assert line.endswith("wait: comparing: reading n1")
 
 
 def test_automatic_undo_follows_the_failed_step():

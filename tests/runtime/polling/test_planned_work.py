@@ -216,6 +216,8 @@ def test_routine_kubernetes_warning_is_information_only_during_planned_work(tmp_
         return watched.work.lower_severity(replace(event, wall_time=now + delay)).severity
 
     assert severity("n3", "Unhealthy", "Readiness probe failed") is Severity.OK
+    assert severity("n3", "Unhealthy", "Startup probe failed") is Severity.OK
+    assert severity("n3", "Unhealthy", "Liveness probe failed") is Severity.WARNING
     assert severity("n3", "Unhealthy", "Readiness probe failed", delay=60) is Severity.WARNING
     assert severity("n2", "Unhealthy", "Readiness probe failed") is Severity.WARNING
     assert severity("n3", "FailedScheduling", "0/1 nodes are available: Insufficient cpu") is Severity.WARNING

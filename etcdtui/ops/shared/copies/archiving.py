@@ -48,6 +48,7 @@ from etcdtui.providers.capabilities import has_pods
 from etcdtui.providers.leftovers.files import or_unread
 from etcdtui.providers.offline.recent_writes import DataCopy
 from etcdtui.providers.parts.leftovers import Leftovers
+from etcdtui.providers.progress import progress_of
 from etcdtui.tasks import parallel
 
 _ARCHIVING = (ArchiveData, ArchiveFormerNode, ArchiveOldData, DecommissionNode)
@@ -105,7 +106,8 @@ class ArchiveJudge(contextlib.AbstractContextManager["ArchiveJudge"]):
 
         self._open_snapshot()
         reader = CopyReader(self._provider, state)
-        with _without_prompts(), suppress(EtcdtuiError), reader.serving() as cluster:
+        purpose = progress_of("done; now comparing the archived data")
+        with _without_prompts(), purpose, suppress(EtcdtuiError), reader.serving() as cluster:
             if isinstance(cluster, Unknown):
                 return
             mark = ClusterMark.of(cluster)

@@ -25,8 +25,8 @@ PAGE_SIZE, MAX_PAGES = 500, 10
 MAX_EVENTS = 30
 """Maximum number of events shown per poll. A namespace with a crash loop can have hundreds."""
 
-_ROUTINE = {"Unhealthy": "Readiness probe", "FailedScheduling": "unbound immediate"}
-"""The warnings that a pod gets whenever it is started or stopped: their reason, and a part of the message."""
+_ROUTINE = {"Unhealthy": ("Readiness probe", "Startup probe"), "FailedScheduling": ("unbound immediate",)}
+"""The warnings that a pod gets whenever it is started or stopped: their reason, and parts of the message."""
 _STOP_REASONS = ("InspectFailed", "Failed", "BackOff")
 """The kubelet repeats these warnings for as long as a pod has the invalid image name that stops it."""
 _UNBOUND_REASONS = ("ProvisioningFailed", "FailedBinding")
@@ -121,7 +121,7 @@ class KubernetesEvents:
         is_intended = reason in _STOP_REASONS and of.is_stopped_on_purpose(subject)
         severity = Severity.WARNING if item.get("type") == "Warning" and not is_intended else Severity.OK
         text = sanitize(f"{subject}: {reason}: {message}".rstrip(), 240)
-        is_routine = reason in _ROUTINE and _ROUTINE[reason] in message  # text of Kubernetes
+        is_routine = any(part in message for part in _ROUTINE.get(reason, ()))  # text of Kubernetes
         return Event(at, "node", severity, text, routine_for=subject if is_routine else "")
 
 
