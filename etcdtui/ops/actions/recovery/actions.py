@@ -23,9 +23,7 @@ from etcdtui.model.notes import Note, Topic, effect, task, warning
 from etcdtui.model.state.client_access import ROOT
 from etcdtui.model.text import name_list, plural, sanitize
 from etcdtui.ops.actions.access import api_servers as api_access
-from etcdtui.ops.actions.members.steps import why_learners_unsupported
 from etcdtui.ops.actions.recovery.stopped_node import save_database_step
-from etcdtui.ops.arguments.members import QuorumAfterChange
 from etcdtui.ops.arguments.nodes import NodeStopped, StartAll, StartNode
 from etcdtui.ops.arguments.recovery import (
     REVISION_BUMP,
@@ -56,6 +54,7 @@ from etcdtui.ops.shared.recovery import (
 from etcdtui.ops.shared.recovery import steps as recovery_steps
 from etcdtui.ops.shared.recovery.alarms import CLEAR_ALARMS, alarm_notes
 from etcdtui.ops.shared.recovery.restore_source import RestoreSource, restore_source
+from etcdtui.ops.shared.recovery.scale_back import scale_back_task
 from etcdtui.ops.shared.recovery.steps import RESTART_WATCHERS
 from etcdtui.ops.shared.recovery.v2_keys import V2Transfer, directory_option, plan_transfer
 from etcdtui.ops.shared.statefulset.lost_pods import LostOption
@@ -63,7 +62,6 @@ from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import data_of, has_pods, is_managed, offline_tools
 from etcdtui.providers.offline.data_dir import StoredData, find_gap, largest
 from etcdtui.providers.offline.sole_member import SoleMember
-from etcdtui.suggestions import Command
 from etcdtui.user_files import user_path
 
 
@@ -579,12 +577,7 @@ def scale_back_tasks(state: ClusterState) -> Iterator[Note]:
         first = f"add {plural(missing, 'host')} or bring the lost ones back empty"
         yield task(f"before you scale back to {count} voters, {first}", topic=Topic.SCALE_BACK)
     elif count > 1:
-        text, scale = f"scale back to {count} voters", Command.action("scale", voters=count)
-        if why_learners_unsupported(state):
-            # The second member is a voter before it runs. The console asks for this waiver in its review.
-            text += "; without learners, writes fail until the second member runs"
-            scale = replace(scale, flags=("--waive", QuorumAfterChange.check))
-        yield task(text, scale, topic=Topic.SCALE_BACK)
+        yield scale_back_task(state, f"scale back to {count} voters", count, Topic.SCALE_BACK)
 
 
 class FencedOption(Options):

@@ -20,9 +20,9 @@ from etcdtui.ops.engine.safety.closing import lost_dependents
 from etcdtui.ops.engine.safety.service import Dependents, read_dependents
 from etcdtui.ops.shared.clients.dependents import labels, reset_step, wait_step
 from etcdtui.ops.shared.planners.choice import planner_for
+from etcdtui.ops.shared.recovery.scale_back import scale_back_task
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import control_planes
-from etcdtui.suggestions import Command
 
 
 def with_dependents(plan: Plan, provider: Provider, state: ClusterState, done: Sequence[Step] = ()) -> Plan:
@@ -202,7 +202,7 @@ def _after_rebuild(
         archived = {archive.node for archive in all_args(plan.steps, ArchiveData)}
         if stopped := [dependent for dependent in dependents if dependent.node in archived - started]:
             text = f"{labels(stopped)} has no etcd member now; add the members again"
-            tasks.append(task(text, Command.action("scale", voters=len(archived))))
+            tasks.append(scale_back_task(state, text, len(archived)))
         lost = [
             sanitize(row.name) for row in state.rows if (row.node.unreachable if row.node else row.member)
         ]
