@@ -221,6 +221,7 @@ class Shell:
         """Return the session for a command. Raises ProviderError."""
         series = self._series
         connection = self.connection
+        prepared: Future[paramiko.Channel] | None
         if series.early_session is not None:
             prepared, series.early_session = series.early_session, None
         else:
