@@ -112,7 +112,7 @@ class KubeStage(Stage):
 
     def reboot(self, nodes: list[str]) -> None:
         """Delete the pods that exist."""
-        self.place.run("delete", "pod", *nodes, "--grace-period=1", "--ignore-not-found")
+        self.place.delete_pods(*nodes, "--grace-period=1", "--ignore-not-found")
 
     def lose_data(self, node: str) -> None:
         """Delete the data from inside the container.
