@@ -6,7 +6,9 @@ import threading
 import time
 import uuid
 from collections.abc import Callable, Mapping, Sequence
+from concurrent.futures import Future
 from dataclasses import replace
+from functools import partial
 from typing import Any, NamedTuple
 
 from etcdtui import paths
@@ -164,6 +166,8 @@ class ActionService:
         self._asked = ""
         """ID of the plan that the change lock was last checked for."""
         self._lock_verdict = allow()
+        self._early_checks: dict[str, Future[Answer]] = {}
+        """The check of the change lock that began with the last review, by the ID of its plan."""
         self._reviewed_at: dict[str, float] = {}
         """The monotonic time of the last review, by the ID of its plan."""
         self.store = store or PlanStore(paths.plans_dir())
@@ -279,9 +283,29 @@ class ActionService:
             executed=_executed_before(plan, interrupted),
             is_data_checked=action is not None and action.needs_data_check and not plan.mode.continues,
         )
+        self._check_lock_early(plan)
         plan = make_safe(plan, situation)
         self._reviewed_at = {plan.id: time.monotonic()}
         return plan
+
+    def _check_lock_early(self, plan: Plan) -> None:
+        """Read the lock of a remote cluster while the other checks run."""
+        session = self._session
+        if self._lock is not None and session.provider.observer.is_remote and not only_reads(plan.steps):
+            check = partial(engine_lock.check_lock, self._lock, session)
+            self._early_checks = {plan.id: session.tasks.submit("lock", check)}
+
+    def _check_lock(self, plan: Plan, lock: ChangeLock) -> Answer:
+        """Use the early check only if it has found no obstacle, because that may have gone since."""
+        early = self._early_checks.pop(plan.id, None)
+        if (
+            early is not None
+            and not early.cancelled()
+            and (answer := early.result()).ok
+            and not answer.warning
+        ):
+            return answer
+        return engine_lock.check_lock(lock, self._session)
 
     def _continued_by(self, plan: Plan) -> InterruptedPlan | None:
         if not (plan.mode.continues or plan.changed_since):
@@ -379,7 +403,7 @@ class ActionService:
 
         if self._asked != plan.id:
             # Check the lock only once per plan. The check is slow, and the review is redrawn on every poll.
-            self._asked, self._lock_verdict = plan.id, engine_lock.check_lock(self._lock, self._session)
+            self._asked, self._lock_verdict = plan.id, self._check_lock(plan, self._lock)
         return current_answers(all_preconditions(), facts, self._lock_verdict)
 
     def execute(

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import errno
+import math
 import os
 import struct
 from collections.abc import Callable, Iterator, Sequence
@@ -21,8 +22,11 @@ CHUNK = 64 * BLOCK
 Parts = Sequence[tuple[int, int]]
 """Ranges of a file, as (first block, number of blocks)."""
 
-SAMPLES = 16
-"""Blocks that each round of `File.filled` reads. On a remote host, each one costs a process."""
+SECTIONS = 13
+"""Each round of `File.filled` reads one block of each section. On a remote host, each costs a process.
+
+This is the smallest number with which a WAL file of 64 MB takes three rounds.
+"""
 
 
 class File:
@@ -65,9 +69,9 @@ class File:
         start = 0
         span = self.size
         while span > CHUNK:
-            step = max(BLOCK, span // SAMPLES // BLOCK * BLOCK)
-            offsets = range(start, min(start + span, self.size), step)
-            read = self._read([(offset // BLOCK, 1) for offset in offsets])
+            step = math.ceil(span / SECTIONS / BLOCK) * BLOCK
+            offsets = range(start + step, min(start + span, self.size), step)
+            read = self._read([(offset // BLOCK, 1) for offset in offsets]) if offsets else ()
             start = max(
                 (offset for offset, data in zip(offsets, read, strict=True) if any(data)), default=start
             )

@@ -14,6 +14,7 @@ if TYPE_CHECKING:
     from etcdtui.model.health import Finding
     from etcdtui.model.kubernetes.pods import Pod
     from etcdtui.model.leftovers import Survey
+    from etcdtui.model.observed.facts import MemberSettings
     from etcdtui.model.observed.mounts import NodeStorage
     from etcdtui.model.settings.setting import Changes
     from etcdtui.model.state.client_access import ApiClient
@@ -161,6 +162,8 @@ class Inspector(NamedTuple):
     node_access: Callable[[str], NodeAccess] | None = None
     node_config: Callable[[str], NodeConfig] | None = None
     """The configuration for the next start. Never prompts."""
+    next_settings: Callable[[str], MemberSettings] | None = None
+    """A quicker way to the settings of `node_config`. It checks no file, address or binary."""
     running_settings: Callable[[str], Mapping[str, str] | None] = lambda _: None
     """The settings that the running process was started with, or None if none is running."""
     try_settings: Callable[[str, Changes], str] | None = None

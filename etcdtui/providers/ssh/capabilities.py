@@ -27,6 +27,7 @@ if TYPE_CHECKING:
     from etcdtui.model.cluster import ClusterState
     from etcdtui.model.leftovers import Leftover, Survey
     from etcdtui.model.notes import Note
+    from etcdtui.model.observed.facts import MemberSettings
     from etcdtui.model.observed.mounts import NodeStorage
     from etcdtui.model.state.client_access import ApiClient
     from etcdtui.model.state.dependents import Dependent
@@ -147,6 +148,12 @@ class SshReading(_Part):
             for name, shell in shells.items()
             if shell.root is Root.PASSWORD and shell.has_passwordless_root()
         )
+
+    def next_settings(self, node: str) -> MemberSettings:
+        from etcdtui.providers.ssh.host.settings.node_config import read_next_settings
+
+        with (host := self._host(node)).shell.series():
+            return read_next_settings(host)
 
     def node_access(self, node: str) -> NodeAccess:
         from etcdtui.providers.ssh.host.detect.access import host_access

@@ -34,6 +34,7 @@ class Logins(Protocol):
     profile: SshProfile
 
     def require_open(self) -> None: ...
+    def etcd_started(self) -> None: ...
     def connection(self, hops: tuple[Hop, ...]) -> Connection: ...
     def service_settings(self, name: str, host_entry: SshHost) -> ServiceSettings: ...
     def add_note(self, note: str, *, is_warning: bool = False) -> None: ...
@@ -134,6 +135,7 @@ class Inventory:
         host = EtcdHost(
             name, connection, shell, self._logins.service_settings(name, settings), address, connection.hints
         )
+        host.on_start = self._logins.etcd_started
         host.last_process = LastProcess(
             paths.of_profile("processes", self.profile.name, f".{host.record_name}.json")
         )
@@ -210,6 +212,7 @@ class Inventory:
                 added.append(
                     EtcdHost(name, connection, shell, machine.configured, machine.address, None, container)
                 )
+                added[-1].on_start = machine.on_start
                 if machine.id in self.own_tls:
                     self.own_tls[added[-1].id] = self.own_tls[machine.id]
             hosts = (new for old in self.by_id.values() for new in (added if old is machine else [old]))

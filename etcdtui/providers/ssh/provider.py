@@ -109,6 +109,7 @@ class SshProvider(Provider, LoggedIn):
             logs=read,
             node_access=read.node_access,
             node_config=read.node_config,
+            next_settings=read.next_settings,
             running_settings=read.running_settings,
             try_settings=read.try_settings,
             tls_layout=self.tls_layout,
@@ -347,8 +348,12 @@ class SshProvider(Provider, LoggedIn):
         return tuple(events)
 
     def on_change(self, callback: Callable[[], None]) -> None:
-        """Register a callback that runs when a connection is established or lost."""
+        """Register a callback that runs when a connection is established or lost, or etcd has started."""
         self._on_change = callback
+
+    def etcd_started(self) -> None:
+        """Cause a poll, which connects to the new process while its start is still being watched."""
+        self._on_change()
 
     def add_event(self, severity: Severity, text: str) -> None:
         with self._lock:

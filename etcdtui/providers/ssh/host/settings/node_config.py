@@ -7,6 +7,7 @@ import posixpath
 import re
 from collections.abc import Mapping
 from dataclasses import replace
+from typing import NamedTuple
 
 from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError
@@ -32,7 +33,7 @@ from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.kubeadm.files import KUBEADM_FILES, parse_pki
 from etcdtui.providers.ssh.host.service.managers import manager_of
 from etcdtui.providers.ssh.host.settings.addresses import closest_address, host_addresses
-from etcdtui.providers.ssh.host.shared_reads import full_probe
+from etcdtui.providers.ssh.host.shared_reads import full_probe, read_shared
 from etcdtui.providers.ssh.host.tls.content import tls_file
 
 # Arguments: etcd's pid (may be empty), its working directory, then pairs of a kind and a value. The output
@@ -42,26 +43,49 @@ _INSPECT = Script(
 )
 
 
+class _NextStart(NamedTuple):
+    probe: ProbeResult
+    launch: Launch
+    texts: Mapping[str, str]
+    """The configuration files by path."""
+    settings: MemberSettings
+
+
+def read_next_settings(host: Host) -> MemberSettings:
+    """Return the settings of `read_config`, without the problems that only its inspection finds."""
+    return _shared_next_start(host).settings
+
+
+def _shared_next_start(host: Host) -> _NextStart:
+    def read() -> _NextStart:
+        probe = full_probe(host)
+        return _read_next_start(host, probe, host.detection.files)
+
+    return read_shared(host, "next start", read)
+
+
+def _read_next_start(host: Host, probe: ProbeResult, probed_files: Mapping[str, str]) -> _NextStart:
+    texts: dict[str, str] = {}
+    launch = read_launch(host, probe, texts, probed_files)
+    settings = launch.effective()
+    if not launch.is_complete:
+        # A script, a supervisor or a container runtime starts etcd: only the result can be observed.
+        settings = _observed(host.etcd.settings, settings)
+    return _NextStart(probe, launch, texts, settings)
+
+
 def read_config(host: Host, probe: ProbeResult | None = None) -> NodeConfig:
     """Read the configuration without prompting. Raises ProviderError if the settings cannot be read.
 
     Args:
         probe: the result of a full probe that has just run.
     """
-    probed_files: Mapping[str, str] = {}
-    if probe is None:
-        probe = full_probe(host)
-        probed_files = host.detection.files
+    start = _shared_next_start(host) if probe is None else _read_next_start(host, probe, {})
+    probe, launch, texts, settings = start
 
     service = host.etcd
     process, cwd = _process_and_directory(host, probe)
-    texts: dict[str, str] = {}
-    launch = read_launch(host, probe, texts, probed_files)
-    settings = launch.effective()
     argv = launch.argv
-    if not launch.is_complete:
-        # A script, a supervisor or a container runtime starts etcd: only the result can be observed.
-        settings = _observed(service.settings, settings)
     is_contained = service.has_image
     paths = tls_paths(settings)
     items = [(FILE_KINDS[name], path) for name, path in paths.items()]
