@@ -101,7 +101,7 @@ def run(root: Path, quick: bool) -> Iterator[Row]:
             # An open console would take CPU from the peer.
             peer = _with_ssh(config, root / "ours/data/m0.pid", urls, rounds)
 
-    for key, name, goal in (("x", "stop", 0.9), ("s", "start", 1.5), ("r", "restart", 1.3)):
+    for key, name, goal in (("x", "stop", 0.9), ("s", "start", 1.2), ("r", "restart", 1.2)):
         figures = medians(ours[name], peer[name])
         yield Row(f"`{key}`: {name} a member on a host", "one `ssh -J` command", "s", goal, *figures)
         figures = medians(ours[f"review of {name}"], peer["login"])

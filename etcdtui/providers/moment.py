@@ -62,10 +62,16 @@ def end_moment() -> None:
         moment.ends_at = -math.inf
 
 
+def is_sharing() -> bool:
+    """Return whether a moment has begun, and has not ended."""
+    moment = _current.get()
+    return moment is not None and time.monotonic() < moment.ends_at
+
+
 def read_once(key: Hashable, read: Callable[[], T]) -> T:
     """Return the result that this moment has for a key. Outside a moment, always read."""
     moment = _current.get()
-    if moment is None or time.monotonic() >= moment.ends_at:
+    if moment is None or not is_sharing():
         return read()
 
     result: T = moment.reads.get(key, read)

@@ -67,7 +67,7 @@ from etcdtui.ops.shared.interrupted.reviewed_inputs import (
 )
 from etcdtui.ops.shared.interrupted.staleness import changes_since, foreign_nodes
 from etcdtui.ops.shared.interrupted.stored_steps import adapt_stored
-from etcdtui.ops.shared.nodes.read_ahead import moment_of_review
+from etcdtui.ops.shared.nodes.read_ahead import moment_of_first_step, moment_of_review
 from etcdtui.ops.shared.planners.choice import planner_for
 from etcdtui.ops.shared.saved_steps import has_same_steps
 from etcdtui.ops.shared.summary import summarize
@@ -529,6 +529,7 @@ class ActionService:
                 store=self.store,
                 check_data=self._recheck_data if self._has_pods_at_risk(plan) else None,
                 after_steps=judge,
+                read_ahead=lambda: moment_of_first_step(self._session.provider, self._session.state(), plan),
                 clean_up=sweep_after,
             )
 

@@ -11,7 +11,7 @@ import threading
 import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from concurrent.futures import Future
-from contextlib import contextmanager
+from contextlib import AbstractContextManager, contextmanager, nullcontext
 from dataclasses import dataclass, field, replace
 from enum import StrEnum
 from functools import partial
@@ -80,6 +80,7 @@ from etcdtui.ops.engine.safety.transition import is_in_transition
 from etcdtui.ops.engine.verifications import CheckResult, run_check
 from etcdtui.ops.engine.waiting import CHECK_INTERVAL, WaitEnd, wait_for
 from etcdtui.providers.capabilities import has_hosts, has_pods
+from etcdtui.providers.moment import end_moment
 from etcdtui.providers.operation import Operation, observed_by
 from etcdtui.providers.timeouts import extended_timeouts
 from etcdtui.tasks import Tasks, parallel
@@ -155,6 +156,7 @@ class Progress:
 
 
 CleanUp = Callable[[Plan, Context], Sequence[Note]]
+ReadAhead = Callable[[], AbstractContextManager[None]]
 AfterSteps = Callable[[Plan, Sequence[StepResult], ClusterState], None]
 """Gets the plan with the arguments that its executors have recorded, and the steps' results."""
 
@@ -187,6 +189,7 @@ def run(
     store: PlanStore | None = None,
     check_data: Callable[[ClusterState], ClusterState] | None = None,
     after_steps: AfterSteps | None = None,
+    read_ahead: ReadAhead = nullcontext,
     clean_up: CleanUp | None = None,
 ) -> Result:
     """Execute a reviewed plan, blocking until it finishes.
@@ -204,6 +207,7 @@ def run(
         check_data: updates `ClusterState.data_loss` before the first step and before each restart.
         after_steps: is called after the closing check, while the lock is still held.
             After a cancellation, its progress reports raise StepCancelled, which it must catch.
+        read_ahead: begins the moment of the first step, once the locks are held. A further poll ends it.
         clean_up: is called once the plan is done, while the lock is still held. It returns tasks.
 
     Raises:
@@ -229,6 +233,7 @@ def run(
                 executors,
                 check_data,
                 after_steps,
+                read_ahead,
                 clean_up,
             )
             result = run.all(None if only_reads(plan.steps) else lock)
@@ -253,6 +258,7 @@ class _Run:
     executors: Mapping[str, Executor]
     check_data: Callable[[ClusterState], ClusterState] | None = None
     after_steps: AfterSteps | None = None
+    read_ahead: ReadAhead = nullcontext
     clean_up: CleanUp | None = None
     lock: HeldLock | None = None
     index: int = 0
@@ -292,7 +298,8 @@ class _Run:
             with held(lock, self.plan, self.context, self._note_lock, overridden=is_waived) as self.lock:
                 for reason in self.lock.waived:
                     self._waive([replace(refuse(reason), check=Check(CHANGE_LOCK))])
-                self._run_steps()
+                with self.read_ahead():
+                    self._run_steps()
         except GuardRefused as error:
             self.log.write(Phase.REFUSED, result=str(error))
             if error.overridable:
@@ -621,6 +628,8 @@ class _Run:
         return all(node is not None and node.run_state is RunState.STOPPED for node in silent)
 
     def _poll(self, step: Step) -> None:
+        # If the last poll is too old, so are the reads that began with it.
+        end_moment()
         try:
             self.state = self._fresh(settled=True)
         except EtcdtuiError as error:
@@ -709,6 +718,8 @@ class _Run:
                 self._update((*self.plan.steps[: self.index], updated, *self.plan.steps[self.index + 1 :]))
         except EtcdtuiError as error:
             raise self._stopped_by(error, step) from error
+        finally:
+            end_moment()
         return result
 
     def _run_across_losses(self, step: Step) -> StepResult:

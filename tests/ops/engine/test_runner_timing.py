@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import itertools
 import re
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
 from dataclasses import replace
 from pathlib import Path
 from typing import Any
@@ -21,6 +23,7 @@ from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ops.engine.records.store import PlanStore, StepStatus
 from etcdtui.ops.engine.runner import Progress, StepPhase, one_plan_per_cluster
 from etcdtui.ops.engine.verifications import VERIFICATIONS, CheckResult
+from etcdtui.providers.moment import one_moment, read_once
 from etcdtui.providers.operation import Operation
 from tests.ops.engine.timing import START, STOP, WAIT, Cancel, Owned, planned
 from tests.ops.reviews import run
@@ -225,6 +228,29 @@ def test_poll_with_a_silent_voter_is_shared_only_if_its_node_is_stopped(
     cluster.on("node.stop done", lambda: cluster.crash(2, run_state))
 
     assert polls_until_run(cluster, 1) == polls
+
+
+@pytest.mark.parametrize(("poll_time", "reading"), [(0.2, 1), (0.6, 2)], ids=["shared", "slow poll"])
+def test_first_step_uses_an_early_read_only_if_its_poll_is_new(cluster, monkeypatch, poll_time, reading):
+    """The verification never gets a read from before the step."""
+    monkeypatch.setattr(type(cluster.observer), "is_remote", True, raising=False)
+    numbers = itertools.count(1)
+    readings = []
+
+    def read() -> None:
+        readings.append(read_once("data", lambda: next(numbers)))
+
+    @contextmanager
+    def moment() -> Iterator[None]:
+        with one_moment():
+            read()
+            yield
+
+    cluster.on("fresh", lambda: cluster.wait(poll_time)).on("node.stop", read)
+    cluster.on("node.stop done", lambda: cluster.on("fresh", read))
+
+    assert run(planned(cluster), cluster, read_ahead=moment).outcome is DONE
+    assert readings == [1, reading, reading + 1]
 
 
 def test_audit_log_records_each_step_with_its_duration(cluster: Cluster) -> None:

@@ -213,9 +213,14 @@ def _check_out_of_reach(provider: Provider, state: ClusterState, name: str, data
 
 def _force_new_source(provider: Provider, node: str) -> str:
     """Return the file in which force-new-cluster is enabled; empty if it is not. Raises ProviderError."""
-    if not (provider.host_access is not None and provider.inspector.node_config is not None):
+    inspector = provider.inspector
+    if provider.host_access is None or inspector.node_config is None:
         return ""
-    settings = provider.inspector.node_config(node).settings
+
+    if inspector.next_settings is not None:
+        settings = inspector.next_settings(node)
+    else:
+        settings = inspector.node_config(node).settings
     return settings.values[FORCE_NEW_CLUSTER].where if is_enabled(settings, FORCE_NEW_CLUSTER) else ""
 
 

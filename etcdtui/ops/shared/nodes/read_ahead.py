@@ -11,9 +11,11 @@ from contextlib import AbstractContextManager, nullcontext
 from functools import partial
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState
+from etcdtui.ops.arguments.nodes import StartNode
 from etcdtui.ops.engine.action import Action, Reads
+from etcdtui.ops.engine.plan import Plan
 from etcdtui.providers.base import Provider
-from etcdtui.providers.moment import one_moment
+from etcdtui.providers.moment import is_sharing, one_moment
 from etcdtui.providers.progress import report_progress
 
 
@@ -44,7 +46,7 @@ def moment_of_review(
 def reads_for_start(provider: Provider, state: ClusterState, node: Node) -> Reads | None:
     if not node.run_state.has_ended:
         return None
-    settings = _on_each([node], "settings", provider.inspector.node_config)
+    settings = _on_each([node], "settings", provider.inspector.next_settings)
     return settings | _on_each(state.nodes, "data", provider.inspector.inspect_data)
 
 
@@ -56,11 +58,25 @@ def reads_for_restart(provider: Provider, state: ClusterState, node: Node) -> Re
 
 
 def moment_of_start(provider: Provider, state: ClusterState, name: str) -> AbstractContextManager[None]:
-    """Read the settings while the step reads the data. The settings of an only member are not checked."""
+    """Read a node's data and settings at once. The settings of an only member are not checked."""
+    if is_sharing():
+        # The runner has begun the moment.
+        return nullcontext()
+
     node = state.node(name)
     if provider.host_access is None or node is None or not node.run_state.has_ended or len(state.nodes) == 1:
         return nullcontext()
-    return one_moment(_on_each([node], "settings", provider.inspector.node_config).values())
+
+    reads = _on_each([node], "settings", provider.inspector.next_settings)
+    reads |= _on_each([node], "data", provider.inspector.inspect_data)
+    return one_moment(reads.values())
+
+
+def moment_of_first_step(provider: Provider, state: ClusterState, plan: Plan) -> AbstractContextManager[None]:
+    """If a plan begins with a start, read the node while the guards poll. Call it with the locks held."""
+    if plan.steps and plan.steps[0].is_a(StartNode):
+        return moment_of_start(provider, state, plan.steps[0].node)
+    return nullcontext()
 
 
 def _on_each(nodes: Sequence[Node], subject: str, read: Callable[[str], object] | None) -> Reads:
