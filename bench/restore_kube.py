@@ -31,6 +31,8 @@ from tests.support.waiting import wait_until
 
 PODS = ("etcd-0", "etcd-1", "etcd-2")
 VOLUME = "/var/lib/etcd"
+ROUNDS = 7
+"""On both sides, the leader may or may not wait 7 s for a successor that is stopping too."""
 WRITE_INTERVAL = 0.1
 TIMEOUT = 120
 _PUT = b'{"key": "YmVuY2g="}'
@@ -57,7 +59,7 @@ def run(root: Path, quick: bool) -> Iterator[Row]:
             return _longest_gap(urls, partial(restore, place, file))
 
         figures = interleave(
-            partial(outage, _with_etcdtui), partial(outage, _with_kubectl), 1 if quick else 3
+            partial(outage, _with_etcdtui), partial(outage, _with_kubectl), 1 if quick else ROUNDS
         )
     yield Row("time without writes in a restore on 3 pods", "a kubectl script", "s", 1.2, *figures)
 
