@@ -37,7 +37,9 @@ def evaluate(check, state):
     check = Check.of(check)
     plan = Plan("p", "test", "test", state.name, None, (Step("member.add", {}, "add", ""),))
     if cluster := check.args_of(SameCluster):
-        plan = replace(plan, cluster_id=cluster.cluster_id, founds=cluster.founds, place=cluster.place)
+        plan = replace(
+            plan, cluster_id=cluster.cluster_id, founds=cluster.new_cluster_id, place=cluster.place
+        )
     elif check.is_a(MembersPresent):
         plan = replace(plan, member_ids=tuple(check.args["members"]))
     elif check.is_a(SameMembers):

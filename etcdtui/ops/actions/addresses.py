@@ -395,7 +395,7 @@ def _without_quorum(
     plan = make_plan(
         request, CHANGE_ADDRESS.id, "", tuple(steps), notes, recovery.rows, dangerous=True, size=size
     )
-    return replace(plan, founds=recovery.founds, clusters=recovery_steps.held_clusters(pairs, held))
+    return replace(plan, founds=recovery.new_cluster_id, clusters=recovery_steps.held_clusters(pairs, held))
 
 
 def check_no_quorum(_args: NoQuorum, state: ClusterState) -> Answer:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from msgspec import Struct
+from msgspec import Struct, field
 
 from etcdtui.ops.arguments.base import CheckArgs, Lock, StepArgs, Trait
 
@@ -62,7 +62,7 @@ class SameCluster(CheckArgs, frozen=True):
 
     check = "same-cluster"
     cluster_id: int | None
-    founds: int | None = None
+    new_cluster_id: int | None = field(default=None, name="founds")
     place: str = ""
 
 

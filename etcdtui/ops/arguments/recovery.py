@@ -61,8 +61,8 @@ class ArchiveData(_Move, frozen=True):
     verb = "data.shelve"
     traits = Trait.NEEDS_STOPPED_NODE | Trait.NEEDS_CLUSTER_DATA
     makes_way_for: str = ""
-    """The archive that an undo moves back next. Without it, only data of the cluster `founds` is moved."""
-    founds: int = 0
+    """The archive that an undo moves back next. Without it, only data of `new_cluster_id` is moved."""
+    new_cluster_id: int = field(default=0, name="founds")
     earlier: tuple[str, ...] = ()
     """The nodes of the optional steps before this one."""
     tolerated: int | None = None

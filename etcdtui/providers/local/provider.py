@@ -101,7 +101,7 @@ class LocalProvider(Provider, Observer):
         self.settings = settings = LocalSettings(self._cluster)
         self.leftovers = leftovers = LocalLeftovers(self._cluster)
         self.inspector = Inspector(
-            find_leftovers=lambda _may_create_pod: leftovers.find(),
+            find_leftovers=lambda **_: leftovers.find(),
             logs=self,
             node_access=self.node_access,
             node_config=self.node_config,

@@ -56,7 +56,7 @@ class SoleMember:
     """The flags for ``snapshot restore``."""
     token: str = ""
     """The ``--initial-cluster-token`` to use from then on."""
-    founds: int | None = None
+    new_cluster_id: int | None = None
     """The new cluster ID; None if the ID is kept, in which case returning members are rejected as removed."""
     undoable: bool = True
     """Whether there is space to work on a copy."""
@@ -95,14 +95,16 @@ def choose(
         if not peer_urls:
             raise NodeError(f"{node}: its peer URLs were not found in its data", "restore a snapshot instead")
         kept = token
-        founds = None
+        new_cluster_id = None
         if not founders:
             kept = new_token
-            founds = cluster_id([member_id(peer_urls.split(","), new_token)])
+            new_cluster_id = cluster_id([member_id(peer_urls.split(","), new_token)])
         flags = restore_flags(name, founders or {name: peer_urls}, kept)
         undoable = means.copies > 1
         applies = held.replayed > 0
-        return SoleMember(means.tool, tuple(flags), kept, founds, undoable, applies, held.commit, held.size)
+        return SoleMember(
+            means.tool, tuple(flags), kept, new_cluster_id, undoable, applies, held.commit, held.size
+        )
     if sound:
         return SoleMember(token=token, undoable=means.copies > 0, commit=held.commit, size=held.size)
     lacks = "there is no space for a copy of its data"

@@ -155,6 +155,11 @@ class Logs(Protocol):
         """
 
 
+class FindLeftovers(Protocol):
+    def __call__(self, *, may_create_pod: bool) -> Survey:
+        """Search all nodes. Some can only be searched from a helper pod."""
+
+
 class Inspector(NamedTuple):
     """Reads the details of one node on request. None stands for something that such nodes do not have."""
 
@@ -188,8 +193,7 @@ class Inspector(NamedTuple):
     """The connection of the node's Kubernetes API server to this cluster, if any. Reads no private key."""
     pods: Callable[[], Mapping[str, Pod]] | None = None
     """Kubernetes' own account of all pods, by node. Raises ProviderError."""
-    find_leftovers: Callable[[bool], Survey] | None = None
-    """Searches all nodes. The argument says whether it may create helper pods."""
+    find_leftovers: FindLeftovers | None = None
     unlocked_nodes: Callable[[], frozenset[str]] = frozenset
     """The nodes on which more can be read since sudo has accepted a password. Never prompts."""
 
@@ -199,4 +203,4 @@ class Inspector(NamedTuple):
         inspector = self._replace(try_settings=None, inspect_data=inspect)
         if (find := self.find_leftovers) is None:
             return inspector
-        return inspector._replace(find_leftovers=lambda _may_create_pod: find(False))
+        return inspector._replace(find_leftovers=lambda **_: find(may_create_pod=False))

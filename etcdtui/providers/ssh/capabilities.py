@@ -42,7 +42,7 @@ if TYPE_CHECKING:
     from etcdtui.providers.ssh.host.etcd_host import EtcdHost
     from etcdtui.providers.ssh.host.join.provisioning import Provisioning
     from etcdtui.providers.ssh.host.kubeadm.control_plane import ControlPlane
-    from etcdtui.providers.ssh.host.node_lock import NodeLock
+    from etcdtui.providers.ssh.host.node_lock import SshNodeLock
     from etcdtui.providers.ssh.host.releases.versions import Releases
     from etcdtui.providers.tools import Work
 
@@ -210,7 +210,7 @@ class SshLocking(_Part):
 
         return who_locked(self._provider.data_dirs())
 
-    def lock_nodes(self, holder: str, *, force: bool = False) -> NodeLock:
+    def lock_nodes(self, holder: str, *, force: bool = False) -> SshNodeLock:
         """Lock all reachable hosts. Raises NodesLocked or ProviderError."""
         from etcdtui.providers.ssh.host.node_lock import lock_hosts
 

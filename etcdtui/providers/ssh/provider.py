@@ -105,7 +105,7 @@ class SshProvider(Provider, LoggedIn):
         read = parts.SshReading(self)
         self.leftovers = leftovers = parts.SshLeftovers(self)
         self.inspector = Inspector(
-            find_leftovers=lambda _may_create_pod: leftovers.find(),
+            find_leftovers=lambda **_: leftovers.find(),
             logs=read,
             node_access=read.node_access,
             node_config=read.node_config,

@@ -83,7 +83,7 @@ def test_one_node_becomes_a_new_cluster_with_the_old_data(tmp_path: Path, versio
         for name in ("n3", "n2", "n1"):
             provider.plan_kill(name).run()
         result = provider.check_force_new("n1", "a")
-        assert result.undoable and result.founds is None
+        assert result.undoable and result.new_cluster_id is None
         provider.plan_archive("n1", "a").run()
         archived = tmp_path / "aside/n1-a/n1"
         before = _content(archived)
@@ -124,7 +124,7 @@ def test_recovery_knows_members_that_are_only_in_the_wal(tmp_path: Path, version
         assert read_file(tmp_path / "n1/member/snap/db").members == int(added)
         result = provider.check_force_new("n1", "a")
         # A restore with the old cluster ID would not reject the added member, which could overwrite its data.
-        assert bool(result.tool and result.founds is None) != added
+        assert bool(result.tool and result.new_cluster_id is None) != added
         provider.plan_archive("n1", "a").run()
         provider.plan_copy("n1", "a").run()
         provider.start_node("n1")

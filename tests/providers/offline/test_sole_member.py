@@ -29,7 +29,7 @@ def chosen(held: StoredData, means: RecoveryTools) -> SoleMember:
 @pytest.mark.parametrize("means", [MEANS, OLD])
 def test_cluster_with_its_original_members_keeps_its_id(means: RecoveryTools) -> None:
     result = chosen(AS_FOUNDED, means)
-    assert (result.founds, result.token, result.tool) == (None, TOKEN, "/usr/bin/etcdutl")
+    assert (result.new_cluster_id, result.token, result.tool) == (None, TOKEN, "/usr/bin/etcdutl")
     given = result.flags[result.flags.index("--initial-cluster") + 1]
     assert sorted(part.split("=")[1] for part in given.split(",")) == [url for (url,) in URLS]
     assert "n1=http://10.0.0.1:2380" in given.split(",")
@@ -47,9 +47,9 @@ def test_cluster_with_its_original_members_keeps_its_id(means: RecoveryTools) ->
 def test_changed_membership_never_reuses_an_id_known_to_removed_members(held: StoredData) -> None:
     """Otherwise a removed member could overwrite the data of a member that does not know it."""
     kept = chosen(held, MEANS)
-    assert (kept.tool, kept.founds, kept.token) == ("", None, TOKEN)
+    assert (kept.tool, kept.new_cluster_id, kept.token) == ("", None, TOKEN)
     new = chosen(held, OLD)
-    assert new.founds == cluster_id([member_id(URLS[0], "new")]) != held.cluster_id
+    assert new.new_cluster_id == cluster_id([member_id(URLS[0], "new")]) != held.cluster_id
     assert new.token == "new"
 
 

@@ -160,7 +160,7 @@ def plan_restore(request: Request) -> Plan:
         *rebuild.staging,
         *planner_for(provider).stop_for_rebuild(pairs),
         *rebuild.steps,
-        *compare_steps(rebuild.founds, source, bump),
+        *compare_steps(rebuild.new_cluster_id, source, bump),
         *forget_steps(path),
     )
     admin = read_admin_data(path)
@@ -169,7 +169,7 @@ def plan_restore(request: Request) -> Plan:
         *source.notes,
         *(warning(f"{record.sentence()}: this restore replaces it") for record in request.state.unfinished),
         *alarm_notes(admin.alarms),
-        *restore_notes(rebuild.founds, pairs),
+        *restore_notes(rebuild.new_cluster_id, pairs),
         recovery_steps.bump_note(bool(bump) and recovery_steps.tools_can_bump(provider, names)),
     )
     change = f"{path.name} into a new cluster on {name_list(names)}"
@@ -179,7 +179,7 @@ def plan_restore(request: Request) -> Plan:
         closing=f"Restored {change}",
     )  # fmt: skip
     clusters = recovery_steps.held_clusters(pairs, held)
-    plan = replace(plan, founds=rebuild.founds, undone_before=first_start(steps), clusters=clusters)
+    plan = replace(plan, founds=rebuild.new_cluster_id, undone_before=first_start(steps), clusters=clusters)
     return plan if admin.users is None else _with_api_access(request, plan, admin.users)
 
 
@@ -203,7 +203,7 @@ def _with_api_access(request: Request, plan: Plan, users: lockout.Users) -> Plan
     return replace(plan, steps=steps, notes=(*plan.notes, warning(problem), *notes))
 
 
-def compare_steps(founds: int, source: RestoreSource, bump: int) -> tuple[Step, ...]:
+def compare_steps(new_cluster_id: int, source: RestoreSource, bump: int) -> tuple[Step, ...]:
     """Return the steps that compare the new members with each other and with the snapshot."""
     saved = source.status.revision
     origin = source.origin
@@ -212,21 +212,22 @@ def compare_steps(founds: int, source: RestoreSource, bump: int) -> tuple[Step, 
     # An empty store is at revision 1, but its snapshot records 0, which etcd would interpret as "latest".
     revisions = [*([saved + bump] if bump else []), max(saved, 1)]
     keys = origin.keys if origin is not None else None
-    return compare_step(), count_step(founds, keys, revisions, source.path)
+    return compare_step(), count_step(new_cluster_id, keys, revisions, source.path)
 
 
-def restore_notes(founds: int, pairs: tuple[Pair, ...]) -> tuple[Note | str, ...]:
+def restore_notes(new_cluster_id: int, pairs: tuple[Pair, ...]) -> tuple[Note | str, ...]:
     """Describe the effects of restoring a snapshot on these nodes."""
     return (
-        _new_cluster_sentence(founds, pairs),
+        _new_cluster_sentence(new_cluster_id, pairs),
         _OUTAGE,
         _UNDO,
     )
 
 
-def _new_cluster_sentence(founds: int, pairs: tuple[Pair, ...]) -> str:
+def _new_cluster_sentence(new_cluster_id: int, pairs: tuple[Pair, ...]) -> str:
     voters = plural(len(pairs), "voter")
-    return f"creates a new cluster, {founds:x}, with {voters} and new member IDs; client URLs do not change"
+    text = f"creates a new cluster, {new_cluster_id:x}, with {voters} and new member IDs"
+    return f"{text}; client URLs do not change"
 
 
 _OUTAGE = effect(
@@ -349,7 +350,7 @@ class Recovery:
     steps: tuple[Step, ...]
     """The steps for the stopped nodes."""
     notes: tuple[Note | str, ...]
-    founds: int | None
+    new_cluster_id: int | None
     size: int
     rows: tuple[EndpointRow, ...] = ()
     """The members that keep their ID."""
@@ -398,7 +399,7 @@ def plan_recover_quorum(request: Request) -> Plan:
         closing=f"Quorum recovered from {name}{revision}",
     )  # fmt: skip
     clusters = recovery_steps.held_clusters(pairs, held)
-    return replace(plan, founds=recovery.founds, undone_before=first_start(steps), clusters=clusters)
+    return replace(plan, founds=recovery.new_cluster_id, undone_before=first_start(steps), clusters=clusters)
 
 
 def require_survivor_mounted(provider: Provider, pairs: tuple[Pair, ...], survivor: str) -> None:
@@ -438,13 +439,13 @@ def _rebuild_from(
     rebuild = recovery_steps.rebuild(request, pairs, path, token, REVISION_BUMP, v2, has_snapshot=False)
     steps = (save, *rebuild.steps, compare_step(), maintenance_steps.verify_writes_step(request.plan_id))
     notes = (
-        _new_cluster_sentence(rebuild.founds, pairs),
+        _new_cluster_sentence(rebuild.new_cluster_id, pairs),
         f"the database of {sanitize(node)} is saved as {path}",
         _UNDO,
         recovery_steps.bump_note(recovery_steps.tools_can_bump(request.provider, names)),
     )
     stops = planner_for(request.provider).stop_for_rebuild(pairs, healthy=False)
-    return Recovery(stops, steps, notes, rebuild.founds, largest(held.values()))
+    return Recovery(stops, steps, notes, rebuild.new_cluster_id, largest(held.values()))
 
 
 def force_new_cluster(
@@ -454,14 +455,14 @@ def force_new_cluster(
     provider, (row, node) = request.provider, chosen
     survivor = offline_tools(provider).check_force_new(node.name, request.plan_id)
     data = held.get(node.name)
-    founds = survivor.founds
+    new_cluster_id = survivor.new_cluster_id
     others = [pair for pair in pairs if pair[1].name != node.name]
     survivor_clusters = recovery_steps.held_clusters([chosen], {node.name: data} if data else {})
     if survivor_clusters and request.state.cluster_id not in (None, *survivor_clusters):
         # The other nodes have formed a cluster with other IDs, so its member list does not apply.
         row = None
         others = [(None, other) for _, other in others]
-        founds = founds or survivor_clusters[0]
+        new_cluster_id = new_cluster_id or survivor_clusters[0]
     start = nodes.start_step(provider, row, node, wait=False, guard=False)
     steps = (
         *v2.steps,
@@ -481,8 +482,10 @@ def force_new_cluster(
     )
     stops = planner_for(provider).stop_for_rebuild([*others, (row, node)], healthy=False)
     notes = _sole_member_notes(request, node, others, survivor)
-    keeps_id = survivor.founds is None
-    return Recovery(stops, steps, notes, founds, survivor.size, (row,) if row and keeps_id else (), keeps_id)
+    keeps_id = survivor.new_cluster_id is None
+    return Recovery(
+        stops, steps, notes, new_cluster_id, survivor.size, (row,) if row and keeps_id else (), keeps_id
+    )
 
 
 def _copy_step(request: Request, node: Node, survivor: SoleMember, v2: V2Transfer) -> Step:
@@ -551,7 +554,7 @@ def _sole_member_notes(
     name = sanitize(node.name)
     rest = name_list(other.name for _, other in others)
     stopped = f"; stopped, with archived data: {rest}" if rest else ""
-    identity = "the same ID" if survivor.founds is None else f"a new ID, {survivor.founds:x},"
+    identity = "the same ID" if survivor.new_cluster_id is None else f"a new ID, {survivor.new_cluster_id:x},"
     return (
         effect(
             f"automatic if {name} does not start alone; not possible once it takes writes",

@@ -161,7 +161,7 @@ def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan
         *with_guard([*stops, confirm], needed),
         *rebuild.steps,
         compare_step(),
-        count_step(rebuild.founds, rescued.keys, [last_revision + REVISION_BUMP, rescued.revision]),
+        count_step(rebuild.new_cluster_id, rescued.keys, [last_revision + REVISION_BUMP, rescued.revision]),
     )
     if v2.loss and rescued.v2_keys:
         rescued = rescued.with_loss("the v2 keys cannot be kept completely")
@@ -175,7 +175,7 @@ def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan
         *copies.describe_others(choice),
         *recovery_steps.absent_notes(request),
         f"the snapshot is {path}",
-        *recovery_actions.restore_notes(rebuild.founds, pairs),
+        *recovery_actions.restore_notes(rebuild.new_cluster_id, pairs),
         recovery_steps.bump_note(is_bumped=True),
     )
     change = f"{plural(rescued.keys, 'key')} from {sanitize(best)} ({rescued.verdict})"
@@ -185,7 +185,7 @@ def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan
     )  # fmt: skip
     clusters = tuple(sorted({result.cluster_id for result in results.values()} - {0}))
     first_start = recovery_actions.first_start(steps)
-    return replace(plan, founds=rebuild.founds, undone_before=first_start, clusters=clusters)
+    return replace(plan, founds=rebuild.new_cluster_id, undone_before=first_start, clusters=clusters)
 
 
 @executor(ConfirmSalvage)

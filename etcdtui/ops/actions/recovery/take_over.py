@@ -396,7 +396,7 @@ def _move_back_steps(request: Request, record: OperationRecord, copies: Sequence
 
 
 def _new_id(copy: _Copies, record: OperationRecord) -> int:
-    """Return `ArchiveData.founds`. A survivor without an archive has the only copy, and must not be moved."""
+    """Return `ArchiveData.new_cluster_id`. A survivor without an archive has the only copy, and stays."""
     return (
         copy.current.cluster_id if record.new_cluster_id and not copy.is_archived else record.new_cluster_id
     )

@@ -54,7 +54,7 @@ def _same_cluster(args: SameCluster, state: ClusterState) -> Answer:
     seen = state.cluster_id
     if was_recreated(args.place, state.location):
         return refuse(f"the plan is for another cluster named {sanitize(state.name)}")
-    if seen is not None and seen == args.founds:
+    if seen is not None and seen == args.new_cluster_id:
         return allow(f"cluster {seen:x} is the one that the plan creates")
     if planned is None or seen is None:
         return allow("cluster ID unknown: no endpoint is responding" if seen is None else "")

@@ -29,7 +29,7 @@ def survey(provider: Provider, state: ClusterState, *, may_create_pod: bool = Tr
         hint = provider.observer.reach_hint()
         raise NotOffered(f"{provider.name}: this profile has no access to the nodes' files", hint)
 
-    found = provider.inspector.find_leftovers(may_create_pod)
+    found = provider.inspector.find_leftovers(may_create_pod=may_create_pod)
     records = merge_records(record for node in state.nodes for record in node.operations)
     leftovers = [*found.leftovers, *(record_leftover(record, state) for record in records)]
     leftovers = [_judged(leftover, state) for leftover in leftovers]
@@ -54,7 +54,7 @@ def describe_remaining(provider: Provider, dismissed: InterruptedPlan) -> list[s
     if find is None or required_lock(steps) is not Lock.NODES:
         return []
 
-    found = or_unread(provider.name, lambda: find(True))
+    found = or_unread(provider.name, lambda: find(may_create_pod=True))
     lines = []
     for leftover in found.leftovers:
         if leftover.kind.blocks:

@@ -415,7 +415,7 @@ def _against_archive(facts: Facts, move: ArchiveData, copy: DataCopy) -> Side | 
 
     archive = facts.reader(CopyReader).directory(move.node, archive_id)
     is_back = isinstance(archive.copy, DataCopy) and archive.copy.data.empty
-    if move.makes_way_for and is_back and copy.data.cluster_id != move.founds:
+    if move.makes_way_for and is_back and copy.data.cluster_id != move.new_cluster_id:
         # The step leaves the old data in place.
         return None
     return facts.reader(CopyReader).own_writes(facts.reader(CopyReader).directory(move.node), archive)

@@ -63,7 +63,7 @@ def _has_old_data(args: ArchiveData, provider: Provider) -> bool:
     """Return whether someone else has moved the archive back. Raises ProviderError."""
     if data_of(provider).archive_files(args.node, args.makes_way_for).list():
         return False
-    return stored_cluster_id(data_of(provider).data_files(args.node)) not in (0, args.founds)
+    return stored_cluster_id(data_of(provider).data_files(args.node)) not in (0, args.new_cluster_id)
 
 
 @executor(UnarchiveData)

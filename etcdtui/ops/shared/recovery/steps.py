@@ -251,9 +251,13 @@ def revert_settings_step(node: str, archive_id: str) -> Step:
     return Step.of(RevertStartSettings(node, archive_id), title, call)
 
 
-def make_way_step(provider: Provider, node: Node, archive_id: str, suffix: str, founds: int = 0) -> Step:
+def make_way_step(
+    provider: Provider, node: Node, archive_id: str, suffix: str, new_cluster_id: int = 0
+) -> Step:
     """Return the step that archives the new data of a node, so that an archive can be moved back."""
-    args = ArchiveData(node.name, f"{archive_id}-{suffix}", makes_way_for=archive_id, founds=founds)
+    args = ArchiveData(
+        node.name, f"{archive_id}-{suffix}", makes_way_for=archive_id, new_cluster_id=new_cluster_id
+    )
     return replace(archive_step(provider, node, args.archive_id).with_args(args), undo=None)
 
 
@@ -268,7 +272,7 @@ class ClusterRebuild:
     """The slow part of each restore, if it can run before the nodes are stopped."""
     steps: tuple[Step, ...]
     """The steps for the stopped nodes."""
-    founds: int
+    new_cluster_id: int
     """ID of the new cluster."""
 
 
@@ -293,12 +297,12 @@ def rebuild(
     """
     provider = request.provider
     urls = {node.name: peer_urls(provider, row, node) for row, node in pairs}
-    founds = cluster_id(member_id(node_urls, token) for node_urls in urls.values())
+    new_cluster_id = cluster_id(member_id(node_urls, token) for node_urls in urls.values())
     members = {name: ",".join(node_urls) for name, node_urls in urls.items()}
     restores = {
         name: RestoreNode(name, str(path), members, token, bump, staged=True, v2=v2.path) for name in urls
     }
-    healthy = NewClusterHealthy(founds, len(pairs))
+    healthy = NewClusterHealthy(new_cluster_id, len(pairs))
     timeout = provider.timeouts.new_cluster
     staging = StageRestore("", str(path), members, token, bump)
     stage = _stage_step(provider, staging)
@@ -308,16 +312,16 @@ def rebuild(
         *v2.steps,
         *(() if is_early else (stage,)),
         *(archive_step(provider, node, request.plan_id) for _, node in pairs),
-        *(_restore_step(request, node, restores[node.name], founds) for _, node in pairs),
+        *(_restore_step(request, node, restores[node.name], new_cluster_id) for _, node in pairs),
         *planner_for(provider).start_rebuilt(pairs, token),
-        wait_step(f"wait until the new cluster {founds:x} is healthy", healthy, timeout),
+        wait_step(f"wait until the new cluster {new_cluster_id:x} is healthy", healthy, timeout),
         CLEAR_ALARMS,
         *statefulset.archive_former_steps(provider, request.plan_id),
     )
     if is_early:
-        return ClusterRebuild((stage,), steps, founds)
+        return ClusterRebuild((stage,), steps, new_cluster_id)
     beside_pods = statefulset.early_staging_steps(pairs, staging) if has_snapshot else ()
-    return ClusterRebuild(beside_pods, steps, founds)
+    return ClusterRebuild(beside_pods, steps, new_cluster_id)
 
 
 def unstage_step(provider: Provider, names: tuple[str, ...]) -> Step:
@@ -331,13 +335,13 @@ def _stage_step(provider: Provider, args: StageRestore) -> Step:
     return Step.of(args, f"prepare the restored data on {names}", plan_stage(provider, args), undo=undo)
 
 
-def _restore_step(request: Request, node: Node, args: RestoreNode, founds: int) -> Step:
+def _restore_step(request: Request, node: Node, args: RestoreNode, new_cluster_id: int) -> Step:
     return Step.of(
         args,
         f"restore the snapshot on {sanitize(node.name)}",
         plan_restore(request.provider, args),
         guards=(NodeStopped(node.name),),
-        undo=make_way_step(request.provider, node, request.plan_id, "restored", founds),
+        undo=make_way_step(request.provider, node, request.plan_id, "restored", new_cluster_id),
     )
 
 

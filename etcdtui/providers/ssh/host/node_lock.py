@@ -27,7 +27,7 @@ _SCRIPT = Script(
 
 
 @dataclass(frozen=True, slots=True)
-class NodeLock:
+class SshNodeLock:
     """The locks on a cluster's hosts, each held by a remote command."""
 
     commands: tuple[Background, ...]
@@ -41,7 +41,7 @@ class NodeLock:
             command.close()
 
 
-def lock_hosts(data_dirs: Mapping[EtcdHost, str], holder: str, *, force: bool) -> NodeLock:
+def lock_hosts(data_dirs: Mapping[EtcdHost, str], holder: str, *, force: bool) -> SshNodeLock:
     """Lock all reachable hosts. Two consoles exclude each other if they both reach at least one host.
 
     Raises NodesLocked if a host is already locked, or ProviderError if no host can be locked.
@@ -50,7 +50,7 @@ def lock_hosts(data_dirs: Mapping[EtcdHost, str], holder: str, *, force: bool) -
         data_dirs: each host's data directory. It names the lock, because a host can run several clusters.
     """
     answers = _ask_all(data_dirs, "force" if force else "take", holder)
-    held = NodeLock(tuple(command for command, words in answers if words[0] == "held"))
+    held = SshNodeLock(tuple(command for command, words in answers if words[0] == "held"))
     if taken := _taken(answers):
         held.release()
         raise taken

@@ -379,7 +379,7 @@ def test_cluster_is_rebuilt_from_a_snapshot() -> None:
         "alarm.clear",
     ]  # fmt: skip
     wait = made.steps[-2].verify
-    assert wait is not None and wait.args == {"cluster_id": made.founds, "members": 2}
+    assert wait is not None and wait.args == {"cluster_id": made.new_cluster_id, "members": 2}
     restored = made.steps[2]
     assert restored.args["initial_cluster"] == {"n1": peer(1), "n2": peer(2)}
     # The undo archives the restored data and has no undo of its own.
