@@ -206,7 +206,7 @@ def test_plan_is_refused_if_a_disk_filled_up_after_the_review(saved: Path) -> No
     running = RunningChecks(
         PRECONDITIONS, lambda plan, state: facts_of(plan, Request(state, disks)), time.monotonic()
     )
-    (refusal,) = running.before_step(plan, 0, simple(3)).refusals
+    (refusal,) = running.ask_nodes(plan, 0, simple(3)).refusals
     assert "n1: /data has 20 MB free" in refusal.reason
 
 
