@@ -207,7 +207,16 @@ def _unplanned(_: Request) -> Plan:
 
 def _action(action_id: str, title: str, key: str, text: str, *fields: Field) -> Action:
     scope = Scope.NODE if action_id.endswith("-node") else Scope.CLUSTER
-    return Action(id=action_id, title=title, key=key, help=text, scope=scope, plan=_unplanned, fields=fields)
+    return Action(
+        id=action_id,
+        title=title,
+        key=key,
+        help=text,
+        scope=scope,
+        plan=_unplanned,
+        fields=fields,
+        is_for_down_node=action_id == "start-node",
+    )
 
 
 ACTIONS = (

@@ -7,6 +7,7 @@ from dataclasses import replace
 import pytest
 
 from etcdtui.model.cluster import Alarm, ClusterState, RunState, State
+from etcdtui.ops import registry
 from etcdtui.ops.registry import ACTIONS
 from etcdtui.ui.keymap import effective_keys
 from etcdtui.ui.rendering.cluster import header_lines
@@ -119,6 +120,11 @@ def test_footer_starts_with_the_key_that_fixes_the_problem() -> None:
     assert "pause" not in text and " s start" not in text and "x stop" in text
     # Rare and dangerous actions are left out of the footer.
     assert "kill" not in footer(healthy(), 500) and "stop all" not in footer(healthy(), 500)
+
+
+def test_only_start_and_replace_go_to_the_member_that_is_down() -> None:
+    chosen = {action.id for action in registry.ACTIONS if action.is_for_down_node}
+    assert chosen == {"start-node", "replace-member"}
 
 
 async def test_s_starts_the_member_that_is_down_while_another_one_is_selected() -> None:
