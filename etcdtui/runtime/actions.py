@@ -8,7 +8,7 @@ import uuid
 from collections.abc import Callable, Mapping, Sequence
 from concurrent.futures import Future
 from dataclasses import replace
-from functools import partial
+from functools import cache, partial
 from typing import Any, NamedTuple
 
 from etcdtui import paths
@@ -314,7 +314,7 @@ class ActionService:
 
     def _preconditions(self, plan: Plan, interrupted: InterruptedPlan | None) -> RunningChecks:
         session = self._session
-        unreadable_records = tuple(held_before.unreadable(session.state()))
+        unreadable_records = cache(lambda: tuple(held_before.unreadable(session.state())))
 
         def facts_of(current: Plan, state: ClusterState) -> Facts:
             request = Request(state, session.provider, reader=session.reader, scan=session.scan)
@@ -325,7 +325,7 @@ class ActionService:
                 request,
                 interrupted=interrupted,
                 executed=executed,
-                unreadable_records=unreadable_records,
+                unreadable_records=unreadable_records(),
             )
 
         return RunningChecks(all_preconditions(), facts_of, self._reviewed_at.get(plan.id))

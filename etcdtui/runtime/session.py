@@ -254,7 +254,11 @@ class Session:
         """
         del is_repeat
         self.start()
-        state = self._poller.fresh(timeout, not_before=not_before, compare_all=compare_all)
+        # No check of a plan needs the metrics, and the scrape of a started member opens new connections.
+        with_metrics = compare_all or not self._running_plan
+        state = self._poller.fresh(
+            timeout, not_before=not_before, compare_all=compare_all, with_metrics=with_metrics
+        )
         self._keep_latest(state)
         return self._operations.mark(state)
 
@@ -728,5 +732,5 @@ def _is_planned_outage(state: ClusterState) -> bool:
 def _outline(state: ClusterState) -> object:
     """Return the facts that a plan waits for, without the figures that every write changes."""
     endpoints = [(row.key, row.state) for row in state.rows]
-    nodes = [(node.name, node.run_state, node.pid, node.run) for node in state.nodes]
+    nodes = [(node.name, node.run_state, node.pid, node.run, node.brief) for node in state.nodes]
     return endpoints, nodes, state.members

@@ -21,12 +21,12 @@ from typing import Any, cast
 
 import pytest
 
-from etcdtui.errors import Refused, Unreachable
+from etcdtui.errors import EtcdtuiError, Refused, Unreachable
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.values import HashKv, KeyValue
 from etcdtui.model.cluster import ClusterState, Member, Node, Reading, RunState
 from etcdtui.ops.actions.members import executors as membership
-from etcdtui.ops.engine import link, lock, plan_log, runner, waiting
+from etcdtui.ops.engine import link, lock, plan_log, recent_poll, runner, waiting
 from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ops.engine.safety import closing
@@ -89,7 +89,10 @@ class ClockTasks:
 
     def submit(self, _name: str, work: Call) -> Future[object]:
         done = Future[object]()
-        done.set_result(work())
+        try:
+            done.set_result(work())
+        except EtcdtuiError as error:
+            done.set_exception(error)
         return done
 
     def close(self, timeout: float) -> None:
@@ -433,7 +436,7 @@ TTL = 15
 @pytest.fixture
 def clock(monkeypatch: pytest.MonkeyPatch) -> Clock:
     made = Clock()
-    for module in (runner, link, waiting, closing, plan_log, lock, membership):
+    for module in (runner, link, waiting, closing, plan_log, recent_poll, lock, membership):
         monkeypatch.setattr(module, "time", made)
         monkeypatch.setattr(module, "threading", made, raising=False)
     monkeypatch.setattr(lock, "Tasks", lambda _owner: ClockTasks(made))

@@ -12,7 +12,7 @@ import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import Future
 from dataclasses import dataclass, replace
-from typing import TypeVar
+from typing import NamedTuple, TypeVar
 
 from etcdtui.config.profiles import ChangeLock
 from etcdtui.debug_log import log_error, suppress
@@ -40,7 +40,7 @@ from etcdtui.ops.engine.records.audit import who
 from etcdtui.providers.base import Provider, boottime
 from etcdtui.providers.parts import nodes as parts
 from etcdtui.providers.process_identity import ProcessIdentity
-from etcdtui.tasks import Tasks
+from etcdtui.tasks import Tasks, parallel
 
 REQUEST_TIMEOUT = 1.5
 """Timeout in seconds for each lock request to etcd."""
@@ -236,6 +236,8 @@ def _taken_hint(kv: KeyValue, holder: LockOwner, key: str) -> str:
 
 ELECTION_WAIT = 4.0
 """Seconds to retry lock requests while enough voters respond, for example during an election."""
+CONFIRMED_FOR = 1.0
+"""Seconds for which a read that has found the plan's own lock spares the next step another one."""
 _RETRY_INTERVAL = 0.2
 _MAX_ATTEMPTS = 5
 UNPROTECTED = "other consoles can make changes meanwhile"
@@ -249,6 +251,11 @@ class LockUnknown(GuardRefused):
 
 class _Taken(GuardRefused):
     """Another owner holds the lock."""
+
+
+class _Lease(NamedTuple):
+    id: int = 0
+    requested_at: float = 0.0
 
 
 def check_lock(lock: ChangeLock, context: Context) -> Answer:
@@ -367,8 +374,9 @@ class HeldLock:
         self._asked = 0.0
         self._tasks = Tasks("plan")
         self._renewal: Future[None] | None = None
-        self._early_read: Future[bool] | None = None
-        """Whether the key was free while the nodes were being locked."""
+        self._early_lease: Future[_Lease] | None = None
+        """The lease that is requested while the nodes are being locked."""
+        self._confirmation: Future[bool] | None = None
 
     # -- called by the runner --------------------------------------------------------------
 
@@ -382,7 +390,7 @@ class HeldLock:
         problem = _unwritable(state)
         self._began_without = bool(problem)
         if self._nodes.wanted and not problem and self._context.provider.observer.is_remote:
-            self._early_read = self._tasks.submit("lock", self._is_known_to_be_free)
+            self._early_lease = self._tasks.submit("lock", self._grant)
         if problem or self._nodes.wanted:
             self._take_nodes(overridden)
         if problem and state.leader_id is None:
@@ -438,7 +446,7 @@ class HeldLock:
         Args:
             state: a freshly polled cluster state.
         """
-        if not self._lock.enabled or boottime() - self._asked < 1.0:
+        if not self._lock.enabled or boottime() - self._asked < CONFIRMED_FOR:
             return ""
         if _unwritable(state):
             return self._check_nodes()
@@ -456,6 +464,13 @@ class HeldLock:
                 self._give_up(error)
         return ""
 
+    def confirm_ahead(self, state: ClusterState) -> None:
+        """Read the key of a remote cluster in the background, so that `check` need not wait for it."""
+        is_due = self._lease and boottime() - self._asked >= CONFIRMED_FOR / 2
+        is_idle = self._confirmation is None or self._confirmation.done()
+        if is_due and is_idle and self._context.provider.observer.is_remote and not _unwritable(state):
+            self._confirmation = self._tasks.submit("lock", self._is_ours)
+
     def _check_nodes(self) -> str:
         try:
             self._nodes.take()
@@ -465,9 +480,11 @@ class HeldLock:
 
     def release(self) -> None:
         """Release the lock. If that fails, the lock expires with its lease."""
-        self._nodes.release()
+        parallel("unlock", lambda release: release(), (self._nodes.release, self._release_key))
+
+    def _release_key(self) -> None:
         self._tasks.close(_timeout(self._context) + 1)
-        lease = self._lease
+        lease = self._lease or self._take_early_lease().id
         self._lease = 0
         if lease and not _unwritable(self._context.state()):
             self._revoke(lease)
@@ -476,42 +493,57 @@ class HeldLock:
 
     def _confirm(self) -> None:
         """Check that the plan still holds the lock, and retake it if free. Raises _Taken or EtcdError."""
+        if not self._is_ours():
+            self._take()
+
+    def _is_ours(self) -> bool:
+        """Return whether the key is the plan's own, and if so, note the time. Raises EtcdError."""
+        sent = boottime()
         kv, holder = find(self._context, self._lock.key)
-        if kv is not None and holder == self._holder and kv.lease == self._lease:
-            self._asked = boottime()
-            return
-        self._take()
+        if kv is None or holder != self._holder or kv.lease != self._lease:
+            return False
+        self._asked = sent
+        return True
 
     def _take(self) -> None:
         """Write the key if the lock is free or stale. Raises _Taken or EtcdError."""
         key = self._lock.key.encode()
         value = self._holder.encode()
-        lease = 0
-        for _ in range(_MAX_ATTEMPTS):
-            kv, holder = self._find_for_write()
+        lease = self._take_early_lease()
+        if lease.id and boottime() - lease.requested_at > self._lock.ttl / 3:
+            # Locking the nodes has taken so long that the lease could expire before its first renewal.
+            self._revoke(lease.id)
+            lease = _Lease()
+
+        for attempt in range(_MAX_ATTEMPTS):
+            # With a lease at hand, the write itself shows whether the key is free.
+            kv, holder = (None, None) if lease.id and not attempt else find(self._context, self._lock.key)
             if kv is not None and holder is not None and holder != self._holder and not self._stale(holder):
-                self._revoke(lease)
+                self._revoke(lease.id)
                 raise _Taken(
                     holder.sentence(remaining(self._context, kv)), _taken_hint(kv, holder, self._lock.key)
                 )
-            sent = boottime()
-            lease = lease or ask(
-                self._context, lambda api: api.lease_grant(self._lock.ttl, _timeout(self._context))
-            )
-            if self._put(key, value, 0 if kv is None else kv.mod_revision, lease):
-                self._lease, self._renewed_at, self._asked = lease, sent, boottime()
+            lease = lease if lease.id else self._grant()
+            if self._put(key, value, 0 if kv is None else kv.mod_revision, lease.id):
+                self._lease, self._renewed_at, self._asked = lease.id, lease.requested_at, boottime()
                 self._start_renewal()
                 self._note(f"{self._lock.key} is held until the plan ends")
                 return
-        self._revoke(lease)
+        self._revoke(lease.id)
         raise EtcdError(f"the lock {sanitize(self._lock.key)} keeps changing owners")
 
-    def _find_for_write(self) -> tuple[KeyValue | None, LockOwner | None]:
-        """Like `find`, but the first answer may be the early one. The write fails if that is outdated."""
-        early, self._early_read = self._early_read, None
-        if early is not None and early.done() and early.result():
-            return None, None
-        return find(self._context, self._lock.key)
+    def _grant(self) -> _Lease:
+        sent = boottime()
+        granted = ask(self._context, lambda api: api.lease_grant(self._lock.ttl, _timeout(self._context)))
+        return _Lease(granted, sent)
+
+    def _take_early_lease(self) -> _Lease:
+        """Return the early lease, only once. If its request has failed, the next one reports why."""
+        early, self._early_lease = self._early_lease, None
+        if early is not None:
+            with suppress(EtcdError):
+                return early.result()
+        return _Lease()
 
     def _stale(self, holder: LockOwner) -> bool:
         """Return whether a lock is abandoned: its process has exited, or the key is left over in old data.

@@ -70,6 +70,7 @@ from etcdtui.ops.engine.plan import (
 )
 from etcdtui.ops.engine.plan_log import PlanLog
 from etcdtui.ops.engine.preconditions import RunningChecks
+from etcdtui.ops.engine.recent_poll import MAX_POLL_AGE, is_reusable
 from etcdtui.ops.engine.records.audit import Phase
 from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.engine.safety import node_records
@@ -112,10 +113,8 @@ def one_plan_per_cluster(plan: Plan) -> Iterator[None]:
                 del _holders[key]
 
 
-MAX_POLL_AGE = 0.5
-"""If reading the nodes takes more seconds than this, the live ones get a new poll."""
 MAX_STEP_GAP = 0.05
-"""If checks follow a verification within this many seconds, they use its poll of a remote cluster."""
+"""Preconditions reuse the poll that has ended the last phase only if they follow it within these seconds."""
 GUARD_WAIT = 8.0
 """Seconds to keep retrying preconditions that fail for a temporary reason, such as a leader election."""
 GUARD_WAIT_MIDWAY = 30.0
@@ -280,8 +279,8 @@ class _Run:
     """`Link.losses` when the current step and its companions began."""
     polled_at: float = 0.0
     """The monotonic time at which the last poll was requested."""
-    verified_at: float | None = None
-    """The monotonic time at which `state` was left for the next checks; None once they have considered it."""
+    handed_on_at: float | None = None
+    """The monotonic time at which `state` was left for the next preconditions; None once they have run."""
 
     def __post_init__(self) -> None:
         self.state = self.context.state()
@@ -332,7 +331,7 @@ class _Run:
 
     def _begin_closing_check(self) -> ClosingCheck:
         """Record what works before the plan. A remote cluster is polled for the first guards meanwhile."""
-        if not self._can_share(self.context.state()):
+        if not is_reusable(self.context, self.context.state(), time.monotonic()):
             return ClosingCheck(self.context)
 
         with Tasks("plan") as tasks:
@@ -343,7 +342,7 @@ class _Run:
                 # The guards poll again, and report the error.
                 return recording.result()
 
-        self.verified_at = time.monotonic()
+        self.handed_on_at = time.monotonic()
         return recording.result()
 
     def _cancelled(self, stopped: _PlanStopped) -> Result:
@@ -577,7 +576,7 @@ class _Run:
 
     def _refused(self, step: Step) -> list[Answer]:
         """Return the refusals on a fresh state. Raises if the plan cannot continue at all."""
-        if not self._is_just_verified():
+        if not self._take_handed_poll():
             self._poll(step)
         self._require_own_cluster(step)
         unmet = self._ask_nodes(step)
@@ -608,24 +607,15 @@ class _Run:
         elif foreign:
             self._refuse(step, foreign)
 
-    def _is_just_verified(self) -> bool:
+    def _take_handed_poll(self) -> bool:
         """Return whether the poll that has just ended is as good as a new one, only once."""
-        verified_at, self.verified_at = self.verified_at, None
-        if verified_at is None or not self._can_share(self.state):
-            return False
+        handed_on_at, self.handed_on_at = self.handed_on_at, None
+        has_just_ended = handed_on_at is not None and time.monotonic() - handed_on_at < MAX_STEP_GAP
+        return has_just_ended and self._has_reusable_poll
 
-        now = time.monotonic()
-        return now - verified_at < MAX_STEP_GAP and now - self.polled_at < MAX_POLL_AGE
-
-    def _can_share(self, state: ClusterState) -> bool:
-        """Return whether a poll is remote, and shows each voter as responding or as stopped."""
-        if not self.context.provider.observer.is_remote:
-            return False
-        if state.pending or state.timed_out or state.provider_error or not state.members_known:
-            return False
-
-        silent = [row.node for row in state.voters if not row.reading.answered]
-        return all(node is not None and node.run_state is RunState.STOPPED for node in silent)
+    @property
+    def _has_reusable_poll(self) -> bool:
+        return is_reusable(self.context, self.state, self.polled_at)
 
     def _poll(self, step: Step) -> None:
         # If the last poll is too old, so are the reads that began with it.
@@ -844,11 +834,13 @@ class _Run:
         idle = IdleBreaker(self.context)
 
         # A wait has changed nothing since the poll for its guards.
-        reuses_poll = step.is_a(Wait) and self._can_share(self.state)
+        reuses_poll = step.is_a(Wait)
 
         def evaluate() -> CheckResult:
             nonlocal reuses_poll
-            if not reuses_poll or time.monotonic() - self.polled_at >= MAX_POLL_AGE:
+            if self.lock is not None:
+                self.lock.confirm_ahead(self.state)
+            if not (reuses_poll and self._has_reusable_poll):
                 self.state = self._fresh()
             reuses_poll = False
 
@@ -873,7 +865,7 @@ class _Run:
             logged.outcome = end.name.lower()
 
         if end is WaitEnd.DONE:
-            self.verified_at = time.monotonic()
+            self.handed_on_at = time.monotonic()
             return f"{did}; {result.text}" if did else result.text
         if end is WaitEnd.CANCELLED:
             raise _PlanStopped(Outcome.CANCELLED, f"{step.title}: cancelled: {result.text}")

@@ -98,11 +98,16 @@ class Poller:
         self._send(Asked(time.monotonic()))
 
     def fresh(
-        self, timeout: float | None = None, *, not_before: float | None = None, compare_all: bool = False
+        self,
+        timeout: float | None = None,
+        *,
+        not_before: float | None = None,
+        compare_all: bool = False,
+        with_metrics: bool = True,
     ) -> ClusterState:
         """Return a state from reads that started at `not_before` or later. The default is now.
 
-        Whatever has not been read after `timeout` seconds is unknown. See `Asked` for `compare_all`.
+        Whatever has not been read after `timeout` seconds is unknown. See `Asked` for the flags.
         """
         now = time.monotonic()
         if timeout is None:
@@ -110,7 +115,7 @@ class Poller:
         if not_before is None:
             not_before = now
 
-        asked = Asked(not_before, compare_all)
+        asked = Asked(not_before, compare_all, with_metrics)
         deadline = now + timeout
         self._tasks.closed.wait(min(asked.not_before, deadline) - now)
 

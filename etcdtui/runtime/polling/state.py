@@ -227,6 +227,8 @@ class Asked(NamedTuple):
     not_before: float
     compare_all: bool = False
     """Whether to compare the revisions of all members even if they look consistent."""
+    with_metrics: bool = True
+    """Whether to wait for the scrapes that are running."""
 
 
 class Started(NamedTuple):

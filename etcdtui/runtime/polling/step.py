@@ -112,13 +112,19 @@ def is_answered(state: PollerState, asked: Asked) -> bool:
     if older_than(state, asked.not_before):
         return False
 
+    if asked.with_metrics and _is_scraping(state, asked.not_before):
+        return False
+
+    return not _needs_cross_checks(state, asked)
+
+
+def _is_scraping(state: PollerState, not_before: float) -> bool:
     for source, reads in state.reads.items():
         if not isinstance(source, MetricsOf) or state.known.readings[source.url].timed_out:
             continue
-        if reads.is_busy and reads.started_at < asked.not_before:
-            return False
-
-    return not _needs_cross_checks(state, asked)
+        if reads.is_busy and reads.started_at < not_before:
+            return True
+    return False
 
 
 def _apply(state: PollerState, event: Event, now: float) -> PollerState:

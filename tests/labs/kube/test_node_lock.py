@@ -54,3 +54,16 @@ def test_lease_is_exclusive_until_it_is_released_or_expires(
         lock.release()
     owner = three.get("lease", "etcdtui-etcd")["metadata"]["ownerReferences"][0]
     assert owner["uid"] == three.get("statefulset", "etcd")["metadata"]["uid"]
+
+
+def test_lease_that_has_changed_since_its_release_is_read_again(three: Place) -> None:
+    with provider_on(three) as first, provider_on(three) as second:
+        first.lock_nodes("the first").release()
+        lock = second.lock_nodes("the second")
+        with pytest.raises(NodesLocked):
+            first.lock_nodes("the first")
+        assert not lock.lost()
+        lock.release()
+
+        three.run("delete", "lease", "etcdtui-etcd")
+        second.lock_nodes("the second").release()

@@ -11,9 +11,18 @@ from dataclasses import replace
 import pytest
 
 from etcdtui.config.profiles import ChangeLock
-from etcdtui.errors import DeadlineExceeded, Refused
+from etcdtui.errors import DeadlineExceeded, NodesLocked, Refused
 from etcdtui.model.cluster import Alarm
-from etcdtui.ops.engine.lock import UNPROTECTED, LockOwner, candidates, check_lock, held, holder_of
+from etcdtui.ops.engine.lock import (
+    UNPROTECTED,
+    LockOwner,
+    NodeLockHeldError,
+    PlanNodeLock,
+    candidates,
+    check_lock,
+    held,
+    holder_of,
+)
 from etcdtui.ops.engine.plan import Outcome
 from etcdtui.ops.engine.records import store
 from etcdtui.ops.engine.records.audit import who
@@ -330,18 +339,61 @@ def test_lock_is_not_retried_once_the_quorum_is_lost(cluster: Cluster) -> None:
         assert "without a quorum" in notes[0] and cluster.clock.now == began
 
 
-def test_key_of_a_remote_cluster_is_read_once_while_the_nodes_are_locked(cluster, monkeypatch):
+@pytest.fixture
+def remote(cluster, monkeypatch):
     monkeypatch.setattr(type(cluster.observer), "is_remote", True, raising=False)
-
-    with held(LOCK, planned(cluster), cluster, lambda _note: None):
-        assert (cluster.count("get"), cluster.sent) == (1, ["lock with lease 1"])
+    return cluster
 
 
-def test_lock_that_is_taken_after_the_early_read_is_not_overwritten(cluster, monkeypatch):
-    monkeypatch.setattr(type(cluster.observer), "is_remote", True, raising=False)
-    cluster.on("get done", lambda: taken(cluster))
+def test_free_key_of_a_remote_cluster_is_written_without_a_read(remote):
+    with held(LOCK, planned(remote), remote, print):
+        assert (remote.count("get"), remote.sent) == (0, ["lock with lease 1"])
 
-    result = run(planned(cluster), cluster, lock=LOCK)
 
-    assert (result.outcome, cluster.sent) == (REFUSED, ["revoke lease 1"])
-    assert LockOwner.decode(cluster.keys[KEY].value).who == "ops@bastion"
+@pytest.mark.parametrize("moment", ["lease_grant", "lease_grant done", "put_if"])
+def test_write_without_a_read_does_not_overwrite_another_lock(remote, moment):
+    remote.on(moment, lambda: taken(remote))
+
+    result = run(planned(remote), remote, lock=LOCK)
+
+    assert (result.outcome, remote.sent) == (REFUSED, ["revoke lease 1"])
+    assert LockOwner.decode(remote.keys[KEY].value).who == "ops@bastion"
+
+
+def test_failed_early_lease_is_requested_again(remote):
+    remote.fail("lease_grant", DENIED)
+
+    with held(LOCK, planned(remote), remote, print):
+        assert remote.keys[KEY].lease
+
+
+def test_early_lease_is_replaced_if_locking_the_nodes_takes_long(remote, monkeypatch):
+    monkeypatch.setattr(PlanNodeLock, "take", lambda *_, **__: remote.wait(TTL / 2))
+
+    with held(LOCK, planned(remote), remote, print):
+        assert remote.sent == ["revoke lease 1", "lock with lease 2"]
+
+
+def test_early_lease_is_revoked_if_another_console_has_the_nodes(remote, monkeypatch):
+    def refuse(*_, **__):
+        raise NodeLockHeldError(NodesLocked("", forcible=False))
+
+    monkeypatch.setattr(PlanNodeLock, "take", refuse)
+
+    assert (run(planned(remote), remote, lock=LOCK).outcome, remote.sent) == (REFUSED, ["revoke lease 1"])
+
+
+def test_confirmation_ahead_spares_the_next_check_its_read(remote):
+    with held(LOCK, planned(remote), remote, print) as lock:
+        lock.confirm_ahead(remote.wait(2).state())
+        assert not lock.check(remote.wait(0.5).state())
+        assert remote.count("get") == 1
+        assert not lock.check(remote.wait(0.6).state())
+        assert remote.count("get") == 2
+
+
+def test_confirmation_ahead_does_not_hide_a_lost_lock(remote):
+    with held(LOCK, planned(remote), remote, print) as lock:
+        taken(remote)
+        lock.confirm_ahead(remote.wait(2).state())
+        assert "the change lock was lost" in lock.check(remote.state())

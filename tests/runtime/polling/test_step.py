@@ -93,8 +93,8 @@ class Simulation:
         self.state, cluster = view(self.state, base, not_before)
         return cluster
 
-    def fresh(self, not_before, timeout=60, *, compare_all=False):
-        asked, deadline = Asked(not_before, compare_all), self.now + timeout
+    def fresh(self, not_before, timeout=60, *, compare_all=False, with_metrics=True):
+        asked, deadline = Asked(not_before, compare_all, with_metrics), self.now + timeout
         while True:
             self.send(asked)
             if is_answered(self.state, asked) or self.now >= deadline:
@@ -214,6 +214,16 @@ def test_fresh_state_waits_for_a_scrape_that_is_due(world):
     world.send(Configured({"metrics_interval": float("inf")}))
     assert world.fresh(world.now).metrics_errors.keys() == IDS.keys()
     assert not world.run(10)[MetricsOf(URLS[1])]
+
+
+def test_poll_for_a_plan_does_not_wait_for_a_scrape(world):
+    world.delays = lambda source: [1.0 if isinstance(source, MetricsOf) else 0.01]
+    world.send(Configured({"metrics_interval": float("inf")}))
+    began = world.now
+
+    state = world.fresh(began, with_metrics=False)
+
+    assert not state.metrics_errors and min(world.read_times(state)) >= began
 
 
 @pytest.mark.parametrize(

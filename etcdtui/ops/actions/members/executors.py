@@ -46,6 +46,7 @@ from etcdtui.ops.engine.executors import (
     report_member,
     report_progress,
 )
+from etcdtui.ops.engine.recent_poll import recent_state
 from etcdtui.ops.shared.nodes.pods import require_staying
 from etcdtui.ops.shared.planners.choice import planner_for
 from etcdtui.polling import wait_until
@@ -60,8 +61,6 @@ LIST_TIMEOUT = 2.0
 CONFIRM_TIMEOUT = 10.0
 """Timeout in seconds for all responding members to apply a removal."""
 POLL_INTERVAL = 0.1
-MAX_GUARDED_AGE = 0.4
-"""Seconds from the start of a poll after which an executor does not use it any more."""
 RETRY_INTERVAL = 0.5
 """Seconds to wait before retrying a change that etcd refused because its members were not connected yet."""
 PEER_CONNECT_TIMEOUT = 60.0
@@ -113,7 +112,7 @@ def _add(args: AddMember, context: Context) -> str:
 
 @executor(PromoteMember)
 def _promote(args: PromoteMember, context: Context) -> str:
-    state = _guarded_state(context)
+    state = recent_state(context)
     member = find(args, state.members)
     name = member_name_in(args, state)
     if member is None:
@@ -235,23 +234,11 @@ def _stable_state(args: MembershipChange, context: Context) -> ClusterState:
     On timeout, the latest state is returned anyway.
     """
     deadline = time.monotonic() + MIN_CONNECTED + 2
-    state = _guarded_state(context)
+    state = recent_state(context)
     while (wait := min(predict(args, state).wait, deadline - time.monotonic())) > 0:
         time.sleep(max(wait, POLL_INTERVAL))
         state = context.fresh()
     return state
-
-
-def _guarded_state(context: Context) -> ClusterState:
-    """Return a fresh state. On a remote cluster, the poll for the step's guards counts if it is that new."""
-    state = context.state()
-    not_before = time.monotonic() - MAX_GUARDED_AGE
-    readings = [row.reading for row in state.voters]
-    are_new = all(reading.answered and (reading.read_at or 0) > not_before for reading in readings)
-    is_complete = state.members_known and not (state.members_error or state.provider_error)
-    if context.provider.observer.is_remote and are_new and is_complete:
-        return state
-    return context.fresh()
 
 
 def _request_target(state: ClusterState, exclude: int | None = None) -> int:
@@ -395,7 +382,7 @@ def _poll_member_lists(args: OfMember, context: Context) -> tuple[int, list[str]
 
 @executor(PrepareNode)
 def _prepare(args: PrepareNode, context: Context) -> Operation:
-    state = _guarded_state(context)
+    state = recent_state(context)
     new_node = NewNode(args.node, args.peer_url, args.client_url, args.member_name)
     if (member := member_by_urls(state.members, [new_node.peer_url])) is None:
         raise Refused(

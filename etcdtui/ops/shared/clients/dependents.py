@@ -228,7 +228,7 @@ def _wait(args: WaitForDependents, context: Context) -> StepResult:
         if slow:
             report_progress("; ".join(dependent.sentence() for dependent in slow))
             raise_if_cancelled(f"{labels(slow)} not ready")
-        time.sleep(CHECK_INTERVAL)
+        context.wait_for_change(CHECK_INTERVAL)
     if failed := [w.latest.sentence() for w in watches if w.required and not w.latest.is_ready]:
         raise NodeError("; ".join(failed), "check its log, or find the cause", command=Command("diagnose"))
     ready = [watch.latest for watch in watches if watch.latest.is_ready]

@@ -64,7 +64,11 @@ def moment_of_start(provider: Provider, state: ClusterState, name: str) -> Abstr
         return nullcontext()
 
     node = state.node(name)
-    if provider.host_access is None or node is None or not node.run_state.has_ended or len(state.nodes) == 1:
+    if node is None or not node.run_state.has_ended:
+        return nullcontext()
+    if provider.orchestration is not None:
+        return one_moment(_on_each([node], "data", provider.inspector.inspect_in_place).values())
+    if provider.host_access is None or len(state.nodes) == 1:
         return nullcontext()
 
     reads = _on_each([node], "settings", provider.inspector.next_settings)

@@ -34,6 +34,8 @@ class Lease:
         self._client = client
         self._abandoned_version = ""
         """The resourceVersion at which the Lease was last seen without renewals."""
+        self.released: Json | None = None
+        """The Lease as this console has released it. If it has changed since, a patch of it conflicts."""
 
     def nodes_locked(self) -> NodesLocked | None:
         """Return the error that names the lock holder, or None if the pods are not locked.
@@ -52,6 +54,11 @@ class Lease:
         """Acquire the Lease, taking it over if its holder has exited. Raises NodesLocked or ProviderError."""
         name = str(uuid.uuid4())
         body = {"metadata": {"annotations": {HOLDER: holder}}, "spec": _renewal_spec(name)}
+        released, self.released = self.released, None
+        if released is not None:
+            with api_errors(ignore=[404, 409]):
+                return LeaseNodeLock(self, name, self.write(body, released), self._client.tasks)
+
         while True:
             lease = self.read()
             if lease is not None and self._is_held(lease, is_doubted=force):
@@ -124,7 +131,7 @@ class LeaseNodeLock:
         ours = not self._tasks.closed.is_set()
         self._tasks.close(None)
         if ours:
-            self._lease.write({"spec": {"holderIdentity": ""}}, self._written)
+            self._lease.released = self._lease.write({"spec": {"holderIdentity": ""}}, self._written)
 
     def _renew(self) -> None:
         while not self._tasks.closed.wait(LEASE_DURATION / RENEWALS):

@@ -140,7 +140,10 @@ def test_restart_that_etcdtui_cannot_do_is_left_to_the_operator():
 
 def run(step, provider, state=None):
     """Return the step's result and its notes as lines."""
-    result = execute(step, SimpleNamespace(provider=provider, state=lambda: state or simple()))
+    context = SimpleNamespace(
+        provider=provider, state=lambda: state or simple(), wait_for_change=dependents.time.sleep
+    )
+    result = execute(step, context)
     return "\n".join((result.text, *(note.labelled() for note in result.notes)))
 
 

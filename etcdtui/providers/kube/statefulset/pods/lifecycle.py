@@ -48,6 +48,7 @@ from etcdtui.providers.kube.statefulset.settings.tls_files import refresh_mounts
 from etcdtui.providers.operation import Operation, joined
 from etcdtui.providers.orchestrated import RECOVER_HINT
 from etcdtui.providers.parts.orchestration import Denial
+from etcdtui.tasks import parallel
 
 _TAG = re.compile(r"(?P<before>.*:v?)(?P<version>\d+\.\d+\.\d+)(?P<after>[^/@]*)")
 
@@ -203,9 +204,10 @@ class Lifecycle:
 
         def check() -> None:
             self.require_kept_pvcs(self._client.state().etcd)
-            self._check_scale_down(count - 1)
+            dry_runs = [partial(self._check_scale_down, count - 1)]
             if node in self._client.state().etcd.wanted:
-                self.check_creation(node)
+                dry_runs.append(partial(self.check_creation, node))
+            parallel("dry runs", lambda dry_run: dry_run(), dry_runs)
 
         def perform() -> str:
             etcd = self._client.reader().read_set()
