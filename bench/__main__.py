@@ -40,6 +40,7 @@ PARTS: dict[str, tuple[str, Callable[[Path, bool], Iterator[Row]]]] = {
     "memory": ("Console", console.run_memory),
     "mission": ("Stop, start, restart and check", mission.run),
     "mission-kube": ("Stop, start, restart and check", mission_kube.run),
+    "scale-kube": ("Stop, start, restart and check", mission_kube.run_scaling),
     "undelete": ("Undelete and snapshots", undelete.run),
     "snapshot-save": ("Undelete and snapshots", snapshot.run_save),
     "snapshot-read": ("Undelete and snapshots", snapshot.run_read),

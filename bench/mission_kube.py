@@ -47,10 +47,15 @@ def run(root: Path, quick: bool) -> Iterator[Row]:
             ours = _stop_with_console(place, root, rounds)
         with _distant_cluster(lab, root) as place:
             peer = _stop_with_kubectl(place, rounds)
-        for work, name in (("`x`: stop a pod", "stop"), ("`s`: start a pod", "start")):
-            yield Row(work, "kubectl and etcdctl", "s", 1.2, *medians(ours[name], peer[name]))
 
-        rounds = 1 if quick else SCALINGS
+    for work, name in (("`x`: stop a pod", "stop"), ("`s`: start a pod", "start")):
+        yield Row(work, "kubectl and etcdctl", "s", 1.2, *medians(ours[name], peer[name]))
+
+
+def run_scaling(root: Path, quick: bool) -> Iterator[Row]:
+    require_lab()
+    rounds = 1 if quick else SCALINGS
+    with lab_up() as lab:
         for work, writes in (
             ("`S`: scale from 3 to 5 to 3 pods", 0),
             ("the same if new members need a raft snapshot", WRITES_FOR_SNAPSHOT),
