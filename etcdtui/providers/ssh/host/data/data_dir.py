@@ -86,7 +86,10 @@ _ROOM = Script(
 _TOOL = Script(
     FIND_TOOL,
     """
-if [ -z "$tool" ]; then echo "${why:-there is no etcdutl to restore with}" >&2; exit 1; fi
+if [ -z "$tool" ]; then
+    echo "${why:-there is no etcdutl to restore with, beside $program or in the PATH}" >&2
+    exit 1
+fi
 real=$(readlink -f -- "$tool") && [ "${real##*/}" = "${tool##*/}" ] && tool=$real
 echo "$tool"
 """,
