@@ -47,7 +47,7 @@ class OpenCluster(Context, Protocol):
     def tasks(self) -> Tasks:
         """The background work that ends when the cluster is closed."""
 
-    def fresh(self, *, compare_all: bool = False) -> ClusterState:
+    def fresh(self, *, not_before: float | None = None, compare_all: bool = False) -> ClusterState:
         """Like `Context.fresh`. `compare_all` compares the members' revisions even if they look alike."""
 
     def note(self, severity: Severity, text: str, kind: str = "action", plan: str = "") -> None:

@@ -21,7 +21,7 @@ from typing import Any, cast
 
 import pytest
 
-from etcdtui.errors import EtcdtuiError, Refused, Unreachable
+from etcdtui.errors import DeadlineExceeded, EtcdtuiError, Refused, Unreachable
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.values import HashKv, KeyValue
 from etcdtui.model.cluster import ClusterState, Member, Node, Reading, RunState
@@ -260,7 +260,7 @@ class Cluster(GrowingProvider):
     def wait_for_change(self, timeout: float) -> None:
         self.clock.sleep(timeout)
 
-    def fresh(self, timeout: float = 6) -> ClusterState:
+    def fresh(self, timeout: float = 6, *, not_before: float | None = None) -> ClusterState:
         self._happen("fresh")
         self._latest = self._read()
         return self._latest
@@ -394,6 +394,8 @@ class Api:
 
     def member_list(self, timeout: float, *, linearizable: bool = False) -> tuple[Member, ...]:
         with self._call("member_list"):
+            if any(seat.id == self._member and seat.seen == "silent" for seat in self._cluster.world.seats):
+                raise DeadlineExceeded("no answer")
             return self._cluster.lists.get(self._member) or self._cluster.world.state().members
 
     def member_add(self, peer_urls: Sequence[str], timeout: float, *, learner: bool) -> Member:

@@ -135,7 +135,7 @@ class DirectContext:
     def wait_for_change(self, timeout: float) -> None:
         time.sleep(timeout)
 
-    def fresh(self, timeout: float = 6) -> ClusterState:
+    def fresh(self, timeout: float = 6, *, not_before: float | None = None) -> ClusterState:
         urls = list(
             dict.fromkeys([*self.provider.seeds(), *(r.endpoint for r in self._latest.rows if r.endpoint)])
         )

@@ -181,12 +181,12 @@ class Reach(Flag):
 
 
 class Goal(Enum):
-    """The state in which an interrupted plan has nothing left to do, whoever has brought it about."""
+    """The state in which an interrupted plan has nothing left to do, also after a manual repair."""
 
     MEMBERSHIP = auto()
     """Its removed members are gone, and its added members are healthy voters."""
     NEW_MEMBER = auto()
-    """As `MEMBERSHIP`, but a new plan would add a second member beside one that is not healthy yet."""
+    """As `MEMBERSHIP`, but a new plan would add a second member beside an unhealthy member."""
     SNAPSHOT = auto()
     """The cluster has been restored from its snapshot."""
     QUORUM = auto()

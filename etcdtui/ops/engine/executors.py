@@ -55,8 +55,12 @@ class Context(Protocol):
     def state(self) -> ClusterState:
         """Return the latest state, however old it is."""
 
-    def fresh(self) -> ClusterState:
-        """Return a state in which status, members and nodes were polled after this call, or are unknown."""
+    def fresh(self, *, not_before: float | None = None) -> ClusterState:
+        """Return a state in which status, members and nodes were polled after this call, or are unknown.
+
+        Args:
+            not_before: an earlier monotonic time from which polls count too.
+        """
 
     def settled(self, *, fresh: bool = False) -> ClusterState:
         """Wait until nothing is pending, and return the state."""

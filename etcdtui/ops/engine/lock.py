@@ -236,7 +236,7 @@ def _taken_hint(kv: KeyValue, holder: LockOwner, key: str) -> str:
 
 ELECTION_WAIT = 4.0
 """Seconds to retry lock requests while enough voters respond, for example during an election."""
-CONFIRMED_FOR = 1.0
+CONFIRMATION_TTL = 1.0
 """Seconds for which a read that has found the plan's own lock spares the next step another one."""
 _RETRY_INTERVAL = 0.2
 _MAX_ATTEMPTS = 5
@@ -446,7 +446,7 @@ class HeldLock:
         Args:
             state: a freshly polled cluster state.
         """
-        if not self._lock.enabled or boottime() - self._asked < CONFIRMED_FOR:
+        if not self._lock.enabled or boottime() - self._asked < CONFIRMATION_TTL:
             return ""
         if _unwritable(state):
             return self._check_nodes()
@@ -466,7 +466,7 @@ class HeldLock:
 
     def confirm_ahead(self, state: ClusterState) -> None:
         """Read the key of a remote cluster in the background, so that `check` need not wait for it."""
-        is_due = self._lease and boottime() - self._asked >= CONFIRMED_FOR / 2
+        is_due = self._lease and boottime() - self._asked >= CONFIRMATION_TTL / 2
         is_idle = self._confirmation is None or self._confirmation.done()
         if is_due and is_idle and self._context.provider.observer.is_remote and not _unwritable(state):
             self._confirmation = self._tasks.submit("lock", self._is_ours)

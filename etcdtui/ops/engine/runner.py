@@ -835,13 +835,24 @@ class _Run:
 
         # A wait has changed nothing since the poll for its guards.
         reuses_poll = step.is_a(Wait)
+        not_before: float | None = None
+
+        def pause(seconds: float) -> None:
+            nonlocal not_before
+            began = time.monotonic()
+            self.context.wait_for_change(seconds)
+
+            # A pause ends early because a poll has shown a change, so that poll is the one to judge.
+            ended = time.monotonic()
+            is_shared = ended - began < seconds and self.context.provider.observer.is_remote
+            not_before = max(began, ended - MAX_POLL_AGE / 2) if is_shared else None
 
         def evaluate() -> CheckResult:
             nonlocal reuses_poll
             if self.lock is not None:
                 self.lock.confirm_ahead(self.state)
             if not (reuses_poll and self._has_reusable_poll):
-                self.state = self._fresh()
+                self.state = self._fresh(not_before=not_before)
             reuses_poll = False
 
             if self.link.is_in_doubt(step, self.state) and self._wait_for_link(step, Outcome.UNKNOWN):
@@ -860,7 +871,7 @@ class _Run:
                 lambda error: f"the cluster could not be read: {sanitize(str(error))}",
                 lambda: self.cancel.is_set() and can_end_wait(self.plan, self.index),
                 self.link.clock,
-                self.context.wait_for_change,
+                pause,
             )
             logged.outcome = end.name.lower()
 
@@ -899,10 +910,10 @@ class _Run:
 
     # -- helpers ---------------------------------------------------------------------------
 
-    def _fresh(self, *, settled: bool = False) -> ClusterState:
-        """Return a fresh state. Members that were not polled since this call began are marked unknown."""
-        self.polled_at = requested_at = time.monotonic()
-        state = self.context.settled(fresh=True) if settled else self.context.fresh()
+    def _fresh(self, *, settled: bool = False, not_before: float | None = None) -> ClusterState:
+        """Return a fresh state. Members without a poll since this call, or `not_before`, are unknown."""
+        self.polled_at = requested_at = time.monotonic() if not_before is None else not_before
+        state = self.context.settled(fresh=True) if settled else self.context.fresh(not_before=requested_at)
 
         rows = tuple(_unknown_if_older(row, requested_at) for row in state.rows)
         return _without_old_stops(replace(state, rows=rows))

@@ -6,6 +6,7 @@ To add one, decorate a function with `@verification`.
 
 from __future__ import annotations
 
+import math
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, replace
 from functools import wraps
@@ -42,6 +43,8 @@ class CheckResult:
     """For a failure: whether repeating the step cannot help, so that the plan is not offered for resuming."""
     pid: int | None = None
     """The process that the result is about. A new PID counts as a crash, and resets `stable_for`."""
+    changes_in: float = math.inf
+    """Seconds after which the result changes if the cluster does not, so that it is checked again then."""
 
 
 Verification = Callable[[Args, ClusterState], CheckResult]

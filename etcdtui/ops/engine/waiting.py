@@ -99,4 +99,4 @@ def wait_for(
             # A long wait checks less often.
             pause = max(pause, (now - streak.since) / 20)
         end = streak.since + result.stable_for if result.done else deadline
-        wait_for_change(max(CHECK_INTERVAL, min(pause, MAX_CHECK_INTERVAL, end - now)))
+        wait_for_change(max(CHECK_INTERVAL, min(pause, MAX_CHECK_INTERVAL, end - now, result.changes_in)))

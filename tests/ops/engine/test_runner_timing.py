@@ -191,6 +191,30 @@ def test_wait_begins_with_the_poll_of_its_guards_only_if_that_is_new(
     assert cluster.count("fresh") == polls
 
 
+@pytest.mark.parametrize(
+    ("is_remote", "woken_after", "age"),
+    [(True, 0.05, 0.05), (True, 0.4, 0.25), (True, 0.5, 0), (False, 0.05, 0)],
+    ids=["change", "late change", "no change", "local cluster"],
+)
+def test_verification_judges_the_poll_that_ends_its_pause(cluster, monkeypatch, is_remote, woken_after, age):
+    monkeypatch.setattr(type(cluster.observer), "is_remote", is_remote, raising=False)
+    wait = replace(WAIT, verify=Check.of(NodeRunState("n2", states=("stopped",))))
+    ages, poll = [], cluster.fresh
+
+    def slow_poll(*, not_before=None):
+        ages.append(cluster.clock.now - (not_before or cluster.clock.now))
+        cluster.wait(0.6)
+        return poll()
+
+    monkeypatch.setattr(cluster, "fresh", slow_poll)
+    monkeypatch.setattr(
+        cluster, "wait_for_change", lambda _: cluster.wait(woken_after).crash(2, RunState.STOPPED)
+    )
+
+    assert run(replace(planned(cluster), steps=(wait,)), cluster).outcome is DONE
+    assert ages[-1] == pytest.approx(age)
+
+
 def polls_until_run(cluster: Cluster, index: int) -> int:
     """Restart a member, and return the number of polls before one of its steps ran."""
     counts = []

@@ -15,6 +15,7 @@ from etcdtui.ops.engine.verifications import CheckResult
         (0.05, CheckResult(False, ""), 0.2),
         (2, CheckResult(False, ""), 0.5),
         (2, CheckResult(True, "", stable_for=0.3), 0.3),
+        (2, CheckResult(False, "", changes_in=0.2), 0.2),
     ],
 )
 def test_slow_check_is_repeated_less_often(monkeypatch, duration, result, pause):

@@ -112,7 +112,7 @@ def _allows(args: EtcdAllows, state: ClusterState) -> CheckResult:
     if not prediction.refused:
         return CheckResult(done=True, text=f"all members are connected: {quorum_status(state).sentence()}")
     if prediction.wait > 0:
-        return CheckResult(done=False, text=prediction.explanation)
+        return CheckResult(done=False, text=prediction.explanation, changes_in=prediction.wait)
     return CheckResult(done=False, text=refusal(prediction), lost=True, stable_for=RESTART_GRACE)
 
 
@@ -300,14 +300,19 @@ def _joined(args: Joined, state: ClusterState) -> CheckResult:
     if member.is_learner:
         return CheckResult(done=False, text=f"{name} is still a learner")
     result = check_voter(state, row, name, {*args.apart, member.id}, args.hold)
-    if args.is_new and _have_responded_for(state, args.hold, args.apart):
-        return replace(result, stable_for=min(result.stable_for, MIN_VOTER_PERIOD))
-    return result
+    if not args.is_new:
+        return result
+
+    remaining = args.hold - _responding_for(state, args.apart)
+    if remaining > 0:
+        return replace(result, changes_in=remaining)
+    return replace(result, stable_for=min(result.stable_for, MIN_VOTER_PERIOD))
 
 
-def _have_responded_for(state: ClusterState, seconds: float, exclude: Collection[int]) -> bool:
+def _responding_for(state: ClusterState, exclude: Collection[int]) -> float:
+    """Return the seconds for which all voters have responded without a break."""
     times = (row.reading.answering_since for row in state.voters if row.member_id not in exclude)
-    return all(since is not None and state.taken_at - since >= seconds for since in times)
+    return min((0.0 if since is None else state.taken_at - since for since in times), default=0.0)
 
 
 def check_voter(

@@ -348,19 +348,20 @@ def _confirm_removal(args: OfMember, context: Context) -> str:
     Raises Refused if a member still lists it or no member responds.
     """
     deadline = time.monotonic() + CONFIRM_TIMEOUT
+    state = context.state()
     while True:
-        answered, listing = _poll_member_lists(args, context)
+        answered, listing = _poll_member_lists(args, state, context)
         if answered and not listing:
             return f"all {answered} responding members" if answered > 1 else "the only responding member"
         if time.monotonic() >= deadline:
             reason = f"{', '.join(listing)} still lists the member" if listing else "no member confirms it"
             raise Refused(f"the removal was sent, but {reason}", "check the cluster again")
         time.sleep(POLL_INTERVAL)
+        state = context.fresh()
 
 
-def _poll_member_lists(args: OfMember, context: Context) -> tuple[int, list[str]]:
+def _poll_member_lists(args: OfMember, state: ClusterState, context: Context) -> tuple[int, list[str]]:
     """Return the number of responding members and the names of the members that still list the member."""
-    state = context.fresh()
     listed = {m.id for m in state.members}
     # The removed member can still respond briefly, with an outdated member list.
     rows = [row for row in state.rows if row.reading.answered and row.member_id in listed - {args.member}]

@@ -24,5 +24,5 @@ def check_rebuilt_nodes(facts: Facts) -> Answers:
     for name, refusal in unmounted(facts.provider, list(names)).items():
         if name in (*restored, source_node(facts.steps)):
             raise refusal
-        # Such a disk may have newer data, or the vote that the quorum lacks.
+        # An unmounted disk may have newer data, or the vote that the quorum lacks.
         yield refuse(str(refusal), loses_data=True)

@@ -328,10 +328,8 @@ def test_removal_is_confirmed_only_by_the_remaining_members(
     others = tuple(m for m in shot.members if m.id != 3)
     answers = {url(n): answer(n, cluster=CLUSTER) for n in rows}
     shot = picture(shot.members, shot.nodes, answers)
-    context = SimpleNamespace(
-        fresh=lambda: shot, writer=lambda _id: SimpleNamespace(member_list=lambda _timeout: others)
-    )
-    assert executors._poll_member_lists(OfMember(3), cast("Context", context)) == found
+    context = SimpleNamespace(writer=lambda _id: SimpleNamespace(member_list=lambda _timeout: others))
+    assert executors._poll_member_lists(OfMember(3), shot, cast("Context", context)) == found
 
 
 def test_new_member_id_is_stored_immediately(cluster: Cluster, tmp_path: Path) -> None:
@@ -353,21 +351,3 @@ def test_removal_that_may_not_survive_a_crash_is_a_warning(
     result = run(plan, cluster.fail("alarms", LOST, times=failures))
     assert result.outcome is DONE
     assert any("removal of n3 survives a crash" in note.text for note in result.notes) is warns
-
-
-@pytest.mark.parametrize(
-    ("is_remote", "age", "polls"),
-    [(True, 0.1, 0), (True, 0.5, 1), (False, 0.1, 1)],
-    ids=["new", "old", "local"],
-)
-def test_executor_uses_the_poll_of_its_guards_only_if_it_is_remote_and_new(
-    cluster: Cluster, monkeypatch: pytest.MonkeyPatch, is_remote: bool, age: float, polls: int
-) -> None:
-    monkeypatch.setattr(type(cluster.observer), "is_remote", is_remote, raising=False)
-    polled = cluster.fresh()
-    monkeypatch.setattr(cluster, "state", lambda: polled)
-    cluster.wait(age)
-
-    before = cluster.count("fresh")
-    executors._guarded_state(cluster)
-    assert cluster.count("fresh") - before == polls

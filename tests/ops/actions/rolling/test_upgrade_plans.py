@@ -245,7 +245,7 @@ class OneEndpoint:
     def state(self) -> ClusterState:
         return self.polled
 
-    def fresh(self) -> ClusterState:
+    def fresh(self, *, not_before=None) -> ClusterState:
         return self.polled
 
     def reader(self, url: str) -> EtcdWriter:

@@ -292,8 +292,8 @@ class DataDir:
     @on_all_sets(lambda _: None)
     def save_records(self, text: str) -> None:
         patch = {"metadata": {"annotations": {OPERATIONS: text or None}}}
-        self._client.update_object(self._client.reader().set_path, lambda _: patch)
-        self._client.refresh()
+        self._client.reader().api.patch(self._client.reader().set_path, patch)
+        self._client.refresh_all()
 
     @on_all_sets(concat_unique)
     def former_nodes(self) -> tuple[str, ...]:

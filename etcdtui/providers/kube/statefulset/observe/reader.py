@@ -109,6 +109,15 @@ class _Related(NamedTuple):
     machines: Mapping[str, Json | Unknown]
     """The Nodes of the pods that are not ready."""
 
+    def fits(self, data: Json, pods: Json) -> bool:
+        """Return whether a changed StatefulSet and its pods still refer to the same objects."""
+        return _references(data, pods) == _references(*self.basis)
+
+
+def _references(data: Json, pods: Json) -> object:
+    machines = {pod["metadata"].get("uid", name): machine_to_check(pod) for name, pod in pods.items()}
+    return data["metadata"].get("uid"), data["spec"]["template"], machines
+
 
 class StatefulSetReader:
     """Reads one StatefulSet and its related objects. Any call may block for several seconds.
@@ -191,6 +200,7 @@ class StatefulSetReader:
 
         Raises ProviderError if the StatefulSet or its pods cannot be read.
         """
+        began = time.monotonic()
         listing = self._tasks.submit("pods", self.pods)
         checking = self._tasks.submit("related", self._current_related)
         if listing.cancelled() or checking.cancelled():
@@ -203,6 +213,8 @@ class StatefulSetReader:
         pods = {name: pod for name, pod in listed.items() if etcd.owns(pod)}
         if etcd.is_held and not etcd.replicas:
             pods = {name: pod for name, pod in pods.items() if not is_held(pod)}
+        if related is not None and related.started_at >= began and related.fits(data, pods):
+            self._related = related = related._replace(basis=(data, pods))
         if related is None or related.basis != (data, pods):
             self._related = related = self._read_related(etcd, (data, pods))
             etcd = self._parse(data, listed, related)
@@ -217,7 +229,7 @@ class StatefulSetReader:
         return replace(extra, etcd=etcd, pods=pods, budgets=budgets, ending=extra.ending or ending)
 
     def _current_related(self) -> _Related | None:
-        """Read the related objects again if they are due. They count only if their basis is unchanged."""
+        """Read the related objects again if they are due. They count only if they fit the new state."""
         if (related := self._related) is None:
             return None
 
