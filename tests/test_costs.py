@@ -60,6 +60,7 @@ def etcdtui(tmp_path):
         yield lambda *words: [sys.executable, "-c", WITHOUT_TIMERS, *words, "p", "--config", str(config)]
 
 
+@pytest.mark.slow
 def test_status_makes_few_requests_and_loads_no_code_that_changes_hosts(etcdtui, tmp_path):
     log = tmp_path / "debug.log"
     # The first use stores the hints.
@@ -83,6 +84,7 @@ def test_status_makes_few_requests_and_loads_no_code_that_changes_hosts(etcdtui,
     assert len(modules) <= MAX_MODULES
 
 
+@pytest.mark.slow
 def test_first_grid_waits_for_one_probe(etcdtui):
     with closing(Terminal(etcdtui("launch"))) as console:
         console.wait_for("1 of 1 voters? healthy", 90)

@@ -4,9 +4,12 @@ import subprocess
 import sys
 from concurrent.futures import ThreadPoolExecutor
 
+import pytest
+
 from etcdtui.deferred_imports import deferred_imports
 
 
+@pytest.mark.slow
 def test_deferred_modules_are_loaded_on_first_use_only():
     code = """
 import sys

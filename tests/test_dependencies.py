@@ -58,6 +58,7 @@ def test_private_names_still_exist_upstream(path):
     assert not missing
 
 
+@pytest.mark.slow
 def test_every_imported_package_is_a_declared_dependency():
     project = tomllib.loads((ROOT / "pyproject.toml").read_text())["project"]
     extras = [group for name, group in project["optional-dependencies"].items() if name != "dev"]

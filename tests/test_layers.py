@@ -11,6 +11,7 @@ from pathlib import Path
 from typing import Any
 
 import grimp
+import pytest
 
 from etcdtui.ops.arguments.purposes import PURPOSES
 from etcdtui.ops.engine.executors import EXECUTORS
@@ -51,6 +52,7 @@ def test_cli_package_imports_no_heavy_library(tmp_path: Path) -> None:
     assert loaded(tmp_path, "import etcdtui.cli") == set()
 
 
+@pytest.mark.slow
 def test_offline_commands_import_no_heavy_library(tmp_path: Path) -> None:
     assert loaded(tmp_path, main("config", "check")) == set()
     assert loaded(tmp_path, main("themes")) == set()
@@ -63,12 +65,14 @@ def test_headless_command_loads_no_terminal_ui(tmp_path: Path) -> None:
     assert modules.isdisjoint({"textual", "rich", "paramiko", "kubernetes"})
 
 
+@pytest.mark.slow
 def test_status_does_not_import_the_actions(tmp_path: Path) -> None:
     body = main("status", "--endpoints", "127.0.0.1:1", "--timeout", "100ms")
     checked = f"{body}\nassert not [m for m in sys.modules if m.startswith('etcdtui.ops')]"
     assert loaded(tmp_path, checked) == {"etcd3", "grpc", "google.protobuf"}
 
 
+@pytest.mark.slow
 def test_there_are_no_import_cycles() -> None:
     """Late imports and imports for type checking count too, because a cycle makes the code harder to read."""
     graph = grimp.build_graph("etcdtui", cache_dir=None)
@@ -151,6 +155,7 @@ def test_engine_and_shared_code_name_no_action() -> None:
     assert not naming
 
 
+@pytest.mark.slow
 def test_console_of_a_healthy_cluster_imports_no_planner(tmp_path: Path) -> None:
     from tests.support.etcd import running
 

@@ -69,6 +69,7 @@ def test_flag_is_found_in_a_refusal_but_not_in_a_command_line() -> None:
     assert [flag for text in sentences(ast.parse(source)) for flag in bare_flags(text)] == ["--diverged"]
 
 
+@pytest.mark.slow
 def test_no_message_spells_out_a_flag() -> None:
     found = [(file, text) for file, tree in modules().items() for text in sentences(tree) if bare_flags(text)]
     assert not found, "\n".join(map(str, found))
@@ -85,6 +86,7 @@ def named_options() -> Iterator[Option]:
     yield from (option for option in vars(flags).values() if isinstance(option, Option))
 
 
+@pytest.mark.slow
 def test_every_named_option_has_a_control_in_the_console() -> None:
     options = set(named_options())
     assert Option("before_alarm") in options

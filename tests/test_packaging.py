@@ -28,6 +28,7 @@ def test_release_notes_come_from_the_changelog() -> None:
     assert "99.0" in unknown.stderr
 
 
+@pytest.mark.slow
 def test_wheel_contains_data_files_and_entry_points(tmp_path: Path) -> None:
     pytest.importorskip("hatchling")
     argv = [sys.executable, "-m", "hatchling", "build", "-t", "wheel", "-d", str(tmp_path)]

@@ -24,6 +24,7 @@ print(scaled_timeout(10))
 """
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(not Path("/proc/self/schedstat").exists(), reason="this kernel counts no waiting")
 def test_cpu_contention_is_detected_despite_a_low_load_average() -> None:
     root = Path(__file__).parents[1]

@@ -48,6 +48,7 @@ def tally(url, name, change):
     return writer.verify()
 
 
+@pytest.mark.slow
 def test_lost_requests_and_responses_are_no_lost_writes(url):
     calls = []
 
@@ -63,6 +64,7 @@ def test_lost_requests_and_responses_are_no_lost_writes(url):
     assert not tally(url, "errors", change).lost
 
 
+@pytest.mark.slow
 def test_expired_keys_are_no_lost_writes(url):
     with VariedWriter([url], seed=1, pause=0, prefix=b"expiry/") as writer:
         writer.wait_for(200)
@@ -77,6 +79,7 @@ def test_expired_keys_are_no_lost_writes(url):
     assert not writer.verify().lost
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", ["repeated value", "deletion", "transaction", "revocation"])
 def test_single_dropped_write_is_noticed(url, kind):
     dropped = []

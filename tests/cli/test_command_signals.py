@@ -72,6 +72,7 @@ def test_first_signal_finishes_the_node_and_second_signal_prints_how_to_resume(d
     assert down(demo) == []
 
 
+@pytest.mark.slow
 def test_lock_holder_is_reported_instead_of_the_node_it_has_stopped(demo: Cli) -> None:
     """While another console restarts n2, both "start n2" and "already stopped" would mislead."""
     assert demo("stop", "n2", "demo", "--yes").returncode == 0
@@ -89,6 +90,7 @@ def test_lock_holder_is_reported_instead_of_the_node_it_has_stopped(demo: Cli) -
     assert demo("start", "n2", "demo", "--yes").returncode == 0
 
 
+@pytest.mark.slow
 def test_deadline_applies_to_the_whole_command(demo: Cli) -> None:
     done = demo.process("restart", "n1", "demo", "--yes", "--deadline", "10ms", "-o", "json")
     assert done.returncode == 124
@@ -96,6 +98,7 @@ def test_deadline_applies_to_the_whole_command(demo: Cli) -> None:
     assert down(demo) == []
 
 
+@pytest.mark.slow
 def test_every_outcome_prints_one_json_object_with_string_ids(demo: Cli) -> None:
     def object_of(code: int, *args: str) -> dict[str, Any]:
         done = demo(*args, "-w", "json")
@@ -151,6 +154,7 @@ def test_write_with_a_lost_response_exits_with_4(
     assert (done.returncode, json.loads(done.stdout)["outcome"]) == (4, "unknown")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("closed", ["<&-", ">&-", "2>&-", "<&- >&- 2>&-"])
 def test_closed_standard_streams_do_not_cause_a_crash(cli: Cli, closed: str) -> None:
     done = subprocess.run(
@@ -170,6 +174,7 @@ def test_closed_standard_streams_do_not_cause_a_crash(cli: Cli, closed: str) -> 
     assert "internal error" not in done.stderr
 
 
+@pytest.mark.slow
 def test_record_runs_until_sigterm_and_its_history_feeds_report(demo: Cli) -> None:
     with started(demo, "record", "demo") as process:
         until(process, "recording demo in ")
@@ -227,6 +232,7 @@ sys.exit(main(["themes"]))
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("method", "statement"), [("__del__", "Hook()"), ("__set_name__", "class Owner: hook = Hook()")]
 )

@@ -32,6 +32,7 @@ def two(cli: Cli, tmp_path: Path) -> Iterator[dict[str, EtcdCluster]]:
         yield result
 
 
+@pytest.mark.slow
 def test_snapshot_save_runs_on_every_cluster(cli: Cli, two: dict[str, EtcdCluster], tmp_path: Path) -> None:
     for _ in range(2):
         done = cli("snapshot", "save", "eu", "--directory", str(tmp_path / "s"), "--keep", "1")
@@ -48,6 +49,7 @@ def test_snapshot_save_runs_on_every_cluster(cli: Cli, two: dict[str, EtcdCluste
     assert (refused.returncode, "use --directory" in one_line(refused)) == (2, True)
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("two")
 def test_health_and_diagnose_run_on_every_cluster(cli: Cli) -> None:
     done = cli("health", "eu-*", "--parallel", "1")
@@ -73,6 +75,7 @@ def process(cli: Cli, *args: str) -> Iterator[subprocess.Popen[str]]:
             raise
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("two")
 def test_wait_reports_each_cluster_separately(cli: Cli) -> None:
     assert cli("wait", "eu").returncode == 0
@@ -85,6 +88,7 @@ def test_wait_reports_each_cluster_separately(cli: Cli) -> None:
     assert rest.startswith("gone: terminated: not healthy: ")
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("two")
 def test_one_record_process_covers_all_clusters(cli: Cli) -> None:
     with process(cli, "record", "--all") as recording:
@@ -99,6 +103,7 @@ def test_one_record_process_covers_all_clusters(cli: Cli) -> None:
     assert rest.count(": recorded: ") == 3
 
 
+@pytest.mark.slow
 def test_defrag_runs_on_every_cluster(cli: Cli, tmp_path: Path) -> None:
     with running(tmp_path / "a", 3) as first, running(tmp_path / "b", 3) as second:
         profiles = ", ".join(

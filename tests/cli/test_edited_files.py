@@ -43,6 +43,7 @@ def test_binary_path_in_another_users_cluster_file_is_not_run(demo: Cli, tmp_pat
     assert done.returncode != 0 and "belongs to another user" in done.stderr
 
 
+@pytest.mark.slow
 def test_lock_with_an_invalid_timestamp_still_blocks_changes(demo: Cli) -> None:
     """Any etcd user with access to the key, or a hostile member, can write any value there."""
     owner = '{"host": "x", "place": "x", "pid": 1, "started": "1"}'

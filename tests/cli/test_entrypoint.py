@@ -141,6 +141,7 @@ def test_escape_sequences_in_a_member_name_are_sanitized(tmp_path: Path, cli: Cl
             assert "[red]x" in done.stdout
 
 
+@pytest.mark.slow
 def test_confirmation_prompt_defaults_to_no(demo: Cli) -> None:
     master, slave = pty.openpty()
     process = subprocess.Popen(

@@ -34,6 +34,7 @@ def test_status_selects_clusters_by_all_group_or_pattern(cli: Cli, tmp_path: Pat
         assert cli("status", "old").returncode == cli("status", "gone").returncode == 5
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("patched_etcd")
 def test_exit_code_for_several_clusters_is_the_worst_single_code(cli: Cli, tmp_path: Path) -> None:
     with running(tmp_path / "shop", 3) as shop, running(tmp_path / "one", 1) as one:

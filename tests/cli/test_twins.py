@@ -107,6 +107,7 @@ def test_retention_deletes_only_the_snapshots_of_its_own_cluster(cli, twins, kin
     assert (quiet.name in warnings) == (kind == "endpoints")
 
 
+@pytest.mark.slow
 def test_retention_behind_a_reused_port_forward(cli, twins):
     """The twins take turns on one port, so every save also follows a restart."""
     (port,) = free_ports(1)
@@ -165,6 +166,7 @@ def test_retention_is_bounded_until_the_data_is_replaced(cli, twins):
     }
 
 
+@pytest.mark.slow
 def test_snapshot_of_an_earlier_version_stays_if_its_owner_is_in_doubt(cli, twins):
     configure(cli, "endpoints", prod=twins["quiet"])
     old, _ = save(cli, "prod")
@@ -176,6 +178,7 @@ def test_snapshot_of_an_earlier_version_stays_if_its_owner_is_in_doubt(cli, twin
     assert old.name in cli("snapshot", "list", str(old.parent)).stdout
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", ["endpoints", "hosts"])
 def test_twin_with_the_same_profile_name_has_not_lost_data(cli, twins, kind):
     def findings(name: str) -> list[str]:
@@ -190,6 +193,7 @@ def test_twin_with_the_same_profile_name_has_not_lost_data(cli, twins, kind):
     save(cli, "prod")
 
 
+@pytest.mark.slow
 def test_twin_restarts_and_refuses_the_snapshot_of_the_other(cli, twins, tmp_path):
     configure(cli, "hosts", **twins)
     busy, _ = save(cli, "busy")
@@ -201,6 +205,7 @@ def test_twin_restarts_and_refuses_the_snapshot_of_the_other(cli, twins, tmp_pat
     assert twins["quiet"].etcdctl("get", "whose", "--print-value-only").strip() == "quiet"
 
 
+@pytest.mark.slow
 def test_copy_of_a_local_cluster_keeps_the_snapshot_of_the_original(cli, tmp_path):
     """They have the same ports, so they take turns."""
     files = []
@@ -217,6 +222,7 @@ def test_copy_of_a_local_cluster_keeps_the_snapshot_of_the_original(cli, tmp_pat
     assert all(file.exists() for file in files)
 
 
+@pytest.mark.slow
 def test_saved_plan_is_refused_by_the_twin(cli, twins, tmp_path):
     configure(cli, "hosts", prod=twins["busy"])
     file = tmp_path / "plan.json"
@@ -226,6 +232,7 @@ def test_saved_plan_is_refused_by_the_twin(cli, twins, tmp_path):
     assert done.returncode == exit_codes.REFUSED and "another cluster" in done.stderr
 
 
+@pytest.mark.slow
 def test_twins_with_one_name_have_their_own_history_and_alerts(twins, tmp_path, monkeypatch):
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path / "state"))
     wait_for_overlap(twins)
@@ -247,6 +254,7 @@ def test_twins_with_one_name_have_their_own_history_and_alerts(twins, tmp_path, 
     assert {state for state, _ in told(alerts)} == {"appeared"}
 
 
+@pytest.mark.slow
 def test_record_of_a_recreated_cluster_does_not_leave_it_stopped(cli, twins, tmp_path):
     """Earlier versions also wrote the status of a twin into that record."""
     configure(cli, "hosts", **twins)

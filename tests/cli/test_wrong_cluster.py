@@ -46,6 +46,7 @@ def script(shell, clusters):
     return lambda line, **environ: shell.cli(*shlex.split(line), **environ)
 
 
+@pytest.mark.slow
 def test_last_word_selects_the_profile(script, prod, staging):
     revision = prod.revision()
     for line in ("endpoint health staging", "member list staging", "member l staging -w json"):

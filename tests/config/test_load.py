@@ -373,6 +373,7 @@ def test_symlink_loop_is_reported(tmp_path: Path) -> None:
         load(file)
 
 
+@pytest.mark.slow
 def test_deep_nesting_is_refused(tmp_path: Path) -> None:
     assert complaint(tmp_path, "[" * 20000) == "config.yaml: nested too deeply"
 

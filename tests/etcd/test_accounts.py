@@ -49,6 +49,7 @@ def permits(call, *args) -> bool:
     return True
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("version", VERSIONS)
 def test_verdicts_equal_those_of_etcd(tmp_path: Path, connect: Connect, version: str) -> None:
     with running(tmp_path, 1, version, extra=("--bcrypt-cost=4",)) as cluster:

@@ -83,6 +83,7 @@ def _refused(etcd: EtcdWriter) -> None:
     wait_until(refused, "the connection is refused")
 
 
+@pytest.mark.slow
 def test_reconnect_backoff_stays_below_one_second() -> None:
     """A member is detected within one refresh of coming back, however long it was down."""
     with socket.create_server(("127.0.0.1", 0)) as server:
@@ -134,6 +135,7 @@ def _answers_steadily(etcd: EtcdWriter, bell: Bell) -> None:
     assert bell.count == before
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("version", "security"), STOPS)
 def test_graceful_stop_is_detected_and_not_delayed(
     tmp_path: Path, version: str, security: str, connect: Connect
@@ -254,6 +256,7 @@ def test_close_does_not_wait_for_a_running_callback(tmp_path: Path) -> None:
             assert not closing.is_alive()
 
 
+@pytest.mark.slow
 def test_no_quorum_is_refused_and_not_unreachable(tmp_path: Path, connect: Connect) -> None:
     with running(tmp_path, 3) as cluster:
         etcd = connect(cluster.procs[0])

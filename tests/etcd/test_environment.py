@@ -39,6 +39,7 @@ def test_grpc_logs_nothing_to_the_terminal() -> None:
     assert (done.returncode, done.stdout, done.stderr) == (0, "done\n", "")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("implementation", ["python", "upb"])
 def test_any_protobuf_implementation_works_even_if_already_imported(implementation: str) -> None:
     code = """

@@ -100,6 +100,7 @@ def test_server_without_streams_causes_no_false_disconnects() -> None:
         assert calls == []
 
 
+@pytest.mark.slow
 def test_oversized_member_list_is_refused() -> None:
     """A hostile member's list would fill memory and be redrawn every second."""
     member = number(1, 7) + text(2, b"n1") + text(3, b"http://" + b"x" * (32 << 20))

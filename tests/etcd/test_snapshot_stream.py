@@ -28,6 +28,7 @@ def member(tmp_path, connect):
         yield cluster.procs[0]
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("patched_etcd")
 def test_snapshot_survives_a_graceful_goaway(member, connect):
     etcd, stopping = connect(member), threading.Event()
@@ -42,6 +43,7 @@ def test_snapshot_survives_a_graceful_goaway(member, connect):
     assert hashlib.sha256(data[:-32]).digest() == data[-32:]
 
 
+@pytest.mark.slow
 def test_snapshot_over_a_cut_connection_is_an_error(member):
     gate = Gate(("127.0.0.1", port_of(member.client_url)))
     etcd = dial(Target(f"http://127.0.0.1:{gate.port}", f"127.0.0.1:{gate.port}"))

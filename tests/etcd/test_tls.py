@@ -73,6 +73,7 @@ def test_skipping_verification_works_and_leaks_no_threads(secure: EtcdCluster, g
     wait_until(lambda: threading.active_count() <= threads, "their threads end")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "key_types",
     [

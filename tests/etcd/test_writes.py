@@ -149,6 +149,7 @@ def _until_promoted(etcd: EtcdWriter, member_id: int) -> None:
     wait_until(promote, "the learner is promoted")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("version", OLD_TOO)
 def test_learner_joins_waits_and_is_promoted(tmp_path: Path, version: str, connect: Connect) -> None:
     with running(tmp_path, 1, version) as cluster:

@@ -33,6 +33,7 @@ NEVER_DECISIVE = {
 read = cache(Recording.read)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("file", FILES, ids=lambda file: file.stem)
 def test_recording_gives_its_findings(file: Path) -> None:
     recording = read(file)
@@ -89,6 +90,7 @@ def is_noticed(detectors: Sequence[CauseDetector], changed: Sequence[CauseDetect
         return any(outcome_of(replay(recording)) != recording.expected for recording in recordings)
 
 
+@pytest.mark.slow
 def test_every_detector_decides_a_recording() -> None:
     idle = [
         detector.detect

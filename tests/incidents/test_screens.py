@@ -67,6 +67,7 @@ def check_verbose(result: Diagnosis) -> None:
         assert unwrapped(clue.line(result.read_at, whole=True)) in text
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("file", INCIDENTS, ids=lambda file: file.stem)
 def test_incident_fits_one_screen_and_repeats_no_fix(file: Path) -> None:
     result = diagnosis_of(Recording.read(file))
@@ -75,6 +76,7 @@ def test_incident_fits_one_screen_and_repeats_no_fix(file: Path) -> None:
     check_verbose(result)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("file", sorted(GOLDEN.glob("*.txt")), ids=lambda file: file.stem)
 def test_screen_matches_its_golden_file(file: Path) -> None:
     hint = "if the change is intended, run `python -m tests.incidents.screens`"

@@ -13,6 +13,7 @@ DEEP = "[" * 200_000
 GROWING = "a0: &a0 x\n" + "".join(f"a{n + 1}: &a{n + 1} [*a{n}, *a{n}]\n" for n in range(30))
 
 
+@pytest.mark.slow
 def test_deep_oversized_or_aliased_input_is_refused() -> None:
     for text in (DEEP, "[\n" * 5000, GROWING, "x" * (1 << 20), "a: [1"):
         with pytest.raises(ValueError, match=r"."):

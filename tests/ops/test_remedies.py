@@ -6,6 +6,8 @@ import shlex
 from collections import Counter
 from random import Random
 
+import pytest
+
 from etcdtui.cli.parsing.action_arguments import options
 from etcdtui.cli.parsing.parser import build_parser
 from etcdtui.config.profiles import Snapshots
@@ -23,6 +25,7 @@ from tests.ops.reviews import live_names, review
 from tests.ops.worlds import PlanningProvider
 
 
+@pytest.mark.slow
 def test_every_offered_remedy_can_be_planned():
     parser, offered = build_parser(), Counter()
     for seed in range(600):

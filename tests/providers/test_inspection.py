@@ -72,6 +72,7 @@ def probe(access, url, files=None):
     return probe_urls(access, settings, {url: True}, time_factor=10)[url]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("tools", [("curl",), ("bash", "openssl")])
 def test_first_failing_layer_is_found(member, tmp_path, tools):
     (process, pki, tls_url), access = member, only(tmp_path, *tools)
@@ -94,6 +95,7 @@ echo 'curl: (58) unable to load client key: -8178 (SEC_ERROR_BAD_KEY)' >&2; exit
 OLD_OPENSSL = "#!/bin/sh\necho 'unknown option -partial_chain' >&2; exit 1\n"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("real", "old", "passed"),
     [
@@ -125,6 +127,7 @@ def read_request(connection):
     return request
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("largest", "failed"), [(1400, Layer.MTU), (0, Layer.IDENTITY)])
 def test_lost_large_requests_are_told_from_a_silent_port(tmp_path, largest, failed):
     """The server ignores large requests. It does not prove how a network drops packets."""

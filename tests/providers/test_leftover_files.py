@@ -79,6 +79,7 @@ def test_only_our_names_are_found_and_removed(tmp_path):
     assert files_in(tmp_path) == theirs
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(10))
 def test_any_directory_name_stays_text(tmp_path, seed):
     root = tmp_path / f"a{''.join(Random(seed).choices(' *?[]$`;|&#ä-' + chr(10) + chr(39), k=8))}z"
@@ -132,6 +133,7 @@ def tools(request, tmp_path_factory, monkeypatch):
         monkeypatch.setenv("PATH", str(folder))
 
 
+@pytest.mark.slow
 def test_note_changes_neither_the_age_nor_the_stamp(tmp_path, tools):
     archive = tmp_path / f"data.shelf-{PLAN}"
     create(archive, "member/snap/db", "member/wal/0.wal")
@@ -154,6 +156,7 @@ def test_note_changes_neither_the_age_nor_the_stamp(tmp_path, tools):
     assert not files_in(tmp_path)
 
 
+@pytest.mark.slow
 def test_note_is_limited_and_follows_no_symlink(tmp_path, tools):
     archive = tmp_path / f"data.shelf-{PLAN}"
     create(tmp_path, f"{archive.name}/member/snap/db", "other")
@@ -198,6 +201,7 @@ def reading(folder):
     return (folder / "db").open()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("use", [reading, mapping, running, working_in])
 def test_leftover_is_needed_while_a_process_uses_it(tmp_path, tools, use):
     create(tmp_path, "data.etcdtui-part/member/snap/db", f"data.shelf-{PLAN}/member/snap/db")
@@ -246,6 +250,7 @@ def test_paths_are_found_in_any_setting():
     assert paths_in_text("# path: /old\n  path: /new\n  - --wal-dir=/wal") == ["/new", "/wal"]
 
 
+@pytest.mark.slow
 def test_name_alone_does_not_make_a_file_ours(tmp_path, tools):
     theirs = {
         "etcd.conf.before-0123456789ab": "",

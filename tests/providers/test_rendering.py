@@ -39,6 +39,7 @@ def running() -> Iterator[list[subprocess.Popen[bytes]]]:
         process.wait(scaled_timeout(10))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("version", "tls", "flags"),
     [("3.5", Tls.GENERATED, False), ("3.4", Tls.NONE, True), ("3.5", Tls.AUTO, True)],

@@ -65,6 +65,7 @@ def access(folder: Path, url: str, **cluster: object) -> Access:
     return open_access("c", file, keys=folder)
 
 
+@pytest.mark.slow
 def test_api_server_certificate_is_verified_against_the_kubeconfig_ca(
     served: tuple[str, TlsFiles], tmp_path: Path
 ) -> None:

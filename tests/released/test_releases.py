@@ -79,6 +79,7 @@ def valid(parser: Parser, command: str, places: int, flag: str = "", rest: Seque
     return []
 
 
+@pytest.mark.slow
 def test_released_commands_and_flags_are_still_accepted(release: Path, parser: Parser) -> None:
     commands = read(release / "commands.json")
     target = [valid(parser, "status", 0, flag)[-1] for flag in commands.pop("*").split()]

@@ -159,6 +159,7 @@ def differences(release, today):
             yield from (f"{name} {line}" for line in lines)
 
 
+@pytest.mark.slow
 def test_no_released_field_is_lost_or_changes_its_type():
     today, names, wrong = schema.derive(), [release.name for release in RELEASES], []
     for at, release in enumerate(RELEASES):

@@ -54,6 +54,7 @@ def test_saved_keys_equal_what_etcdctl_read_before_the_deletion(release, command
         assert command in saved.origin.command
 
 
+@pytest.mark.slow
 @pytest.mark.timeout(240)
 @pytest.mark.parametrize("release", RELEASES[4:], ids=lambda path: path.name)
 def test_saved_v2_keys_are_restored_with_their_values_and_indexes(release, tmp_path, monkeypatch):

@@ -71,6 +71,7 @@ def by_ssh(_: list[str], files: tuple[Path, Path, Path]) -> Iterator[Profile]:
         yield profile_of(server, root, host_tls=HostTls(*map(str, files)))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("way", [directly, by_ssh])
 def test_renewed_certificates_are_picked_up(way: Callable[..., object], tmp_path: Path) -> None:
     theirs, ours = tmp_path / "theirs", tmp_path / "ours"
@@ -100,6 +101,7 @@ def test_renewed_certificates_are_picked_up(way: Callable[..., object], tmp_path
             watch.until(settled(1), since=time.monotonic())
 
 
+@pytest.mark.slow
 def test_changed_password_file_is_picked_up(tmp_path: Path) -> None:
     file = tmp_path / "password"
     file.write_text("one\n")

@@ -26,6 +26,7 @@ def local(tmp_path_factory):
         yield provider
 
 
+@pytest.mark.slow
 def test_local_session_leaves_nothing(local):
     close_at_random_moments(lambda: LocalProvider(local.directory))
 
@@ -49,6 +50,7 @@ def test_fleet_that_is_closed_while_it_opens_leaves_nothing(local):
         fleet.open("c0")
 
 
+@pytest.mark.slow
 def test_close_ends_a_poll_of_a_silent_endpoint():
     with socket.create_server(("127.0.0.1", 0)) as silent, no_leaks():
         provider = EndpointsProvider("test", [f"127.0.0.1:{silent.getsockname()[1]}"])

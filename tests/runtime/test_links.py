@@ -76,6 +76,7 @@ def check(locks: Locks) -> None:
     assert locks.inside_of("Poller") == {}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("way", [directly, by_ssh])
 def test_poller_recovers_from_broken_links_and_keeps_the_lock_order(
     gated: tuple[EtcdCluster, list[list[Gate]]], tmp_path: Path, way: Callable[..., object]

@@ -43,6 +43,7 @@ def watching(provider: Provider, timeout: float = 15) -> Iterator[tuple[Session,
         session.close()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("version", [pytest.param(BUILT["3.5"], marks=pytest.mark.long), BUILT["3.7"]])
 def test_member_without_quorum_is_alive_although_login_fails(tmp_path: Path, version: str) -> None:
     """Status needs an auth token, and issuing a token needs a quorum."""
@@ -75,6 +76,7 @@ def as_root(argv: Sequence[str], _stdin: str, timeout: float) -> EtcdctlResult:
     return EtcdctlResult(done.returncode, done.stdout, done.stderr)
 
 
+@pytest.mark.slow
 def test_status_from_metrics_needs_a_leaderless_member_with_a_trusted_certificate(tmp_path: Path) -> None:
     ours, theirs = make_pki(tmp_path / "ours"), make_pki(tmp_path / "theirs")
     with running(tmp_path / "c", 3, tls=ours) as cluster:
@@ -131,6 +133,7 @@ def another_leads(name: str) -> Callable[[ClusterState], bool]:
     return lambda shot: bool(shot.leader_id) and shot.label(shot.leader_id) != name
 
 
+@pytest.mark.slow
 def test_election_is_not_reported_as_leader_or_quorum_loss(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

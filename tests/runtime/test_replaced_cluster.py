@@ -19,6 +19,7 @@ from tests.support.waiting import wait_until
 PEER = "http://127.0.0.1:9"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("token", "told"), [("another", "another cluster responds"), ("", "revision went back from 31 to 1")]
 )

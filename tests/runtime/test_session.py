@@ -134,6 +134,7 @@ def test_leader_can_be_stopped_but_a_second_stop_is_refused(local: LocalProvider
         assert all(line["profile"] == "test" for line in lines)
 
 
+@pytest.mark.slow
 def test_election_after_killing_the_leader_appears_in_the_timeline(
     local: LocalProvider, tmp_path: Path
 ) -> None:
@@ -185,6 +186,7 @@ def test_planning_waits_for_the_member_list(local, tmp_path, monkeypatch):
         assert {"node.stop", "node.start"} <= {step.verb for step in session.prepare("rolling-restart").steps}
 
 
+@pytest.mark.slow
 def test_stop_all_requires_an_override_and_start_all_recovers(local: LocalProvider, tmp_path: Path) -> None:
     with opened(local, tmp_path) as (session, watch):
         watch.until(ready(3))
@@ -236,6 +238,7 @@ def test_endpoints_provider_offers_no_node_actions(local: LocalProvider, tmp_pat
             session.prepare("stop-node", session.state().rows[0])
 
 
+@pytest.mark.slow
 def test_plan_for_another_cluster_does_nothing(local: LocalProvider, tmp_path: Path) -> None:
     other = open_demo(tmp_path / "other", nodes=1, binary=etcd(), options=QUICK)
     try:
@@ -280,6 +283,7 @@ def test_snapshot_is_never_older_than_the_last_fresh_poll(local: LocalProvider, 
             assert session.state().seq >= shot.seq
 
 
+@pytest.mark.slow
 def test_stop_delayed_by_a_watch_reports_the_reason(tmp_path: Path) -> None:
     provider = open_demo(tmp_path / "demo", nodes=3, binary=etcd("3.6"), options=QUICK)
     try:

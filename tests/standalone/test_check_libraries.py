@@ -37,6 +37,7 @@ def check(directory: Path, glibc: str = "2.17") -> tuple[int, str]:
     return done.returncode, done.stderr
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("library", "version"),
     [
@@ -51,6 +52,7 @@ def test_version_of_centos_7_passes(tmp_path: Path, library: str, version: str) 
     assert check(make_app(tmp_path, library, version)) == (0, "")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("library", "version"),
     [

@@ -93,6 +93,7 @@ def faint_texts(app: EtcdtuiApp) -> dict[str, float]:
     return result
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("theme", ["dark", "light", "high-contrast"])
 async def test_screens_have_no_faint_text(theme: str) -> None:
     """Includes placeholders and disabled buttons, which use Textual's colors."""
@@ -108,6 +109,7 @@ async def test_screens_have_no_faint_text(theme: str) -> None:
             await until(pilot, lambda: app.screen is app.main)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("term", "colors", "theme", "light"),
     [

@@ -64,6 +64,7 @@ def terminal() -> Iterator[Terminal]:
     opened.close()
 
 
+@pytest.mark.slow
 def test_command_takes_over_the_terminal_and_returns_it(terminal: Terminal) -> None:
     terminal.keys("\x1b[17~")
     terminal.until(b"24 80")
@@ -78,6 +79,7 @@ def test_command_takes_over_the_terminal_and_returns_it(terminal: Terminal) -> N
     assert terminal.wait() == 0
 
 
+@pytest.mark.slow
 def test_command_runs_while_terminal_output_is_backed_up() -> None:
     terminal = Terminal("tests.ui.child", "healthy", size=(200, 50))
     try:

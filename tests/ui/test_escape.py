@@ -35,6 +35,7 @@ def test_parser_keeps_the_alt_modifier(sent: str) -> None:
     assert [event.key for event in KeyParser().feed(sent) if isinstance(event, Key)] == SENT[sent]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("where", ["terminal", "tmux"])
 def test_esc_closes_a_review_whatever_is_typed_after_it(where: str, tmp_path: Path) -> None:
     """tmux waits half a second for the next key and then sends both together."""
@@ -66,6 +67,7 @@ def test_esc_closes_a_review_whatever_is_typed_after_it(where: str, tmp_path: Pa
         terminal.close()
 
 
+@pytest.mark.slow
 async def test_alt_key_closes_a_form_but_still_works_as_a_binding() -> None:
     settings = UiSettings(keymap={"health": "alt+h"})
     async with console(ScriptedSession(healthy()), settings=settings) as (app, pilot):

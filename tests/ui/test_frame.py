@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 
+import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
@@ -77,6 +78,7 @@ def drawn(pieces: list[tuple[int, int, str, str, str]]) -> str:
     )
 
 
+@pytest.mark.slow
 @given(writes)
 def test_reduced_output_renders_the_same_screen(updates: list[list[tuple[int, int, str, str, str]]]) -> None:
     whole, shorter, frame = Screen(), Screen(), Frame()

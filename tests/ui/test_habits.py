@@ -21,6 +21,7 @@ from tests.ui.pilot import console, screen_text, shows, until
 from tests.ui.scripted import ScriptedSession, healthy
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("key", "text"),
     [("x", "y: run"), ("S", "Enter: review"), ("c", "Health"), ("e", "Audit"), ("colon", "Esc")],

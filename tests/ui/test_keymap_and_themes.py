@@ -67,6 +67,7 @@ def test_default_theme_is_loaded_from_the_bundled_file(
     assert find_theme("dark") == (load(paths.theme_dirs()[0] / "dark.yaml"), [])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["dark", "light", "high-contrast", "ansi", "plain"])
 async def test_every_bundled_theme_renders(name: str) -> None:
     async with console(ScriptedSession(healthy()), settings=UiSettings(theme=name)) as (app, pilot):

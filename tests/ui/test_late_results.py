@@ -109,6 +109,7 @@ def test_late_result_table_covers_every_panel_class() -> None:
     assert panels - {charts.ChartsScreen} == set(LATE) - {details.DetailsScreen}
 
 
+@pytest.mark.slow
 async def test_late_results_for_a_closed_panel_are_ignored() -> None:
     async with console(ScriptedSession(healthy())) as (app, pilot):
         for make, arrive in LATE.values():
@@ -132,6 +133,7 @@ def is_gone(panel: Panel[Any]) -> bool:
     return not panel.is_attached
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("key", ["c", "e"])
 async def test_closing_a_panel_before_its_result_arrives_does_not_crash(
     key: str, monkeypatch: pytest.MonkeyPatch

@@ -4,6 +4,8 @@ from __future__ import annotations
 
 import threading
 
+import pytest
+
 from etcdtui.ui.prompter import ConsolePrompter
 from tests.support.timeouts import scaled_timeout
 from tests.ui.pilot import console, screen_text, shows, until
@@ -58,6 +60,7 @@ async def test_only_y_accepts_an_unknown_host_key() -> None:
             assert question.answer is (answer or False)
 
 
+@pytest.mark.slow
 async def test_login_from_a_secret_is_accepted_or_declined():
     prompter = ConsolePrompter()
     async with console(ScriptedSession(healthy()), prompter=prompter) as (app, pilot):
@@ -69,6 +72,7 @@ async def test_login_from_a_secret_is_accepted_or_declined():
             assert question.answer is answer
 
 
+@pytest.mark.slow
 async def test_choice_prompt_returns_the_selected_index() -> None:
     prompter = ConsolePrompter()
     several = [("prod/etcd", "StatefulSet, 3 of 3 ready"), ("kube-system/[b]x[/]", "static pods, etcd-cp1")]

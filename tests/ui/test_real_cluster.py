@@ -39,6 +39,7 @@ async def select(app: EtcdtuiApp, pilot: Pilot[int], wanted: Callable[[EndpointR
     return row
 
 
+@pytest.mark.slow
 async def test_kill_leader_then_refuse_second_stop_then_restart(
     provider: LocalProvider, tmp_path: Path
 ) -> None:

@@ -102,6 +102,7 @@ def finishing_with(monkeypatch, session: ScriptedSession, *tasks: Note) -> None:
     monkeypatch.setattr(session, "execute", lambda *a, **k: replace(execute(*a, **k), summary=summary))
 
 
+@pytest.mark.slow
 async def test_toast_names_the_key_and_the_palette_starts_the_step(monkeypatch) -> None:
     session, note = ScriptedSession(healthy()), task("start it", Command("start", ("n3",)))
     finishing_with(monkeypatch, session, note, task("check", Command("rights")))
@@ -117,6 +118,7 @@ async def test_toast_names_the_key_and_the_palette_starts_the_step(monkeypatch) 
     assert note.sentence(["demo"]) == "start it: `etcdtui start n3 demo`"
 
 
+@pytest.mark.slow
 async def test_digit_in_the_result_panel_reviews_the_undo(monkeypatch) -> None:
     session = ScriptedSession(healthy(), outcome=Outcome.FAILED)
     finishing_with(monkeypatch, session, task("a", Command("diagnose")), task("b", Command("undo", ("p7",))))
@@ -130,6 +132,7 @@ async def test_digit_in_the_result_panel_reviews_the_undo(monkeypatch) -> None:
         await shows(app, pilot, "undo: stop n2?")
 
 
+@pytest.mark.slow
 async def test_refusal_suggests_a_palette_entry_with_its_options() -> None:
     refusal = GuardRefused("too few", "grow first", command=Command("scale", ("7",)))
     async with console(ScriptedSession(healthy(), refuse=refusal)) as (app, pilot):
@@ -140,6 +143,7 @@ async def test_refusal_suggests_a_palette_entry_with_its_options() -> None:
         assert app.screen.query_one("#field-0").value == "7"  # type: ignore[attr-defined]
 
 
+@pytest.mark.slow
 async def test_palette_opens_from_a_list_and_explains_unknown_names() -> None:
     async with console(ScriptedSession(healthy())) as (app, pilot):
         await pilot.press("e")
@@ -162,6 +166,7 @@ async def test_refusal_that_names_a_field_opens_the_form(monkeypatch: pytest.Mon
         await shows(app, pilot, 'too fast (raise the option "Pause")', "Enter: review")
 
 
+@pytest.mark.slow
 async def test_form_keeps_an_option_that_has_no_field() -> None:
     session = ScriptedSession(healthy())
     async with console(session) as (app, pilot):

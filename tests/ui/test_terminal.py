@@ -46,6 +46,7 @@ sys.exit(Drawing().run())
 """An app that keeps drawing after it is asked to exit, like a console that waits for its nodes."""
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("driver", ["robust_driver", "Textual's own"])
 def test_app_exits_after_terminal_hangup(driver: str) -> None:
     master, slave = pty.openpty()

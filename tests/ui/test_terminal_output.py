@@ -31,6 +31,7 @@ def open_terminal() -> Iterator[Opener]:
         terminal.close()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("scene", "size"), [("healthy", (80, 24)), ("leader_killed", (120, 36)), ("healthy", (200, 50))]
 )
@@ -52,6 +53,7 @@ def test_idle_writes_nothing_and_one_cell_at_most_200_bytes(
         assert len(written) <= 200, written
 
 
+@pytest.mark.slow
 def test_open_panel_writes_nothing_and_quit_restores_terminal(open_terminal: Opener) -> None:
     terminal = open_terminal()
     terminal.drawn("?")
@@ -69,6 +71,7 @@ def test_sigterm_exits_and_restores_terminal(open_terminal: Opener) -> None:
     assert b"\x1b[?1049l" in terminal.output
 
 
+@pytest.mark.slow
 def test_sigterm_restores_terminal_if_the_console_hangs(open_terminal: Opener) -> None:
     terminal = open_terminal()
     terminal.order("hang")
@@ -90,6 +93,7 @@ def block(terminal: Terminal) -> None:
     terminal.wait_for_reply()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("by_signal", [True, False])
 def test_blocked_terminal_does_not_prevent_exit(open_terminal: Opener, by_signal: bool) -> None:
     terminal = open_terminal(size=(200, 50))
@@ -103,6 +107,7 @@ def test_blocked_terminal_does_not_prevent_exit(open_terminal: Opener, by_signal
     assert b"\x1b[?1049l" in terminal.output[-200:]
 
 
+@pytest.mark.slow
 def test_dropped_output_is_redrawn_when_terminal_catches_up(open_terminal: Opener) -> None:
     terminal = open_terminal(size=(200, 50))
     block(terminal)

@@ -68,6 +68,7 @@ def test_long_words_are_wrapped_not_truncated() -> None:
     assert all(len(text_of(line)) <= 20 for line in lines)
 
 
+@pytest.mark.slow
 async def test_palette_command_runs_on_the_named_member() -> None:
     session = ScriptedSession(healthy())
     async with console(session) as (app, pilot):
@@ -125,6 +126,7 @@ async def test_screenshot_is_saved_and_its_notification_hides_nothing(
         assert before[-1] in text and "event 19." in text
 
 
+@pytest.mark.slow
 async def test_columns_are_chosen_sorted_and_remembered(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -146,6 +148,7 @@ async def test_columns_are_chosen_sorted_and_remembered(
         assert app.main.columns == ("name", "id")
 
 
+@pytest.mark.slow
 async def test_column_chooser_changes_only_a_selected_column(tmp_path, monkeypatch) -> None:
     monkeypatch.setenv("XDG_STATE_HOME", str(tmp_path))
     async with console(ScriptedSession(healthy())) as (app, pilot):

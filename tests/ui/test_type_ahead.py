@@ -36,6 +36,7 @@ def runs(terminal: Terminal) -> int:
     return int(terminal.replied.split()[0])
 
 
+@pytest.mark.slow
 def test_nothing_runs_before_its_review_was_visible(terminal: Terminal) -> None:
     for keys in BURSTS * TIMES:
         terminal.keys(keys)

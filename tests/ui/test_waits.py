@@ -49,6 +49,7 @@ async def matches(app, pilot, pattern: str) -> None:
     await until(pilot, lambda: re.search(pattern, screen_text(app)))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("key", "owner", "method", "reported", "pattern"),
     [
@@ -71,6 +72,7 @@ async def test_long_wait_has_a_subject_and_a_clock(
         await until(pilot, lambda: not re.search(pattern, screen_text(app)))
 
 
+@pytest.mark.slow
 async def test_running_step_has_a_clock(long_wait) -> None:
     session = ScriptedSession(healthy())
     session.run_gate.clear()
@@ -91,6 +93,7 @@ def test_short_wait_has_no_clock() -> None:
     assert waits.Wait("reading").clock == ""
 
 
+@pytest.mark.slow
 async def test_y_before_the_review_is_reported_and_runs_nothing(gate, monkeypatch) -> None:
     hold(ScriptedSession, "prepare", gate, monkeypatch)
     session = ScriptedSession(healthy())

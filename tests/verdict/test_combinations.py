@@ -117,6 +117,7 @@ def check_screens(world, state):
             assert (worst.remedy, worst.row) != ("start-node", row.key)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("size", SIZES)
 def test_verdict_matches_the_faults_in_any_order(size):
     for world in worlds(size):
@@ -140,6 +141,7 @@ def test_all_surfaces_agree(size, provider, history):
             check_screens(world, state)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("history", HISTORIES)
 def test_change_from_one_outage_to_another_resolves_no_alert(history):
     states = {world: world.state() for world in worlds(3, history=history)}

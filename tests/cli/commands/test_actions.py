@@ -50,6 +50,7 @@ def test_invalid_check_name_gets_one_line(cli: Cli, name: str, hint: str) -> Non
     assert hint in one_line(result)
 
 
+@pytest.mark.slow
 def test_stop_that_breaks_quorum_is_refused_unless_overridden(demo: Cli) -> None:
     done = demo.process("stop", "n1", "demo", "--yes", "-o", "json")
     assert (done.returncode, done.stderr) == (0, "")
@@ -84,6 +85,7 @@ def test_stop_that_breaks_quorum_is_refused_unless_overridden(demo: Cli) -> None
     assert len(demo.json("audit", "--last", "3", "-o", "json")) == 3
 
 
+@pytest.mark.slow
 def test_kill_the_leader_then_restart_and_start(demo: Cli) -> None:
     first = leader(demo)
     killed = demo("kill", first, "demo", "--yes")
@@ -104,6 +106,7 @@ def test_kill_the_leader_then_restart_and_start(demo: Cli) -> None:
     assert demo("status", "demo").returncode == 0
 
 
+@pytest.mark.slow
 def test_unconfirmed_action_changes_nothing(demo: Cli) -> None:
     done = demo("stop", "n1", "demo")
     assert done.returncode == 2
@@ -126,6 +129,7 @@ def test_unconfirmed_action_changes_nothing(demo: Cli) -> None:
     assert (barred.returncode, "read-only" in one_line(barred)) == (2, True)
 
 
+@pytest.mark.slow
 def test_demo_stop_stops_all_running_nodes(demo: Cli) -> None:
     done = demo("demo", "--stop")
     assert (done.returncode, done.stdout) == (0, "stopped 3 nodes: n1, n2, n3\n")

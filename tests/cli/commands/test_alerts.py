@@ -26,6 +26,7 @@ def configure(cli, **settings):
     cli.config(json.dumps({"profiles": {"prod": profile}}))
 
 
+@pytest.mark.slow
 def test_every_kind_of_target_gets_the_test_alert(cli, tmp_path):
     with webhook() as (url, posted), alertmanager(tmp_path, free_ports(1)[0], url) as manager:
         targets = {

@@ -6,6 +6,7 @@ from etcdtui.cli.commands import actions
 from etcdtui.runtime.session import Session
 
 
+@pytest.mark.slow
 def test_start_of_a_node_that_restarted_meanwhile_is_unchanged(demo, monkeypatch: pytest.MonkeyPatch):
     execute, decide = Session.execute, actions.decide
 

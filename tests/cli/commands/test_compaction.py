@@ -49,6 +49,7 @@ def old_secrets(api, root="/registry/"):
     return stored(api)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("root", ["/registry/", "/custom/k8s/"])
 def test_saved_purge_runs_with_a_compaction_before_every_page(api, run, cli, tmp_path, monkeypatch, root):
     before = old_secrets(api, root)
@@ -62,6 +63,7 @@ def test_saved_purge_runs_with_a_compaction_before_every_page(api, run, cli, tmp
     assert stored(api) == before
 
 
+@pytest.mark.slow
 def test_purge_resumes_after_a_compaction(api, run, cli):
     old_secrets(api)
     interrupt_after_one_batch(cli, "/registry/secrets/")
@@ -93,6 +95,7 @@ def test_history_that_is_compacted_while_it_is_read_is_reported(api, run, monkey
     assert result.returncode == code and "compacted its history while it was read" in result.stderr
 
 
+@pytest.mark.slow
 def test_diff_and_undelete_from_a_file_survive_compactions(api, run, cli, monkeypatch):
     before = old_secrets(api)
     run("purge /registry/secrets/ prod --only '*7' --yes")

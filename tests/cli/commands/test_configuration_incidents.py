@@ -146,6 +146,7 @@ def secured(cli, tmp_path):
 # -- certificates ----------------------------------------------------------------------------------
 
 
+@pytest.mark.slow
 def test_expired_client_certificate(secured):
     ca, directory, _, stage = secured
     ca.write(directory, "client", days=-1)
@@ -156,6 +157,7 @@ def test_expired_client_certificate(secured):
     )  # fmt: skip
 
 
+@pytest.mark.slow
 def test_server_key_that_does_not_match(secured):
     ca, directory, _, stage = secured
     (directory / "server-key.pem").write_bytes(ca.issue()[1])
@@ -307,6 +309,7 @@ def test_store_that_nothing_compacts(cli, tmp_path):
         resolve_incident("Nothing compacts the store.", *stage.args, message=r"keeps \d+ old revisions")
 
 
+@pytest.mark.slow
 def test_setting_that_prevents_the_next_start(local):
     stage = local(1)
 

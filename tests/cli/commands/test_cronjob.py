@@ -34,6 +34,7 @@ def test_job_has_no_kubernetes_permissions(cli: Cli) -> None:
     assert {volume["name"] for volume in container["volumeMounts"]} == set(volumes)
 
 
+@pytest.mark.slow
 def test_job_command_saves_a_snapshot(demo: Cli, tmp_path: Path) -> None:
     demo.config(PROD.format(endpoint=demo.rows()[0]["endpoint"], to="s3://bucket/prod"))
     output = rendered(demo, "prod")

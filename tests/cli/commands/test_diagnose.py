@@ -66,6 +66,7 @@ def test_network_matrix_shows_the_stopped_member(demo: Cli) -> None:
     assert lines[-1] == "down: etcd is not running, or is frozen"
 
 
+@pytest.mark.slow
 def test_certificates_that_expire_soon_are_reported(cli: Cli, tmp_path: Path) -> None:
     pki = make_pki(tmp_path / "pki", days=3)
     with running(tmp_path / "c", tls=pki) as cluster:

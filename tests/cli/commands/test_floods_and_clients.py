@@ -86,6 +86,7 @@ def test_prefix_that_keeps_growing_is_a_flood_and_a_burst_is_not(tmp_path, monke
         assert "written by runner; it grows by 20 per second, which fills the quota in " in message
 
 
+@pytest.mark.slow
 def test_one_application_is_a_flood_only_near_the_quota(tmp_path, cli):
     with (
         running(tmp_path / "etcd", 1, extra=("--quota-backend-bytes=4000000",)) as cluster,

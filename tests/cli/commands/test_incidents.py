@@ -121,6 +121,7 @@ def test_majority_is_down(demo):
     )
 
 
+@pytest.mark.slow
 def test_majority_is_down_on_plain_endpoints(cli, tmp_path):
     with running(tmp_path / "c") as cluster:
         for proc in cluster.procs[1:]:
@@ -227,6 +228,7 @@ def cut_link(cli, links, *, leading):
     wait_until(is_cut, "the link is cut", 30)
 
 
+@pytest.mark.slow
 def test_link_between_followers(cli, tmp_path):
     with linked(tmp_path / "c") as links:
         cut_link(cli, links, leading=False)
@@ -469,6 +471,7 @@ def test_split_brain(cli, tmp_path):
         )  # fmt: skip
 
 
+@pytest.mark.slow
 def test_separate_processes_with_the_same_identity(cli, tmp_path):
     """Members that are started with the default peer URL all get the same cluster ID and member ID."""
     first, second = (make_cluster(tmp_path / side / "c", 1) for side in "ab")

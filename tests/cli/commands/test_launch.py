@@ -110,6 +110,7 @@ def lives(pid: int) -> bool:
     return False
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("how", ["twice", "hang-up"])
 def test_sigterm_and_hang_up_stop_the_started_nodes(console: Console, how: str) -> None:
     pids = console.wait_healthy()
@@ -148,6 +149,7 @@ def test_signal_during_startup_leaves_no_node_running(cli: Cli) -> None:
         console.close()
 
 
+@pytest.mark.slow
 def test_keep_leaves_the_members_and_the_next_launch_adopts_them(cli: Cli) -> None:
     console = Console(cli, "--keep-running", "--nodes", "1")
     try:

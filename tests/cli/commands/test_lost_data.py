@@ -233,6 +233,7 @@ def test_alarm_ends_when_the_old_disks_are_back(cli):
         stage.assert_no_alarm()
 
 
+@pytest.mark.slow
 def test_last_seen_state_names_the_copy_without_access_to_disks(cli):
     with staged(cli) as stage:
         target = "--endpoints " + ",".join(member.client_urls[0] for member in stage.provider.nodes())
@@ -267,6 +268,7 @@ def test_empty_nodes_do_not_start_beside_writes_that_are_only_in_the_wal(cli):
             assert [member.name for member in again.nodes() if member.pid] == ["n1"]
 
 
+@pytest.mark.slow
 def test_recovery_does_not_advise_starting_empty_nodes(cli):
     with staged(cli) as stage:
         stage.wipe("n2", "n3")

@@ -73,6 +73,7 @@ def only(cli: Cli) -> dict[str, object]:
     return entry
 
 
+@pytest.mark.slow
 def test_failed_plan_names_the_resume_command_that_finishes_it(demo: Cli) -> None:
     def fail(*args: str, final: bool = False) -> str:
         with patch.object(
@@ -87,6 +88,7 @@ def test_failed_plan_names_the_resume_command_that_finishes_it(demo: Cli) -> Non
     assert demo("plans", "demo").returncode == 0
 
 
+@pytest.mark.slow
 def test_finished_plan_is_not_listed_as_interrupted(demo: Cli) -> None:
     assert demo("restart", "n1", "demo", "--yes").returncode == 0
     done = demo("plans", "demo")
@@ -97,6 +99,7 @@ def test_finished_plan_is_not_listed_as_interrupted(demo: Cli) -> None:
     )
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("moment", "where"),
     [
@@ -119,6 +122,7 @@ def test_killed_restart_is_resumed(demo: Cli, moment: Callable[[list[str]], bool
     assert any(line.get("origin") == left["id"] for line in lines)
 
 
+@pytest.mark.slow
 def test_plan_killed_after_its_last_step_is_not_listed_as_interrupted(demo: Cli) -> None:
     assert demo.process("restart", "n1", "demo", "--yes").returncode == 0
     plans = demo.root / "state" / "etcdtui" / "plans"
@@ -132,6 +136,7 @@ def test_plan_killed_after_its_last_step_is_not_listed_as_interrupted(demo: Cli)
     assert kept.exists()
 
 
+@pytest.mark.slow
 def test_killed_stop_plan_can_be_undone(demo: Cli) -> None:
     kill_when(demo, lambda marks: marks[0] == "done" or marks[0] == "begun", "stop", "n3", "demo", "--yes")
     left = only(demo)
@@ -147,6 +152,7 @@ def test_killed_stop_plan_can_be_undone(demo: Cli) -> None:
     assert one_line(demo("undo", "demo", "--yes")) == "no interrupted operations"
 
 
+@pytest.mark.slow
 def test_saved_plan_runs_and_a_tampered_file_is_refused(demo: Cli, tmp_path: Path) -> None:
     file = tmp_path / "plan.json"
     assert demo("restart", "n1", "demo", "--save", str(file)).returncode == 0

@@ -107,6 +107,7 @@ def test_unusable_filter_is_refused_even_with_override(api, run, arguments, mess
     assert stored(api) == before
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("root", "key", "value", "other", "message"),
     [
@@ -254,6 +255,7 @@ def test_nothing_is_deleted_if_the_keys_cannot_be_saved(api, run, cli):
     assert stored(api) == before
 
 
+@pytest.mark.slow
 def test_dependent_created_during_an_interruption_stops_the_resume(api, run, cli):
     put_all(api, {f"/registry/secrets/ci/{number:03}": secret(number) for number in range(120)})
     interrupt_after_one_batch(cli, "/registry/secrets/")
@@ -263,6 +265,7 @@ def test_dependent_created_during_an_interruption_stops_the_resume(api, run, cli
     assert stored(api) == before and "/registry/secrets/ci/119" in before
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("signal", [pytest.param("SIGKILL", marks=pytest.mark.slow), "SIGINT"])
 def test_interrupted_purge_resumes_and_can_be_restored(api, run, cli, signal):
     before = flood(api)

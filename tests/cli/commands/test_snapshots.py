@@ -9,6 +9,8 @@ import subprocess
 from collections.abc import Callable
 from pathlib import Path
 
+import pytest
+
 from etcdtui.providers.local.demo import attach_demo
 from tests.cli.command import Cli, one_line
 from tests.providers.local.support import etcdctl
@@ -16,6 +18,7 @@ from tests.support import etcd as tests_etcd
 from tests.support.etcd import running
 
 
+@pytest.mark.slow
 def test_save_verify_and_retention(demo: Cli, tmp_path: Path) -> None:
     where = tmp_path / "snapshots"
     names = set()
@@ -133,6 +136,7 @@ def test_verify_prints_the_json_fields_of_save(demo: Cli, tmp_path: Path) -> Non
     assert json.loads(damaged.stdout)["outcome"] == "failed"
 
 
+@pytest.mark.slow
 def test_unwritable_snapshot_directory_is_reported(demo: Cli, tmp_path: Path) -> None:
     (tmp_path / "file").write_text("in the way")
     done = demo.process("snapshot", "save", "demo", "--directory", str(tmp_path / "file"))

@@ -6,6 +6,8 @@ import contextlib
 import json
 import shutil
 
+import pytest
+
 from etcdtui import exit_codes
 from etcdtui.providers.local.demo import open_demo
 from tests.providers.local.support import QUICK, wait_healthy
@@ -13,6 +15,7 @@ from tests.support.etcd import EtcdCluster, Proc, free_ports
 from tests.support.tools import etcd
 
 
+@pytest.mark.slow
 def test_member_whose_files_are_gone_keeps_serving_until_it_is_stopped_on_purpose(demo):
     shutil.rmtree(demo.demo / "n2" / "member")
     shutil.rmtree(demo.demo / "n3" / "member" / "wal")

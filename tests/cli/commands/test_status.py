@@ -23,6 +23,7 @@ COLUMNS = {
 }  # fmt: skip
 
 
+@pytest.mark.slow
 def test_healthy_demo_is_reported_by_status_members_and_health(demo: Cli) -> None:
     done = demo.process("status", "demo", "-o", "json")
     assert (done.returncode, done.stderr) == (0, "")
@@ -56,6 +57,7 @@ def test_demo_is_selected_by_default_profile_or_local_flag(demo: Cli) -> None:
     assert demo("status").returncode == 0
 
 
+@pytest.mark.slow
 def test_exit_codes_for_one_member_down_and_for_lost_quorum(demo: Cli) -> None:
     # Kill the leader first: the election that follows must not be reported as a lost quorum.
     lost, other, _ = sorted(demo.json("status", "demo", "-o", "json"), key=lambda row: not row["is_leader"])
@@ -132,6 +134,7 @@ def test_health_respects_its_timeout(tmp_path: Path, cli: Cli, monkeypatch: pyte
     assert None not in [endpoint["took"] for endpoint in report]
 
 
+@pytest.mark.slow
 def test_wait_exits_when_the_condition_holds_or_at_the_deadline(demo: Cli) -> None:
     """It prints the reason for waiting only once."""
     assert demo("wait", "demo").stdout.startswith("healthy: 3 of 3 voters healthy")

@@ -75,6 +75,7 @@ def store(cluster: EtcdCluster, tmp_path: Path, monkeypatch: pytest.MonkeyPatch)
     api.close()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("source", ["history", "snapshot"])
 def test_only_missing_keys_are_restored(
     store: Store, source: str, capsys: pytest.CaptureFixture[str]

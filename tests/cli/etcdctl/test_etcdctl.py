@@ -140,6 +140,7 @@ def stocked(cluster: EtcdCluster) -> EtcdCluster:
     return cluster
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("line", [line for line in READS.splitlines() if line])
 def test_read_commands_match_etcdctl(stocked: EtcdCluster, both: Both, line: str) -> None:
     expected = both.etcdctl(line)
@@ -252,6 +253,7 @@ def without_revisions(text: str) -> str:
     return re.sub(r"(lease|compacted revision) [0-9a-f]+", r"\1 N", text)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("line", [line for line in CHANGES.splitlines() if line])
 def test_write_commands_match_etcdctl(cluster: EtcdCluster, both: Both, line: str) -> None:
     line, _, stdin = line.partition(" < ")
@@ -321,6 +323,7 @@ def test_terminal_gets_no_control_characters(capsys: pytest.CaptureFixture[str])
     assert capsys.readouterr().out == "a\N{REPLACEMENT CHARACTER}[31mb\tc\n"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("flags", ["", "-w json", "-w fields", "--prev-kv --prefix", "--hex"])
 def test_watch_output_matches_etcdctl(cluster: EtcdCluster, both: Both, cli: Cli, flags: str) -> None:
     """Both watches start at the same revision, so they see the same events."""
@@ -362,6 +365,7 @@ def test_watch_of_a_compacted_revision_fails_like_etcdctl(both: Both) -> None:
     assert both.errors
 
 
+@pytest.mark.slow
 def test_lease_commands_match_etcdctl(both: Both) -> None:
     lease = both.etcdctl("lease grant 600")[0].split()[1]
     both.etcdctl(f"put leased 1 --lease={lease}")
@@ -379,6 +383,7 @@ def test_lease_commands_match_etcdctl(both: Both) -> None:
     assert both.etcdtui("get leased") == ("", 0)
 
 
+@pytest.mark.slow
 def test_runbook_changes_members(tmp_path: Path, cli: Cli) -> None:
     """Runs a typical member replacement runbook, plus a removal that would break the quorum."""
     with running(tmp_path / "etcd", 3) as cluster:
@@ -453,6 +458,7 @@ def test_escapes_in_a_transaction(both, text):
     both.etcdctl("del escaped")
 
 
+@pytest.mark.slow
 def test_offline_snapshot_command_ignores_the_client_flags(both, cli, tmp_path):
     both.etcdctl(f"snapshot save {tmp_path}/s.db")
     flags = ("--endpoints", "127.0.0.1:1", "--cacert=ca.pem", "--debug", "-w", "json")

@@ -104,6 +104,7 @@ def _written(random: random.Random, flag: str, values: tuple[str, ...]) -> str:
     return f"{flag}{random.choice(between)}{value}"
 
 
+@pytest.mark.slow
 @pytest.mark.timeout(600)
 def test_random_command_lines_are_parsed_like_etcdctl(cluster: EtcdCluster, both: Both) -> None:
     chance, wrong = random.Random(SEED), []
@@ -135,6 +136,7 @@ def flags_of(binary: Path, *words: str) -> set[str]:
     return {flag for item in HELP.findall(done.stdout) for flag in item if flag}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("release", ["3.4", *BUILT])
 def test_every_flag_of_every_release_is_known(release: str) -> None:
     binary = etcd_binary(release, "etcdctl")

@@ -6,6 +6,8 @@ import re
 import shlex
 from functools import partial
 
+import pytest
+
 from etcdtui.cli.output.live_output import LivePlan
 from etcdtui.cli.output.plan_output import PlanLines
 from etcdtui.cli.target import TerminalPrompter
@@ -40,6 +42,7 @@ def live_plan(names=SAME_NAMES):
         yield display, lambda: screen_of(output.getvalue())
 
 
+@pytest.mark.slow
 def test_recovery_shows_one_line_per_step_and_a_command_that_works(demo):
     demo.env |= {"TERM": "xterm", "COLUMNS": "80", "PYTHONUTF8": "1"}
     verbose = run_in_terminal(demo, "etcdtui kill n3 demo --yes --verbose")

@@ -42,6 +42,7 @@ def candidates(cli: Cli, line: str) -> list[str]:
     return [item.split("\t")[0] for item in cli.process("--complete", *line.split(" ")).stdout.splitlines()]
 
 
+@pytest.mark.slow
 def test_completion_candidates_depend_on_the_position(home: Cli) -> None:
     """The first completion builds the command table, and the later ones read it from the cache."""
     expected = {
@@ -64,6 +65,7 @@ def test_completion_candidates_depend_on_the_position(home: Cli) -> None:
     assert {line: candidates(home, line) for line in expected} == expected
 
 
+@pytest.mark.slow
 def test_completion_imports_few_modules(home: Cli) -> None:
     """No command module is imported once the table is cached."""
     candidates(home, "")
@@ -82,6 +84,7 @@ ASK = {
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("shell", SHELLS)
 def test_completion_script_works_in_each_shell(home: Cli, shell: str, tmp_path: Path) -> None:
     program = shutil.which(shell)
@@ -121,6 +124,7 @@ def in_zsh(program: str, environ: dict[str, str]) -> str:
     return shown.decode(errors="replace")
 
 
+@pytest.mark.slow
 def test_kubectl_completes_the_plugin(home: Cli) -> None:
     code = "from etcdtui.cli.completion import kubectl; kubectl()"
     argv = [sys.executable, "-c", code, "status", "p"]

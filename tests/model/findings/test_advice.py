@@ -49,6 +49,7 @@ def test_action_in_a_text_is_noticed(source: str) -> None:
     assert list(actions_in_texts(source)) == [1]
 
 
+@pytest.mark.slow
 def test_no_text_of_a_finding_names_an_action() -> None:
     files = [*PACKAGE.glob("model/findings/**/*.py"), *PACKAGE.glob("runtime/diagnosis/*.py")]
     sources = {file: file.read_text(encoding="utf-8") for file in (*files, PACKAGE / "model/next_step.py")}

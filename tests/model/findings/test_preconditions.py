@@ -62,6 +62,7 @@ def test_every_action_either_keeps_the_keys_or_has_preconditions():
     assert {action.id for action in ACTIONS} - KEEP_THE_KEYS == PRECONDITIONS.keys()
 
 
+@pytest.mark.slow
 def test_deleting_commands_appear_only_in_reviewed_hints():
     package, found = Path(etcdtui.__file__).parent, set()
     for file in package.rglob("*.py"):
@@ -81,6 +82,7 @@ def test_planner_withholds_the_fix_and_its_manual_unless_the_disk_is_known(actio
     assert not finding.remedy and "wipe" not in manual_of(finding)
 
 
+@pytest.mark.slow
 def test_no_random_cluster_with_unmounted_disks_gets_destructive_advice():
     for seed in range(300):
         state = draw_state(Random(seed))

@@ -20,6 +20,7 @@ from tests.support.writer import Writer
 from tests.ui.scripted import healthy
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("minor", sorted({".".join(v.split(".")[:2]) for v in binaries()}))
 def test_metrics_of_a_real_member_are_measured(minor: str, tmp_path: Path) -> None:
     with running(tmp_path / "c", 3, version=release(minor), extra=[FLUSH_EVERY_WRITE]) as cluster:

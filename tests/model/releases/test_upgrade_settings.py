@@ -74,6 +74,7 @@ def _said(program: Path, *args: str) -> str:
     return done.stdout + done.stderr
 
 
+@pytest.mark.slow
 def test_table_matches_the_flags_of_every_installed_version() -> None:
     """Compare with ``--help``. If that differs, check whether the binary accepts the flag."""
     programs = binaries()

@@ -38,6 +38,7 @@ def assert_etcd_agrees(parsed, flags, directory):
         assert parsed[name] == str(json.loads(line)[name])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(12))
 def test_arguments_are_read_and_edited_as_etcd_reads_them(seed, tmp_path):
     rng, argv = Random(seed), ["etcd"]
@@ -50,6 +51,7 @@ def test_arguments_are_read_and_edited_as_etcd_reads_them(seed, tmp_path):
     assert_etcd_agrees(parse_flags(argv), argv[1:], tmp_path)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(24))
 def test_files_are_read_and_edited_as_etcd_reads_them(seed, tmp_path):
     rng, text = Random(seed), "# wal-dir: old\nunused:\n  wal-dir: nested\n"
@@ -66,6 +68,7 @@ def test_files_are_read_and_edited_as_etcd_reads_them(seed, tmp_path):
     assert_etcd_agrees(settings_of(text), ["--config-file=config"], tmp_path)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seed", range(40))
 def test_scripts_are_read_and_edited_as_the_shell_reads_them(seed):
     rng, script = Random(seed), ": 'a # b' # --wal-dir=old\n: 'a # b'; printf '%s\\n' etcd"

@@ -53,6 +53,7 @@ def test_uncertain_quota_is_disabled(launch):
     assert limits(launch)[QUOTA] == "-1"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("version", ["3.4", "3.5", "3.6", "3.7"])
 def test_etcd_starts_with_variables_that_only_other_versions_know(tmp_path, version):
     variables = {

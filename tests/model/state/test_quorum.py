@@ -77,6 +77,7 @@ def test_failure_tolerance_invariants(voters: int, healthy: int) -> None:
         assert figures.failure_tolerance == 0
 
 
+@pytest.mark.slow
 @given(st.integers(1, 7), st.data())
 def test_losing_members_counts_each_once(count: int, data: st.DataObject) -> None:
     listed = members(count)

@@ -113,6 +113,7 @@ def test_other_text_is_not_reformatted(line: str) -> None:
     assert describe(line.encode())[:2] == ("text", [line])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("depth", "items", "limit"),
     [(101, 1, "100 levels"), (600, 1, "100 levels"), (90, 30_000, "4 MB"), (1, 200_001, "200,000 lines")],
@@ -157,6 +158,7 @@ JSON = st.recursive(
 )
 
 
+@pytest.mark.slow
 @given(JSON)
 def test_yaml_output_round_trips(value: Any) -> None:
     assert yaml.safe_load("\n".join(yaml_lines(value))) == value

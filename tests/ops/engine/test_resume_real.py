@@ -108,6 +108,7 @@ def test_resumed_scale_is_planned_again_for_the_reviewed_members(tmp_path: Path)
         assert (members(session), session.interrupted()) == ([kept], ())
 
 
+@pytest.mark.slow
 @pytest.mark.timeout(60)
 def test_plans_of_another_cluster_with_the_same_name_are_not_offered(tmp_path: Path) -> None:
     """While the members are down, only the provider's `place` distinguishes the two clusters."""

@@ -91,6 +91,7 @@ def test_one_follower_can_be_stopped_but_not_two(lab: Lab) -> None:
     wait_until(lambda: quorum_status(lab.context.fresh(5)).healthy == 3, "all are healthy")
 
 
+@pytest.mark.slow
 def test_override_requires_the_exact_cluster_name_and_is_audited(lab: Lab) -> None:
     first, second = lab.followers()
     lab.do("stop-node", first)
@@ -119,6 +120,7 @@ def test_restarting_the_leader_transfers_leadership(lab: Lab) -> None:
     ]
 
 
+@pytest.mark.slow
 @both_versions
 def test_killing_the_leader_elects_a_new_one(lab: Lab) -> None:
     leader = lab.cluster.leader()
@@ -131,6 +133,7 @@ def test_killing_the_leader_elects_a_new_one(lab: Lab) -> None:
     assert result.outcome is Outcome.DONE, result.message
 
 
+@pytest.mark.slow
 @both_versions
 def test_stop_all_and_start_all(lab: Lab) -> None:
     refused = lab.do("stop-all")
@@ -148,6 +151,7 @@ def test_stop_all_and_start_all(lab: Lab) -> None:
     wait_until(lambda: quorum_status(lab.context.fresh(5)).healthy == 3, "all are healthy")
 
 
+@pytest.mark.slow
 def test_first_node_starts_without_waiting_for_its_peers(lab: Lab) -> None:
     lab.do("stop-all", override="lab")
     result = lab.do("start-node", "n1")
@@ -158,6 +162,7 @@ def test_first_node_starts_without_waiting_for_its_peers(lab: Lab) -> None:
     assert "answers and agrees on the leader" in result.message
 
 
+@pytest.mark.slow
 def test_start_all_works_without_a_known_cluster_id(lab: Lab) -> None:
     lab.do("stop-all", override="lab")
     lab.context = DirectContext(lab.context.provider, lab.context.audit)
@@ -167,6 +172,7 @@ def test_start_all_works_without_a_known_cluster_id(lab: Lab) -> None:
     lab.context.close()
 
 
+@pytest.mark.slow
 def test_guards_catch_a_failure_between_review_and_run(lab: Lab) -> None:
     first, second = lab.followers()
     plan = lab.plan("stop-node", first)
@@ -262,6 +268,7 @@ def test_failed_start_reports_the_state_of_the_node(lab: Lab) -> None:
     assert "No such file" in result.message
 
 
+@pytest.mark.slow
 def test_start_fails_early_if_the_process_exits_immediately(lab: Lab) -> None:
     lab.do("stop-node", "n1")
     lab.proc("n1").argv.append("--no-such-flag")
@@ -270,6 +277,7 @@ def test_start_fails_early_if_the_process_exits_immediately(lab: Lab) -> None:
     assert "n1 is failed" in result.message
 
 
+@pytest.mark.slow
 def test_process_without_quorum_must_stay_up_to_count_as_started(lab: Lab) -> None:
     lab.do("stop-all", override="lab")
     lab.proc("n1").argv.append("--no-such-flag")
@@ -351,6 +359,7 @@ def test_unknown_verb_is_refused_before_anything_happens(lab: Lab) -> None:
     assert lab.proc("n1").alive()
 
 
+@pytest.mark.slow
 def test_frozen_member_is_restarted(lab: Lab) -> None:
     name = lab.followers()[0]
     lab.proc(name).freeze()
@@ -361,6 +370,7 @@ def test_frozen_member_is_restarted(lab: Lab) -> None:
     assert result.outcome is Outcome.DONE, result.message
 
 
+@pytest.mark.slow
 def test_wait_for_a_silent_member_adds_a_raft_entry_to_an_idle_cluster(lab: Lab, monkeypatch) -> None:
     """A frozen member stands in for a member that is stuck after a snapshot, which takes a race."""
     monkeypatch.setattr(idle, "IDLE_LIMIT", 0.0)

@@ -69,6 +69,7 @@ def test_failed_node_is_rolled_back_and_undo_restores_the_others(tmp_path):
         assert session.fresh(5).node("n1").pid not in (None, pid)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("check", "timeout", "reason"),
     [("test.crash-loop", 30, "n1 crashed"), ("test.raises", 0.2, "after 0.2 s: the handshake failed")],

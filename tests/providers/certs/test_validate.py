@@ -97,6 +97,7 @@ def test_own_certificate_is_reported_once_for_all_members():
     assert errors == [("your client certificate (old.crt) expired 1d12h ago", True)]
 
 
+@pytest.mark.slow
 def test_damaged_certificates_never_raise():
     import ssl
 

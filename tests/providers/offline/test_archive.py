@@ -88,6 +88,7 @@ def test_replaced_node_cannot_bootstrap_alone(tmp_path: Path, is_alone: bool, to
     assert node.token == token
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("tools")
 @pytest.mark.parametrize("is_mount", [False, True])
 def test_emptied_node_names_the_archive_of_its_old_data(tmp_path: Path, is_mount: bool) -> None:

@@ -49,6 +49,7 @@ def _held(cluster: EtcdCluster, number: int) -> StoredData:
     return held
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("version", OLD_TOO)
 def test_inspected_data_matches_the_last_status(tmp_path: Path, version: str) -> None:
     with running(tmp_path / "c", 1, version) as cluster:
@@ -110,6 +111,7 @@ def test_download_skips_only_the_zeros_at_the_end(tmp_path):
     assert sum(map(len, received)) < 9 << 20
 
 
+@pytest.mark.slow
 def test_hints_save_round_trips_and_outdated_ones_change_nothing(tmp_path: Path) -> None:
     with running(tmp_path, 1) as cluster:
         (proc,) = cluster.procs

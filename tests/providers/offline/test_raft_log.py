@@ -15,6 +15,7 @@ from tests.support.etcd import etcdctl
 from tests.support.tools import OLD_TOO
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("version", OLD_TOO)
 def test_only_client_writes_are_counted_and_damage_gives_a_message(tmp_path, version):
     with cluster(tmp_path / "c", 1, version, ("--backend-batch-interval=1h",)) as provider:

@@ -36,6 +36,7 @@ def check_other_prefixes(path: Path, wanted: bytes, api: EtcdWriter, chance: ran
         assert list(file.page(b"\0", b"\0", -1).keys) == expected
 
 
+@pytest.mark.slow
 def test_keys_match_etcd_at_every_revision(tmp_path: Path) -> None:
     chance = random.Random(7)
     with running(tmp_path / "cluster", 1) as cluster:

@@ -215,6 +215,7 @@ def test_etcd_does_not_start_under_the_latch(tmp_path: Path, version: str) -> No
     assert names_in(tmp_path / "data") == [LATCH_NAME] and not (tmp_path / "wal").exists()
 
 
+@pytest.mark.slow
 @pytest.mark.usefixtures("tools")
 @pytest.mark.parametrize("wal", ["data/wal", "disk/it's wal"])
 def test_restore_and_its_undo_keep_the_wal_directory_and_its_other_files(tmp_path: Path, wal: str) -> None:

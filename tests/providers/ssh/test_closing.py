@@ -59,6 +59,7 @@ def close_while_connecting(profile, is_waiting):
             call.result(0)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("way", ["direct", "jump host", "ProxyCommand", "OpenSSH"])
 @pytest.mark.parametrize("state", [psutil.CONN_SYN_SENT, psutil.CONN_ESTABLISHED])
 def test_closing_ends_the_wait_for_a_host_that_never_answers(reachable, way, state):

@@ -106,6 +106,7 @@ def test_tunnel_carries_all_requests_and_reports_failures_behind_it(server: Sshd
     assert not directory.exists()
 
 
+@pytest.mark.slow
 def test_down_member_does_not_flood_the_sshd_log(server: Sshd, tmp_path: Path) -> None:
     """sshd logs every attempt. The member is polled every second, and gRPC retries even more often."""
     (port,) = free_ports(1)
@@ -150,6 +151,7 @@ def test_truncated_upload_does_not_replace_the_file(
         assert not list(tmp_path.glob("*part"))
 
 
+@pytest.mark.slow
 def test_tls_inside_the_tunnel_checks_the_members_own_name(server: Sshd, tmp_path: Path) -> None:
     pki = make_pki(tmp_path / "pki")
     other = make_pki(tmp_path / "other", dns=("elsewhere",), ips=("10.9.9.9",))
@@ -205,6 +207,7 @@ def _answers(api: EtcdWriter) -> bool:
     return False
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("version", OLD_TOO)
 def test_auto_tls_certificate_works_through_the_tunnel(server: Sshd, tmp_path: Path, version: str) -> None:
     """gRPC rejects the certificate for its curve or issuer, but through the tunnel all gRPC requests work."""
@@ -271,6 +274,7 @@ def test_etcdctl_fallback_gives_the_same_results_when_tunnels_are_forbidden(
         direct.close()
 
 
+@pytest.mark.slow
 def test_etcdctl_fallback_needs_certificates_on_the_host(server: Sshd, tmp_path: Path) -> None:
     server.stop()
     server.more = "AllowTcpForwarding no"
@@ -295,6 +299,7 @@ def _pages(api: EtcdWriter) -> bytes:
     return b"".join(api.snapshot(20))[2 * 4096 : -32]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("version", OLD_TOO)
 def test_etcdctl_fallback_authenticates_as_the_etcd_user(server: Sshd, tmp_path: Path, version: str) -> None:
     server.stop()
@@ -326,6 +331,7 @@ def test_etcdctl_fallback_authenticates_as_the_etcd_user(server: Sshd, tmp_path:
             ssh.dial(cluster.urls[0]).member_list(WAIT)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("version", OLD_TOO)
 def test_etcdctl_and_grpc_agree_on_real_members(tmp_path: Path, version: str) -> None:
     binary = etcd_binary(version, "etcdctl")

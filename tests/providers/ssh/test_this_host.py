@@ -63,6 +63,7 @@ def succeed(done):
     return done.stdout
 
 
+@pytest.mark.slow
 def test_restarted_etcd_has_neither_our_terminal_nor_our_environment(tmp_path):
     with running(tmp_path / "etcd", 1) as cluster, on_host_of(cluster.procs[0], tmp_path) as cli:
         succeed(cli("restart", "n1", *FORCED, SSL_CERT_FILE="/leaked"))
@@ -130,6 +131,7 @@ def test_cluster_is_never_split_whatever_is_left_of_the_local_member(tmp_path):
             assert_refused("restore", snapshot)
 
 
+@pytest.mark.slow
 def test_same_host_over_ssh_shares_the_lock_and_is_listed_once(tmp_path, monkeypatch):
     monkeypatch.setenv("HOME", str(tmp_path))
     with running(tmp_path / "etcd", 1) as cluster, sshds(tmp_path, home=tmp_path) as (server,):
@@ -151,6 +153,7 @@ def test_same_host_over_ssh_shares_the_lock_and_is_listed_once(tmp_path, monkeyp
                 local.lock_nodes("on the node")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("path", "is_offered"),
     [
@@ -169,6 +172,7 @@ def test_installed_etcd_is_offered_first(tmp_path, monkeypatch, path, is_offered
     assert ("--this-host" in one_line(Cli(tmp_path / "cli")("status"))) == is_offered
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("other", [("demo",), ("--local",), ("--context", "c"), ("-J", "jump")])
 def test_flag_cannot_be_combined_with_another_cluster(tmp_path, other):
     done = Cli(tmp_path)("rights", "--this-host", *other)

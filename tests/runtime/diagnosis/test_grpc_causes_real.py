@@ -56,6 +56,7 @@ class Client:
         assert error in [reason.error for reason in possible_reasons(method, code, self.facts)], code
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "version",
     [pytest.param(item, marks=() if item == release() else pytest.mark.long) for item in binaries()],

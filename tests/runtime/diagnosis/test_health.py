@@ -79,6 +79,7 @@ def verdicts(report: HealthReport) -> dict[str, bool | None]:
     return {e.endpoint: e.health for e in report.endpoints}
 
 
+@pytest.mark.slow
 def test_verdicts_match_etcdctl_as_members_fail(tmp_path: Path, version: str) -> None:
     with running(tmp_path, 3, version) as cluster, console(cluster) as ours:
         report = ours.check()

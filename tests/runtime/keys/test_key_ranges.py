@@ -129,6 +129,7 @@ def kept(kind: str) -> list[bytes]:
     return sorted(set(KINDS[kind]()))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", KINDS)
 def test_search_reads_two_ranges_at_a_time(kind: str) -> None:
     """Without concurrent writes, each key is visited once and in order, for any key distribution."""
@@ -138,6 +139,7 @@ def test_search_reads_two_ranges_at_a_time(kind: str) -> None:
         assert keys == reader.stored
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", KINDS)
 def test_search_rarely_makes_etcd_count_a_large_range(kind: str) -> None:
     """etcd counts all keys of a range for every response, which blocks writes in the meantime."""
@@ -149,6 +151,7 @@ def test_search_rarely_makes_etcd_count_a_large_range(kind: str) -> None:
     assert sum(count > 4000 for count in answers) < len(answers) / 12, sorted(answers)[-50:]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", KINDS)
 def test_browsing_needs_few_requests(kind: str) -> None:
     """Requests are expensive, because each is followed by a pause while other clients write."""

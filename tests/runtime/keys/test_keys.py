@@ -120,6 +120,7 @@ def test_search_and_space_report_cover_all_keys(session: Session) -> None:
     assert space.by_keys[0][0] == b"/registry/events/" and space.by_bytes[0][1].keys == KEYS // 2
 
 
+@pytest.mark.slow
 def test_search_uses_smaller_pages_while_other_clients_write(
     session: Session, api: EtcdWriter, monkeypatch: pytest.MonkeyPatch
 ) -> None:

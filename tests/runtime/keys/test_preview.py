@@ -23,6 +23,7 @@ from tests.support.etcd import running
 from tests.support.waiting import wait_until
 
 
+@pytest.mark.slow
 def test_preview_skips_to_the_latest_value_and_survives_compaction_and_member_failures(
     tmp_path: Path,
 ) -> None:

@@ -86,27 +86,32 @@ def test_every_rule_is_tested():
     assert names == {"RecordDown", *dict(FAULTS)}
 
 
+@pytest.mark.slow
 @each_fault
 def test_fault_fires_only_its_rule_until_it_is_gone(expect, alert, fault):
     expect([fault] * 20 + [HEALTHY] * 3, during(0, 1) | during(15, 20, alert) | during(20, 23))
 
 
+@pytest.mark.slow
 @each_fault
 def test_restart_of_record_resolves_nothing(expect, alert, fault):
     timeline = [fault] * 20 + [MISSED] * 8 + [STARTING] + [fault] * 3 + [HEALTHY]
     expect(timeline, during(15, 32, alert) | during(25, 28, alert, "RecordDown") | during(32, 33))
 
 
+@pytest.mark.slow
 @each_fault
 def test_missed_scrapes_do_not_delay_an_alert(expect, alert, fault):
     expect([fault, MISSED] * 12, during(15, 24, alert))
 
 
+@pytest.mark.slow
 @each_fault
 def test_problem_that_ends_while_record_is_down_is_resolved(expect, alert, fault):
     expect([fault] * 20 + [MISSED] * 2 + [HEALTHY] * 2, during(20, 22, alert) | during(22, 24))
 
 
+@pytest.mark.slow
 @each_fault
 def test_removed_profile_resolves_its_alert(expect, alert, fault):
     expect([fault] * 20 + [MISSED, {}], during(20, 21, alert) | during(21, 22))

@@ -150,6 +150,7 @@ def test_unreadable_alarms_resolve_no_alert(tmp_path):
     assert sent_for(tmp_path / "told", (unread, 5)) == ["appeared"]
 
 
+@pytest.mark.slow
 def test_failed_scrape_resolves_no_alert(tmp_path):
     def measured(**figures):
         measures = Measures(at=1000.0, seconds=60, **figures)
@@ -183,6 +184,7 @@ def test_older_delivery_records_are_read(tmp_path: Path) -> None:
     assert json.loads(record.read_text())["format"] == 1
 
 
+@pytest.mark.slow
 def test_cluster_in_the_background_sends_alerts(tmp_path: Path) -> None:
     (port,) = free_ports(1)
     file, silent = tmp_path / "told", (f"127.0.0.1:{port}",)

@@ -76,6 +76,7 @@ def send(target, key, *, is_active, cluster="prod", message="n1 is down"):
     return answer
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("url", ON_CALL)
 def test_resolution_closes_its_own_incident_and_no_other(calls, url):
     target = target_for(url)

@@ -181,6 +181,7 @@ def test_retries_slow_down_until_the_quorum_returns(start, saved, tmp_path, monk
     wait_for_line(lines, "snapshot saved")
 
 
+@pytest.mark.slow
 def test_claim_expires_without_a_heartbeat(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(claims, "_SETTLE_DELAY", 0.05)
     storage = SnapshotStore.at(str(tmp_path)).storage
@@ -208,6 +209,7 @@ def wait_for_line(lines: list[str], text: str, count: int = 1) -> None:
     wait_until(lambda: sum(text in line for line in lines) >= count, lambda: f"{text!r} in {lines}")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "limit", ["no delete", "no conditional writes", "neither", "no delete and no overwrite"]
 )

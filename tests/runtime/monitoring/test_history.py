@@ -116,6 +116,7 @@ def test_full_disk_stops_recording_but_not_reading(tmp_path: Path) -> None:
     assert history.moment(NOW) is not None
 
 
+@pytest.mark.slow
 def test_recording_continues_once_the_disk_has_space(tmp_path: Path) -> None:
     history = Written(tmp_path / "a.sqlite", lambda _: None)
     history._db.execute("PRAGMA max_page_count = 8")

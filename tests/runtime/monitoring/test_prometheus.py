@@ -57,6 +57,7 @@ def test_member_charts_are_loaded_from_prometheus(tmp_path: Path) -> None:
             session.charts(session.state().rows[0], time.time(), 60, 30)
 
 
+@pytest.mark.slow
 def test_metrics_of_other_processes_on_the_host_are_excluded(tmp_path: Path) -> None:
     """Prometheus uses more memory than a new member and has the same address apart from the port."""
     with running(tmp_path / "c", 1) as cluster, prometheus(tmp_path, cluster) as address:

@@ -17,6 +17,7 @@ from tests.support.timeouts import scaled_timeout
 from tests.ui.pilot import escape_until, screen_text, shows
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["backup.db", "data directory"])
 async def test_file_is_browsed_without_etcd(tmp_path: Path, name: str) -> None:
     file = tmp_path / name

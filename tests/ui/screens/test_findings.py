@@ -45,6 +45,7 @@ def stopped(check: str, number: int):
     return warning(check, f"n{number} is down", Remedy("start-node", f"{IDS[number - 1]:x}"))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("key", ["f", "s"])
 async def test_keys_copy_and_review_the_fix_of_the_selected_finding(key):
     session = reporting(stopped("first", 2), stopped("second", 3))

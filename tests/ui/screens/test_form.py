@@ -10,6 +10,7 @@ from tests.ui.pilot import SIZES, console, screen_text, shows, until
 from tests.ui.scripted import ScriptedSession, healthy
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("size", SIZES)
 async def test_form_opens_first_if_a_field_is_required(size: tuple[int, int]) -> None:
     session = ScriptedSession(healthy())
@@ -24,6 +25,7 @@ async def test_form_opens_first_if_a_field_is_required(size: tuple[int, int]) ->
         await shows(app, pilot, "Done")
 
 
+@pytest.mark.slow
 async def test_invalid_value_is_reported_and_can_be_corrected() -> None:
     session = ScriptedSession(healthy(), refuse=UsageError("Voters: expected a whole number, got 'x[/]'"))
     async with console(session) as (app, pilot):

@@ -7,6 +7,8 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
+import pytest
+
 from etcdtui.model.notes import archived
 from etcdtui.ops.engine.plan import Outcome, Result
 from etcdtui.ops.engine.resume import InterruptedPlan
@@ -47,6 +49,7 @@ async def test_interrupted_plan_is_announced_once_and_resumed_through_review() -
         assert isinstance(app.screen, MainScreen)
 
 
+@pytest.mark.slow
 async def test_failed_plan_offers_resume(monkeypatch) -> None:
     session = left_session(RESTART)
     monkeypatch.setattr(
@@ -73,6 +76,7 @@ async def test_interrupted_plan_is_announced_even_if_no_member_responds() -> Non
         await shows(app, pilot, "1 interrupted operation")
 
 
+@pytest.mark.slow
 async def test_interrupted_plans_can_be_postponed_selected_undone_and_dismissed() -> None:
     session = left_session(RESTART, SCALE)
     async with console(session) as (app, pilot):

@@ -71,6 +71,7 @@ def lease_ids(api: Any) -> set[int]:
     return {lease.ID for lease in api.ask("LeaseLeases", 20).leases}
 
 
+@pytest.mark.slow
 async def test_conflict_keeps_the_text_and_merges(session: Session, api: Any, tmp_path: Path) -> None:
     lease, written = api.lease_grant(600, 20), list[bytes]()
     api.put(b"/k", b'{"port":80, "word":"hunter2","n":1}\r\n', 20, lease=lease)
@@ -132,6 +133,7 @@ async def test_text_survives_a_failed_read_and_is_not_written_twice(session: Ses
     assert api.get(b"/k", 20).mod_revision == revision
 
 
+@pytest.mark.slow
 async def test_new_key_with_a_ttl(session: Session, api: Any) -> None:
     api.put(b"/a/b", b"", 20)
     async with console(session) as (app, pilot):
@@ -149,6 +151,7 @@ async def test_new_key_with_a_ttl(session: Session, api: Any) -> None:
     assert 3000 < api.lease_ttl(api.get(b"/a/bc", 20).lease, 20) <= 3600
 
 
+@pytest.mark.slow
 async def test_external_editor(session: Session, api: Any, monkeypatch: pytest.MonkeyPatch) -> None:
     files: list[Path] = []
 
@@ -179,6 +182,7 @@ async def test_external_editor(session: Session, api: Any, monkeypatch: pytest.M
     assert len(files) == 3 and not any(file.parent.exists() for file in files)
 
 
+@pytest.mark.slow
 async def test_invisible_characters_are_shown_and_leave_the_console_unchanged(
     session: Session, api: Any, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -205,6 +209,7 @@ async def test_invisible_characters_are_shown_and_leave_the_console_unchanged(
     assert files == [value] and api.get(b"/k", 20).value == value.replace(b",1", b",2")
 
 
+@pytest.mark.slow
 async def test_value_screen_follows_the_key_and_edits_can_be_discarded(session: Session, api: Any) -> None:
     api.put(b"/k", b"first", 20)
     async with console(session) as (app, pilot):

@@ -94,6 +94,7 @@ async def find(app: EtcdtuiApp, pilot: Pilot[int], typed: str) -> None:
     await pilot.press("enter")
 
 
+@pytest.mark.slow
 async def test_navigate_prefixes_and_search_keys(
     cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
 ) -> None:
@@ -131,6 +132,7 @@ async def test_navigate_prefixes_and_search_keys(
         await escape_until(pilot, lambda: app.screen is app.main)
 
 
+@pytest.mark.slow
 async def test_secret_value_is_hidden_until_revealed(
     cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
 ) -> None:
@@ -148,6 +150,7 @@ async def test_secret_value_is_hidden_until_revealed(
         assert "edit" not in shown and "Ctrl+S" not in shown
 
 
+@pytest.mark.slow
 async def test_edit_is_refused_after_a_concurrent_write(
     cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
 ) -> None:
@@ -222,6 +225,7 @@ async def test_value_is_scrolled_and_followed_through_its_revisions(
         await shows(app, pilot, "earlier revisions have been compacted", "version 2")
 
 
+@pytest.mark.slow
 async def test_new_key_is_selected_and_its_watch_ends_with_the_member(
     cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
 ) -> None:
@@ -258,6 +262,7 @@ async def test_undelete_reports_a_file_of_an_unknown_user(
         await shows(app, pilot, "~no-such-user/keys: not a file of deleted keys")
 
 
+@pytest.mark.slow
 async def test_wide_terminal_shows_values_beside_their_keys(
     cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
 ) -> None:
@@ -270,6 +275,7 @@ async def test_wide_terminal_shows_values_beside_their_keys(
         assert "password" not in await shows(app, pilot, "token", "hidden")
 
 
+@pytest.mark.slow
 async def test_closing_screens_before_their_data_arrives_does_not_crash(
     cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
 ) -> None:
@@ -320,6 +326,7 @@ async def test_keys_load_once_a_member_responds(
         session.close()
 
 
+@pytest.mark.slow
 async def test_undelete_hides_the_diff_of_a_secret(
     cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
 ) -> None:
@@ -336,6 +343,7 @@ async def test_undelete_hides_the_diff_of_a_secret(
         assert "hunter2" not in await shows(app, pilot, "This Secret is hidden")
 
 
+@pytest.mark.slow
 async def test_undelete_restores_only_the_marked_keys(
     cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
 ) -> None:
@@ -384,6 +392,7 @@ async def test_undelete_restores_only_the_marked_keys(
         await shows(app, pilot, "/app/", "/registry/", "7 keys")
 
 
+@pytest.mark.slow
 async def test_space_usage_writer_and_watch_screens_show_data(
     cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
 ) -> None:
@@ -407,6 +416,7 @@ async def test_space_usage_writer_and_watch_screens_show_data(
         await until(pilot, lambda: app.screen is app.main)
 
 
+@pytest.mark.slow
 async def test_ttl_wrapped_value_and_exact_copy(
     cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
 ) -> None:
@@ -434,6 +444,7 @@ async def test_ttl_wrapped_value_and_exact_copy(
             cluster.procs[0].thaw()
 
 
+@pytest.mark.slow
 async def test_preview_and_row_follow_the_selected_key(
     cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
 ) -> None:
@@ -460,6 +471,7 @@ async def test_preview_and_row_follow_the_selected_key(
         await until(pilot, lambda: all(thread.name != "etcdtui-preview" for thread in threading.enumerate()))
 
 
+@pytest.mark.slow
 async def test_prefix_of_a_lock_names_the_holder_and_follows_a_handover(
     cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
 ) -> None:
@@ -491,6 +503,7 @@ async def test_rows_that_the_cursor_only_passes_are_not_read(
     assert [call.args[1] for call in read.call_args_list] == [b"/registry/"]
 
 
+@pytest.mark.slow
 async def test_search_in_values_opens_the_key(cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path) -> None:
     async with browser(cluster, tmp_path, size=(80, 24)) as (app, pilot):
         api.put(b"/app/sub/long", b"filler\n" * 50 + b"x" * 5000 + b" owner=Alice", 20)
@@ -502,6 +515,7 @@ async def test_search_in_values_opens_the_key(cluster: EtcdCluster, api: EtcdWri
         assert "aHVudGVy" not in await shows(app, pilot, "secrets/default/token", "Secret is hidden")
 
 
+@pytest.mark.slow
 async def test_watch_shows_diffs_and_stands_still_off_the_last_row(
     cluster: EtcdCluster, api: EtcdWriter, tmp_path: Path
 ) -> None:
@@ -523,6 +537,7 @@ async def test_watch_shows_diffs_and_stands_still_off_the_last_row(
         await shows(app, pilot, "/: filter · Esc: close", '-   "a": 1')
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "prefix", [b"/a/", b"/a\xff/", b" /", pytest.param(b"/a\n/", marks=pytest.mark.long)]
 )

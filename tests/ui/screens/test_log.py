@@ -55,6 +55,7 @@ def session(source: Source | None) -> ScriptedSession:
     return out
 
 
+@pytest.mark.slow
 async def test_log_is_followed_filtered_and_searched() -> None:
     source = Source((JSON, "plain [red]text[/] \x1b[2J", "2024-01-01 00:00:00.000000 E | etcdmain: bad"))
     async with console(session(source), (100, 30)) as (app, pilot):
@@ -82,6 +83,7 @@ async def test_log_is_followed_filtered_and_searched() -> None:
         assert not isinstance(app.screen, LogScreen)
 
 
+@pytest.mark.slow
 async def test_merged_log_can_show_only_important_lines() -> None:
     texts = "a1 became leader at term 3", "added member", "starting an etcd server", "compact tree index"
     lines = (JSON, JSON, *(JSON.replace("warn", "info").replace("slow", text) for text in texts))
@@ -100,6 +102,7 @@ async def test_merged_log_can_show_only_important_lines() -> None:
         await shows(app, pilot, "09:59:00 · following")
 
 
+@pytest.mark.slow
 async def test_wrapping_shows_long_lines_in_full() -> None:
     long = f"{'word ' * 40}the end of it"
     source = Source((*(f"line {n}" for n in range(30)), long, "für 世界 " * 20 + "fin"))
@@ -124,6 +127,7 @@ async def test_wrapping_shows_long_lines_in_full() -> None:
         assert "one more" in screen_text(app)
 
 
+@pytest.mark.slow
 async def test_log_can_start_at_a_given_time() -> None:
     lines = tuple(JSON.replace("10:00", f"{h:02}:{m:02}") for h in (9, 10) for m in range(60))
     source = Source(lines)
@@ -174,6 +178,7 @@ async def handled(app: EtcdtuiApp, view: LogView, key: str) -> None:
     await done.wait()
 
 
+@pytest.mark.slow
 async def test_only_visible_lines_are_parsed_in_a_fast_growing_log(monkeypatch: pytest.MonkeyPatch) -> None:
     """Parsing only the painted lines keeps the console responsive, so keys are handled while lines arrive."""
     read, paint = Mock(side_effect=read_line), Mock(return_value=None)

@@ -48,6 +48,7 @@ async def test_key_cluster_information_is_visible_at_every_size(size: tuple[int,
         assert all(len(line) <= size[0] for line in text.splitlines())
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("scene", sorted(SCENES))
 @pytest.mark.parametrize("size", SIZES)
 async def test_every_scene_renders_at_every_size(scene: str, size: tuple[int, int]) -> None:
@@ -192,6 +193,7 @@ async def test_header_shows_badges_for_read_only_pause_and_refresh_interval() ->
         assert session.prepared == []
 
 
+@pytest.mark.slow
 async def test_markup_and_escapes_in_names_are_harmless() -> None:
     evil = "[red]x[/]\x1b[31m"
     session = ScriptedSession(healthy())
@@ -206,6 +208,7 @@ async def test_markup_and_escapes_in_names_are_harmless() -> None:
         await shows(app, pilot, "cluster ID", "[red]x[/]�[31m")
 
 
+@pytest.mark.slow
 async def test_cursor_stays_on_its_member_when_rows_are_reordered() -> None:
     session = ScriptedSession(healthy())
     async with console(session) as (app, pilot):
@@ -276,6 +279,7 @@ async def test_scrolled_timeline_keeps_its_position_on_new_events() -> None:
         await shows(app, pilot, "event number 40")
 
 
+@pytest.mark.slow
 async def test_mouse_selects_rows_and_clicks_footer_keys() -> None:
     async with console(ScriptedSession(healthy())) as (app, pilot):
         await pilot.click("#endpoints", offset=(5, 2))

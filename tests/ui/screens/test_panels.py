@@ -44,6 +44,7 @@ def on_main(app: Any) -> bool:
     return isinstance(app.screen, MainScreen)
 
 
+@pytest.mark.slow
 async def test_action_is_reviewed_run_and_reported() -> None:
     session = ScriptedSession(healthy())
     async with console(session, (80, 30)) as (app, pilot):
@@ -63,6 +64,7 @@ async def test_action_is_reviewed_run_and_reported() -> None:
         await shows(app, pilot, "Stop n2: done")
 
 
+@pytest.mark.slow
 async def test_result_message_does_not_capture_keys() -> None:
     session = ScriptedSession(healthy())
     async with console(session, (80, 30)) as (app, pilot):
@@ -81,6 +83,7 @@ async def test_result_message_does_not_capture_keys() -> None:
         await until(pilot, lambda: on_main(app))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("count", "is_toast"), [(3, True), (4, False)])
 async def test_summary_stays_in_the_panel_if_it_is_too_long_for_a_toast(monkeypatch, count, is_toast) -> None:
     session, sizes = ScriptedSession(healthy()), tuple(f"[b]n{n}: 24 MB -> 10 MB" for n in range(count))
@@ -98,6 +101,7 @@ async def test_summary_stays_in_the_panel_if_it_is_too_long_for_a_toast(monkeypa
         assert "so it ended" not in text and on_main(app) == is_toast
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("keys", [["escape"], ["enter"]])
 async def test_review_defaults_to_cancel(keys: list[str]) -> None:
     session = ScriptedSession(healthy())
@@ -112,6 +116,7 @@ async def test_review_defaults_to_cancel(keys: list[str]) -> None:
         await shows(app, pilot, "Stop n1?")
 
 
+@pytest.mark.slow
 async def test_override_requires_typing_the_cluster_name() -> None:
     session = ScriptedSession(healthy(), verdict=(NO,))
     async with console(session) as (app, pilot):
@@ -129,6 +134,7 @@ async def test_override_requires_typing_the_cluster_name() -> None:
         assert session.executed == [("stop-node", NO.check.name)]
 
 
+@pytest.mark.slow
 async def test_typed_name_does_not_cover_a_refusal_that_appears_later() -> None:
     async with console(ScriptedSession(healthy(), verdict=(NO,))) as (app, pilot):
         await pilot.press("x")
@@ -141,6 +147,7 @@ async def test_typed_name_does_not_cover_a_refusal_that_appears_later() -> None:
         assert not app.screen.allowed
 
 
+@pytest.mark.slow
 async def test_data_loss_has_its_own_question() -> None:
     refusal = replace(verdict(False, "n1 has the only copy"), loses_data=True)
     session = ScriptedSession(healthy(), verdict=(refusal, NO))
@@ -170,6 +177,7 @@ async def test_review_without_override_can_only_be_closed() -> None:
         assert session.executed == []
 
 
+@pytest.mark.slow
 async def test_open_review_updates_when_the_cluster_changes() -> None:
     session = ScriptedSession(healthy())
     async with console(session) as (app, pilot):
@@ -292,6 +300,7 @@ async def test_remaining_tasks_stay_on_the_screen(monkeypatch) -> None:
         await shows(app, pilot, f"Next: {tasks[0]}", "Esc: close")
 
 
+@pytest.mark.slow
 async def test_quit_after_step_shows_the_failure_if_the_step_fails() -> None:
     session = ScriptedSession(healthy(), outcome=Outcome.FAILED)
     session.run_gate.clear()
@@ -308,6 +317,7 @@ async def test_quit_after_step_shows_the_failure_if_the_step_fails() -> None:
         await shows(app, pilot, "Stop n1: Failed")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("outcome", [Outcome.FAILED, Outcome.UNKNOWN, Outcome.REFUSED])
 async def test_every_outcome_is_displayed_by_name(outcome: Outcome) -> None:
     session = ScriptedSession(healthy(), outcome=outcome)
@@ -439,6 +449,7 @@ def test_details_show_space_usage_and_alarms() -> None:
     assert pairs["alarms"] == "NOSPACE"
 
 
+@pytest.mark.slow
 async def test_help_shows_remapped_keys() -> None:
     session = ScriptedSession(healthy())
     settings = UiSettings(keymap={"health": "f5", "action.stop-node": "f9"})
@@ -466,6 +477,7 @@ async def test_command_palette_lists_every_action() -> None:
             assert word in titles
 
 
+@pytest.mark.slow
 async def test_details_update_with_the_snapshot_and_can_be_copied() -> None:
     session = ScriptedSession(healthy())
     async with console(session, (100, 50)) as (app, pilot):
@@ -479,6 +491,7 @@ async def test_details_update_with_the_snapshot_and_can_be_copied() -> None:
         await until(pilot, lambda: "SIGKILL" in app.clipboard and "\nname " in app.clipboard)
 
 
+@pytest.mark.slow
 async def test_audit_log_shows_one_line_per_change_and_details_on_enter() -> None:
     session = ScriptedSession(healthy())
     one = {"plan": "p1", "action": "stop-node", "cluster": "demo", "step": 1, "total": 1}
@@ -508,6 +521,7 @@ async def test_audit_log_shows_one_line_per_change_and_details_on_enter() -> Non
         await until(pilot, lambda: on_main(app))
 
 
+@pytest.mark.slow
 async def test_pause_and_refresh_keys() -> None:
     session = ScriptedSession(healthy())
     async with console(session) as (_, pilot):

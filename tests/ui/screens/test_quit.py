@@ -26,6 +26,7 @@ def session() -> ScriptedSession:
     return made
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("key", "keeps"), [("y", False), ("k", True)])
 async def test_quit_asks_whether_to_keep_the_cluster_running(key: str, keeps: bool) -> None:
     made = session()

@@ -106,6 +106,7 @@ async def test_three_hosts_are_configured_by_keyboard(size: tuple[int, int]) -> 
     }
 
 
+@pytest.mark.slow
 async def test_fast_typing_reaches_the_field_revealed_by_a_choice() -> None:
     async with wizard(draft=Draft(rows=[{"host": "h1"}])) as (app, pilot, _script):
         # A duplicate profile name does not block the preflight checks.
@@ -120,6 +121,7 @@ async def test_fast_typing_reaches_the_field_revealed_by_a_choice() -> None:
         assert app.focused is app.query_one("#value-provided-ca")
 
 
+@pytest.mark.slow
 async def test_setting_shared_by_hosts_and_kubernetes_is_revalidated() -> None:
     async with wizard(draft=Draft({"run_as_user": "kv"})) as (app, pilot, _script):
         await pilot.press("tab", "right", "pagedown")
@@ -127,6 +129,7 @@ async def test_setting_shared_by_hosts_and_kubernetes_is_revalidated() -> None:
         await until(pilot, lambda: "Run as user ID: expected an integer" in text(app))
 
 
+@pytest.mark.slow
 async def test_keys_sent_at_once_are_handled_in_order() -> None:
     async with wizard() as (app, pilot, _script):
         await pilot.press("pagedown")
@@ -137,6 +140,7 @@ async def test_keys_sent_at_once_are_handled_in_order() -> None:
         assert cell.value == "dace"
 
 
+@pytest.mark.slow
 async def test_kubernetes_draft_shows_name_preflight_and_field_errors() -> None:
     async with wizard() as (app, pilot, script):
         await pilot.press(*"prod")
@@ -154,6 +158,7 @@ async def test_kubernetes_draft_shows_name_preflight_and_field_errors() -> None:
     assert app.return_value is None
 
 
+@pytest.mark.slow
 async def test_enter_moves_on_and_a_failed_preview_cannot_be_approved() -> None:
     async with wizard(draft=Draft(rows=[{"host": "h1"}])) as (app, pilot, script):
         script.preview = Mock(side_effect=ProviderError("cannot render [/x]"))
@@ -172,6 +177,7 @@ async def test_enter_moves_on_and_a_failed_preview_cannot_be_approved() -> None:
         await until(pilot, lambda: "Installation source" in text(app))
 
 
+@pytest.mark.slow
 def test_wizard_crash_prints_no_local_variables(monkeypatch, capfd):
     def crash(_app):
         password = "s3" + "cret"
@@ -184,6 +190,7 @@ def test_wizard_crash_prints_no_local_variables(monkeypatch, capfd):
     assert "s3cret" not in "".join(capfd.readouterr())
 
 
+@pytest.mark.slow
 async def test_hosts_without_etcd_are_no_error_until_the_review(monkeypatch: pytest.MonkeyPatch) -> None:
     bare = [PreflightResult("h1", summary="amd64", lacks_etcd=True)]
     monkeypatch.setattr(Script, "preflight", lambda *_: bare)
@@ -198,6 +205,7 @@ async def test_hosts_without_etcd_are_no_error_until_the_review(monkeypatch: pyt
         assert app.return_code is None
 
 
+@pytest.mark.slow
 async def test_review_warns_of_a_cluster_without_tls_and_ctrl_c_cancels() -> None:
     async with wizard(draft=Draft(rows=[{"host": "h1"}])) as (app, pilot, _script):
         await pilot.press("pagedown", "pagedown", "pagedown")
@@ -209,6 +217,7 @@ async def test_review_warns_of_a_cluster_without_tls_and_ctrl_c_cancels() -> Non
     assert app.return_value is None
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("port", "will_fail"), [("2379", True), ("12379", False)])
 async def test_review_says_if_the_bootstrap_will_fail(port: str, will_fail: bool) -> None:
     async with wizard(draft=Draft(rows=[{"host": "h1", "client_port": port}])) as (app, pilot, _script):
@@ -218,6 +227,7 @@ async def test_review_says_if_the_bootstrap_will_fail(port: str, will_fail: bool
         assert ("y: save the profile anyway" in text(app)) == will_fail
 
 
+@pytest.mark.slow
 async def test_wizard_opens_on_a_namespace() -> None:
     async with wizard(draft=Draft({"kind": KUBE, "namespace": "db"})) as (app, pilot, _script):
         await pilot.press("pagedown", "pagedown", "pagedown")

@@ -51,6 +51,7 @@ def healthy(session: Session) -> bool:
     return len(shot.answers) == 3 == len(shot.members) and shot.alarms is not None
 
 
+@pytest.mark.slow
 @pytest.mark.timeout(120)
 def test_enable_and_disable_authentication(cluster: EtcdCluster, tmp_path: Path, version: str) -> None:
     with session_on(EndpointsProvider("lab", cluster.urls), tmp_path) as session:

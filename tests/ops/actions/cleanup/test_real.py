@@ -51,6 +51,7 @@ def assert_needs_consent(result, text):
     assert text in result.message
 
 
+@pytest.mark.slow
 def test_archive_goes_only_if_selected_and_compared(session, tmp_path):
     put(session, b"early")
     snapshot = saved(session, tmp_path / "saved")
@@ -75,6 +76,7 @@ def test_archive_goes_only_if_selected_and_compared(session, tmp_path):
     assert value(session.provider, "n1", b"early") == "x"
 
 
+@pytest.mark.slow
 def test_archive_is_kept_while_it_may_be_the_only_copy(session, tmp_path):
     snapshot = saved(session, tmp_path / "saved")
     done(do(session, "restore", override=NAME, snapshot=snapshot))
@@ -95,6 +97,7 @@ def test_archive_is_kept_while_it_may_be_the_only_copy(session, tmp_path):
     assert [archive.plan for archive in listed(session, "archive")] == [plan.id]
 
 
+@pytest.mark.slow
 def test_archive_without_a_wal_needs_consent(session, tmp_path):
     done(do(session, "restore", override=NAME, snapshot=saved(session, tmp_path / "saved")))
     (archive,) = listed(session, "archive")
@@ -102,6 +105,7 @@ def test_archive_without_a_wal_needs_consent(session, tmp_path):
     assert_needs_consent(do(session, "cleanup", remove="archive"), "it has no WAL")
 
 
+@pytest.mark.slow
 def test_staged_restore_is_named_by_forget_and_removed_by_default(session, tmp_path):
     snapshot = saved(session, tmp_path / "saved")
     interrupt_restore(session, snapshot, "node.stop")
@@ -123,6 +127,7 @@ def test_staged_restore_is_named_by_forget_and_removed_by_default(session, tmp_p
     assert not Path(staged.path).exists()
 
 
+@pytest.mark.slow
 def test_take_over_removes_the_staged_restore(session, tmp_path):
     interrupt_restore(session, saved(session, tmp_path / "saved"), "data.shelve")
     session.provider.start_node("n1")
@@ -133,6 +138,7 @@ def test_take_over_removes_the_staged_restore(session, tmp_path):
         assert not listed(colleague, "staged") and not listed(colleague, "record")
 
 
+@pytest.mark.slow
 def test_backup_stays_for_the_undo_of_its_plan(session):
     plan = prepare(session, "settings-set", options={"settings": "max-wals=6"})
     plan = replace(plan, steps=(*plan.steps, wait_step("wait", HasQuorum(), 30)))
@@ -148,6 +154,7 @@ def test_backup_stays_for_the_undo_of_its_plan(session):
     assert not Path(backup.path).exists()
 
 
+@pytest.mark.slow
 def test_staged_restore_of_a_stopped_cluster_goes_only_with_consent(session, tmp_path):
     interrupt_restore(session, saved(session, tmp_path / "saved"), "data.shelve")
     session.dismiss(*session.interrupted())
@@ -203,6 +210,7 @@ def test_staged_data_stays_while_an_etcd_runs_on_it(session, tmp_path):
     assert not Path(staged.path).exists()
 
 
+@pytest.mark.slow
 def test_backup_goes_by_its_kind_only_if_it_is_ours_and_no_setting_names_it(session, tmp_path):
     plan = done(do(session, "settings-set", override=NAME, settings="max-wals=6")).plan
     (ours,) = listed(session, "backup")

@@ -178,6 +178,7 @@ def test_expired_lease_is_reported(store: Store) -> None:
     assert store.values() == {b"/a": b"1"}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("was_sent", [False, True])
 def test_resume_completes_the_file(store: Store, monkeypatch: pytest.MonkeyPatch, was_sent: bool) -> None:
     def interrupt() -> None:

@@ -80,6 +80,7 @@ def test_compact_and_defragment_under_a_writer(tmp_path: Path, version: str) -> 
         assert session.changes.interrupted() == ()
 
 
+@pytest.mark.slow
 def test_compaction_without_a_response_has_an_unknown_outcome(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -159,6 +160,7 @@ def test_compaction_succeeds_if_followers_are_unreachable(
         assert result.message.count("may finish compacting later: the connection to the host is lost") == 2
 
 
+@pytest.mark.slow
 def test_compact_validates_revision_keep_and_time_options(tmp_path: Path) -> None:
     with cluster(tmp_path / "c", 1) as provider, console(provider, tmp_path) as session:
         ready(session, 1)
@@ -186,6 +188,7 @@ def test_compact_validates_revision_keep_and_time_options(tmp_path: Path) -> Non
                 prepare(session, "compact", options={"revision": revision})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("version", OLD_TOO)
 def test_compaction_review_counts_deleted_keys_and_space(tmp_path, monkeypatch, version):
     with cluster(tmp_path / "c", 1, version=version) as provider, console(provider, tmp_path) as session:
@@ -245,6 +248,7 @@ def test_single_member_defrag_requires_an_override(tmp_path: Path) -> None:
         assert done.outcome is Outcome.DONE, done.message
 
 
+@pytest.mark.slow
 def test_member_that_became_leader_transfers_leadership_before_defrag(tmp_path: Path) -> None:
     with cluster(tmp_path / "c") as provider, console(provider, tmp_path) as session:
         ready(session)
@@ -257,6 +261,7 @@ def test_member_that_became_leader_transfers_leadership_before_defrag(tmp_path: 
         assert any(f"{first} is now the leader: moving leadership to n" in text for text in messages)
 
 
+@pytest.mark.slow
 @pytest.mark.timeout(150)
 @pytest.mark.parametrize(("version", "nodes"), [("3.4", 3), ("3.5", 1)])
 def test_free_space_recovers_a_cluster_from_nospace(tmp_path: Path, version: str, nodes: int) -> None:
@@ -291,6 +296,7 @@ def test_free_space_recovers_a_cluster_from_nospace(tmp_path: Path, version: str
         assert any("the nodes are locked until the plan ends" in text for text in lock)
 
 
+@pytest.mark.slow
 def test_free_space_disarms_an_alarm_that_was_raised_after_planning(tmp_path: Path) -> None:
     with cluster(tmp_path / "c", 1, "3.5", QUOTA) as provider, console(provider, tmp_path) as session:
         ready(session, 1)
@@ -335,6 +341,7 @@ def test_interrupted_free_space_can_be_resumed(tmp_path: Path) -> None:
             assert later.fresh(3).alarms == ()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("version", OLD_TOO)
 def test_corrupt_alarm_is_disarmed_after_comparing_the_data(tmp_path: Path, version: str) -> None:
     with cluster(tmp_path / "c", 3, version) as provider, console(provider, tmp_path) as session:
@@ -356,6 +363,7 @@ def test_corrupt_alarm_is_disarmed_after_comparing_the_data(tmp_path: Path, vers
         assert session.fresh(3).alarms == ()
 
 
+@pytest.mark.slow
 def test_lagging_member_is_not_defragmented(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     """The lag is simulated. This does not prove that this etcd version corrupts a snapshot during defrag."""
     with cluster(tmp_path / "c", 3, DEBIAN) as provider, console(provider, tmp_path) as session:
@@ -393,6 +401,7 @@ def test_lagging_member_is_not_defragmented(tmp_path: Path, monkeypatch: pytest.
         assert behind == 0
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("version", OLD_TOO)
 def test_snapshot_is_saved_with_progress_under_a_writer(tmp_path: Path, version: str) -> None:
     where = tmp_path / "saved"

@@ -18,6 +18,7 @@ from tests.support.consoles import cluster, console, do, done, prepare, ready
 pytestmark = pytest.mark.timeout(150)
 
 
+@pytest.mark.slow
 def test_snapshot_of_another_cluster_is_restored_only_with_an_override(saved: Path, tmp_path: Path) -> None:
     """This also applies while the cluster is down, when no other guard requires an override."""
     with cluster(tmp_path / "c", 1) as provider, console(provider, tmp_path) as session:
@@ -32,6 +33,7 @@ def test_snapshot_of_another_cluster_is_restored_only_with_an_override(saved: Pa
         assert etcdctl(provider, "get", "key1", "--print-value-only").startswith("xxx")
 
 
+@pytest.mark.slow
 def test_stale_origin_file_does_not_fail_the_restore(tmp_path: Path) -> None:
     """This happens if a snapshot is overwritten by a newer one but its origin file is not updated."""
     with cluster(tmp_path / "c", 1) as provider, console(provider, tmp_path) as session:
@@ -46,6 +48,7 @@ def test_stale_origin_file_does_not_fail_the_restore(tmp_path: Path) -> None:
         assert "holds 2 keys" in result.message
 
 
+@pytest.mark.slow
 def test_copy_of_a_stopped_members_database_is_restored(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -59,6 +62,7 @@ def test_copy_of_a_stopped_members_database_is_restored(
         assert etcdctl(provider, "get", "color", "--print-value-only").strip() == "blue"
 
 
+@pytest.mark.slow
 def test_full_disk_is_found_before_a_node_stops(
     saved: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -78,6 +78,7 @@ def test_review_predicts_etcds_refusal_with_its_error_message(tmp_path: Path, ve
         assert follower.name not in members(session)
 
 
+@pytest.mark.slow
 @pytest.mark.timeout(90)
 @pytest.mark.parametrize("version", VERSIONS)
 def test_flags_shown_in_the_plan_start_the_added_member(tmp_path: Path, version: str) -> None:

@@ -83,6 +83,7 @@ def test_cluster_grows_and_shrinks_to_one(tmp_path: Path, version: str, sizes: t
             session.prepare("scale", None, {"voters": 1})
 
 
+@pytest.mark.slow
 @pytest.mark.timeout(90)
 @pytest.mark.parametrize("version", OLD_LATER)
 def test_killed_member_with_lost_disk_is_replaced(tmp_path: Path, version: str) -> None:
@@ -133,6 +134,7 @@ def test_data_created_during_an_interrupted_replacement_is_archived_too(tmp_path
         nothing_lost(writer.verify())
 
 
+@pytest.mark.slow
 @pytest.mark.timeout(90)
 @pytest.mark.parametrize("version", OLD_LATER)
 def test_leadership_is_transferred_before_the_leader_is_removed(tmp_path: Path, version: str) -> None:
@@ -153,6 +155,7 @@ def test_leadership_is_transferred_before_the_leader_is_removed(tmp_path: Path, 
         nothing_lost(writer.verify())
 
 
+@pytest.mark.slow
 @pytest.mark.timeout(90)
 def test_killed_leader_is_removed_after_the_election(tmp_path: Path) -> None:
     """Until the election the others still report it as leader, but it cannot transfer leadership."""
@@ -226,6 +229,7 @@ def test_interrupted_join_can_be_undone_or_resumed(
         nothing_lost(writer.verify())
 
 
+@pytest.mark.slow
 @pytest.mark.timeout(90)
 def test_interrupted_removal_is_resumed(tmp_path: Path) -> None:
     with lab(tmp_path, 3) as (provider, session, writer):
@@ -278,6 +282,7 @@ def test_plan_of_a_console_killed_mid_step_can_be_resumed_or_undone(
         nothing_lost(writer.verify())
 
 
+@pytest.mark.slow
 @pytest.mark.timeout(90)
 def test_adding_a_second_voter_directly_needs_override(tmp_path: Path) -> None:
     with lab(tmp_path, 1, "3.4") as (_, session, writer):

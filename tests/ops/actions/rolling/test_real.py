@@ -67,6 +67,7 @@ def test_writer_notices_a_lost_write_and_a_gap(tmp_path: Path) -> None:
         assert gap > 0.1
 
 
+@pytest.mark.slow
 @pytest.mark.timeout(90)
 def test_frozen_node_is_restarted_first(tmp_path: Path) -> None:
     with demo(tmp_path / "c", 3) as provider:

@@ -145,6 +145,7 @@ def test_downgrade_reverts_the_upgraded_members_of_a_partial_upgrade(tmp_path: P
         context.close()
 
 
+@pytest.mark.slow
 @pytest.mark.timeout(90)
 @pytest.mark.parametrize(
     ("now", "older"), [pytest.param("3.6", "3.5", marks=pytest.mark.long), ("3.7", "3.6")]

@@ -17,6 +17,7 @@ QUOTAS = (
 )  # fmt: skip
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("profile", [[], ["prod"]])
 @pytest.mark.parametrize(
     ("text", "expected"),

@@ -134,6 +134,7 @@ def test_full_disk_raises_an_audit_error() -> None:
         AuditLog(Path("/dev/full")).write({"n": 1})
 
 
+@pytest.mark.slow
 def test_waiting_for_the_file_lock_times_out(tmp_path: Path) -> None:
     log = AuditLog(tmp_path / "audit.jsonl")
     log.write({"n": 1})

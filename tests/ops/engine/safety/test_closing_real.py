@@ -26,6 +26,7 @@ def test_test_write_changes_no_key_and_notices_both_alarms(tmp_path, version):
             etcdctl(provider, "alarm", "disarm")
 
 
+@pytest.mark.slow
 @pytest.mark.timeout(120)
 def test_failed_closing_check_offers_the_undo_and_is_repeated_by_resume(tmp_path):
     with cluster(tmp_path / "c") as provider, console(provider, tmp_path) as session:

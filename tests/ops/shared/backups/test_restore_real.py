@@ -38,6 +38,7 @@ def test_restore_and_verify_trust_the_file_over_its_record(demo: Cli, tmp_path: 
     assert "hold 1 key, the same as the snapshot" in done.stdout
 
 
+@pytest.mark.slow
 def test_empty_nodes_are_restored_by_one_command(any_s3: None, demo: Cli, tmp_path: Path) -> None:
     pyrage = pytest.importorskip("pyrage")
     key, secret = pyrage.x25519.Identity.generate(), tmp_path / "key.txt"

@@ -21,6 +21,7 @@ __all__ = ["cli"]
 PROD = "s3://bucket/prod/"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("answer", [error(503, "SlowDown"), (500, b""), error(403, "AccessDenied")])
 def test_unreadable_record_fails_list_and_retention(fake_s3, member, cli, answer):
     first, second, third = (save(SnapshotStore.at(PROD), member)[0] for _ in range(3))
@@ -42,6 +43,7 @@ def test_save_does_not_guess_its_sequence_number_after_a_503(fake_s3, member):
     assert sorted(fake_s3.objects) == [f"prod/{first}", f"prod/{first}.json"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "key", ["prod//x", "prod/./x", "prod/../x", "prod/", "prod/sub//x", "prod/a b#?%.db", "prod/empty.db"]
 )
@@ -63,6 +65,7 @@ def test_every_write_has_a_checksum(fake_s3, member):
     assert all(request.headers["x-amz-checksum-sha256"] for request in writes)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "answer",
     [

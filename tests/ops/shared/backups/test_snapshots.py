@@ -46,6 +46,7 @@ def test_database_copy_is_not_reported_as_damaged(saved: Path) -> None:
     assert "without a checksum" in result.sentence()
 
 
+@pytest.mark.slow
 def test_etcdutl_is_stopped_if_a_damaged_page_makes_it_loop(saved, tmp_path, monkeypatch):
     """The stand-in does not prove which damage makes etcdutl loop. The fuzzer runs the real tool."""
     tool = tmp_path / "etcdutl"

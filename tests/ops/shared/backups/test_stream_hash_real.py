@@ -27,6 +27,7 @@ def contents(data: bytes, size: int = 32768) -> Contents | None:
     return database.end()
 
 
+@pytest.mark.slow
 def test_stream_figures_match_etcdutl(tmp_path: Path) -> None:
     pytest.importorskip("google_crc32c")
     if find() is None:

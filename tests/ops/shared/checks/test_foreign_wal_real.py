@@ -48,6 +48,7 @@ def review(disk: Path, data: str, wal: str, state: ClusterState | None = None) -
     return reviewed(plan, Request(state, Hosts()), check_wal_of_member)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("data", ["ours", "missing"])
 def test_wal_of_a_stopped_etcd_of_another_cluster_is_not_archived(disk, data):
     (refusal,) = review(disk, data, "theirs").refusals

@@ -11,6 +11,7 @@ from tests.support.consoles import do, done, prepare, ready, session_on
 from tests.support.etcd import running
 
 
+@pytest.mark.slow
 @pytest.mark.timeout(120)
 def test_history_stays_unless_the_login_may_also_defragment(tmp_path):
     with running(tmp_path / "kv", 1, "3.4", extra=("--bcrypt-cost=4",)) as cluster:

@@ -41,6 +41,7 @@ def store(request, tmp_path):
         yield started
 
 
+@pytest.mark.slow
 def test_auth_enable_is_refused_unless_a_user_may_be_the_api_server(store, tmp_path):
     cli = profile(tmp_path, store)
     enable = ("auth-enable", "p", "--yes", "--password-file", str(tmp_path / "root.pw"))
@@ -61,6 +62,7 @@ def test_auth_enable_is_refused_unless_a_user_may_be_the_api_server(store, tmp_p
     assert cli("user", "delete", "api", "--profile", "p", "--override=p").returncode == 0
 
 
+@pytest.mark.slow
 def test_diagnose_names_the_lockout_and_its_fix_works(store, tmp_path):
     for line in (f"user add {ROOT}", "role add root", "user grant-role root root", "auth enable"):
         store.etcdctl(*line.split())
@@ -76,6 +78,7 @@ def test_diagnose_names_the_lockout_and_its_fix_works(store, tmp_path):
     assert "k8s" in run_etcdctl(store.urls, *as_api, "get", NAMESPACE)
 
 
+@pytest.mark.slow
 def test_limits_that_break_kubernetes_are_refused_only_on_its_store(tmp_path):
     options = {"settings": "max-request-bytes=512KiB"}
     with cluster(tmp_path / "c", 1) as provider, console(provider, tmp_path) as session:
@@ -120,6 +123,7 @@ def test_every_change_that_narrows_a_client_needs_an_override(store, tmp_path):
         assert cli(*line.split(), "--profile", "p").returncode == code, line
 
 
+@pytest.mark.slow
 def test_unreadable_keys_do_not_pass_the_guard(tmp_path, monkeypatch):
     def fail(*_args, **_options):
         raise Refused("too many requests")

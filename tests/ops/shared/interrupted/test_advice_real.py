@@ -93,6 +93,7 @@ def single(tmp_path):
         yield provider, session, Operator(session, "n1", saved(session, tmp_path / "saved"))
 
 
+@pytest.mark.slow
 def test_restore_that_has_changed_nothing_before_further_writes(single):
     provider, session, operator = single
     interrupt(session, operator.plan("restore"), "restore.stage")

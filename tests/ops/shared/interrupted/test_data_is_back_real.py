@@ -33,6 +33,7 @@ def stopped_by(plan):
     return {step.node for step in plan.steps if step.verb == "node.stop"}
 
 
+@pytest.mark.slow
 def test_undo_stops_a_member_only_if_its_archive_cannot_be_read(tmp_path, monkeypatch):
     with cluster(tmp_path / "c", 1) as provider, console(provider, tmp_path) as session:
         ready(session, 1)

@@ -74,6 +74,7 @@ def test_plan_that_is_made_again_has_the_reviewed_snapshot(scene):
     scene.finish()
 
 
+@pytest.mark.slow
 def test_stored_steps_need_the_reviewed_snapshot_only_without_the_staged_data(scene):
     scene.interrupt("node.restore")
     shutil.copy(scene.red, scene.file)

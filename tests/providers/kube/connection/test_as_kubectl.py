@@ -170,6 +170,7 @@ def without_empty(settings: Mapping[str, Any]) -> dict[str, Any]:
     return values
 
 
+@pytest.mark.slow
 def test_generated_files_are_read_as_kubectl_reads_them(tmp_path: Path, kubectl: Kubectl) -> None:
     read = 0
     for seed in range(12):
@@ -226,6 +227,7 @@ USERS: dict[str, dict[str, Any]] = {
 }  # fmt: skip
 
 
+@pytest.mark.slow
 def test_servers_and_plugins_receive_the_same_as_from_kubectl(tmp_path: Path, kubectl: Kubectl) -> None:
     pki = make_pki(tmp_path / "pki")
     (tmp_path / "token").write_bytes(b"of.the.file\r\n")

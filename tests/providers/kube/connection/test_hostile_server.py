@@ -212,6 +212,7 @@ class EndsAtOnce:
         return iter([self._event] if self._event else [])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("event", [b"", b'{"type": "ERROR", "object": {"code": 410}}'])
 def test_watch_that_closes_immediately_is_reopened_after_a_delay(event: bytes) -> None:
     api = EndsAtOnce(event)

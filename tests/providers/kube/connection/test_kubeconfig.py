@@ -277,6 +277,7 @@ def no_file(request: pytest.FixtureRequest, tmp_path: Path) -> str:
     return str(path)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("key", ["client-certificate", "tokenFile"])
 def test_unusable_path_is_rejected_quickly_and_names_the_setting(
     tmp_path: Path, no_file: str, key: str
@@ -319,6 +320,7 @@ def test_invalid_content_error_names_the_entry(tmp_path: Path, text: str, said: 
     assert refusal(tmp_path, file, "c").startswith(f"kubeconfig {file}: {said}")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("user", "said"),
     [
@@ -343,6 +345,7 @@ def test_invalid_user_settings_error_names_the_user_and_key(
     assert refusal(tmp_path, file).startswith(f"kubeconfig {file}: user c: {said}")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "word", ["2020-13-45", "=", "0x_", "12:30", "0b_", "<<", "1e3", "Off", "089", "!x a"]
 )
@@ -352,6 +355,7 @@ def test_scalar_that_resembles_another_yaml_type_stays_a_string(tmp_path: Path, 
     assert opened(tmp_path, file).namespace == word.removeprefix("!x ")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["a..b", ".x", "ü" * 70, "a" * 300])
 def test_invalid_server_name_raises_provider_error(tmp_path: Path, name: str) -> None:
     file = kubeconfig(tmp_path / "c", "c")

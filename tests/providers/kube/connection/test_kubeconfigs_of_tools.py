@@ -144,6 +144,7 @@ REFUSED = {
 }
 
 
+@pytest.mark.slow
 def test_requests_match_kubectl(place: Path, tmp_path: Path) -> None:
     kubectl = Kubectl(tmp_path)
     pki = make_pki(place / "pki")

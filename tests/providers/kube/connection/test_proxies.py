@@ -44,6 +44,7 @@ def proxied_with_tls(pki: TlsFiles) -> Iterator[Proxy]:
         yield proxy
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("kind", ["http", "https", "socks5"])
 def test_proxy_is_used_like_kubectl(tmp_path: Path, kubectl: Kubectl, kind: str) -> None:
     pki = make_pki(tmp_path / "pki")

@@ -109,6 +109,7 @@ def is_refused(provider, state, *action):
         return True
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("settings", ["files", "flags", "script"])
 @pytest.mark.parametrize(("size", "replicas", "members"), [(3, 1, 3), (3, 1, 0), (3, 0, 0), (5, 2, 5)])
 def test_scaling_back_is_the_fix_for_a_scale_down(poll, size, replicas, members, settings):
@@ -188,6 +189,7 @@ def failing_start_script():
     return cluster
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("make", "actions"),
     [

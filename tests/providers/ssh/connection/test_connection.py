@@ -101,6 +101,7 @@ def close(link: Connection) -> None:
         hop.close()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("complaint", "root"),
     [
@@ -134,6 +135,7 @@ def test_sudo_error_messages_are_classified(tmp_path: Path, complaint: str, root
             close(link)
 
 
+@pytest.mark.slow
 def test_open_prompt_does_not_block_other_hosts(connect, servers: list[Sshd], tmp_path: Path) -> None:
     """After a prompt is declined, it is not shown again until the user requests a reconnect."""
     keys = [keygen(tmp_path / f"locked{number}", SECRET) for number in range(2)]
@@ -179,6 +181,7 @@ def test_open_prompt_does_not_block_other_hosts(connect, servers: list[Sshd], tm
         close(second)
 
 
+@pytest.mark.slow
 def test_passphrase_is_asked_once_for_two_hops_and_never_exposed(
     connect, servers: list[Sshd], tmp_path: Path
 ) -> None:
@@ -201,6 +204,7 @@ def test_passphrase_is_asked_once_for_two_hops_and_never_exposed(
         close(link)
 
 
+@pytest.mark.slow
 def test_command_with_endless_output_is_aborted(connect, servers: list[Sshd], tmp_path: Path) -> None:
     key = keygen(tmp_path / "key")
     servers[0].authorize(key)
@@ -234,6 +238,7 @@ def test_log_stream_distinguishes_its_end_from_a_lost_connection(
         close(link)
 
 
+@pytest.mark.slow
 def test_wrong_or_withheld_passphrase_gives_a_clear_error(
     connect, servers: list[Sshd], tmp_path: Path
 ) -> None:
@@ -251,6 +256,7 @@ def test_wrong_or_withheld_passphrase_gives_a_clear_error(
         close(link)
 
 
+@pytest.mark.slow
 def test_agent_and_a_certificate_are_used(
     connect, servers: list[Sshd], tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
@@ -307,6 +313,7 @@ def test_agent_and_a_certificate_are_used(
     close(link)
 
 
+@pytest.mark.slow
 def test_unknown_host_key_is_shown_and_written_only_when_accepted(
     connect, servers: list[Sshd], tmp_path: Path
 ) -> None:
@@ -354,6 +361,7 @@ def test_unknown_host_key_is_shown_and_written_only_when_accepted(
     assert len(entries([str(file)], name)) == 1
 
 
+@pytest.mark.slow
 def test_proxy_command_runs_like_in_ssh_and_its_exit_is_reported(
     connect, servers: list[Sshd], tmp_path: Path
 ) -> None:
@@ -429,6 +437,7 @@ def test_changed_and_a_revoked_host_key_are_refused(connect, servers: list[Sshd]
         assert not person.asked
 
 
+@pytest.mark.slow
 def test_host_certificate_from_a_trusted_ca_is_verified(connect, servers: list[Sshd], tmp_path: Path) -> None:
     key, server = keygen(tmp_path / "id"), servers[0]
     authority, other = keygen(tmp_path / "authority"), keygen(tmp_path / "other")
@@ -465,6 +474,7 @@ def test_host_certificate_from_a_trusted_ca_is_verified(connect, servers: list[S
         assert file.read_text().count("\n") == 1
 
 
+@pytest.mark.slow
 def test_lost_connection_is_reported_and_reestablished(connect, servers: list[Sshd], tmp_path: Path) -> None:
     key = keygen(tmp_path / "id")
     for server in servers:
@@ -487,6 +497,7 @@ def test_lost_connection_is_reported_and_reestablished(connect, servers: list[Ss
         assert time.monotonic() - began < scaled_timeout(5)
 
 
+@pytest.mark.slow
 def test_connection_lost_during_login_is_retried_without_the_refusal_delay(
     connect, servers: list[Sshd], tmp_path: Path
 ) -> None:

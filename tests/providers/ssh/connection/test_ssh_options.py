@@ -69,6 +69,7 @@ def connect(
         link.close()
 
 
+@pytest.mark.slow
 def test_passphrase_is_requested_only_for_the_key_that_the_server_accepts(
     server: Sshd, tmp_path: Path
 ) -> None:
@@ -189,6 +190,7 @@ def test_latin_1_user_name_is_sent_to_the_server(server: Sshd, tmp_path: Path) -
     link.close()
 
 
+@pytest.mark.slow
 def test_revoked_certificates_are_judged_as_by_ssh(server: Sshd, tmp_path: Path) -> None:
     ca, file, signed = keygen(tmp_path / "ca"), tmp_path / "revoked", server.root / "host_key-cert.pub"
     subprocess.run(

@@ -35,6 +35,7 @@ def console(root: Path, servers: list[Sshd], key: Path) -> Iterator[SshProvider]
         provider.close()
 
 
+@pytest.mark.slow
 @pytest.mark.timeout(60)
 def test_host_lock_is_released_with_its_console_and_taken_over_only_from_a_silent_one(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
@@ -72,6 +73,7 @@ def test_host_lock_is_released_with_its_console_and_taken_over_only_from_a_silen
             first.lock_nodes("the first").release()
 
 
+@pytest.mark.slow
 @pytest.mark.timeout(60)
 def test_hosts_can_be_locked_before_the_bootstrap(stage: Stage) -> None:
     """Two consoles that bootstrap the same cluster also exclude each other."""

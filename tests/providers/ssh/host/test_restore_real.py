@@ -92,6 +92,7 @@ def test_restore_runs_on_all_hosts_at_once_and_a_failure_keeps_the_old_cluster(s
         assert ready(session, 3).cluster_id != old
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("is_random", "installed", "expected"),
     [

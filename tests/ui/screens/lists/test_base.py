@@ -59,6 +59,7 @@ async def test_sort_filter_and_copy():
         await until(pilot, lambda: app.clipboard == "n10")
 
 
+@pytest.mark.slow
 async def test_clicks_sort_and_open_the_details():
     session = ScriptedSession(healthy())
     async with console(session) as (app, pilot):
@@ -84,6 +85,7 @@ async def test_filter_field_does_not_crop_the_last_column():
         assert row.endswith("…") and row in screen_text(app)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("read_only", [False, True])
 async def test_an_action_runs_only_where_it_applies(read_only):
     session = ScriptedSession(healthy(), read_only=read_only)
@@ -120,6 +122,7 @@ async def test_a_long_list_formats_only_a_few_rows():
         assert len(screen.formatted) < 1000
 
 
+@pytest.mark.slow
 async def test_selected_row_is_visible_after_a_filter_is_cleared():
     session = ScriptedSession(healthy())
     async with console(session) as (app, pilot):
@@ -130,6 +133,7 @@ async def test_selected_row_is_visible_after_a_filter_is_cleared():
         assert screen.selected == 777
 
 
+@pytest.mark.slow
 async def test_alarms_follow_the_cluster_and_start_their_remedies(monkeypatch):
     monkeypatch.setattr(scripted, "ACTIONS", (*scripted.ACTIONS, DISARM_ALARM, FREE_SPACE))
     session = ScriptedSession(nospace())

@@ -48,6 +48,7 @@ def fleet(profiles: list[Profile]) -> Iterator[Fleet]:
     made.close()
 
 
+@pytest.mark.slow
 async def test_unhealthy_clusters_are_listed_first_and_clusters_can_be_switched(
     profiles: list[Profile],
 ) -> None:
@@ -107,6 +108,7 @@ async def test_cancelled_open_does_not_switch_cluster_later(
         assert "shop" not in screen_text(app)
 
 
+@pytest.mark.slow
 async def test_failure_in_another_cluster_shows_a_notification(
     tmp_path: Path, clusters: dict[str, EtcdCluster]
 ) -> None:

@@ -56,6 +56,7 @@ def row(app: EtcdtuiApp, start: str) -> list[str]:
     return next(line.split() for line in screen_text(app).splitlines() if line.strip().startswith(start))
 
 
+@pytest.mark.slow
 async def test_only_visible_leases_are_read_until_a_filter_needs_all(api: EtcdWriter) -> None:
     async with opened(api, "leases", read_only=True) as (app, pilot):
         await shows(app, pilot, "Leases  102", "lock waiter 1, held by 0000000000000002", "/services/10000")
@@ -80,6 +81,7 @@ async def test_only_visible_leases_are_read_until_a_filter_needs_all(api: EtcdWr
             assert not thread.is_alive()
 
 
+@pytest.mark.slow
 async def test_escape_stops_reading_all_leases(api: EtcdWriter, monkeypatch: pytest.MonkeyPatch) -> None:
     async with opened(api, "leases") as (app, pilot):
         await shows(app, pilot, "lock holder")
@@ -94,6 +96,7 @@ async def test_escape_stops_reading_all_leases(api: EtcdWriter, monkeypatch: pyt
         await until(pilot, lambda: app.screen.selected == LAST)
 
 
+@pytest.mark.slow
 async def test_revoke_is_reviewed(api: EtcdWriter) -> None:
     api.change("LeaseGrant", 20, ID=-5, TTL=600)
     api.put(b"/doomed", b"", 20, lease=-5)
@@ -107,6 +110,7 @@ async def test_revoke_is_reviewed(api: EtcdWriter) -> None:
     assert api.get(b"/doomed", 20) is None
 
 
+@pytest.mark.slow
 async def test_from_a_role_to_its_users_and_their_permissions(api: EtcdWriter) -> None:
     api.role_add("app", 20)
     api.role_allow("app", "read", b"/app/", 20)

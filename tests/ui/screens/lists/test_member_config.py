@@ -23,6 +23,7 @@ def session(monkeypatch):
     return session
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("key", "prefilled"), [("enter", "max-wals=6"), ("d", "max-wals")])
 async def test_differences_come_first_and_fill_the_form(session, monkeypatch, key, prefilled):
     shared = {"election-timeout": {"value": "1000", "source": "unit"}}
@@ -38,6 +39,7 @@ async def test_differences_come_first_and_fill_the_form(session, monkeypatch, ke
         assert app.focused.value == prefilled
 
 
+@pytest.mark.slow
 async def test_url_is_found_by_its_member_and_starts_an_address_change(session, monkeypatch):
     members = {
         f"n{n}": {"listen-peer-urls": {"value": f"http://h{n}:2380", "source": "unit"}} for n in (1, 2)
@@ -54,6 +56,7 @@ async def test_url_is_found_by_its_member_and_starts_an_address_change(session, 
         assert app.focused.value == "n2="
 
 
+@pytest.mark.slow
 async def test_certificate_shows_its_problem_and_starts_a_renewal(session, monkeypatch):
     expired = Certificate("CN=n1", "CN=shop", ("10.0.0.1",), (), 0, 86_400, False, "")
     facts = ClusterFacts((CertificateFact(Role.PEER, "n1", expired, "/etc/peer.pem"),))

@@ -42,6 +42,7 @@ async def opened(tmp_path):
         api.close()
 
 
+@pytest.mark.slow
 async def test_snapshot_is_browsed_compared_and_restored_without_a_path(tmp_path):
     async with opened(tmp_path) as (app, pilot, api):
         save(SnapshotStore.at(directory_for("lab")), api, cluster_id=app.session.state().cluster_id)
@@ -77,6 +78,7 @@ async def test_snapshot_is_browsed_compared_and_restored_without_a_path(tmp_path
         assert app.focused.value == snapshots.selected.location
 
 
+@pytest.mark.slow
 async def test_remote_encrypted_foreign_and_damaged_snapshots_are_told_apart(tmp_path, fake_s3, monkeypatch):
     key = pytest.importorskip("pyrage").x25519.Identity.generate()
     (identity := tmp_path / "key.txt").write_text(f"{key}\n")
@@ -113,6 +115,7 @@ async def test_remote_encrypted_foreign_and_damaged_snapshots_are_told_apart(tmp
         await shows(app, pilot, "✖ failed", "✔ just now", "cron[b]")
 
 
+@pytest.mark.slow
 async def test_added_directory_is_listed_and_opening_can_be_cancelled(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     Path("zq").mkdir()

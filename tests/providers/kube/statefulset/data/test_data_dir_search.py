@@ -13,6 +13,7 @@ from tests.support.releases import BUILT, DEBIAN, FOLDER
 NOWHERE = "http://127.0.0.1:0"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("version", [DEBIAN, *BUILT.values()])
 @pytest.mark.parametrize("own_wal", [False, True])
 def test_data_dir_is_found_in_log_and_open_files(tmp_path: Path, version: str, own_wal: bool) -> None:

@@ -32,6 +32,7 @@ def controller_wants(spec: dict[str, Any]) -> list[int]:
     return list(range(start, start + spec["replicas"]))
 
 
+@pytest.mark.slow
 def test_desired_pods_match_the_controller() -> None:
     chance = random.Random(7)
     for _ in range(200):

@@ -111,6 +111,7 @@ def test_keys_of_an_unknown_chart_are_not_guessed():
     assert (values.flags, values.others) == ([], ["replicas: 5", "A=1"])
 
 
+@pytest.mark.slow
 def test_damaged_release_is_rejected_or_usable():
     chance, text, rejected = random.Random(1), release_json(container(CHART | {"A": "1"}), {"A": "1"}), 0
     for _ in range(300):

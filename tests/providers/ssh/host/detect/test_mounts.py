@@ -61,6 +61,7 @@ def test_mount_above_the_data_or_the_wal_is_found(machine):
     assert machine.commands("disk", wal="my disk/wal") == []
 
 
+@pytest.mark.slow
 def test_symlinks_are_followed_to_a_target_that_does_not_exist(machine):
     (machine.root / "lib/etcd").symlink_to("../alias/deep/etcd")
     (machine.root / "alias").symlink_to(machine.root / "disk")

@@ -36,6 +36,7 @@ def hint(name, action_id, step=Action.CONFIGURE):
     return caught.value.hint
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", [row.name for row in SUPERVISORS])
 def test_only_a_removal_advises_deleting_and_it_says_what_comes_first(name):
     for action in ACTIONS:

@@ -72,6 +72,7 @@ def api_server(pki, etcd, status, body, *flags):
                 server.shutdown()
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(sys.platform != "linux", reason="needs /proc")
 def test_readiness_of_a_process(check, tmp_path):
     pki, expired = make_pki(tmp_path / "pki"), make_pki(tmp_path / "expired", days=-0.001)

@@ -33,6 +33,7 @@ def releases_in(directory):
     return Releases(SimpleNamespace(host=SimpleNamespace(name="n1", probed=True, etcd=service, shell=shell)))
 
 
+@pytest.mark.slow
 def test_replacement_is_complete_or_absent_and_can_be_reversed(tmp_path):
     def files():
         return {file.name: file.read_text() for file in tmp_path.iterdir() if file.is_file()}
@@ -57,6 +58,7 @@ def test_replacement_is_complete_or_absent_and_can_be_reversed(tmp_path):
     assert files() == old
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "mode", "words"),
     [(f"v{DEBIAN}", 0o755, "version in its path"), ("bin", 0o777, "other accounts")],
@@ -68,6 +70,7 @@ def test_pinned_or_exposed_binary_is_not_replaced(tmp_path, name, mode, words):
         releases.plan_switch("3.5.32")
 
 
+@pytest.mark.slow
 @pytest.mark.skipif(not shutil.which("dpkg-query"), reason="needs dpkg")
 def test_dpkg_finds_the_owner_through_a_merged_usr_and_a_linked_directory(tmp_path):
     (tmp_path / "link").symlink_to("/usr/bin")
@@ -76,6 +79,7 @@ def test_dpkg_finds_the_owner_through_a_merged_usr_and_a_linked_directory(tmp_pa
     assert result.text.splitlines() == ["apt-get sed", "apt-get dpkg", "apt-get tar"]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("command", "words"),
     [

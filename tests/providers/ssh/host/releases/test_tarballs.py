@@ -32,6 +32,7 @@ def unpack(tarball: Path, target: Path) -> str:
     return subprocess.run(argv, capture_output=True, text=True, check=False).stderr
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("ending", "folder"),
     [("tar.gz", "etcd-v3.9.9/"), ("tar.gz", "./etcd-v3.9.9/"), ("tar.xz", "a/b/"), ("tar", "")],

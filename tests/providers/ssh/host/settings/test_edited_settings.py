@@ -55,6 +55,7 @@ def configuration_file(how: random.Random) -> str:
     )
 
 
+@pytest.mark.slow
 def test_configuration_file_keeps_the_unchanged_settings() -> None:
     for seed in range(300):
         how = random.Random(seed)
