@@ -163,16 +163,16 @@ def _beyond_keep(
             reason = Kept.YOUNG
         beyond.append((item, reason))
 
-    doubtful = _newest_of_each_address(
-        [item for item, _ in beyond if item.origin.number < series.link.proven_from]
-    )
+    before_doubt = [item for item, _ in beyond if item.origin.number < series.link.proven_from]
+    newest = _newest_of_each_address(before_doubt)
+    doubtful = {item.path for item in newest if not _is_continued(item, newest, series)}
     for at, (item, reason) in enumerate(beyond):
         if reason is None and item.path in doubtful:
             beyond[at] = (item, Kept.DOUBT)
     return beyond + named
 
 
-def _newest_of_each_address(doubtful: list[Saved]) -> set[Path]:
+def _newest_of_each_address(doubtful: list[Saved]) -> list[Saved]:
     """Each address may have led to another cluster, whose last backup this is."""
     newest: list[Saved] = []
     for item in reversed(doubtful):
@@ -180,7 +180,13 @@ def _newest_of_each_address(doubtful: list[Saved]) -> set[Path]:
             newest.append(item)
         if len(newest) == _MAX_DOUBTFUL:
             break
-    return {item.path for item in newest}
+    return newest
+
+
+def _is_continued(item: Saved, others: list[Saved], series: Series) -> bool:
+    """Return whether one of the others is a later backup of the same cluster, without any doubt."""
+    number = item.origin.number
+    return any(series.links[other.path.name].proven_from <= number < other.origin.number for other in others)
 
 
 def _have_one_address(one: Origin, other: Origin) -> bool:

@@ -168,6 +168,23 @@ def test_last_snapshot_from_another_address_stays(has_location):
     assert kept == {0: Kept.DOUBT, 13: Kept.DOUBT, 14: None}
 
 
+@pytest.mark.parametrize(
+    ("second", "doubtful"),
+    [
+        pytest.param(record(100.5, 300, CLONE), [1], id="the same process at a new address"),
+        pytest.param(record(250.75, 300, CLONE), [0, 1], id="perhaps another cluster"),
+    ],
+)
+def test_later_doubt_keeps_one_snapshot_of_each_possible_cluster(second, doubtful):
+    folder = Folder()
+    folder.save(record(100.5, 200), keep=3)
+    folder.save(second, keep=3)
+
+    for seen in (600, 700, 800, 900):
+        kept = folder.save(record(500.25, seen, saver="colleague"), keep=3)
+    assert kept == {**dict.fromkeys(doubtful, Kept.DOUBT), 3: None, 4: None, 5: None}
+
+
 @pytest.mark.parametrize(("revision", "kept"), [(110, {1: None}), (50, {0: Kept.LOSS, 1: None})])
 def test_member_revision_tells_a_compaction_from_a_loss(revision, kept):
     """etcd 3.4 compacts the last deletions away, so the newest key of a snapshot can be old."""
