@@ -1,4 +1,4 @@
-"""Tests the search for etcdutl with stand-in tools. They do not prove what the real ones print."""
+"""Tests the search for etcdutl with stand-in tools. They do not prove the output of the real tools."""
 
 from __future__ import annotations
 
