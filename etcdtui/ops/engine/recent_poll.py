@@ -34,3 +34,17 @@ def reusable_state(context: Context) -> ClusterState | None:
 def recent_state(context: Context) -> ClusterState:
     """Return the state for an executor: the poll for its preconditions if that is reusable, or a new one."""
     return reusable_state(context) or context.fresh()
+
+
+def wait_for_next_poll(context: Context, seconds: float) -> float | None:
+    """Pause a verification, and return the `not_before` of its next poll. None asks for a new one.
+
+    A pause ends early because a poll has shown a change, so that poll is the one to judge.
+    """
+    began = time.monotonic()
+    context.wait_for_change(seconds)
+    ended = time.monotonic()
+    if ended - began >= seconds or not context.provider.observer.is_remote:
+        return None
+    # The poll must still be reusable when the next step begins.
+    return max(began, ended - MAX_POLL_AGE / 2)

@@ -70,7 +70,7 @@ from etcdtui.ops.engine.plan import (
 )
 from etcdtui.ops.engine.plan_log import PlanLog
 from etcdtui.ops.engine.preconditions import RunningChecks
-from etcdtui.ops.engine.recent_poll import MAX_POLL_AGE, is_reusable
+from etcdtui.ops.engine.recent_poll import MAX_POLL_AGE, is_reusable, wait_for_next_poll
 from etcdtui.ops.engine.records.audit import Phase
 from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.engine.safety import node_records
@@ -839,13 +839,7 @@ class _Run:
 
         def pause(seconds: float) -> None:
             nonlocal not_before
-            began = time.monotonic()
-            self.context.wait_for_change(seconds)
-
-            # A pause ends early because a poll has shown a change, so that poll is the one to judge.
-            ended = time.monotonic()
-            is_shared = ended - began < seconds and self.context.provider.observer.is_remote
-            not_before = max(began, ended - MAX_POLL_AGE / 2) if is_shared else None
+            not_before = wait_for_next_poll(self.context, seconds)
 
         def evaluate() -> CheckResult:
             nonlocal reuses_poll
