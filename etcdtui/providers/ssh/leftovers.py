@@ -46,11 +46,20 @@ def find_on_hosts(
     hosts: Mapping[str, EtcdHost], node: str | None, host_tls: Callable[[EtcdHost], HostTls | None]
 ) -> Survey:
     """See `Leftovers.find`."""
-    results = parallel(
-        "places", lambda host: attempt(lambda: _etcd_places(host, host_tls(host))), hosts.values()
-    )
-    places = dict(zip(hosts, results, strict=True))
-    # Only the account that has decommissioned a host has its paths. All hosts usually have the same.
+
+    def read_places(names: Sequence[str]) -> dict[str, list[Place] | Unknown]:
+        selected = [hosts[name] for name in names]
+        results = parallel(
+            "places", lambda host: attempt(lambda: _etcd_places(host, host_tls(host))), selected
+        )
+        return dict(zip(names, results, strict=True))
+
+    names = [name for name in hosts if node in (None, name)]
+    machines = {hosts[name].connection.hop.name for name in names}
+    places = read_places([name for name, host in hosts.items() if host.connection.hop.name in machines])
+    if any(hosts[name].available for name in names):
+        # Only the account that has decommissioned a host has its paths. All hosts usually have the same.
+        places |= read_places([name for name in hosts if name not in places])
     usual = [place for known in split(places)[0].values() for place in known]
 
     def search(name: str) -> Survey:
@@ -69,7 +78,6 @@ def find_on_hosts(
             ]
         return find_files(name, searched, lambda argv: run_on(host, hosts.values(), argv).text)
 
-    names = [name for name in hosts if node in (None, name)]
     return merge_surveys(parallel("leftovers", lambda name: or_unread(name, partial(search, name)), names))
 
 

@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import IO
 
 from etcdtui.debug_log import suppress
-from etcdtui.errors import EtcdtuiError
+from etcdtui.errors import EtcdtuiError, ProviderError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.copies import Proof, Side
 from etcdtui.model.leftovers import Leftover, by_node, merge_surveys
@@ -116,7 +116,7 @@ class ArchiveJudge(contextlib.AbstractContextManager["ArchiveJudge"]):
             made = {result.archive for result in results}
             case = _Case(plan, self._steps, made, reader, cluster, self._restored(reader))
             archives = case.select(part, is_continued=bool(self._earlier))
-            notes = {archive: attempt(partial(case.note_for, archive, mark)) for archive in archives}
+            notes = case.notes_for(archives, mark)
 
             def store(archive: Leftover) -> None:
                 note = notes[archive]
@@ -195,15 +195,26 @@ class _Case:
         outdated = [item for item in archives if self.is_outdated(item)]
         return sorted(new, key=lambda archive: archive.node != self.source) + outdated
 
-    def note_for(self, archive: Leftover, mark: ClusterMark) -> ArchiveNote | Unknown:
+    def notes_for(
+        self, archives: Sequence[Leftover], mark: ClusterMark
+    ) -> dict[Leftover, ArchiveNote | Unknown]:
+        """Compare the archives in order, because the first ones are the references of the others."""
+        old_data = {archive.node: archive for archive in archives if self._is_old_data(archive)}
+        notes = {}
+        # A helper pod that cannot be deleted afterwards must not cost the notes.
+        with suppress(ProviderError), self.reader.holding(list(old_data.values())):
+            for archive in archives:
+                notes[archive] = attempt(partial(self._note_for, archive, mark))
+        return notes
+
+    def _note_for(self, archive: Leftover, mark: ClusterMark) -> ArchiveNote | Unknown:
         """Raises EtcdtuiError."""
         operation: Operation = ""
         if self.is_outdated(archive):
             writes = self.reader.own_writes(self.reader.archive(archive), self.recovered or self.cluster)
         elif self._is_old_data(archive):
             operation = "recovery" if source_node(self.steps) else "restore"
-            with self.reader.holding(archive):
-                writes = self._of_old_cluster(archive)
+            writes = self._of_old_cluster(archive)
         else:
             writes = self._of_member(archive)
         return writes if isinstance(writes, Unknown) else ArchiveNote.of(archive, mark, writes, operation)

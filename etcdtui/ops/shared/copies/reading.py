@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from contextlib import AbstractContextManager, ExitStack, closing, contextmanager, nullcontext
 from dataclasses import dataclass, replace
 from functools import partial
@@ -41,7 +41,8 @@ class CopyReader:
         self.provider = provider
         self.state = state
         self._copies: dict[tuple[str, str], DataCopy | Unknown] = {}
-        self._held: dict[str, DataFiles] = {}
+        self._held_files: dict[str, DataFiles] = {}
+        self._held_copies: dict[str, DataCopy | Unknown] = {}
         self._clocks: dict[int, float] = {}
         self.empty_volumes: dict[str, StoredData | Unknown] = {}
         """The empty volumes of the failing pods that were read, each with its last archive."""
@@ -66,30 +67,35 @@ class CopyReader:
 
     def archive(self, leftover: Leftover, *, is_v2_kept: bool = False) -> Directory:
         """Like `directory`, for any archive that the search for leftovers has found."""
-
-        open_files = partial(self._open_archive, leftover)
-
-        def read() -> DataCopy | Unknown:
-            with open_files() as files:
-                copy = self._read_files(leftover.node, files, may_change=False)
-            # Unlike a node, an archive without a WAL may still have a database.
-            return Unknown("it has no WAL") if isinstance(copy, DataCopy) and copy.data.empty else copy
-
-        return Directory(leftover.node, attempt(read), open_files, is_v2_kept=is_v2_kept)
+        copy = self._held_copies.get(leftover.id)
+        if copy is None:
+            copy = attempt(partial(self._read_archive, leftover))
+        return Directory(leftover.node, copy, partial(self._open_archive, leftover), is_v2_kept=is_v2_kept)
 
     @contextmanager
-    def holding(self, leftover: Leftover) -> Iterator[None]:
-        """Keep an archive open, because each access may need another helper pod. Raises ProviderError."""
+    def holding(self, leftovers: Sequence[Leftover]) -> Iterator[None]:
+        """Read archives of different nodes at once, and keep them open: each access may need a helper pod."""
+        with ExitStack() as stack:
+            stack.callback(self._held_files.clear)
+            stack.callback(self._held_copies.clear)
+
+            def hold(leftover: Leftover) -> DataCopy | Unknown:
+                self._held_files[leftover.id] = stack.enter_context(self._open_archive(leftover))
+                return self._read_archive(leftover)
+
+            copies = parallel("archives", lambda leftover: attempt(partial(hold, leftover)), leftovers)
+            self._held_copies.update(zip((leftover.id for leftover in leftovers), copies, strict=True))
+            yield
+
+    def _read_archive(self, leftover: Leftover) -> DataCopy | Unknown:
         with self._open_archive(leftover) as files:
-            self._held[leftover.id] = files
-            try:
-                yield
-            finally:
-                del self._held[leftover.id]
+            copy = self._read_files(leftover.node, files, may_change=False)
+        # Unlike a node, an archive without a WAL may still have a database.
+        return Unknown("it has no WAL") if isinstance(copy, DataCopy) and copy.data.empty else copy
 
     def _open_archive(self, leftover: Leftover) -> AbstractContextManager[DataFiles]:
-        if leftover.id in self._held:
-            return nullcontext(self._held[leftover.id])
+        if leftover.id in self._held_files:
+            return nullcontext(self._held_files[leftover.id])
         if self.provider.leftovers is None:
             raise NotOffered(f"{self.provider.name}: this profile has no access to the nodes' files")
         return self.provider.leftovers.open_archive(leftover.node, leftover.data_dir)
