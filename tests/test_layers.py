@@ -66,6 +66,12 @@ def test_headless_command_loads_no_terminal_ui(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
+def test_hosts_are_polled_without_importing_the_diagnosis(tmp_path: Path) -> None:
+    body = "import etcdtui.providers.ssh.provider, etcdtui.providers.ssh.host.etcd_host"
+    assert "paramiko" in loaded(tmp_path, f"{body}\nassert 'etcdtui.model.observed.facts' not in sys.modules")
+
+
+@pytest.mark.slow
 def test_status_does_not_import_the_actions(tmp_path: Path) -> None:
     body = main("status", "--endpoints", "127.0.0.1:1", "--timeout", "100ms")
     checked = f"{body}\nassert not [m for m in sys.modules if m.startswith('etcdtui.ops')]"

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import os
 import re
-import tempfile
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import IO, TYPE_CHECKING, Any
@@ -44,6 +43,9 @@ def anonymous_file() -> IO[bytes]:
     """Return a file without a name, in memory if the system supports it. Closing it deletes it."""
     if hasattr(os, "memfd_create"):
         return os.fdopen(os.memfd_create("client"), "w+b")
+
+    import tempfile  # imported lazily: it takes 5 ms
+
     return tempfile.TemporaryFile()
 
 

@@ -12,7 +12,6 @@ import selectors
 import shutil
 import socket
 import ssl
-import tempfile
 import threading
 from collections.abc import Callable
 from contextlib import ExitStack
@@ -53,6 +52,8 @@ def make_directory(*, is_for_others: bool = False) -> Path:
     Args:
         is_for_others: whether another process creates a socket in it, so that the path itself must be short.
     """
+    import tempfile  # imported lazily: most connections need no socket file
+
     parent = Path(tempfile.gettempdir())
     if len(bytes(parent)) > _MAX_PARENT_LENGTH and (is_for_others or not _OPEN_FILES.is_dir()):
         parent = Path("/tmp")  # noqa: S108  # the directory inside it is private

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import os
-import subprocess
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 from functools import partial
@@ -340,6 +339,8 @@ def _read_password(profile: str, file: Path) -> str:
 
 
 def _run_password_command(profile: str, command: Sequence[str], *, quiet: bool) -> str:
+    import subprocess  # imported lazily: most profiles have no such command
+
     source = f"profile {profile}: password_command {sanitize(command[0])}"
     try:
         # A password store prompts and reports errors on stderr, which is the terminal.

@@ -6,14 +6,8 @@ import pytest
 
 from etcdtui.errors import CertificateRefused, DeadlineExceeded, EtcdError, NotPermitted, Refused, Unreachable
 from etcdtui.etcd.access import Target
-from etcdtui.etcd.errors import (
-    exit_reason,
-    explain,
-    explanation,
-    is_permission_denied,
-    is_stale_token,
-    may_have_happened,
-)
+from etcdtui.etcd.errors import explain, explanation, is_permission_denied, is_stale_token, may_have_happened
+from etcdtui.etcd.exit_reason import exit_reason
 
 TARGET = Target("https://db-1.example:2379", "unix:/run/tunnel")
 

@@ -6,7 +6,7 @@ import subprocess
 
 import pytest
 
-from etcdtui.etcd.errors import exit_reason
+from etcdtui.etcd.exit_reason import exit_reason
 from etcdtui.etcd.log_formats import OTHER_COMPONENTS, container_lines, in_wrapped_lines, k0s_lines, k3s_lines
 from etcdtui.etcd.starts import RELEVANT_LINES, read_starts
 from etcdtui.model.distributions import Distribution

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from etcdtui.etcd.errors import exit_reason
+from etcdtui.etcd.exit_reason import exit_reason
 from etcdtui.model.monitoring.log_line import read_line
 from etcdtui.model.settings.config_file import load
 from etcdtui.model.untrusted import LineReader, read_json

@@ -15,11 +15,11 @@ from pathlib import Path
 from typing import NamedTuple
 
 from etcdtui.errors import NodeError
-from etcdtui.etcd.errors import exit_reason
+from etcdtui.etcd.exit_reason import exit_reason
 from etcdtui.etcd.storage import wal
 from etcdtui.etcd.storage.database import DAMAGED, read_file
 from etcdtui.etcd.storage.raft_snapshot import RaftSnapshot
-from etcdtui.model.observed.facts import MemberSettings
+from etcdtui.model.settings.member import MemberSettings
 from etcdtui.model.settings.temporary import UNKNOWN_SETTINGS, Place, temporary_flags
 from etcdtui.model.text import sanitize
 from etcdtui.model.wire import encode

@@ -14,8 +14,9 @@ from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.mounts import storage_of
 from etcdtui.model.findings.startup import REMOVE_ONE
 from etcdtui.model.health import Finding, Instruction, Remedy
-from etcdtui.model.observed.facts import COMPARED_SETTINGS, ClusterFacts, Flaw, MemberSettings
+from etcdtui.model.observed.facts import COMPARED_SETTINGS, ClusterFacts
 from etcdtui.model.settings.effective import differences
+from etcdtui.model.settings.member import Flaw, MemberSettings
 from etcdtui.model.settings.setting import describe
 from etcdtui.model.state.space import spaces
 from etcdtui.model.text import name_list, plural, sanitize, si_bytes

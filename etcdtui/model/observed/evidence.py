@@ -10,9 +10,9 @@ from typing import NamedTuple
 
 from etcdtui.model.cluster import Member
 from etcdtui.model.kubernetes.pods import Pod
-from etcdtui.model.observed.facts import MemberSettings
 from etcdtui.model.observed.network import Layer
 from etcdtui.model.observed.surroundings import FailedDependency, Surroundings, UnitFailure
+from etcdtui.model.settings.member import MemberSettings
 from etcdtui.model.unknown import Unknown
 
 _URL = re.compile(r"(https?)://(?:(\w[\w.-]*)|\[([\da-fA-F:.]+)\]):(\d{1,5})/?", re.ASCII)

@@ -8,10 +8,10 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from urllib.parse import urlsplit
 
-from etcdtui.model.observed.facts import Flaw, MemberSettings, SettingProblem
 from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER, parse_flags
 from etcdtui.model.settings.config_file import load, load_or_empty, of_file, settings_of
 from etcdtui.model.settings.environment import parse_variables
+from etcdtui.model.settings.member import Flaw, MemberSettings, SettingProblem
 from etcdtui.model.settings.setting import Setting, describe, variable_of
 from etcdtui.model.state.advertised import parse_ip
 from etcdtui.model.text import sanitize

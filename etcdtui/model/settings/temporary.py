@@ -5,8 +5,8 @@ from __future__ import annotations
 import re
 from typing import NamedTuple
 
-from etcdtui.model.observed.facts import MemberSettings
 from etcdtui.model.releases.versions import parse_version
+from etcdtui.model.settings.member import MemberSettings
 from etcdtui.model.settings.setting import Setting
 from etcdtui.model.settings.values import QUOTA
 from etcdtui.model.settings.versions import is_version_specific, refused

@@ -8,8 +8,8 @@ from collections.abc import Container, Iterator
 from dataclasses import replace
 
 from etcdtui.errors import UsageError
-from etcdtui.model.observed.facts import MemberSettings
 from etcdtui.model.settings.effective import GO_DURATION, split_urls, startup_problems
+from etcdtui.model.settings.member import MemberSettings
 from etcdtui.model.settings.setting import FILE_KEYS, Changes, Setting
 from etcdtui.model.settings.versions import is_version_specific, refused
 from etcdtui.model.text import sanitize

@@ -10,8 +10,8 @@ from collections.abc import Collection, Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from urllib.parse import urlsplit
 
-from etcdtui.model.observed.facts import MemberSettings
 from etcdtui.model.settings.effective import is_enabled
+from etcdtui.model.settings.member import MemberSettings
 from etcdtui.model.settings.setting import Changes
 from etcdtui.model.settings.values import seconds_of
 from etcdtui.model.state.advertised import is_loopback, parse_ip

@@ -10,8 +10,8 @@ from etcdtui.errors import AlreadyDone, GuardRefused, NodeError, UsageError
 from etcdtui.model.bootstrap.plan import HostsBootstrap
 from etcdtui.model.cluster import ClusterState, Node
 from etcdtui.model.notes import Note, task
-from etcdtui.model.observed.facts import MemberSettings
 from etcdtui.model.settings.effective import hosts_of, listen_addresses, with_hosts
+from etcdtui.model.settings.member import MemberSettings
 from etcdtui.model.state.advertised import parse_ip
 from etcdtui.model.state.dependents import Dependent
 from etcdtui.model.state.quorum import quorum_of, quorum_status

@@ -5,8 +5,9 @@ from __future__ import annotations
 from dataclasses import dataclass, field
 
 from etcdtui.etcd.access import ClientTls
-from etcdtui.model.observed.facts import MemberSettings, Role
+from etcdtui.model.observed.facts import Role
 from etcdtui.model.settings.effective import is_enabled
+from etcdtui.model.settings.member import MemberSettings
 from etcdtui.providers.settings.node_config import NodeConfig, TlsFile
 
 LEAF_SETTINGS = {

@@ -10,7 +10,8 @@ from pathlib import Path
 from etcdtui.errors import ProviderError, UsageError
 from etcdtui.etcd.access import ClientTls
 from etcdtui.model.bootstrap.plan import Discovery, HostsBootstrap, MemberPlan, ProvidedTls, Tls
-from etcdtui.model.observed.facts import MemberSettings, Problem, Role
+from etcdtui.model.observed.facts import Problem, Role
+from etcdtui.model.settings.member import MemberSettings
 from etcdtui.model.settings.setting import Setting
 from etcdtui.providers.certs.client import clean_pem, load_tls
 from etcdtui.providers.certs.member import CA_SETTINGS, MemberTls

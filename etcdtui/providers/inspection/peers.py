@@ -11,8 +11,8 @@ from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError, NodeError
 from etcdtui.model.cluster import Member
 from etcdtui.model.observed.evidence import Address, Probe, parse_address
-from etcdtui.model.observed.facts import MemberSettings
 from etcdtui.model.observed.network import NO_ANSWER, TIMED_OUT, Layer
+from etcdtui.model.settings.member import MemberSettings
 from etcdtui.model.state.advertised import parse_ip
 from etcdtui.model.untrusted import read_json
 from etcdtui.providers.inspection import TIMEOUT, NodeAccess

@@ -21,7 +21,7 @@ from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdError, NodeError, NotPermitted, ProviderError
 from etcdtui.etcd.access import ClientTls, Credentials
 from etcdtui.etcd.api import EtcdWriter
-from etcdtui.etcd.errors import EXIT_LOG_LINES, exit_reason
+from etcdtui.etcd.exit_reason import EXIT_LOG_LINES, exit_reason
 from etcdtui.model.cluster import ClusterState, Member, Node, RunState
 from etcdtui.model.findings.placement import placement
 from etcdtui.model.findings.statefulset import drift

@@ -19,10 +19,10 @@ from etcdtui.errors import NodeError, ProviderError, file_errors, os_errors
 from etcdtui.etcd.salvage.scratch import ScratchEtcd
 from etcdtui.model.formats import require_known_format
 from etcdtui.model.notes import StepResult
-from etcdtui.model.observed.facts import MemberSettings
 from etcdtui.model.releases.versions import minor_version
 from etcdtui.model.settings.arguments import of_argv, parse_flags
 from etcdtui.model.settings.effective import resolve
+from etcdtui.model.settings.member import MemberSettings
 from etcdtui.model.state.unfinished import (
     MAX_RECORD_BYTES,
     RECORD_NAME,

@@ -8,7 +8,7 @@ from collections.abc import Callable, Generator
 from pathlib import Path
 from typing import BinaryIO
 
-from etcdtui.etcd.errors import exit_reason
+from etcdtui.etcd.exit_reason import exit_reason
 from etcdtui.model.monitoring.log_line import stamp_of
 from etcdtui.model.text import sanitize
 

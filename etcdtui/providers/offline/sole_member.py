@@ -12,10 +12,10 @@ from abc import abstractmethod
 from dataclasses import dataclass, replace
 
 from etcdtui.errors import NodeError
-from etcdtui.etcd.errors import exit_reason
+from etcdtui.etcd.exit_reason import exit_reason
 from etcdtui.etcd.storage.wal import CommitRecord
-from etcdtui.model.observed.facts import MemberSettings
 from etcdtui.model.releases.versions import force_new_cluster_is_safe, parse_version
+from etcdtui.model.settings.member import MemberSettings
 from etcdtui.model.settings.temporary import Place, temporary_flags
 from etcdtui.model.state.membership import cluster_id, member_id, restore_flags
 from etcdtui.model.state.space import time_for

@@ -14,8 +14,8 @@ if TYPE_CHECKING:
     from etcdtui.model.health import Finding
     from etcdtui.model.kubernetes.pods import Pod
     from etcdtui.model.leftovers import Survey
-    from etcdtui.model.observed.facts import MemberSettings
     from etcdtui.model.observed.mounts import NodeStorage
+    from etcdtui.model.settings.member import MemberSettings
     from etcdtui.model.settings.setting import Changes
     from etcdtui.model.state.client_access import ApiClient
     from etcdtui.model.state.dependents import Dependent

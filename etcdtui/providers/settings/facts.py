@@ -11,9 +11,10 @@ from urllib.parse import urlsplit
 from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.cluster import ClusterState, EndpointRow, State
-from etcdtui.model.observed.facts import CertificateFact, ClusterFacts, MemberSettings, Role, Unchecked
+from etcdtui.model.observed.facts import CertificateFact, ClusterFacts, Role, Unchecked
 from etcdtui.model.releases.versions import parse_version
 from etcdtui.model.settings.effective import startup_problems, with_rejoin_problems
+from etcdtui.model.settings.member import MemberSettings
 from etcdtui.model.state.advertised import is_loopback
 from etcdtui.model.text import sanitize
 from etcdtui.providers.base import Provider

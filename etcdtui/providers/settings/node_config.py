@@ -7,8 +7,9 @@ from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, field
 
 from etcdtui.errors import EtcdtuiError
-from etcdtui.model.observed.facts import Defect, Flaw, MemberSettings, SettingProblem
+from etcdtui.model.observed.facts import Defect
 from etcdtui.model.releases.versions import parse_version
+from etcdtui.model.settings.member import Flaw, MemberSettings, SettingProblem
 from etcdtui.model.settings.setting import Setting, describe
 from etcdtui.model.settings.temporary import UNKNOWN_SETTINGS
 from etcdtui.model.settings.tls import FILE_KINDS

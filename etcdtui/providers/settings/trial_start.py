@@ -13,7 +13,7 @@ import shlex
 from collections.abc import Callable
 
 from etcdtui.errors import NodeError
-from etcdtui.etcd.errors import exit_reason
+from etcdtui.etcd.exit_reason import exit_reason
 from etcdtui.model.settings.effective import Launch
 from etcdtui.model.settings.setting import Changes
 from etcdtui.model.settings.trial import isolated

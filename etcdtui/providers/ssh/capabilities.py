@@ -27,8 +27,8 @@ if TYPE_CHECKING:
     from etcdtui.model.cluster import ClusterState
     from etcdtui.model.leftovers import Leftover, Survey
     from etcdtui.model.notes import Note
-    from etcdtui.model.observed.facts import MemberSettings
     from etcdtui.model.observed.mounts import NodeStorage
+    from etcdtui.model.settings.member import MemberSettings
     from etcdtui.model.state.client_access import ApiClient
     from etcdtui.model.state.dependents import Dependent
     from etcdtui.model.state.unfinished import OperationRecord

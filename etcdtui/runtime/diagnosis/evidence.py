@@ -12,7 +12,7 @@ from http import HTTPStatus
 
 from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError, Refused
-from etcdtui.etcd.errors import EXIT_LOG_LINES
+from etcdtui.etcd.exit_reason import EXIT_LOG_LINES
 from etcdtui.etcd.log_groups import group_warnings
 from etcdtui.etcd.starts import read_starts
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Node, State
@@ -30,10 +30,11 @@ from etcdtui.model.findings.logs import LINES
 from etcdtui.model.findings.rules import rule_for
 from etcdtui.model.leftovers import LATCH_NAME, Area, kind_of_name
 from etcdtui.model.observed.evidence import DataSummary, Evidence, NodeEvidence, Start, parse_address
-from etcdtui.model.observed.facts import DAY, ClusterFacts, MemberSettings
+from etcdtui.model.observed.facts import DAY, ClusterFacts
 from etcdtui.model.observed.network import Layer
 from etcdtui.model.redaction import without_secrets
 from etcdtui.model.releases.versions import minor_version
+from etcdtui.model.settings.member import MemberSettings
 from etcdtui.model.state.advertised import is_loopback
 from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.providers.inspection import TIMEOUT, NodeAccess

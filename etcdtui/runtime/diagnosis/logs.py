@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator, Sequence
 
-from etcdtui.etcd.errors import exit_reason, last_run
+from etcdtui.etcd.exit_reason import exit_reason, last_run
 from etcdtui.etcd.starts import READY, SHUTDOWN, parse_time
 from etcdtui.model.cluster import ClusterState, EndpointRow, RunState
 from etcdtui.model.findings import startup

@@ -6,7 +6,8 @@ import pytest
 
 from etcdtui.model.findings.settings import compaction
 from etcdtui.model.monitoring.measures import Measures
-from etcdtui.model.observed.facts import ClusterFacts, MemberSettings, Setting
+from etcdtui.model.observed.facts import ClusterFacts, Setting
+from etcdtui.model.settings.member import MemberSettings
 from etcdtui.model.state.events import Severity
 from tests.ops.worlds import answer, member, picture, url
 

@@ -12,7 +12,7 @@ from etcdtui.model.findings.base import warning
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.rules import manual_of, ranked
 from etcdtui.model.observed.evidence import Start
-from etcdtui.model.observed.facts import MemberSettings
+from etcdtui.model.settings.member import MemberSettings
 from etcdtui.model.state.events import Severity
 from etcdtui.providers.ssh.host.detect.unit_failure import parse_failure, read_failure
 from tests.incidents.replay import FOLDER, Recording, replay

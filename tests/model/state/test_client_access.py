@@ -6,7 +6,7 @@ from dataclasses import replace
 
 import pytest
 
-from etcdtui.model.observed.facts import MemberSettings
+from etcdtui.model.settings.member import MemberSettings
 from etcdtui.model.settings.setting import Setting
 from etcdtui.model.state.client_access import ApiClient, auth_obstacle, limit_obstacles, obstacles
 

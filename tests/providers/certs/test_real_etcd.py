@@ -12,10 +12,11 @@ import pytest
 from cryptography import x509
 from cryptography.hazmat.primitives.serialization import Encoding
 
-from etcdtui.model.observed.facts import MemberSettings, shared_problems
+from etcdtui.model.observed.facts import shared_problems
 from etcdtui.model.releases.versions import parse_version
 from etcdtui.model.settings.config_file import of_file
 from etcdtui.model.settings.environment import of_environment
+from etcdtui.model.settings.member import MemberSettings
 from etcdtui.model.settings.setting import variable_of
 from etcdtui.model.settings.tls import FILE_KINDS
 from etcdtui.providers.certs.client import client_context, load_tls

@@ -5,7 +5,8 @@ from types import SimpleNamespace
 
 import pytest
 
-from etcdtui.model.observed.facts import ClusterFacts, MemberSettings
+from etcdtui.model.observed.facts import ClusterFacts
+from etcdtui.model.settings.member import MemberSettings
 from etcdtui.model.settings.setting import Setting
 from etcdtui.model.state.events import Severity
 from etcdtui.runtime.diagnosis import sources

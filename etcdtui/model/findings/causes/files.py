@@ -12,7 +12,7 @@ from etcdtui.model.findings.causes.incident import Cause, Incident, is_running
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Remedy, Step
 from etcdtui.model.observed.evidence import FileStatus
-from etcdtui.model.observed.facts import Flaw
+from etcdtui.model.settings.member import Flaw
 
 
 def broken_binary(incident: Incident, row: EndpointRow) -> Cause | None:

@@ -14,8 +14,9 @@ from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding, Manual, Remedy, Step
 from etcdtui.model.monitoring.measures import TREND_WINDOW
 from etcdtui.model.observed.evidence import Evidence, NodeEvidence, Start, parse_address
-from etcdtui.model.observed.facts import ClusterFacts, MemberSettings
+from etcdtui.model.observed.facts import ClusterFacts
 from etcdtui.model.observed.network import Link
+from etcdtui.model.settings.member import MemberSettings
 from etcdtui.model.settings.tls import FILE_KINDS
 
 PROBATION_PERIOD = 3600.0

@@ -24,10 +24,10 @@ from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.startup import REMOVE_ONE
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.observed.evidence import parse_address
-from etcdtui.model.observed.facts import Flaw
 from etcdtui.model.observed.network import Layer
 from etcdtui.model.redaction import is_harmless, public_value
 from etcdtui.model.settings.effective import is_enabled, moved_peer_urls, split_urls
+from etcdtui.model.settings.member import Flaw
 from etcdtui.model.settings.values import QUOTA, TYPES, WORKING_RANGES, is_per_member, parse_value
 from etcdtui.model.state.advertised import advertises_loopback, is_loopback
 from etcdtui.model.state.space import is_unusable_quota

@@ -8,10 +8,10 @@ from functools import partial
 from etcdtui.errors import GuardRefused, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.notes import Note, unchecked, warning
-from etcdtui.model.observed.facts import MemberSettings
 from etcdtui.model.releases.upgrade import has_older_than
 from etcdtui.model.releases.versions import parse_version
 from etcdtui.model.settings import values
+from etcdtui.model.settings.member import MemberSettings
 from etcdtui.model.settings.setting import Changes
 from etcdtui.model.settings.values import DEFAULT_QUOTA, QUOTA, is_same
 from etcdtui.model.settings.versions import V2_OFF_SINCE

@@ -12,12 +12,12 @@ from etcdtui.config import writer
 from etcdtui.debug_log import suppress
 from etcdtui.errors import AlreadyDone, EtcdtuiError, NodeError, UsageError
 from etcdtui.etcd.api import EtcdReader
-from etcdtui.etcd.errors import last_run
+from etcdtui.etcd.exit_reason import last_run
 from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.notes import Note, effect, warning
-from etcdtui.model.observed.facts import MemberSettings
 from etcdtui.model.redaction import without_secrets
 from etcdtui.model.settings import values
+from etcdtui.model.settings.member import MemberSettings
 from etcdtui.model.settings.pasted import split_assignments
 from etcdtui.model.settings.setting import Changes
 from etcdtui.model.settings.values import DEFAULT_QUOTA, MODE, QUOTA, RETENTION, is_same

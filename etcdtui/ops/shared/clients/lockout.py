@@ -13,8 +13,8 @@ from etcdtui.etcd.kubernetes import holds_kubernetes
 from etcdtui.etcd.patroni import find_clusters
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import warning
-from etcdtui.model.observed.facts import MemberSettings
 from etcdtui.model.settings.effective import is_enabled
+from etcdtui.model.settings.member import MemberSettings
 from etcdtui.model.settings.setting import Changes
 from etcdtui.model.settings.values import with_changes
 from etcdtui.model.state import client_access

@@ -12,7 +12,8 @@ from functools import partial
 from etcdtui.errors import EtcdtuiError, GuardRefused, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.notes import Note, effect, warning
-from etcdtui.model.observed.facts import CertificateFact, Role, SettingProblem, Unchecked, shared_problems
+from etcdtui.model.observed.facts import CertificateFact, Role, Unchecked, shared_problems
+from etcdtui.model.settings.member import SettingProblem
 from etcdtui.model.settings.setting import Changes
 from etcdtui.model.settings.versions import is_version_specific
 from etcdtui.model.text import name_list, sanitize

@@ -13,8 +13,8 @@ from typing import Any
 from urllib.parse import urlsplit
 
 from etcdtui.errors import NodeError, NotOffered, ProviderError, os_errors
-from etcdtui.etcd.errors import exit_reason
 from etcdtui.etcd.etcdctl import EtcdctlResult
+from etcdtui.etcd.exit_reason import exit_reason
 from etcdtui.model.cluster import RunState
 from etcdtui.model.settings.temporary import Place, temporary_flags
 from etcdtui.model.state.events import Severity

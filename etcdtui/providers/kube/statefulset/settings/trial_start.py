@@ -7,7 +7,7 @@ import re
 from dataclasses import replace
 
 from etcdtui.errors import NodeError
-from etcdtui.etcd.errors import exit_reason
+from etcdtui.etcd.exit_reason import exit_reason
 from etcdtui.model.settings.config_file import load, settings_of
 from etcdtui.model.settings.effective import resolve
 from etcdtui.model.settings.setting import Changes

@@ -19,8 +19,8 @@ from etcdtui.debug_log import suppress
 from etcdtui.errors import GuardRefused, NodeError, NotOffered, ProviderError
 from etcdtui.model.formats import newer
 from etcdtui.model.notes import StepResult, task
-from etcdtui.model.observed.facts import MemberSettings
 from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER
+from etcdtui.model.settings.member import MemberSettings
 from etcdtui.model.settings.setting import Changes
 from etcdtui.model.state.membership import cluster_id, hardening_changes, member_id
 from etcdtui.model.text import sanitize

@@ -8,7 +8,7 @@ from typing import TYPE_CHECKING
 
 from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, ProviderError
-from etcdtui.etcd.errors import EXIT_LOG_LINES, exit_reason, last_run
+from etcdtui.etcd.exit_reason import EXIT_LOG_LINES, exit_reason, last_run
 from etcdtui.etcd.log_formats import in_wrapped_lines
 from etcdtui.model.monitoring.log_line import is_from_systemd, stamp_of
 from etcdtui.model.text import sanitize

@@ -11,9 +11,9 @@ from typing import NamedTuple
 
 from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError
-from etcdtui.model.observed.facts import Flaw, MemberSettings, SettingProblem
 from etcdtui.model.settings.arguments import of_argv
 from etcdtui.model.settings.effective import Launch, listen_addresses, resolve
+from etcdtui.model.settings.member import Flaw, MemberSettings, SettingProblem
 from etcdtui.model.settings.setting import Setting
 from etcdtui.model.settings.tls import FILE_KINDS
 from etcdtui.model.text import sanitize

@@ -3,7 +3,7 @@
 import json
 import random
 
-from etcdtui.etcd.errors import exit_reason
+from etcdtui.etcd.exit_reason import exit_reason
 from etcdtui.etcd.starts import parse_time
 from etcdtui.model.monitoring.log_line import read_line
 from etcdtui.providers.ssh.host.service.journal import journal_lines
