@@ -5,6 +5,7 @@ from __future__ import annotations
 import errno
 import math
 import os
+import re
 import struct
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
@@ -104,6 +105,18 @@ DAMAGED = (ValueError, IndexError, AttributeError, OverflowError, RecursionError
 MAX_DATABASE_BYTES = 256 << 30
 MAX_PAGE_BYTES = 256 << 20
 """Limit for a page with its overflow pages. A page has at most four large values."""
+_FOREIGN_PAGE = "a page of the database belongs to another bucket"
+_KEYS = {
+    b"key": re.compile(rb".{8}_.{8}t?", re.DOTALL),
+    b"meta": re.compile(rb"\w+"),
+    b"members": re.compile(rb"[0-9a-f]+"),
+    b"members_removed": re.compile(rb"[0-9a-f]+"),
+}
+"""The keys that a bucket can have.
+
+A running etcd reuses a page two transactions after it has replaced it, which can be between two round trips.
+A pointer may then lead into another bucket, and nothing in a page says so but its keys.
+"""
 
 
 def page_length(page_size: int, overflow: int) -> int:
@@ -178,32 +191,39 @@ class Tree:
                 raise ValueError("a page of the database has an unknown type")
 
     def bucket(self, name: bytes) -> Tree | None:
-        """Return a nested bucket; None if it does not exist."""
-        header = next((value for key, value, kind in self.items() if key == name and kind & BUCKET), None)
-        if header is None:
-            return None
-        root = struct.unpack_from("<Q", header)[0]
-        return Tree(self.file, self.page_size, root, b"" if root else header[16:])
+        """Return a bucket of the root, which has only buckets; None if it does not exist."""
+        for key, header, kind in self.items():
+            if not kind & BUCKET:
+                raise ValueError(_FOREIGN_PAGE)
+            if key == name:
+                root = struct.unpack_from("<Q", header)[0]
+                return Tree(self.file, self.page_size, root, b"" if root else header[16:])
+        return None
+
+
+def bucket_items(top: Tree, name: bytes, *, backwards: bool = False) -> Iterator[tuple[bytes, bytes]]:
+    """Yield the keys and values of a bucket in `_KEYS`; none if it does not exist."""
+    bucket = top.bucket(name)
+    for key, value, kind in bucket.items(backwards=backwards) if bucket else ():
+        if kind & BUCKET or not _KEYS[name].fullmatch(key):
+            raise ValueError(_FOREIGN_PAGE)
+        yield key, value
 
 
 def read_database(file: File) -> Database:
     """Return the metadata of a database, reading only a few pages. Raises one of `DAMAGED`."""
     top, size = read_root(file)
-    keys, meta = (top.bucket(name) for name in (b"key", b"meta"))
-    members, removed = (
-        list(bucket.items()) if (bucket := top.bucket(name)) else []
-        for name in (b"members", b"members_removed")
-    )
-    revisions = [key[:8] for key, _, _ in islice(keys.items(backwards=True), 1)] if keys else []
-    values = {key: value for key, value, _ in meta.items()} if meta else {}
+    members = [value for _, value in bucket_items(top, b"members")]
+    revisions = [key[:8] for key, _ in islice(bucket_items(top, b"key", backwards=True), 1)]
+    values = dict(bucket_items(top, b"meta"))
     compactions = [value[:8] for key, value in values.items() if key.endswith(b"CompactRev")]
     return Database(
         # If the last revision was a deletion, a compaction may have removed it from the key bucket.
         revision=max(map(int.from_bytes, (*revisions, *compactions)), default=1),
         applied=int.from_bytes(values.get(b"consistent_index", b"")),
         members=len(members),
-        peers=tuple(filter(None, (parse_peer(value) for _, value, _ in members))),
-        removed=tuple(int(key, 16) for key, _, _ in removed),
+        peers=tuple(filter(None, map(parse_peer, members))),
+        removed=tuple(int(key, 16) for key, _ in bucket_items(top, b"members_removed")),
         size=size,
         compacted=max(map(int.from_bytes, compactions), default=0),
     )

@@ -27,6 +27,7 @@ from etcdtui.etcd.storage.database import (
     Database,
     File,
     Parts,
+    bucket_items,
     parse_peer,
     read_database,
     read_root,
@@ -333,10 +334,8 @@ def stored_cluster_id(files: DataFiles) -> int:
 
 
 def _absent_members(database: File) -> tuple[int, ...]:
-    members = read_root(database)[0].bucket(b"members")
-    if not members:
-        return ()
-    values = (value for _, value, _ in members.items() if b'"clientURLs"' not in value)
+    members = bucket_items(read_root(database)[0], b"members")
+    values = (value for _, value in members if b'"clientURLs"' not in value)
     return tuple(member for member, _ in filter(None, map(parse_peer, values)))
 
 

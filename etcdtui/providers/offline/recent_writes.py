@@ -14,6 +14,7 @@ from etcdtui.etcd.storage.database import (
     DAMAGED,
     File,
     Parts,
+    bucket_items,
     key_value_fields,
     read_database,
     read_root,
@@ -148,12 +149,11 @@ def read_committed(node: str, files: DataFiles, index: int, committed: int) -> d
 def read_sample(file: File, own_keys: Collection[bytes]) -> Sample:
     """Read the end of a database or snapshot. Raises one of `DAMAGED`."""
     database = read_database(file)
-    bucket = read_root(file)[0].bucket(b"key")
-    records = bucket.items(backwards=True) if bucket else iter(())
+    records = bucket_items(read_root(file)[0], b"key", backwards=True)
 
     writes: list[StoredWrite] = []
     seen_keys = set()
-    for place, record, _ in islice(records, _MAX_RECORDS):
+    for place, record in islice(records, _MAX_RECORDS):
         fields = key_value_fields(record)
         # A revision bump leaves an empty record.
         if not fields or fields[1] in own_keys or fields[1] in seen_keys:

@@ -1,0 +1,70 @@
+"""A running etcd reuses the pages of its database while they are read."""
+
+from __future__ import annotations
+
+import os
+
+import pytest
+
+from etcdtui.errors import NodeError
+from etcdtui.etcd.storage.database import BLOCK, bucket_items, local_file, read_root
+from etcdtui.providers.offline.data_dir import DATABASE, LocalFiles
+from etcdtui.providers.offline.recent_writes import read_copy
+from tests.support.etcd import running
+from tests.support.keys import QUICK, fill
+
+KEYS = 20_000
+
+
+@pytest.fixture(scope="module")
+def data_dir(tmp_path_factory):
+    with running(tmp_path_factory.mktemp("pages") / "c", 1, extra=QUICK) as cluster:
+        fill(cluster, ((b"key-%d" % number, os.urandom(100)) for number in range(KEYS)))
+        cluster.procs[0].process.terminate()
+        cluster.procs[0].process.wait()
+        return cluster.procs[0].data_dir
+
+
+class ReusedPage(LocalFiles):
+    """Shows one page of the database with the content of another."""
+
+    def __init__(self, data_dir, page, other, page_size):
+        super().__init__(data_dir)
+        self.database = bytearray((data_dir / "member" / DATABASE).read_bytes())
+        content = self.database[other * page_size : (other + 1) * page_size]
+        self.database[page * page_size : (page + 1) * page_size] = content
+        self.read_bytes = 0
+
+    def read(self, name, parts):
+        if name != DATABASE:
+            return super().read(name, parts)
+        self.read_bytes += sum(count * BLOCK for _, count in parts)
+        return [bytes(self.database[first * BLOCK : (first + count) * BLOCK]) for first, count in parts]
+
+
+@pytest.mark.parametrize(("reused", "content"), [("root", "key"), ("key", "root")])
+def test_page_of_another_bucket_fails_the_read_at_once(data_dir, reused, content):
+    with local_file(data_dir / "member" / DATABASE) as file:
+        top, size = read_root(file)
+        pages = {"root": top.root, "key": top.bucket(b"key").root}
+    files = ReusedPage(data_dir, pages[reused], pages[content], top.page_size)
+
+    with pytest.raises(NodeError, match="belongs to another bucket"):
+        read_copy("n1", files, ())
+    assert files.read_bytes < size / 4
+
+
+@pytest.mark.parametrize("name", [b"meta", b"members", b"members_removed"])
+def test_small_bucket_does_not_yield_the_keys_of_clients(data_dir, monkeypatch, name):
+    with local_file(data_dir / "member" / DATABASE) as file:
+        top, _ = read_root(file)
+        keys = top.bucket(b"key")
+        monkeypatch.setattr(type(top), "bucket", lambda *_: keys)
+        with pytest.raises(ValueError, match="belongs to another bucket"):
+            next(bucket_items(top, name))
+
+
+def test_unchanged_database_is_read(data_dir):
+    copy = read_copy("n1", LocalFiles(data_dir), ())
+    assert (copy.data.members, copy.sample.writes[0].key) == (1, b"key-%d" % (KEYS - 1))
+    assert copy.data.revision == copy.sample.writes[0].revision > 1
