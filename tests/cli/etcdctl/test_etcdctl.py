@@ -426,6 +426,12 @@ def test_runbook_changes_members(tmp_path: Path, cli: Cli) -> None:
 
 
 def test_snapshot_is_saved_as_by_etcdctl(both: Both, tmp_path: Path) -> None:
+    def has_storage_version() -> bool:
+        status = json.loads(both.etcdctl("endpoint status -w json")[0])[0]["Status"]
+        return status["version"].startswith(("3.4.", "3.5.")) or bool(status.get("storageVersion"))
+
+    # A new member sets it some seconds after its start, and etcdctl prints it only from then on.
+    wait_until(has_storage_version)
     line = f"snapshot save {tmp_path}/a.db"
     assert both.etcdtui(line) == both.etcdctl(line)
 

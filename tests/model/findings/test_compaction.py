@@ -6,8 +6,9 @@ import pytest
 
 from etcdtui.model.findings.settings import compaction
 from etcdtui.model.monitoring.measures import Measures
-from etcdtui.model.observed.facts import ClusterFacts, Setting
+from etcdtui.model.observed.facts import ClusterFacts
 from etcdtui.model.settings.member import MemberSettings
+from etcdtui.model.settings.setting import Setting
 from etcdtui.model.state.events import Severity
 from tests.ops.worlds import answer, member, picture, url
 
