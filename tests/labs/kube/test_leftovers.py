@@ -24,8 +24,12 @@ pytestmark = [
 RESTORE = next(operation for operation in OPERATIONS if operation.name == "restore a snapshot")
 
 
+PODS = {"etcd-0", "etcd-1", "etcd-2"}
+"""A restore that is killed after the stop also leaves its helper pods."""
+
+
 def uids(place):
-    return {name: pod["metadata"]["uid"] for name, pod in place.pods().items()}
+    return {name: pod["metadata"]["uid"] for name, pod in place.pods().items() if name in PODS}
 
 
 def test_bypassed_gate_is_explained_reported_and_removed_without_a_rollout(kube, tmp_path):
@@ -35,7 +39,7 @@ def test_bypassed_gate_is_explained_reported_and_removed_without_a_rollout(kube,
         RESTORE.prepare(stage)
         operator.run(*RESTORE.argv(stage), "--yes", kill=Kill(0, verb="nodes.stop"))
         stage.sync_owner()
-        wait_until(lambda: len(place.pods()) == 3, "the pods wait", 120, 1)
+        wait_until(lambda: PODS.issubset(place.pods()), "the pods wait", 120, 1)
         for subject in ("statefulset/etcd", "pod/etcd-0"):
             text = place.run("describe", subject)
             assert "stopped the pods with etcdtui" in text and "etcd-2:/var/lib/etcd/data.shelf-" in text
@@ -44,7 +48,7 @@ def test_bypassed_gate_is_explained_reported_and_removed_without_a_rollout(kube,
 
         for name in ("etcd-0", "etcd-1", "etcd-2"):
             place.run("patch", "pod", name, "--type=merge", "-p", '{"spec":{"schedulingGates":null}}')
-        place.wait_ready(3)
+        wait_until(lambda: PODS.issubset(place.ready()), "the pods are ready", 180, 0.5)
         assert f"stays: gate statefulset/etcd {HOLD}" in operator.run("forget").stdout
         assert "fix: etcdtui cleanup lab --remove=gate" in operator.run("diagnose").stdout
 
