@@ -29,7 +29,7 @@ PODS = {"etcd-0", "etcd-1", "etcd-2"}
 
 
 def uids(place):
-    return {name: pod["metadata"]["uid"] for name, pod in place.pods().items() if name in PODS}
+    return {name: pod["metadata"]["uid"] for name, pod in place.pods().items()}
 
 
 def test_bypassed_gate_is_explained_reported_and_removed_without_a_rollout(kube, tmp_path):
@@ -52,7 +52,7 @@ def test_bypassed_gate_is_explained_reported_and_removed_without_a_rollout(kube,
         assert f"stays: gate statefulset/etcd {HOLD}" in operator.run("forget").stdout
         assert "fix: etcdtui cleanup lab --remove=gate" in operator.run("diagnose").stdout
 
-        running = uids(place)
+        running = {name: uid for name, uid in uids(place).items() if name in PODS}
         operator.do("cleanup")
         assert {item["kind"] for item in operator.leftovers()} == {"bookkeeping"}
         assert uids(place) == running
