@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import heapq
-import re
 from bisect import bisect_left
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, field, replace
@@ -12,7 +11,7 @@ from typing import Any, NamedTuple
 from etcdtui.debug_log import suppress
 from etcdtui.etcd.salvage.pages import DamagedFile, Item, Walk
 from etcdtui.etcd.salvage.store import BUCKETS, COMPACTION_KEYS, TOMBSTONE, Store, revision_key
-from etcdtui.etcd.storage.database import BUCKET, key_value_fields
+from etcdtui.etcd.storage.database import BUCKET, key_value_fields, may_have_key
 from etcdtui.model.wire import decode, encode
 
 END = 1 << 62
@@ -203,7 +202,7 @@ def _belongs_to(bucket: bytes, item: Item) -> bool:
     if bucket == b"meta" and item.key in COMPACTION_KEYS:
         return len(item.value) >= 17 and item.value[8:9] == b"_" and int.from_bytes(item.value[:8]) < END
     if bucket in (b"members", b"members_removed"):
-        return re.fullmatch(b"[0-9a-f]{1,16}", item.key) is not None
+        return may_have_key(bucket, item.key)
     if bucket == b"auth" and item.key == b"authEnabled":
         return item.value in (b"\0", b"\1")
     try:
@@ -216,7 +215,7 @@ def _belongs_to(bucket: bytes, item: Item) -> bool:
 
 def _record(item: Item | None) -> _Record | None:
     """Return None unless the item is a valid change of a key."""
-    if item is None or item.key[8:9] != b"_" or len(item.key) < 17 or item.key[17:] not in (b"", TOMBSTONE):
+    if item is None or not may_have_key(b"key", item.key):
         return None
     main = int.from_bytes(item.key[:8])
     sub = int.from_bytes(item.key[9:17])

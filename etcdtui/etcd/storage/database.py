@@ -109,8 +109,8 @@ _FOREIGN_PAGE = "a page of the database belongs to another bucket"
 _KEYS = {
     b"key": re.compile(rb".{8}_.{8}t?", re.DOTALL),
     b"meta": re.compile(rb"\w+"),
-    b"members": re.compile(rb"[0-9a-f]+"),
-    b"members_removed": re.compile(rb"[0-9a-f]+"),
+    b"members": re.compile(rb"[0-9a-f]{1,16}"),
+    b"members_removed": re.compile(rb"[0-9a-f]{1,16}"),
 }
 """The keys that a bucket can have.
 
@@ -201,11 +201,16 @@ class Tree:
         return None
 
 
+def may_have_key(bucket: bytes, key: bytes) -> bool:
+    """Return whether a key has the form of the keys of a bucket in `_KEYS`."""
+    return _KEYS[bucket].fullmatch(key) is not None
+
+
 def bucket_items(top: Tree, name: bytes, *, backwards: bool = False) -> Iterator[tuple[bytes, bytes]]:
     """Yield the keys and values of a bucket in `_KEYS`; none if it does not exist."""
     bucket = top.bucket(name)
     for key, value, kind in bucket.items(backwards=backwards) if bucket else ():
-        if kind & BUCKET or not _KEYS[name].fullmatch(key):
+        if kind & BUCKET or not may_have_key(name, key):
             raise ValueError(_FOREIGN_PAGE)
         yield key, value
 

@@ -2,16 +2,18 @@
 
 from __future__ import annotations
 
+import json
 import os
 
 import pytest
 
 from etcdtui.errors import NodeError
-from etcdtui.etcd.storage.database import BLOCK, bucket_items, local_file, read_root
+from etcdtui.etcd.storage.database import BLOCK, bucket_items, local_file, read_file, read_root
 from etcdtui.providers.offline.data_dir import DATABASE, LocalFiles
 from etcdtui.providers.offline.recent_writes import read_copy
 from tests.support.etcd import running
 from tests.support.keys import QUICK, fill
+from tests.support.tools import OLD_TOO
 
 KEYS = 20_000
 
@@ -68,3 +70,25 @@ def test_unchanged_database_is_read(data_dir):
     copy = read_copy("n1", LocalFiles(data_dir), ())
     assert (copy.data.members, copy.sample.writes[0].key) == (1, b"key-%d" % (KEYS - 1))
     assert copy.data.revision == copy.sample.writes[0].revision > 1
+
+
+@pytest.mark.parametrize("version", OLD_TOO)
+def test_database_with_deletions_compactions_and_a_former_member_is_read(tmp_path, version):
+    with running(tmp_path / "c", 1, version, extra=QUICK) as cluster:
+        fill(cluster, ((b"key-%d" % number, os.urandom(100)) for number in range(2000)))
+        added = cluster.etcdctl(
+            "member", "add", "n2", "--learner", "--peer-urls=http://127.0.0.1:1", "-w=json"
+        )
+        former = json.loads(added)["member"]["ID"]
+        cluster.etcdctl("member", "remove", f"{former:x}")
+        compacted = json.loads(cluster.etcdctl("del", "key-1", "--prefix", "-w=json"))["header"]["revision"]
+        cluster.etcdctl("compact", "--physical", str(compacted))
+        cluster.etcdctl("del", "key-2")
+        cluster.procs[0].process.terminate()
+        cluster.procs[0].process.wait()
+
+    data_dir = cluster.procs[0].data_dir
+    database = read_file(data_dir / "member" / DATABASE)
+    assert (database.revision, database.compacted, database.removed) == (compacted + 1, compacted, (former,))
+    last = read_copy("n1", LocalFiles(data_dir), ()).sample.writes[0]
+    assert (last.key, last.checksum) == (b"key-2", None)
