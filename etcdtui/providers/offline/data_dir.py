@@ -10,6 +10,7 @@ import io
 import math
 import subprocess
 import time
+import zlib
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
@@ -35,6 +36,7 @@ from etcdtui.etcd.storage.database import (
 from etcdtui.etcd.storage.wal import CommitRecord, added_members, commit_record, read_ids, read_wal
 from etcdtui.model.state.space import time_for
 from etcdtui.model.text import sanitize, si_bytes
+from etcdtui.providers.compressible import is_compressible
 from etcdtui.providers.offline.raft_log import FIRST_WAL, LogStart, count_writes, read_start
 from etcdtui.providers.offline.wal_dir import FIND_WAL
 from etcdtui.providers.preludes import LISTABLE
@@ -454,6 +456,8 @@ done
 """,
     needs="dd",
 )
+# An error shortens the output, and is left to `_READ`.
+_READ_COMPRESSED = Script("{", _READ, "} 2>/dev/null | gzip -1 2>/dev/null || :", optional="gzip")
 # Prints the listing, a NUL and the parts. An error is left to the read that needs the part.
 _LIST_AND_READ = Script(
     _LIST,
@@ -499,6 +503,8 @@ class ShellFiles:
         self._found_wal = self._wal
         """The directory in which `list` has found the WAL. It differs after an interrupted move."""
         self._sizes: dict[str, int] = {}
+        self._was_compressible = False
+        """Whether the last read was large and compressible. A download reads its next part then."""
         self.clock_offset: float | None = None
 
     def list(self) -> Mapping[str, tuple[int, int]]:
@@ -535,15 +541,26 @@ class ShellFiles:
         return self._run(script(_HAS_ONLY_ZEROS, self._path(name), str(offset), str(length))) == b"yes\n"
 
     def read(self, name: str, parts: Parts) -> Sequence[bytes]:
-        path = self._path(name)
-        output = self._run(script(_READ, path, *(_dd_operands(*part) for part in parts)))
-        out = []
-        at = 0
-        for first, count in parts:
-            length = max(0, min(count * BLOCK, self._sizes[name] - first * BLOCK))
-            out.append(output[at : at + length])
-            at += length
-        return out
+        lengths = [max(0, min(count * BLOCK, self._sizes[name] - first * BLOCK)) for first, count in parts]
+        arguments = self._path(name), *(_dd_operands(*part) for part in parts)
+
+        output = self._read_compressed(arguments, sum(lengths)) if self._was_compressible else None
+        if output is None:
+            output = self._run(script(_READ, *arguments))
+        self._was_compressible = is_compressible(lambda size, at: output[at : at + size], len(output))
+
+        stream = io.BytesIO(output)
+        return [stream.read(length) for length in lengths]
+
+    def _read_compressed(self, arguments: Sequence[str], size: int) -> bytes | None:
+        """Return None unless exactly `size` bytes have arrived, for example if the node has no gzip."""
+        packed = self._run(script(_READ_COMPRESSED, *arguments))
+        unpacker = zlib.decompressobj(zlib.MAX_WBITS | 16)
+        with suppress(zlib.error):
+            output = unpacker.decompress(packed, size + 1)
+            if unpacker.eof and len(output) == size:
+                return output
+        return None
 
     def may_have_v2(self) -> bool:
         return self._run(script(_FIND_V2, self.path, self._wal)).strip() != b"none"

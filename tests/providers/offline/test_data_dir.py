@@ -111,6 +111,35 @@ def test_download_skips_only_the_zeros_at_the_end(tmp_path):
     assert sum(map(len, received)) < 9 << 20
 
 
+@pytest.mark.parametrize(
+    ("content", "gzip", "compressed_reads", "most_bytes"),
+    [
+        (b"apiVersion: v1\n" * 900_000, 'exec /bin/gzip "$@"', 3, 5 << 20),
+        (os.urandom(13 << 20), 'exec /bin/gzip "$@"', 0, 14 << 20),
+        (b"apiVersion: v1\n" * 900_000, "exit 127", 3, 14 << 20),
+        (b"apiVersion: v1\n" * 900_000, "head -c 1000 | /bin/gzip", 3, 14 << 20),
+        (b"apiVersion: v1\n" * 900_000, "echo no archive", 3, 14 << 20),
+    ],
+    ids=["text", "encrypted", "no gzip", "short read", "other output"],
+)
+def test_download_is_compressed_if_that_helps(tmp_path, content, gzip, compressed_reads, most_bytes):
+    (tmp_path / "member/snap").mkdir(parents=True)
+    (tmp_path / "member/snap/db").write_bytes(content)
+    (tmp_path / "gzip").write_text(f'#!/bin/sh\necho >> "$0.calls"\n{gzip}\n')
+    (tmp_path / "gzip").chmod(0o755)
+    (tmp_path / "gzip.calls").touch()
+    received = []
+
+    def run(argv):
+        received.append(subprocess.check_output(argv, env={"PATH": f"{tmp_path}:{os.environ['PATH']}"}))
+        return received[-1]
+
+    download(ShellFiles(str(tmp_path), run), tmp_path / "copy", "*")
+    assert (tmp_path / "copy/snap/db").read_bytes() == content
+    assert len((tmp_path / "gzip.calls").read_text()) == compressed_reads
+    assert sum(map(len, received)) < most_bytes
+
+
 @pytest.mark.slow
 def test_hints_save_round_trips_and_outdated_ones_change_nothing(tmp_path: Path) -> None:
     with running(tmp_path, 1) as cluster:

@@ -17,8 +17,9 @@ from etcdtui.ops.arguments.recovery import RestoreNode
 from etcdtui.ops.engine.executors import EXECUTORS
 from etcdtui.ops.engine.plan import Outcome, Rollback, all_args
 from etcdtui.ops.shared.backups.snapshots import TRAILER, with_checksum
+from etcdtui.providers import compressible
 from etcdtui.providers.script import Script
-from etcdtui.providers.ssh.connection.commands import compression, upload
+from etcdtui.providers.ssh.connection.commands import upload
 from etcdtui.providers.ssh.host.files import Files
 from etcdtui.tasks import parallel
 from tests.providers.ssh.stage import run_to_its_end
@@ -107,7 +108,7 @@ def test_upload_is_compressed_only_if_that_helps(
 ):
     if not shutil.which(expected):
         missing(expected, f"apt-get install {expected}")
-    noise = Random(1).randbytes(compression.MIN_SIZE + 7)
+    noise = Random(1).randbytes(compressible.MIN_SIZE + 7)
     content = noise if is_random else noise.translate(b"ab" * 128)
     source = tmp_path / "source"
     source.write_bytes(content)

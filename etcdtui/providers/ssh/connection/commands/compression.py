@@ -11,15 +11,14 @@ import shutil
 import subprocess
 import threading
 from collections.abc import Generator
-from functools import lru_cache
+from functools import lru_cache, partial
 from typing import BinaryIO
 
-MIN_SIZE = 4 << 20
+from etcdtui.providers.compressible import is_compressible
+
 _BLOCK = 1 << 20
 _SHARED_BLOCKS = 24
 """An upload that is further behind the others compresses its blocks itself."""
-_SAMPLES = 16
-_SAMPLE_SIZE = 64 << 10
 _CHUNK = 256 << 10
 Blocks = Generator[tuple[int, bytes], None, None]
 """The number of bytes of the file that have been read so far, and the next bytes to send."""
@@ -27,7 +26,7 @@ Blocks = Generator[tuple[int, bytes], None, None]
 
 def useful_tools(file: BinaryIO, size: int) -> tuple[str, ...]:
     """Return the tools whose format is worth sending, the best one first."""
-    if not _is_compressible(file, size):
+    if not is_compressible(partial(os.pread, file.fileno()), size):
         return ()
     return ("zstd", "gzip") if shutil.which("zstd") else ("gzip",)
 
@@ -53,15 +52,6 @@ def _zstd_blocks(file: BinaryIO) -> Blocks:
             yield os.lseek(file.fileno(), 0, os.SEEK_CUR), data
     if zstd.returncode:
         raise OSError(f"zstd on this machine exited with code {zstd.returncode}")
-
-
-def _is_compressible(file: BinaryIO, size: int) -> bool:
-    """Return whether a file is large, and samples of it shrink by half. Encrypted values do not."""
-    if size < MIN_SIZE:
-        return False
-    offsets = range(0, size, size // _SAMPLES)
-    samples = b"".join(os.pread(file.fileno(), _SAMPLE_SIZE, offset) for offset in offsets)
-    return 2 * len(gzip.compress(samples, 1)) < len(samples)
 
 
 class _Block:
