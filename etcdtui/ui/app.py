@@ -286,11 +286,14 @@ class EtcdtuiApp(AppActions):
     def _start_polling(self, since: float) -> None:
         session = self.session
         session.read_metrics(METRICS_INTERVAL)
-        if session.history is None:
+        is_new = session.history is None
+        if is_new:
             session.keep_history()
             session.start_background_tasks()
-            session.diagnosis.watch_remedies()
         session.start(since)
+        if is_new:
+            # It imports all checks, which the first poll need not wait for.
+            session.diagnosis.watch_remedies()
 
     def on_unmount(self) -> None:
         """Unsubscribe from the session and stop everything that the console started."""

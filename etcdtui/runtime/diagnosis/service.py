@@ -56,7 +56,9 @@ class DiagnosisService:
         def publish(refused: frozenset[str]) -> None:
             self._poller.configure(refused_remedies=refused)
 
-        self._session.subscribe(RemedyWatcher(self._session.tasks, self._remedy_planner, publish).update)
+        watcher = RemedyWatcher(self._session.tasks, self._remedy_planner, publish)
+        watcher.update(self._session.state())
+        self._session.subscribe(watcher.update)
 
     def check_health(
         self,
