@@ -8,12 +8,13 @@ from pathlib import Path
 import pytest
 
 from etcdtui import paths
+from etcdtui.errors import ProviderError
 from etcdtui.model.copies import Proof
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.leftovers import ARCHIVE, NOTE_FILE
 from etcdtui.ops.engine.plan import Outcome
 from etcdtui.ops.shared.cleanup.survey import survey
-from etcdtui.ops.shared.copies.notes import stored_note
+from etcdtui.ops.shared.copies.notes import read_note, stored_note
 from etcdtui.ops.shared.copies.reading import CopyReader
 from etcdtui.ops.shared.copies.restored import was_restored_from
 from etcdtui.ops.shared.interrupted.intent import CLOSE
@@ -95,6 +96,32 @@ def test_archive_keeps_the_only_copy_of_deleted_keys(tmp_path, version):
         (archive,) = archives(session)
         Path(archive.data_dir, NOTE_FILE).unlink()
         loses(do(session, "cleanup", remove="archive"), "that the cluster lacks")
+
+
+@pytest.mark.slow
+def test_answer_is_stored_if_the_archive_cannot_be_closed(tmp_path, monkeypatch):
+    """In Kubernetes, closing it deletes a helper pod."""
+    with cluster(tmp_path / "c", 1) as provider, console(provider, tmp_path) as session:
+        ready(session, 1)
+        put(provider, "n1", "orders", 3)
+        snapshot = snapshot_of(session, tmp_path / "saved")
+        open_archive = type(provider.leftovers).open_archive
+        failures = []
+
+        @contextlib.contextmanager
+        def fail_to_close(part, name, data_dir):
+            with open_archive(part, name, data_dir) as files:
+                yield files
+            failures.append(name)
+            raise ProviderError("the helper pod cannot be deleted")
+
+        with monkeypatch.context() as patch:
+            patch.setattr(type(provider.leftovers), "open_archive", fail_to_close)
+            done(do(session, "restore", override=NAME, snapshot=snapshot))
+
+        (archive,) = archives(session)
+        assert failures == ["n1"]
+        assert read_note(archive).proof is Proof.ALL_KEYS
 
 
 @pytest.mark.parametrize("version", VERSIONS)
