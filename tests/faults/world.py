@@ -158,8 +158,10 @@ class World:
         self.write(node, f"{PKI}/{stem}.key", key)
 
     def is_running(self, node: str) -> bool:
+        """A zombie's other threads may still be exiting. Until then, they hold its binary and its ports."""
         try:
-            return ") Z " not in self.read(node, f"/proc/{int(self.read(node, PID_FILE))}/stat")
+            status = self.read(node, f"/proc/{int(self.read(node, PID_FILE))}/status")
+            return "State:\tZ" not in status or "Threads:\t1\n" not in status
         except (OSError, ValueError):
             return False
 
