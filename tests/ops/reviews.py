@@ -26,9 +26,10 @@ def review(plan, state):
     return current_answers(all_preconditions(), facts_of(plan, Request(state, None)))
 
 
-def asked_before(plan, index, state):
-    """Return the answers of the live preconditions before a step."""
-    running = RunningChecks(all_preconditions(), lambda *_: facts_of(plan, Request(state, None)), None)
+def asked_before(plan, index, state, *names):
+    """Return the answers of the live preconditions before a step, or only of those with these names."""
+    table = [entry for entry in all_preconditions() if not names or entry.name in names]
+    running = RunningChecks(table, lambda *_: facts_of(plan, Request(state, None)), None)
     return running.ask_live(plan, index, state).answers
 
 
@@ -47,7 +48,9 @@ def evaluate(check, state):
     else:
         plan = replace(plan, steps=with_guard(plan.steps, check))
 
-    (answer,) = (answer for answer in asked_before(plan, 0, state) if answer.check.name == check.name)
+    # One precondition answers all checks of the cluster's identity.
+    answers = asked_before(plan, 0, state, check.name, SameCluster.check)
+    (answer,) = (answer for answer in answers if answer.check.name == check.name)
     return answer
 
 
