@@ -79,7 +79,7 @@ def test_healthy_statefulset_under_load_has_no_findings(three: Place, tmp_path: 
         end.set()
         writer.join(30)
     assert done
-    assert (output.returncode, output.stderr) == (0, "")
+    assert (output.returncode, output.stderr) == (0, ""), output.stdout
     findings = [entry for entry in json.loads(output.stdout) if entry["check"] != "evidence"]
     assert [(entry["severity"], entry["check"]) for entry in findings] == [("ok", "writes")]
 
