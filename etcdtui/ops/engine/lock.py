@@ -31,10 +31,11 @@ from etcdtui.etcd.values import KeyValue
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import sanitize
+from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.engine.answers import Answer, allow, refuse
 from etcdtui.ops.engine.consent import CHANGE_LOCK
 from etcdtui.ops.engine.executors import Context, Lock, required_lock
-from etcdtui.ops.engine.plan import Check, Plan
+from etcdtui.ops.engine.plan import Check, Plan, Step
 from etcdtui.ops.engine.records import store
 from etcdtui.ops.engine.records.audit import who
 from etcdtui.providers.base import Provider, boottime
@@ -464,8 +465,16 @@ class HeldLock:
                 self._give_up(error)
         return ""
 
-    def confirm_ahead(self, state: ClusterState) -> None:
-        """Read the key of a remote cluster in the background, so that `check` need not wait for it."""
+    def confirm_ahead(self, state: ClusterState, step: Step) -> None:
+        """Read the key of a remote cluster in the background, so that `check` need not wait for it.
+
+        Args:
+            state: the last poll, which can be older than the step that has just run.
+        """
+        if step.has(Trait.STOPS) and not quorum_status(state).failure_tolerance:
+            # Without a quorum the read hangs, and delays the stop of the next member until its timeout.
+            return
+
         is_due = self._lease and boottime() - self._asked >= CONFIRMATION_TTL / 2
         is_idle = self._confirmation is None or self._confirmation.done()
         if is_due and is_idle and self._context.provider.observer.is_remote and not _unwritable(state):

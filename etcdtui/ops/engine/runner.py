@@ -844,7 +844,7 @@ class _Run:
         def evaluate() -> CheckResult:
             nonlocal reuses_poll
             if self.lock is not None:
-                self.lock.confirm_ahead(self.state)
+                self.lock.confirm_ahead(self.state, step)
             if not (reuses_poll and self._has_reusable_poll):
                 self.state = self._fresh(not_before=not_before)
             reuses_poll = False

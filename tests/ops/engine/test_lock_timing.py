@@ -385,7 +385,7 @@ def test_early_lease_is_revoked_if_another_console_has_the_nodes(remote, monkeyp
 
 def test_confirmation_ahead_spares_the_next_check_its_read(remote):
     with held(LOCK, planned(remote), remote, print) as lock:
-        lock.confirm_ahead(remote.wait(2).state())
+        lock.confirm_ahead(remote.wait(2).state(), planned(remote).steps[0])
         assert not lock.check(remote.wait(0.5).state())
         assert remote.count("get") == 1
         assert not lock.check(remote.wait(0.6).state())
@@ -395,5 +395,15 @@ def test_confirmation_ahead_spares_the_next_check_its_read(remote):
 def test_confirmation_ahead_does_not_hide_a_lost_lock(remote):
     with held(LOCK, planned(remote), remote, print) as lock:
         taken(remote)
-        lock.confirm_ahead(remote.wait(2).state())
+        lock.confirm_ahead(remote.wait(2).state(), planned(remote).steps[0])
         assert "the change lock was lost" in lock.check(remote.state())
+
+
+@pytest.mark.parametrize(("is_whole", "index", "reads"), [(True, 0, 1), (False, 0, 0), (False, 1, 1)])
+def test_no_confirmation_ahead_after_a_stop_that_may_have_cost_the_quorum(remote, is_whole, index, reads):
+    plan = planned(remote)
+    with held(LOCK, plan, remote, print) as lock:
+        if not is_whole:
+            remote.crash(3)
+        lock.confirm_ahead(remote.wait(2).fresh(1), plan.steps[index])
+    assert remote.count("get") == reads
