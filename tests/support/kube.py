@@ -184,6 +184,18 @@ class Place:
     def wait_ready(self, count: int, timeout: float = 180) -> None:
         wait_until(lambda: len(self.ready()) == count, f"{count} pods ready", timeout, 0.5)
 
+    def pid_of(self, pod: str) -> int:
+        """Return the etcd process of a pod. Its cgroup has the container's ID, as have those of probes."""
+        container = self.pods()[pod]["status"]["containerStatuses"][0]["containerID"].rpartition("/")[2]
+        for process in Path("/proc").glob("[0-9]*"):
+            with contextlib.suppress(OSError):
+                if (
+                    container in (process / "cgroup").read_text()
+                    and (process / "comm").read_text() == "etcd\n"
+                ):
+                    return int(process.name)
+        raise LookupError(pod)
+
     def wait_quota(self, name: str) -> None:
         """Wait until the quota reports its usage. Until then, requests fail with a different error."""
 

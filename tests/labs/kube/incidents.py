@@ -6,7 +6,6 @@ import contextlib
 import re
 import shlex
 from itertools import pairwise
-from pathlib import Path
 
 from tests.cli.command import Cli
 from tests.labs.kube.support import LAB_COMMAND_TIMEOUT
@@ -60,18 +59,6 @@ class Scene:
 
     def status(self, pod):
         return self.place.pods().get(pod, {}).get("status", {}).get("containerStatuses", [{}])[0]
-
-    def pid_of(self, pod):
-        """Return the process of a pod's container, whose ID is in the name of its cgroup."""
-        container = self.status(pod)["containerID"].rpartition("/")[2]
-        for process in Path("/proc").glob("[0-9]*"):
-            with contextlib.suppress(OSError):
-                if (
-                    container in (process / "cgroup").read_text()
-                    and (process / "comm").read_text() == "etcd\n"
-                ):
-                    return int(process.name)
-        raise LookupError(pod)
 
     def wait_restarts(self, pod, count=2):
         wait_until(lambda: self.status(pod).get("restartCount", 0) >= count, f"{pod} restarts", 180, 1)

@@ -168,7 +168,7 @@ def test_listen_url_has_a_host_name(scene):
 def test_frozen_pod_is_not_taken_for_a_firewall(scene, name):
     scene.etcd["image"] = image().replace("/etcd:", f"/{name}:")
     scene.start()
-    pid = scene.pid_of("etcd-2")
+    pid = scene.place.pid_of("etcd-2")
     os.kill(pid, signal.SIGSTOP)
     try:
         first = scene.diagnose()

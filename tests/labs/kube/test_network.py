@@ -1,7 +1,5 @@
 """Network faults between real pods, with and without a shell in the image."""
 
-import subprocess
-
 import pytest
 
 from tests.cli.command import Cli
@@ -18,9 +16,7 @@ def block_and_repair(place, cli, target, pod, hook, verdict):
         f"{name}.{own['spec']['subdomain']}.{place.name}.svc.cluster.local": addresses[name]
         for name, own in pods.items()
     }
-    container = pods[pod]["status"]["containerStatuses"][0]["containerID"].rpartition("/")[2]
-    pid = subprocess.getoutput(f"grep -ls {container} /proc/[0-9]*/cgroup").split("/")[2]
-    assert_found_and_repaired(cli, target, pod, pid, addresses, hook, verdict)
+    assert_found_and_repaired(cli, target, pod, place.pid_of(pod), addresses, hook, verdict)
 
 
 @pytest.mark.long
