@@ -7,7 +7,7 @@ import math
 import os
 import re
 import struct
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
 from itertools import islice
@@ -54,14 +54,20 @@ class File:
         """Return a byte range. Raises ValueError if the file is shorter."""
         self.require(at + length)
         wanted = range(at // CHUNK, (at + length - 1) // CHUNK + 1)
-        missing = [n for n in wanted if n not in self._chunks]
-        if missing:
-            parts = [(n * CHUNK // BLOCK, CHUNK // BLOCK) for n in missing]
-            self._chunks |= dict(zip(missing, self._read(parts), strict=True))
+        self._fetch(wanted)
         data = b"".join(self._chunks[n] for n in wanted)[at % CHUNK :][:length]
         if len(data) < length:
             raise ValueError(f"{self._name} is truncated")
         return data
+
+    def read_ahead(self, offsets: Iterable[int]) -> None:
+        """Cache the chunks at these offsets in one round trip."""
+        self._fetch(sorted({offset // CHUNK for offset in offsets if offset < self.size}))
+
+    def _fetch(self, chunks: Iterable[int]) -> None:
+        if missing := [n for n in chunks if n not in self._chunks]:
+            parts = [(n * CHUNK // BLOCK, CHUNK // BLOCK) for n in missing]
+            self._chunks |= dict(zip(missing, self._read(parts), strict=True))
 
     def filled(self) -> int:
         """Return an offset shortly before the end of the data; the rest of the file is preallocated zeros."""
@@ -95,6 +101,9 @@ class UncachedFile(File):
             raise ValueError("the file is truncated")
         return data
 
+    def read_ahead(self, offsets: Iterable[int]) -> None:
+        """Do nothing."""
+
 
 MAGIC = 0xED0CDAED
 BRANCH = 0x01
@@ -105,6 +114,8 @@ DAMAGED = (ValueError, IndexError, AttributeError, OverflowError, RecursionError
 MAX_DATABASE_BYTES = 256 << 30
 MAX_PAGE_BYTES = 256 << 20
 """Limit for a page with its overflow pages. A page has at most four large values."""
+_READ_AHEAD_AT = (2, 4, 8, 16, 32, 64)
+"""After this many children of a branch page, as many again are fetched. A short walk reads nothing ahead."""
 _FOREIGN_PAGE = "a page of the database belongs to another bucket"
 _KEYS = {
     b"key": re.compile(rb".{8}_.{8}t?", re.DOTALL),
@@ -175,10 +186,13 @@ class Tree:
 
     def _items(self, page: bytes, backwards: bool, seen: set[int]) -> Iterator[tuple[bytes, bytes, int]]:
         flags, count = struct.unpack_from("<HH", page, 8)
-        for number in reversed(range(count)) if backwards else range(count):
-            at = 16 + 16 * number
+        elements = range(16, 16 + 16 * count, 16)[:: -1 if backwards else 1]
+        for position, at in enumerate(elements):
             if flags & BRANCH:
-                (child,) = struct.unpack_from("<Q", page, at + 8)
+                if position in _READ_AHEAD_AT:
+                    following = elements[position : 2 * position]
+                    self.file.read_ahead(_child(page, element) * self.page_size for element in following)
+                child = _child(page, at)
                 if child in seen:
                     raise ValueError(f"page {child} of the database refers to itself")
                 seen.add(child)
@@ -199,6 +213,12 @@ class Tree:
                 root = struct.unpack_from("<Q", header)[0]
                 return Tree(self.file, self.page_size, root, b"" if root else header[16:])
         return None
+
+
+def _child(page: bytes, element: int) -> int:
+    """Return the page number in an element of a branch page."""
+    number: int = struct.unpack_from("<Q", page, element + 8)[0]
+    return number
 
 
 def may_have_key(bucket: bytes, key: bytes) -> bool:

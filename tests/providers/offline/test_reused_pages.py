@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import os
+from unittest import mock
 
 import pytest
 
@@ -70,6 +71,21 @@ def test_unchanged_database_is_read(data_dir):
     copy = read_copy("n1", LocalFiles(data_dir), ())
     assert (copy.data.members, copy.sample.writes[0].key) == (1, b"key-%d" % (KEYS - 1))
     assert copy.data.revision == copy.sample.writes[0].revision > 1
+
+
+def test_sample_behind_large_transactions_takes_few_round_trips(tmp_path):
+    with running(tmp_path / "c", 1, extra=QUICK) as cluster:
+        for first in range(0, 1200, 300):
+            fill(cluster, ((b"key-%d" % number, os.urandom(4000)) for number in range(first, first + 300)))
+        cluster.procs[0].process.terminate()
+        cluster.procs[0].process.wait()
+    files = LocalFiles(cluster.procs[0].data_dir)
+
+    with mock.patch.object(files, "read", wraps=files.read) as read:
+        assert read_copy("n1", files, ()).sample.writes[0].key == b"key-1199"
+    parts = [call.args[1] for call in read.call_args_list if call.args[0] == DATABASE]
+    assert sum(map(len, parts)) > 100
+    assert len(parts) < 40
 
 
 @pytest.mark.parametrize("version", OLD_TOO)
