@@ -112,17 +112,18 @@ def test_download_skips_only_the_zeros_at_the_end(tmp_path):
 
 
 @pytest.mark.parametrize(
-    ("content", "gzip", "compressed_reads", "most_bytes"),
+    ("kind", "gzip", "compressed_reads", "most_bytes"),
     [
-        (b"apiVersion: v1\n" * 900_000, 'exec /bin/gzip "$@"', 3, 5 << 20),
-        (os.urandom(13 << 20), 'exec /bin/gzip "$@"', 0, 14 << 20),
-        (b"apiVersion: v1\n" * 900_000, "exit 127", 3, 14 << 20),
-        (b"apiVersion: v1\n" * 900_000, "head -c 1000 | /bin/gzip", 3, 14 << 20),
-        (b"apiVersion: v1\n" * 900_000, "echo no archive", 3, 14 << 20),
+        ("text", 'exec /bin/gzip "$@"', 3, 5 << 20),
+        ("random", 'exec /bin/gzip "$@"', 0, 14 << 20),
+        ("text", "exit 127", 3, 14 << 20),
+        ("text", "head -c 1000 | /bin/gzip", 3, 14 << 20),
+        ("text", "echo no archive", 3, 14 << 20),
     ],
     ids=["text", "encrypted", "no gzip", "short read", "other output"],
 )
-def test_download_is_compressed_if_that_helps(tmp_path, content, gzip, compressed_reads, most_bytes):
+def test_download_is_compressed_if_that_helps(tmp_path, kind, gzip, compressed_reads, most_bytes):
+    content = b"apiVersion: v1\n" * 900_000 if kind == "text" else os.urandom(13 << 20)
     (tmp_path / "member/snap").mkdir(parents=True)
     (tmp_path / "member/snap/db").write_bytes(content)
     (tmp_path / "gzip").write_text(f'#!/bin/sh\necho >> "$0.calls"\n{gzip}\n')
