@@ -27,7 +27,7 @@ def review(plan, state):
 
 
 def asked_before(plan, index, state, *names):
-    """Return the answers of the live preconditions before a step, or only of those with these names."""
+    """Return the answers of the live preconditions before a step. `names` selects some preconditions."""
     table = [entry for entry in all_preconditions() if not names or entry.name in names]
     running = RunningChecks(table, lambda *_: facts_of(plan, Request(state, None)), None)
     return running.ask_live(plan, index, state).answers

@@ -185,7 +185,7 @@ class Place:
         wait_until(lambda: len(self.ready()) == count, f"{count} pods ready", timeout, 0.5)
 
     def pid_of(self, pod: str) -> int:
-        """Return the etcd process of a pod. Its cgroup has the container's ID, as have those of probes."""
+        """Return the PID of a pod's etcd. Exec probes run in the same cgroup, so the name must match too."""
         container = self.pods()[pod]["status"]["containerStatuses"][0]["containerID"].rpartition("/")[2]
         for process in Path("/proc").glob("[0-9]*"):
             with contextlib.suppress(OSError):

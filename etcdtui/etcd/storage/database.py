@@ -102,7 +102,7 @@ class UncachedFile(File):
         return data
 
     def read_ahead(self, offsets: Iterable[int]) -> None:
-        """Do nothing."""
+        """Do nothing, because there is no cache to fill."""
 
 
 MAGIC = 0xED0CDAED

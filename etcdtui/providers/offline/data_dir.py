@@ -504,7 +504,7 @@ class ShellFiles:
         """The directory in which `list` has found the WAL. It differs after an interrupted move."""
         self._sizes: dict[str, int] = {}
         self._was_compressible = False
-        """Whether the last read was large and compressible. A download reads its next part then."""
+        """Whether the last read was large and compressible. If so, the node compresses the next one."""
         self.clock_offset: float | None = None
 
     def list(self) -> Mapping[str, tuple[int, int]]:
