@@ -428,9 +428,10 @@ def test_runbook_changes_members(tmp_path: Path, cli: Cli) -> None:
 def test_snapshot_is_saved_as_by_etcdctl(both: Both, tmp_path: Path) -> None:
     def has_storage_version() -> bool:
         status = json.loads(both.etcdctl("endpoint status -w json")[0])[0]["Status"]
-        return status["version"].startswith(("3.4.", "3.5.")) or bool(status.get("storageVersion"))
+        minor = status["version"].rpartition(".")[0]
+        return minor in ("3.4", "3.5") or status.get("storageVersion") == f"{minor}.0"
 
-    # A new member sets it some seconds after its start, and etcdctl prints it only from then on.
+    # A new member can take seconds to store it. Until then its status says 3.5.0, and etcdctl prints none.
     wait_until(has_storage_version)
     line = f"snapshot save {tmp_path}/a.db"
     assert both.etcdtui(line) == both.etcdctl(line)
