@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import zlib
 from typing import Any
 
 MAX_JSON_LENGTH = 16 << 20
@@ -47,3 +48,17 @@ def read_json(text: str | bytes) -> Any:
         return json.loads(text)
     except RecursionError:
         raise ValueError("JSON is nested too deeply") from None
+
+
+def gunzip(packed: bytes, max_bytes: int) -> bytes:
+    """Unpack gzip data. Raises ValueError if it is damaged, incomplete or unpacks to more than the limit."""
+    unpacker = zlib.decompressobj(zlib.MAX_WBITS | 16)
+    try:
+        data = unpacker.decompress(packed, max_bytes + 1)
+    except zlib.error as error:
+        raise ValueError(str(error)) from None
+    if len(data) > max_bytes:
+        raise ValueError(f"the gzip data unpacks to more than {max_bytes} bytes")
+    if not unpacker.eof:
+        raise ValueError("the gzip data is incomplete")
+    return data

@@ -1,13 +1,15 @@
-"""Tests that hostile JSON and YAML always raise ValueError."""
+"""Tests that hostile JSON, YAML and gzip data always raise ValueError."""
 
 from __future__ import annotations
+
+import gzip
 
 import pytest
 
 from etcdtui.etcd.exit_reason import exit_reason
 from etcdtui.model.monitoring.log_line import read_line
 from etcdtui.model.settings.config_file import load
-from etcdtui.model.untrusted import LineReader, read_json
+from etcdtui.model.untrusted import LineReader, gunzip, read_json
 
 DEEP = "[" * 200_000
 GROWING = "a0: &a0 x\n" + "".join(f"a{n + 1}: &a{n + 1} [*a{n}, *a{n}]\n" for n in range(30))
@@ -31,6 +33,22 @@ def test_deeply_nested_log_line_is_treated_as_text() -> None:
     line = '{"msg":' + DEEP
     assert read_line(line).text == line
     assert exit_reason([line, '{"level":"fatal","msg":"disk full"}']) == "disk full"
+
+
+@pytest.mark.parametrize("size", [0, 1, 70_000])
+def test_gzip_data_is_unpacked_up_to_the_limit(size):
+    assert gunzip(gzip.compress(b"x" * size), size) == b"x" * size
+    with pytest.raises(ValueError, match="more than"):
+        gunzip(gzip.compress(b"x" * (size + 1)), size)
+
+
+def test_truncated_or_damaged_gzip_data_is_refused():
+    packed = gzip.compress(b"etcd_server_has_leader 1\n" * 100)
+    for length in range(len(packed)):
+        with pytest.raises(ValueError, match="incomplete"):
+            gunzip(packed[:length], 10_000)
+    with pytest.raises(ValueError, match="check"):
+        gunzip(packed[:-8] + bytes(8), 10_000)
 
 
 def test_overlong_line_is_truncated() -> None:

@@ -12,7 +12,6 @@ import re
 import socket
 import threading
 import time
-import zlib
 from http import HTTPStatus
 from http.client import BadStatusLine, HTTPConnection, HTTPException, RemoteDisconnected, UnknownProtocol
 from typing import Any, cast
@@ -25,7 +24,7 @@ from etcdtui.etcd.sockets import IoTasks
 from etcdtui.etcd.values import MetricsResponse
 from etcdtui.model.cluster import EndpointStatus
 from etcdtui.model.text import sanitize
-from etcdtui.model.untrusted import read_json
+from etcdtui.model.untrusted import gunzip, read_json
 
 _LOG = logger("etcd")
 _V2_KEYS = "/v2/keys"
@@ -146,7 +145,8 @@ class MetricsConnection:
             if answer.status != HTTPStatus.OK:
                 raise ValueError(f"HTTP status {answer.status}")
             get_certificate = getattr(self._http.sock, "getpeercert", None)
-            text = _unpacked(body) if answer.getheader("Content-Encoding") == "gzip" else body
+            is_packed = answer.getheader("Content-Encoding") == "gzip"
+            text = gunzip(body, _MAX_RESPONSE_BYTES) if is_packed else body
             certificate = get_certificate(binary_form=True) or b"" if get_certificate is not None else b""
             return MetricsResponse(text, certificate, answer.getheader("Date") or "")
         except BaseException:
@@ -232,14 +232,3 @@ class _Reader(io.RawIOBase):
 
     def readinto(self, buffer: Any) -> int:
         return self._sock.recv_into(buffer)
-
-
-def _unpacked(body: bytes) -> bytes:
-    unpacker = zlib.decompressobj(zlib.MAX_WBITS | 16)
-    try:
-        text = unpacker.decompress(body, _MAX_RESPONSE_BYTES)
-    except zlib.error as error:
-        raise ValueError(str(error)) from None
-    if unpacker.unconsumed_tail:
-        raise ValueError("too much")
-    return text

@@ -10,7 +10,6 @@ import io
 import math
 import subprocess
 import time
-import zlib
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from datetime import UTC, datetime
@@ -36,6 +35,7 @@ from etcdtui.etcd.storage.database import (
 from etcdtui.etcd.storage.wal import CommitRecord, added_members, commit_record, read_ids, read_wal
 from etcdtui.model.state.space import time_for
 from etcdtui.model.text import sanitize, si_bytes
+from etcdtui.model.untrusted import gunzip
 from etcdtui.providers.compressible import is_compressible
 from etcdtui.providers.offline.raft_log import FIRST_WAL, LogStart, count_writes, read_start
 from etcdtui.providers.offline.wal_dir import FIND_WAL
@@ -505,6 +505,7 @@ class ShellFiles:
         self._sizes: dict[str, int] = {}
         self._was_compressible = False
         """Whether the last read was large and compressible. If so, the node compresses the next one."""
+        self._can_compress = True
         self.clock_offset: float | None = None
 
     def list(self) -> Mapping[str, tuple[int, int]]:
@@ -544,7 +545,9 @@ class ShellFiles:
         lengths = [max(0, min(count * BLOCK, self._sizes[name] - first * BLOCK)) for first, count in parts]
         arguments = self._path(name), *(_dd_operands(*part) for part in parts)
 
-        output = self._read_compressed(arguments, sum(lengths)) if self._was_compressible else None
+        output = None
+        if self._was_compressible and self._can_compress:
+            output = self._read_compressed(arguments, sum(lengths))
         if output is None:
             output = self._run(script(_READ, *arguments))
         self._was_compressible = is_compressible(lambda size, at: output[at : at + size], len(output))
@@ -555,11 +558,11 @@ class ShellFiles:
     def _read_compressed(self, arguments: Sequence[str], size: int) -> bytes | None:
         """Return None unless exactly `size` bytes have arrived, for example if the node has no gzip."""
         packed = self._run(script(_READ_COMPRESSED, *arguments))
-        unpacker = zlib.decompressobj(zlib.MAX_WBITS | 16)
-        with suppress(zlib.error):
-            output = unpacker.decompress(packed, size + 1)
-            if unpacker.eof and len(output) == size:
+        with suppress(ValueError):
+            output = gunzip(packed, size)
+            if len(output) == size:
                 return output
+        self._can_compress = False
         return None
 
     def may_have_v2(self) -> bool:

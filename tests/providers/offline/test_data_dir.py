@@ -116,9 +116,9 @@ def test_download_skips_only_the_zeros_at_the_end(tmp_path):
     [
         ("text", 'exec /bin/gzip "$@"', 3, 5 << 20),
         ("random", 'exec /bin/gzip "$@"', 0, 14 << 20),
-        ("text", "exit 127", 3, 14 << 20),
-        ("text", "head -c 1000 | /bin/gzip", 3, 14 << 20),
-        ("text", "echo no archive", 3, 14 << 20),
+        ("text", "exit 127", 1, 14 << 20),
+        ("text", "head -c 1000 | /bin/gzip", 1, 14 << 20),
+        ("text", "echo no archive", 1, 14 << 20),
     ],
     ids=["text", "encrypted", "no gzip", "short read", "other output"],
 )
@@ -139,6 +139,22 @@ def test_download_is_compressed_if_that_helps(tmp_path, kind, gzip, compressed_r
     assert (tmp_path / "copy/snap/db").read_bytes() == content
     assert len((tmp_path / "gzip.calls").read_text()) == compressed_reads
     assert sum(map(len, received)) < most_bytes
+
+
+@pytest.mark.usefixtures("tools")
+def test_download_is_compressed_with_either_set_of_tools(tmp_path):
+    content = b"apiVersion: v1\n" * 600_000
+    (tmp_path / "member/snap").mkdir(parents=True)
+    (tmp_path / "member/snap/db").write_bytes(content)
+    received = []
+
+    def run(argv):
+        received.append(subprocess.check_output(argv))
+        return received[-1]
+
+    download(ShellFiles(str(tmp_path), run), tmp_path / "copy", "*")
+    assert (tmp_path / "copy/snap/db").read_bytes() == content
+    assert sum(map(len, received)) < 5 << 20
 
 
 @pytest.mark.slow

@@ -4,19 +4,17 @@ from __future__ import annotations
 
 import base64
 import re
-import zlib
 from collections.abc import Mapping
 from dataclasses import dataclass
 
 import yaml
 
-from etcdtui.model.untrusted import read_json
+from etcdtui.model.untrusted import gunzip, read_json
 from etcdtui.providers.kube.connection.api import Api, ApiError
 from etcdtui.providers.kube.statefulset.observe.resources import Json, container_of, environment
 from etcdtui.providers.kube.statefulset.pods.update_strategy import LAST_APPLIED
 
 MAX_RELEASE_BYTES = 32_000_000
-_GZIP = 16 + zlib.MAX_WBITS
 _KINDS = re.compile(r"^kind: \W?(StatefulSet|ConfigMap|Secret)\b", re.MULTILINE)
 
 
@@ -77,7 +75,7 @@ def parse_release(secret: Json, statefulset: str) -> HelmRelease | None:
     """Parse Helm's Secret. None if it is damaged, or the release has no StatefulSet of this name."""
     try:
         packed = base64.b64decode(base64.b64decode(secret["data"]["release"]))
-        release = read_json(zlib.decompressobj(_GZIP).decompress(packed, MAX_RELEASE_BYTES))
+        release = read_json(gunzip(packed, MAX_RELEASE_BYTES))
         objects = {}
         sources = {}
         for text in filter(_KINDS.search, release["manifest"].split("---\n# Source: ")):
@@ -103,5 +101,5 @@ def parse_release(secret: Json, statefulset: str) -> HelmRelease | None:
             container={**container, "env": env},
             files={name: dict(data.get("data") or {}) for name, data in objects.items()},
         )
-    except (ValueError, LookupError, TypeError, AttributeError, RecursionError, zlib.error, yaml.YAMLError):
+    except (ValueError, LookupError, TypeError, AttributeError, RecursionError, yaml.YAMLError):
         return None
