@@ -99,11 +99,19 @@ def or_unread(name: str, search: Callable[[], Survey]) -> Survey:
     return survey
 
 
-def find_files(node: str, places: Sequence[Place], run: Run, *, is_etcd_hidden: bool = False) -> Survey:
+def find_files(
+    node: str,
+    places: Sequence[Place],
+    run: Run,
+    *,
+    is_etcd_hidden: bool = False,
+    is_wanted: Callable[[Leftover], bool] = lambda _: True,
+) -> Survey:
     """Return the leftovers in these places. Symlinks are skipped. Raises ProviderError.
 
     Args:
         is_etcd_hidden: whether etcd may be running in a PID namespace that `run` cannot see.
+        is_wanted: selects leftovers by their kind and path, which saves measuring the others.
     """
     places = [place for place in dict.fromkeys(places) if place.path.startswith("/")]
     output = run(script(_LIST, *(word for place in places for word in (place.path, place.joint))))
@@ -128,6 +136,7 @@ def find_files(node: str, places: Sequence[Place], run: Run, *, is_etcd_hidden: 
             found[prefix + value] = Leftover(kind, node, prefix + value, is_ours=is_reserved(area, value))
     if len(targets) != len(places):
         raise NodeError(f"{node}: unexpected output while listing its files")
+    found = {path: leftover for path, leftover in found.items() if is_wanted(leftover)}
 
     named = [*targets, *links, *(posixpath.normpath(place.path) for place in places)]
     hidden = "1" if is_etcd_hidden else ""

@@ -32,7 +32,7 @@ class LocalLeftovers:
         self._cluster = cluster
 
     def find(self, node: str | None = None, *, may_create_pod: bool = True) -> Survey:
-        del node, may_create_pod
+        del may_create_pod
         directory = self._cluster.directory
         places = [
             Place(Area.LOCAL_ARCHIVES, str(directory / ARCHIVES), "/"),
@@ -47,7 +47,10 @@ class LocalLeftovers:
             places += (Place(Area.CONFIGURATION, settings.get(name), ".") for name in FILE_KINDS)
             places += named_places(self._named_paths(spec.name))
 
-        survey = find_files(self._cluster.spec.name, places, self._run)
+        def is_wanted(leftover: Leftover) -> bool:
+            return node in (None, self._node_of(leftover))
+
+        survey = find_files(self._cluster.spec.name, places, self._run, is_wanted=is_wanted)
         named = (replace(leftover, node=self._node_of(leftover)) for leftover in survey.leftovers)
         return merge_surveys([Survey(tuple(named), survey.unread)])
 
