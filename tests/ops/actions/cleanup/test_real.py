@@ -51,6 +51,16 @@ def assert_needs_consent(result, text):
     assert text in result.message
 
 
+def test_search_for_one_node_has_its_archives_also_after_its_removal(session, tmp_path):
+    for name in ("n1", "n2"):
+        (tmp_path / f"c/aside/{name}-3f9c0a1b2c4d/data/member/snap").mkdir(parents=True)
+
+    def holders(name):
+        return sorted(leftover.node for leftover in session.provider.leftovers.find(name).leftovers)
+
+    assert (holders(None), holders("n1"), holders("n2")) == (["n1", "n2"], ["n1"], ["n2"])
+
+
 @pytest.mark.slow
 def test_archive_goes_only_if_selected_and_compared(session, tmp_path):
     put(session, b"early")
