@@ -125,8 +125,6 @@ class EtcdtuiApp(AppActions):
         self.vacancy = VacancyWatch(self, session, partial(self._show_vacancy, session))
         self._interrupted_checked_at: float | None = None
         """Time of the last check for interrupted operations. None before the first check."""
-        self._early: tuple[Event, ...] = ()
-        """Events recorded before we subscribed. The subscription may deliver them again."""
         self._strip: ChartStrip | None = None
         self.checked = ()
         self._unsubscribe: list[Callable[[], None]] = []
@@ -263,8 +261,7 @@ class EtcdtuiApp(AppActions):
             session.subscribe_events(lambda event: post(self, lambda: self._show_event(session, event))),
         ]
         self._offer_actions()
-        self._early = session.events()
-        self.main.timeline.add(self._early)
+        self.main.timeline.add(session.events())
         self.main.show(session.state())
         # The first poll shares the probes of `prepare`, which starts next.
         start = partial(self._start_polling, time.monotonic())
@@ -402,9 +399,8 @@ class EtcdtuiApp(AppActions):
             self.say(f"{count}, last: {plans[-1].title}. {key}: resume, undo or dismiss", "warning")
 
     def _show_event(self, session: Session, event: Event) -> None:
-        """Add an event to the timeline unless it is already there."""
         is_live = session is self.session and self.past.at is None
-        if is_live and not self.vacancy.hides(event) and not any(event is early for early in self._early):
+        if is_live and not self.vacancy.hides(event):
             self.main.timeline.add([event])
 
     def _failed(self, error: Exception) -> None:

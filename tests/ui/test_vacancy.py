@@ -66,6 +66,18 @@ async def test_planned_members_are_not_down(monkeypatch: pytest.MonkeyPatch) -> 
         assert "Searched" not in await shows(app, pilot, "3 of 3 voters healthy")
 
 
+async def test_event_that_overtakes_its_message_is_shown_once(monkeypatch: pytest.MonkeyPatch) -> None:
+    session = on_hosts(NOTHING, PROFILE, monkeypatch)
+    async with console(session) as (app, pilot):
+        session.feed(NOTHING)
+        await shows(app, pilot, "No etcd on n1, n2")
+
+        session.note(Severity.OK, "2 hosts connected", "provider")
+        app._show_vacancy(session)
+        session.note(Severity.OK, "a later event", "provider")
+        assert (await shows(app, pilot, "a later event")).count("2 hosts connected") == 1
+
+
 async def test_bootstrap_shows_members_once_they_have_nodes(monkeypatch: pytest.MonkeyPatch) -> None:
     row = replace(PLANNED.rows[0], activity=Activity.STARTING)
     installing = replace(PLANNED, rows=(replace(row, node=None),), as_planned=True)

@@ -102,8 +102,11 @@ class Timeline(ScrollView, can_focus=True):
         return [event for event in self._events if has_words(self._names.shown(event.text), self._words)]
 
     def add(self, events: Iterable[Event]) -> None:
+        """Add the events that it lacks. A redraw may have added one whose message was still queued."""
+        known = set(map(id, self._events))
         for event in events:
-            self._events.insert(index_of(event, self._events), event)
+            if id(event) not in known:
+                self._events.insert(index_of(event, self._events), event)
         del self._events[:-MAX_EVENTS]
         self._draw()
 
