@@ -154,6 +154,7 @@ def kube(root: Path) -> None:
 def main() -> int:
     """Generate the screenshots and clean up."""
     with tempfile.TemporaryDirectory() as directory:
+        os.environ["XDG_STATE_HOME"] = f"{directory}/state"
         # Run the hosts scenario last, because it changes the home directory.
         for draw in (kube, hosts):
             if sys.argv[1:] in ([], [draw.__name__]):
