@@ -82,7 +82,7 @@ found = {}
 for each in pkgutil.walk_packages(etcdtui.__path__, "etcdtui."):
     if not each.name.endswith("__main__"):
         for name, value in vars(importlib.import_module(each.name)).items():
-            if name in ("State", "RunState", "Severity", "Outcome"):
+            if name in ("State", "RunState", "Severity", "Outcome") and issubclass(value, str):
                 found[name] = sorted(value)
 print(json.dumps(found))
 """
