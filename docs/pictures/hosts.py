@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import os
 import re
 import sys
 import tempfile
@@ -71,6 +72,7 @@ def main() -> int:
     """Start a unit, a static pod and a process behind a jump host, take the screenshots and clean up."""
     with ready() as lab, tempfile.TemporaryDirectory() as directory:
         root = Path(directory)
+        os.environ["XDG_STATE_HOME"] = str(root / "state")
         LabCluster(lab, MIXED).up()
         prompter = ConsolePrompter()
         config = root / "ssh_config"

@@ -163,6 +163,7 @@ def main() -> int:
     ):
         # Snapshots are saved here, and the path appears in the review.
         os.environ["XDG_DATA_HOME"] = directory
+        os.environ["XDG_STATE_HOME"] = f"{directory}/state"
         other.self_managed(3)
         other.wait_ready(3, 180)
         place.config_files(3, image=image())
