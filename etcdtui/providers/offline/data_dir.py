@@ -506,6 +506,7 @@ class ShellFiles:
         self._was_compressible = False
         """Whether the last read was large and compressible. If so, the node compresses the next one."""
         self._can_compress = True
+        """False once a compressed read has failed, so that the other reads need no second round trip."""
         self.clock_offset: float | None = None
 
     def list(self) -> Mapping[str, tuple[int, int]]:
