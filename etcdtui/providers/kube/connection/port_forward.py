@@ -14,6 +14,7 @@ import threading
 import time
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from dataclasses import dataclass
 from functools import partial
 from pathlib import Path
 from typing import Any, cast
@@ -39,6 +40,17 @@ PREPARED_CONNECTION_TTL = 5.0
 """Seconds to keep an unused prepared connection. A connection that has sent no data blocks etcd's exit."""
 LOST_NODE_INTERVAL = 30.0
 """Seconds between attempts to reach a pod on a lost Kubernetes node. Each can delay a poll."""
+RECONNECT_TIME = 4.0
+"""Seconds for which gRPC can repeat the error of a broken connection: its back-off and its next attempt."""
+
+
+@dataclass(frozen=True, slots=True)
+class Failure:
+    """The reason why a connection through a port-forward ended."""
+
+    message: str
+    is_route_lost: bool
+    """Whether it comes from the route to the pod (API server, permissions), not from the pod."""
 
 
 class PortForward:
@@ -50,10 +62,8 @@ class PortForward:
 
     def __init__(self, access: Access, path: str, port: int, address: Path) -> None:
         self.address = address
-        self.error = ""
-        """Error of the last connection. Empty if it succeeded or no connection was opened."""
-        self.lost = False
-        """Whether `error` comes from the route to the pod (API server, permissions), not from the pod."""
+        self.failure: Failure | None = None
+        """The last failure of a connection. None once the pod has sent data again."""
         self.forbidden = False
         """Whether the API server denied the port-forward."""
         self.node_problem: Callable[[], str] = lambda: ""
@@ -65,7 +75,7 @@ class PortForward:
         self.on_recovery: Callable[[], None] = lambda: None
         """Is called when the pod answers again after an error."""
         self.paused_until = float("-inf")
-        self._last_loss: tuple[float, str] = (float("-inf"), "")
+        self._last_recovery: tuple[float, Failure] | None = None
         self._access = access
         self._path = path
         self._port = port
@@ -113,7 +123,7 @@ class PortForward:
 
     def _serve(self, connection: socket.socket) -> None:
         if time.monotonic() < self.suspended_until:
-            self._record_error("its pod is being stopped", lost=False)
+            self.failure = Failure("its pod is being stopped", is_route_lost=False)
             connection.close()
             return
 
@@ -126,14 +136,14 @@ class PortForward:
                 remote = remote or self._connect()
             except ProviderError as error:
                 self.forbidden = isinstance(error, AccessDenied)
-                self._record_error(error.message, lost=self.forbidden or not _is_pod_error(error.message))
+                self.failure = Failure(error.message, self.forbidden or not _is_pod_error(error.message))
             else:
                 try:
                     self._copy(connection, remote)
                 finally:
                     _close_websocket(remote)
             finally:
-                call.outcome = "route lost" if self.lost else "failed in the pod" if self.error else "closed"
+                call.outcome = _outcome(self.failure)
                 with self._lock:
                     self._open.discard(connection)
 
@@ -142,16 +152,17 @@ class PortForward:
             self._path = f"{self._path.rpartition('/')[0]}/{self.current_pod()}"
         return open_websocket(self._access, f"{self._path}/portforward", [("ports", str(self._port))])
 
-    def _record_error(self, error: str, *, lost: bool) -> None:
-        if lost:
-            self._last_loss = (time.monotonic(), error)
-        self.error = error
-        self.lost = lost
+    def failure_of_request(self, began: float) -> Failure | None:
+        """Return the failure that explains why a request from `began` (monotonic time) had no connection.
 
-    def error_since(self, moment: float) -> str:
-        """Return the last error on the route to the pod if it occurred after `moment` (monotonic time)."""
-        at, error = self._last_loss
-        return error if at >= moment else ""
+        A lost route counts for a while after its recovery, which another connection may have seen first.
+        """
+        if failure := self.failure:
+            return failure
+        if self._last_recovery is None:
+            return None
+        recovered_at, failure = self._last_recovery
+        return failure if failure.is_route_lost and began < recovered_at + RECONNECT_TIME else None
 
     def _copy(self, near: socket.socket, remote: Any) -> None:
         """Copy data in both directions until one side closes."""
@@ -176,7 +187,8 @@ class PortForward:
         except (OSError, ValueError, websocket.WebSocketException) as error:
             # When a pod dies, its stream is closed cleanly. So this error comes from the route to the pod.
             if not self._listener.closed and near.fileno() >= 0:
-                self._record_error(f"the port-forward broke: {sanitize(str(error), 100)}", lost=True)
+                message = f"the port-forward broke: {sanitize(str(error), 100)}"
+                self.failure = Failure(message, is_route_lost=True)
 
     def _receive(self, near: socket.socket, remote: Any, greeted: dict[int, bool]) -> bool:
         """Handle one websocket frame, and return whether the connection is still open.
@@ -197,14 +209,15 @@ class PortForward:
             greeted[channel] = True
             return True
         if channel == 1:
-            self._record_error(self._explain(data.decode(errors="replace")), lost=False)
+            self.failure = Failure(self._explain(data.decode(errors="replace")), is_route_lost=False)
             return False
         if channel == 0 and data:
-            had_failed = bool(self.error)
-            self._record_error("", lost=False)
+            if failure := self.failure:
+                self._last_recovery = (time.monotonic(), failure)
+                self.failure = None
             with suppress(OSError):
                 near.sendall(data)
-            if had_failed:
+            if failure:
                 self.on_recovery()
         return True
 
@@ -218,6 +231,12 @@ class PortForward:
             r"^error forwarding port \d+ to pod \w+, uid : *", "the port-forward failed: ", reason
         )
         return sanitize(" ".join(reason.split()), 200)
+
+
+def _outcome(failure: Failure | None) -> str:
+    if failure is None:
+        return "closed"
+    return "route lost" if failure.is_route_lost else "failed in the pod"
 
 
 def _recv_or_empty(near: socket.socket) -> bytes:
@@ -356,8 +375,9 @@ def _with_fallback(
         try:
             return other(*args, **kwargs)
         except AccessDenied:
+            denial = forward.failure.message if forward.failure else "port-forward is not permitted"
             raise AccessDenied(
-                f"{forward.error}; exec is not permitted either", "request one of these permissions"
+                f"{denial}; exec is not permitted either", "request one of these permissions"
             ) from None
 
     return wrapper
@@ -381,18 +401,16 @@ def _with_forward_errors(
             if problem := forward.node_problem():
                 forward.paused_until = time.monotonic() + LOST_NODE_INTERVAL
                 raise ProviderError(problem) from None
-            lost = ""
-            if not isinstance(error, DeadlineExceeded):
-                # A newer connection may already have reset `forward.error`.
-                lost = forward.error if forward.lost else forward.error_since(began)
-            lost = lost or connection_error()
+            # Other connections can change the failure at any time, so it is read once.
+            failure = None if isinstance(error, DeadlineExceeded) else forward.failure_of_request(began)
+            lost = failure.message if failure and failure.is_route_lost else connection_error()
             if isinstance(error, TlsFailed):
                 raise
             if lost:
                 # A lost tunnel does not mean that the member is down.
                 raise (AccessDenied if forward.forbidden else ProviderError)(lost) from None
-            if forward.error and isinstance(error, Unreachable):
-                raise Unreachable(forward.error, details=error.details) from None
+            if failure and isinstance(error, Unreachable):
+                raise Unreachable(failure.message, details=error.details) from None
             raise
 
     return wrapper

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import socket
 import threading
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from contextlib import closing
 from pathlib import Path
 from types import SimpleNamespace
@@ -15,7 +15,7 @@ import pytest
 from etcdtui.errors import ProviderError, Unreachable
 from etcdtui.etcd.access import Target
 from etcdtui.providers.kube.connection import port_forward
-from etcdtui.providers.kube.connection.port_forward import PortForward, PortForwards, tunneled
+from etcdtui.providers.kube.connection.port_forward import Failure, PortForward, PortForwards, tunneled
 from tests.support.timeouts import scaled_timeout
 
 
@@ -38,26 +38,56 @@ class Silent:
         raise Unreachable("connection reset")
 
 
+BROKEN = Failure("the port-forward broke: reset", is_route_lost=True)
+REFUSED = Failure("connection refused", is_route_lost=False)
+
+
+@pytest.fixture
+def forward(tmp_path: Path) -> Iterator[PortForward]:
+    with closing(PortForward(None, "/pods/etcd-0", 2379, tmp_path / "0.sock")) as forward:  # type: ignore[arg-type]
+        yield forward
+
+
+def receive_data(forward: PortForward) -> None:
+    remote = SimpleNamespace(recv_data_frame=lambda **_: (2, SimpleNamespace(data=b"\0answer")))
+    near: Any = SimpleNamespace(sendall=lambda _: None)
+    forward._receive(near, remote, {})
+
+
 @pytest.mark.parametrize("mended", [False, True])
-def test_broken_port_forward_is_not_reported_as_a_dead_member(tmp_path: Path, mended: bool) -> None:
-    forward = PortForward(None, "/api/v1/namespaces/x/pods/etcd-0", 2379, tmp_path / "0.sock")  # type: ignore[arg-type]
-
+def test_broken_port_forward_is_not_reported_as_a_dead_member(forward: PortForward, mended: bool) -> None:
     def broken() -> None:
-        forward._record_error("the port-forward broke: reset", lost=True)
+        forward.failure = BROKEN
         if mended:
-            forward._record_error("", lost=False)
+            receive_data(forward)
 
-    try:
-        endpoint = tunneled(Silent(broken), forward, None, lambda: "")
-        with pytest.raises(ProviderError, match="the port-forward broke: reset"):
-            endpoint.status(1.0)
-        # Once the port-forward has recovered, an earlier failure must not be blamed for a new error.
-        forward._record_error("", lost=False)
-        later = tunneled(Silent(lambda: None), forward, None, lambda: "")
-        with pytest.raises(Unreachable):
-            later.status(1.0)
-    finally:
-        forward.close()
+    with pytest.raises(ProviderError, match=BROKEN.message):
+        tunneled(Silent(broken), forward, None, lambda: "").status(1.0)
+
+
+def test_lost_route_explains_errors_until_grpc_has_reconnected(
+    forward: PortForward, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    endpoint = tunneled(Silent(lambda: None), forward, None, lambda: "")
+    forward.failure = BROKEN
+    receive_data(forward)
+
+    monkeypatch.setattr(port_forward, "RECONNECT_TIME", 3600)
+    with pytest.raises(ProviderError, match=BROKEN.message):
+        endpoint.status(1.0)
+
+    monkeypatch.setattr(port_forward, "RECONNECT_TIME", 0)
+    with pytest.raises(Unreachable, match="connection reset"):
+        endpoint.status(1.0)
+
+
+def test_member_that_dies_right_after_a_lost_route_is_reported(forward: PortForward) -> None:
+    forward.failure = BROKEN
+    receive_data(forward)
+    forward.failure = REFUSED
+
+    with pytest.raises(Unreachable, match=REFUSED.message):
+        tunneled(Silent(lambda: None), forward, None, lambda: "").status(1.0)
 
 
 def test_unused_prepared_connection_is_closed(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -95,23 +125,19 @@ def test_suspended_port_forward_opens_no_connection_to_the_pod(monkeypatch: pyte
     with closing(PortForwards()) as forwards, closing(forwards.to(access, "x", "etcd-0", 2379)) as forward:
         with forwards.suspended("etcd-0"):
             connect()
-        assert not attempts and not forward.lost
+        assert not attempts and forward.failure and not forward.failure.is_route_lost
 
         connect()
         assert attempts == ["/api/v1/namespaces/x/pods/etcd-0/portforward"]
 
 
-def test_only_the_first_answer_after_an_error_is_reported(tmp_path: Path) -> None:
+def test_only_the_first_answer_after_an_error_is_reported(forward: PortForward) -> None:
     reports = []
-    remote = SimpleNamespace(recv_data_frame=lambda **_: (2, SimpleNamespace(data=b"\0answer")))
-    near: Any = SimpleNamespace(sendall=lambda _: None)
+    forward.on_recovery = lambda: reports.append("recovered")
+    receive_data(forward)
+    assert not reports
 
-    with closing(PortForward(None, "/pods/etcd-0", 2379, tmp_path / "0.sock")) as forward:  # type: ignore[arg-type]
-        forward.on_recovery = lambda: reports.append("recovered")
-        forward._receive(near, remote, {})
-        assert not reports
-
-        forward._record_error("connection refused", lost=False)
-        forward._receive(near, remote, {})
-        forward._receive(near, remote, {})
-        assert reports == ["recovered"]
+    forward.failure = REFUSED
+    receive_data(forward)
+    receive_data(forward)
+    assert reports == ["recovered"]
