@@ -331,6 +331,19 @@ def stored_ids(files: DataFiles) -> tuple[int, int]:
     return 0, 0
 
 
+def is_blank(files: DataFiles) -> bool:
+    """Return whether there is nothing to salvage: at most the keyless database of a failed start."""
+    sizes = {name: size for name, (size, _) in files.list().items() if size}
+    if sizes.keys() != {DATABASE}:
+        return not sizes
+    try:
+        root, _ = read_root(File(partial(files.read, DATABASE), DATABASE, sizes[DATABASE]))
+        keys = root.bucket(b"key")
+        return keys is None or not any(keys.items())
+    except DAMAGED:
+        return False
+
+
 def stored_cluster_id(files: DataFiles) -> int:
     return stored_ids(files)[0]
 

@@ -23,7 +23,7 @@ from etcdtui.ops.shared.copies.given_up import compare_former_member
 from etcdtui.ops.shared.copies.mark import ClusterMark
 from etcdtui.ops.shared.copies.notes import ArchiveNote, stored_note
 from etcdtui.ops.shared.copies.reading import CopyReader
-from etcdtui.providers.kube.statefulset.data.fence import is_blank
+from etcdtui.providers.offline.data_dir import is_blank
 from etcdtui.providers.orchestrated import orchestrated
 
 _REVIEWED: dict[tuple[str, str], ArchiveNote] = {}

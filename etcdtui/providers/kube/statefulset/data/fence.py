@@ -9,7 +9,6 @@ from __future__ import annotations
 from collections.abc import Sequence
 from functools import partial
 
-from etcdtui.etcd.storage.database import DAMAGED, File, read_root
 from etcdtui.model.cluster import RunState
 from etcdtui.model.kubernetes.statefulset import IMAGE_PULL_ERRORS
 from etcdtui.model.notes import StepResult, unchecked
@@ -20,7 +19,7 @@ from etcdtui.providers.kube.statefulset.data.helper_pod import FENCE_VOLUME, Hel
 from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState, pod_state
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.offline.archive import DATA
-from etcdtui.providers.offline.data_dir import DATABASE, DataFiles, ShellFiles
+from etcdtui.providers.offline.data_dir import ShellFiles, is_blank
 from etcdtui.providers.offline.fence import operator
 from etcdtui.providers.operation import Operation, together
 from etcdtui.providers.script import Script
@@ -62,19 +61,6 @@ def former_pods_could_bootstrap(state: StatefulSetState) -> bool:
         listed = {entry.partition("=")[0] for entry in etcd.initial_cluster.split(",")}
         founders = max([len(listed), *map(etcd.count_with, state.pods_with_pvcs())])
     return founders - etcd.size >= quorum_of(founders)
-
-
-def is_blank(files: DataFiles) -> bool:
-    """Return whether there is nothing to salvage: at most the keyless database of a failed start."""
-    sizes = {name: size for name, (size, _) in files.list().items() if size}
-    if sizes.keys() != {DATABASE}:
-        return not sizes
-    try:
-        root, _ = read_root(File(partial(files.read, DATABASE), DATABASE, sizes[DATABASE]))
-        keys = root.bucket(b"key")
-        return keys is None or not any(keys.items())
-    except DAMAGED:
-        return False
 
 
 def _fence(client: KubeProviderBase, node: str) -> StepResult | str:
