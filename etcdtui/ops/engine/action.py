@@ -243,7 +243,7 @@ class Action:
 
     # -- planning
     reach: Reach = Reach.NONE
-    read_ahead: Callable[[Provider, ClusterState, Node], Reads | None] | None = None
+    read_ahead: Callable[[Provider, ClusterState, Node | None], Reads | None] | None = None
     """Returns the reads that its checks will ask hosts for, so that they start together; None for none."""
     reads_pod_ahead: bool = False
     """Whether its checks read the pod and the volume of its node, so that both reads start together."""

@@ -383,11 +383,13 @@ class NodeData(ABC):
 
     def bump_flags(self, tool: str, bump: int) -> list[str]:
         """Return the flags that skip `bump` revisions; empty if the tool is too old for that."""
-        if not bump:
+        if not bump or "--bump-revision" not in self.usage_of(tool):  # text of etcdutl
             return []
-        flags = ["--bump-revision", str(bump), "--mark-compacted"]
+        return ["--bump-revision", str(bump), "--mark-compacted"]
+
+    def usage_of(self, tool: str) -> str:
         usage = self.call_tool(self.tool_command(tool, "--help"), COMMAND_TIMEOUT)
-        return flags if flags[0] in usage.out + usage.err else []  # text of etcdutl
+        return usage.out + usage.err
 
     def can_bump(self) -> bool:
         """Return whether the restore tool has ``--bump-revision``. Raises ProviderError."""

@@ -1,4 +1,4 @@
-"""The reads that the checks of a start, stop or restart will ask for, so that they can run at once.
+"""The reads that the checks of an action will ask for, so that they can run at once.
 
 These lists only save time. A read that is missing here happens when its check asks for it.
 """
@@ -17,17 +17,15 @@ from etcdtui.ops.engine.plan import Plan
 from etcdtui.providers.base import Provider
 from etcdtui.providers.moment import is_sharing, one_moment
 from etcdtui.providers.progress import report_progress
+from etcdtui.providers.tools import Work
 
 
 def moment_of_review(
     action: Action, provider: Provider, state: ClusterState, row: EndpointRow | None
 ) -> AbstractContextManager[None]:
     """Return the context in which to plan an action. It reports the reads that are still running."""
-    if row is None or row.node is None:
-        return nullcontext()
-
-    node = row.node
-    if provider.orchestration is not None and action.reads_pod_ahead:
+    node = row.node if row is not None else None
+    if node is not None and provider.orchestration is not None and action.reads_pod_ahead:
         pod = _on_each([node], "pod", provider.inspector.dependents)
         # With `responds`, this reads only the volume's objects.
         volume = _on_each([node], "volume", partial(provider.orchestration.machines.obstacle, responds=True))
@@ -43,18 +41,27 @@ def moment_of_review(
     return one_moment(_reporting(reads))
 
 
-def reads_for_start(provider: Provider, state: ClusterState, node: Node) -> Reads | None:
-    if not node.run_state.has_ended:
+def reads_for_start(provider: Provider, state: ClusterState, node: Node | None) -> Reads | None:
+    if node is None or not node.run_state.has_ended:
         return None
     settings = _on_each([node], "settings", provider.inspector.next_settings)
     return settings | _on_each(state.nodes, "data", provider.inspector.inspect_data)
 
 
-def reads_for_restart(provider: Provider, state: ClusterState, node: Node) -> Reads | None:
-    if not node.run_state.has_process:
+def reads_for_restart(provider: Provider, state: ClusterState, node: Node | None) -> Reads | None:
+    if node is None or not node.run_state.has_process:
         return None
     settings = _on_each(state.nodes, "settings", provider.inspector.node_config)
     return settings | _on_each([node], "data", provider.inspector.inspect_data)
+
+
+def reads_for_restore(provider: Provider, state: ClusterState, _node: Node | None) -> Reads | None:
+    """These run while the planner verifies the snapshot."""
+    if provider.host_access is None or provider.data is None:
+        return None
+    reads = _on_each(state.nodes, "restore tool", provider.data.can_bump)
+    reads |= _on_each(state.nodes, "tools", partial(provider.host_access.missing_tools, work=[Work.DATA]))
+    return reads | _on_each(state.nodes, "data", provider.inspector.inspect_data)
 
 
 def moment_of_start(provider: Provider, state: ClusterState, name: str) -> AbstractContextManager[None]:

@@ -7,7 +7,7 @@ import threading
 from contextlib import closing
 from pathlib import Path
 from random import Random
-from unittest.mock import Mock
+from unittest import mock
 
 import psutil
 import pytest
@@ -17,7 +17,8 @@ from etcdtui.ops.arguments.recovery import RestoreNode
 from etcdtui.ops.engine.executors import EXECUTORS
 from etcdtui.ops.engine.plan import Outcome, Rollback, all_args
 from etcdtui.ops.shared.backups.snapshots import TRAILER, with_checksum
-from etcdtui.providers import compressible
+from etcdtui.providers import compressible, moment
+from etcdtui.providers.offline.archive import NodeData
 from etcdtui.providers.script import Script
 from etcdtui.providers.ssh.connection.commands import upload
 from etcdtui.providers.ssh.host.files import Files
@@ -89,7 +90,14 @@ def test_restore_runs_on_all_hosts_at_once_and_a_failure_keeps_the_old_cluster(s
 
         for verb in ("data.shelve", "node.restore", "node.start"):
             run_together(monkeypatch, verb)
-        done(session.execute(prepare(session, "restore", options={"snapshot": str(file)}), override="new"))
+        monkeypatch.setattr(moment, "MAX_DURATION", 3600)
+        with mock.patch.object(
+            NodeData, "usage_of", autospec=True, side_effect=NodeData.usage_of
+        ) as usage_of:
+            plan = prepare(session, "restore", options={"snapshot": str(file)})
+            assert usage_of.call_count == 3, "the review asks each host's tool once"
+            done(session.execute(plan, override="new"))
+            assert usage_of.call_count == 6, "a step gets no reading of its review"
         assert ready(session, 3).cluster_id != old
 
 
@@ -112,7 +120,7 @@ def test_upload_is_compressed_only_if_that_helps(
     content = noise if is_random else noise.translate(b"ab" * 128)
     source = tmp_path / "source"
     source.write_bytes(content)
-    blocks_for = Mock(wraps=upload.blocks_for)
+    blocks_for = mock.Mock(wraps=upload.blocks_for)
     monkeypatch.setattr(upload, "blocks_for", blocks_for)
     lookup = f"command() {{ case $2 in {installed}) ;; *) false;; esac; }}"
     monkeypatch.setattr(upload, "_RECEIVE", Script(lookup, upload._RECEIVE))

@@ -11,7 +11,7 @@ import re
 import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from functools import cached_property
+from functools import cached_property, partial
 from pathlib import Path
 from typing import Any
 
@@ -232,8 +232,12 @@ class HostData(RecoverableData):
         return [path for path in (detected.wal_dir, *upcoming) if path]
 
     def find_tool(self) -> RestoreTool:
-        tool = self.run(script(_TOOL, *tool_arguments(self._host))).out.strip()
+        find = partial(self.run, script(_TOOL, *tool_arguments(self._host)))
+        tool = read_shared(self._host, "restore tool", find).out.strip()
         return RestoreTool(tool, tool)
+
+    def usage_of(self, tool: str) -> str:
+        return read_shared(self._host, f"usage of {tool}", partial(super().usage_of, tool))
 
     def tool_command(self, tool: str, *args: str) -> list[str]:
         return ["env", "ETCDCTL_API=3", *super().tool_command(tool, *args)]
