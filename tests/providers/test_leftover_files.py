@@ -9,6 +9,7 @@ import shutil
 import subprocess
 from dataclasses import replace
 from random import Random
+from unittest.mock import Mock
 
 import pytest
 
@@ -96,6 +97,24 @@ def test_leftover_that_was_linked_back_is_needed(tmp_path):
     (tmp_path / "data/member").symlink_to(f"../data.shelf-{PLAN}/member")
     (tmp_path / "etcd.conf").symlink_to(f"etcd.conf.before-{PLAN}")
     assert [leftover.needed for leftover in search(tmp_path)] == ["etcd uses it"] * 2
+
+
+@pytest.mark.parametrize("spelling", ["link/data", "real//data", "real/./data", "other/../real/data"])
+def test_leftover_has_its_real_path_however_the_place_is_spelled(tmp_path, spelling):
+    create(tmp_path, f"real/data.shelf-{PLAN}/member/snap/db", "real/data/member/snap/db", "other/file")
+    (tmp_path / "link").symlink_to("real")
+    found = find_files("n1", around_data(f"{tmp_path}/{spelling}"), run).leftovers
+    assert [leftover.path for leftover in found] == [f"{tmp_path}/real/data.shelf-{PLAN}"]
+
+
+def test_only_wanted_leftovers_are_measured(tmp_path):
+    wanted, other = f"data.shelf-{PLAN}", "data.aside-20270101T010203Z"
+    create(tmp_path, f"{wanted}/member/snap/db", f"{other}/member/snap/db")
+    recorded = Mock(wraps=run)
+    places = around_data(f"{tmp_path}/data")
+    found = find_files("n1", places, recorded, is_wanted=lambda leftover: leftover.path.endswith(wanted))
+    assert [leftover.data_dir for leftover in found.leftovers] == [f"{tmp_path}/{wanted}"]
+    assert other not in str(recorded.call_args_list)
 
 
 def test_archive_that_a_process_uses_is_not_removed(tmp_path):

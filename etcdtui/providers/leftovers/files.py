@@ -29,6 +29,7 @@ from etcdtui.model.leftovers import (
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.providers.offline.fence import IS_FENCE, UNFENCE
+from etcdtui.providers.parts.leftovers import Wanted, everything
 from etcdtui.providers.preludes import EXISTS, IN_USE, LISTABLE, MADE
 from etcdtui.providers.script import Script, script, script_file
 
@@ -105,13 +106,12 @@ def find_files(
     run: Run,
     *,
     is_etcd_hidden: bool = False,
-    is_wanted: Callable[[Leftover], bool] = lambda _: True,
+    is_wanted: Wanted = everything,
 ) -> Survey:
     """Return the leftovers in these places. Symlinks are skipped. Raises ProviderError.
 
     Args:
         is_etcd_hidden: whether etcd may be running in a PID namespace that `run` cannot see.
-        is_wanted: selects leftovers by their kind and path, which saves measuring the others.
     """
     places = [place for place in dict.fromkeys(places) if place.path.startswith("/")]
     output = run(script(_LIST, *(word for place in places for word in (place.path, place.joint))))

@@ -1,9 +1,17 @@
-# Arguments: pairs of a path, and of what follows it in the names of interest.
+# Arguments: pairs of an absolute path, and of what follows it in the names of interest.
+resolve() { # PATH: sets `resolved`. Most paths are real already, and need no process.
+    resolved=$1 rest=$1
+    case $1/ in
+    *//* | */./* | */../*) ;;
+    *) while [ -n "$rest" ] && [ ! -L "$rest" ]; do rest=${rest%/*}; done;;
+    esac
+    [ -z "$rest" ] || resolved=$(readlink -f -- "$1") || resolved=$1
+}
 while [ $# -gt 0 ]; do
-    real=$(readlink -f -- "$1") || real=$1
+    resolve "$1"; real=$resolved
     printf 'place\0%s\0' "$real"
     # A renamed symlink stays next to the link, and a backup is next to the target.
-    folder=$(readlink -f -- "${1%/*}/") || folder=${1%/*}
+    resolve "${1%/*}"; folder=$resolved
     # The symlinks on the way are in use too.
     hop=${folder%/}/${1##*/} hops=''
     while [ -L "$hop" ] && [ ${#hops} -lt 40 ] && target=$(readlink -- "$hop"); do

@@ -25,13 +25,16 @@ from etcdtui.providers.local.cluster_file import CLUSTER_FILE
 from etcdtui.providers.local.data_dir import ARCHIVES, LocalData
 from etcdtui.providers.local.reconfigure import LocalSettings
 from etcdtui.providers.offline.data_dir import DataFiles, LocalFiles
+from etcdtui.providers.parts.leftovers import Wanted, everything
 
 
 class LocalLeftovers:
     def __init__(self, cluster: LocalCluster) -> None:
         self._cluster = cluster
 
-    def find(self, node: str | None = None, *, may_create_pod: bool = True) -> Survey:
+    def find(
+        self, node: str | None = None, *, may_create_pod: bool = True, is_wanted: Wanted = everything
+    ) -> Survey:
         del may_create_pod
         directory = self._cluster.directory
         places = [
@@ -47,10 +50,11 @@ class LocalLeftovers:
             places += (Place(Area.CONFIGURATION, settings.get(name), ".") for name in FILE_KINDS)
             places += named_places(self._named_paths(spec.name))
 
-        def is_wanted(leftover: Leftover) -> bool:
-            return node in (None, self._node_of(leftover))
+        def is_selected(leftover: Leftover) -> bool:
+            owner = self._node_of(leftover)
+            return node in (None, owner) and is_wanted(replace(leftover, node=owner))
 
-        survey = find_files(self._cluster.spec.name, places, self._run, is_wanted=is_wanted)
+        survey = find_files(self._cluster.spec.name, places, self._run, is_wanted=is_selected)
         named = (replace(leftover, node=self._node_of(leftover)) for leftover in survey.leftovers)
         return merge_surveys([Survey(tuple(named), survey.unread)])
 

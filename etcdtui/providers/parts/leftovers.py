@@ -2,19 +2,28 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from contextlib import AbstractContextManager
 from typing import Protocol
 
 from etcdtui.model.leftovers import Leftover, Survey
 from etcdtui.providers.offline.data_dir import DataFiles
 
+Wanted = Callable[[Leftover], bool]
+"""Selects leftovers by their kind and path, which saves measuring the others."""
+
+
+def everything(_leftover: Leftover) -> bool:
+    return True
+
 
 class Leftovers(Protocol):
     """All methods raise ProviderError."""
 
-    def find(self, node: str | None = None, *, may_create_pod: bool = True) -> Survey:
-        """Search everywhere, or at least for the leftovers with this `Leftover.node`."""
+    def find(
+        self, node: str | None = None, *, may_create_pod: bool = True, is_wanted: Wanted = everything
+    ) -> Survey:
+        """Search everywhere, or at least for the wanted leftovers with this `Leftover.node`."""
 
     def remove(self, node: str, leftovers: Sequence[Leftover]) -> None:
         """Remove leftovers that `find` has just returned."""

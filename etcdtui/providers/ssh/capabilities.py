@@ -16,6 +16,7 @@ from etcdtui.model.settings.setting import Changes, Setting
 from etcdtui.providers.capabilities import NewNode, Release
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.parts.hosts import Installation
+from etcdtui.providers.parts.leftovers import Wanted, everything
 from etcdtui.providers.settings.node_files import FileEdit
 from etcdtui.providers.ssh.connection.hop import Status
 from etcdtui.tasks import parallel
@@ -306,11 +307,13 @@ class SshData(_Part):
 
 
 class SshLeftovers(_Part):
-    def find(self, node: str | None = None, *, may_create_pod: bool = True) -> Survey:
+    def find(
+        self, node: str | None = None, *, may_create_pod: bool = True, is_wanted: Wanted = everything
+    ) -> Survey:
         from etcdtui.providers.ssh.leftovers import find_on_hosts
 
         del may_create_pod
-        return find_on_hosts(self.hosts(), node, self._provider.host_tls)
+        return find_on_hosts(self.hosts(), node, self._provider.host_tls, is_wanted)
 
     def remove(self, node: str, leftovers: Sequence[Leftover]) -> None:
         from etcdtui.providers.ssh.leftovers import remove_on_host

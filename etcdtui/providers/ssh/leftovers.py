@@ -24,6 +24,7 @@ from etcdtui.providers.leftovers.files import (
     remove_files,
 )
 from etcdtui.providers.leftovers.named_paths import paths_in_settings, paths_in_text
+from etcdtui.providers.parts.leftovers import Wanted
 from etcdtui.providers.ssh.connection.commands.result import CommandResult
 from etcdtui.providers.ssh.connection.commands.shell import checked
 from etcdtui.providers.ssh.endpoint import tls_files
@@ -43,7 +44,10 @@ _KUBELET_PKI = "/var/lib/kubelet/pki"
 
 
 def find_on_hosts(
-    hosts: Mapping[str, EtcdHost], node: str | None, host_tls: Callable[[EtcdHost], HostTls | None]
+    hosts: Mapping[str, EtcdHost],
+    node: str | None,
+    host_tls: Callable[[EtcdHost], HostTls | None],
+    is_wanted: Wanted,
 ) -> Survey:
     """See `Leftovers.find`."""
 
@@ -76,7 +80,9 @@ def find_on_hosts(
             searched += [
                 place._replace(area=Area.FORMER_DATA) for place in searched if place.area is Area.DATA
             ]
-        return find_files(name, searched, lambda argv: run_on(host, hosts.values(), argv).text)
+        return find_files(
+            name, searched, lambda argv: run_on(host, hosts.values(), argv).text, is_wanted=is_wanted
+        )
 
     return merge_surveys(parallel("leftovers", lambda name: or_unread(name, partial(search, name)), names))
 

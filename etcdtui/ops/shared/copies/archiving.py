@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import contextlib
 import os
+import posixpath
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass
 from functools import partial
@@ -47,7 +48,7 @@ from etcdtui.providers.base import UNATTENDED, Provider
 from etcdtui.providers.capabilities import has_pods
 from etcdtui.providers.leftovers.files import or_unread
 from etcdtui.providers.offline.recent_writes import DataCopy
-from etcdtui.providers.parts.leftovers import Leftovers
+from etcdtui.providers.parts.leftovers import Leftovers, everything
 from etcdtui.providers.progress import progress_of
 from etcdtui.tasks import parallel
 
@@ -185,9 +186,9 @@ class _Case:
         if self._keeps_id:
             # Older archives can be on any node, also on a removed one.
             nodes = [None]
-        surveys = parallel(
-            "archives", lambda node: or_unread("", partial(part.find, node)), dict.fromkeys(nodes)
-        )
+        is_wanted = everything if is_continued or self._keeps_id else self._may_be_made
+        find = partial(part.find, is_wanted=is_wanted)
+        surveys = parallel("archives", lambda node: or_unread("", partial(find, node)), dict.fromkeys(nodes))
         archives = [leftover for leftover in merge_surveys(surveys).leftovers if leftover.stamp]
 
         # Only this run's results are known, so a resumed plan takes all archives without a note.
@@ -234,6 +235,10 @@ class _Case:
         stamps = [args.stamp for args in all_args(self.steps, ArchiveOldData) if args.node == archive.node]
         is_named = any(stamp and archive.path.endswith(stamp) for stamp in stamps)
         return is_named or not self.made.isdisjoint((archive.path, archive.data_dir))
+
+    def _may_be_made(self, leftover: Leftover) -> bool:
+        """Like `_was_made`, before the data directory in an archive is known."""
+        return self._was_made(leftover) or leftover.path in map(posixpath.dirname, self.made)
 
     def _is_old_data(self, archive: Leftover) -> bool:
         is_rebuild = not self.plan.undoes and any(step.has(Trait.FOUNDS) for step in self.steps)

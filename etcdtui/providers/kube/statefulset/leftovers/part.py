@@ -31,6 +31,7 @@ from etcdtui.providers.leftovers.files import (
 )
 from etcdtui.providers.leftovers.named_paths import paths_in_settings, paths_in_text
 from etcdtui.providers.offline.data_dir import DataFiles, ShellFiles
+from etcdtui.providers.parts.leftovers import Wanted, everything
 from etcdtui.tasks import parallel
 
 
@@ -41,7 +42,9 @@ class SetLeftovers:
         self._pods = HelperPods(client)
 
     @on_all_sets(merge_surveys)
-    def find(self, node: str | None = None, *, may_create_pod: bool = True) -> Survey:
+    def find(
+        self, node: str | None = None, *, may_create_pod: bool = True, is_wanted: Wanted = everything
+    ) -> Survey:
         surveys = []
         # The objects come first, so that the helper pods of this search are not listed.
         if not node:
@@ -55,10 +58,11 @@ class SetLeftovers:
             with self._shell(pod, may_create_pod=may_create_pod) as helper:
                 places = [*around_data(helper.place.data_dir), *named_places(self._named_paths(pod))]
                 run = partial(self._run, helper)
-                survey = find_files(pod, places, run, is_etcd_hidden=self._hides_etcd(helper, pod))
+                search = partial(find_files, pod, places, run, is_etcd_hidden=self._hides_etcd(helper, pod))
                 if pod in self._client.state().node_names:
-                    return survey
+                    return search(is_wanted=is_wanted)
 
+                survey = search()
                 # The PVC of a removed pod can be deleted, and only the known data is compared before that.
                 mounts = [mount["mountPath"] for mount in helper.place.mounts]
                 listed = [leftover.path for leftover in survey.leftovers]
