@@ -16,6 +16,7 @@ from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.monitoring.measures import (
     SLOW_COMMIT_THRESHOLD,
     SLOW_FSYNC_THRESHOLD,
+    SLOW_ROUND_TRIP_THRESHOLD,
     TREND_WINDOW,
     Measures,
 )
@@ -27,7 +28,8 @@ MIN_SLOW_WRITES = 3
 """The minimum number of slow writes for a finding, so that a single outlier is ignored."""
 CRITICAL_LATENCY = 1.0
 """The p99 latency in seconds above which the finding is critical."""
-MAX_ROUND_TRIP = 0.15
+MIN_SLOW_ROUND_TRIPS = 3
+"""A member sends two probes to each peer every 30 seconds, so one stall can delay two."""
 MAX_LOST_MESSAGES = 1.0
 """Messages per second that fail to reach a peer."""
 MAX_ELECTIONS = 4
@@ -222,7 +224,10 @@ def _version(row: EndpointRow) -> str:
 
 def _network(state: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Finding]:
     for peer, seconds in stats.round_trips.items():
-        if seconds > MAX_ROUND_TRIP:
+        if (
+            seconds > SLOW_ROUND_TRIP_THRESHOLD
+            and stats.slow_round_trips.get(peer, 0) >= MIN_SLOW_ROUND_TRIPS
+        ):
             target = _name(other) if (other := state.row_by_key(peer)) else sanitize(peer, 20)
             text = f"{_name(row)}: a round trip to {target} takes {seconds * 1000:.0f} ms"
             yield warning(Code.PEER_LATENCY, text, about=(row, other or peer))

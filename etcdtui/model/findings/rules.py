@@ -332,7 +332,7 @@ RULES = (
          Trait.SLOWS,
          alert_after=300),
     Rule("network",
-         "a node cannot reach a member, messages are lost, or a round trip takes over 0.15 s",
+         "a node cannot reach a member, messages are lost, or round trips repeatedly take over 0.15 s",
          "The network between the members is slow or broken.", "tuning/",
          Trait.SYMPTOM, verify={Code.PEERS_DISCONNECTED: READ_LOG}),
     Rule("elections",

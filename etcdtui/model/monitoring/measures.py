@@ -13,7 +13,7 @@ TREND_WINDOW = 900.0
 """Window in seconds for rare events, the same as in etcd's own alerts."""
 HEARTBEAT_WINDOW = 20.0
 """Seconds for twelve heartbeats on each stream. That is enough to notice if one of six peers is silent."""
-SLOW_FSYNC_THRESHOLD, SLOW_COMMIT_THRESHOLD = 0.5, 0.25
+SLOW_FSYNC_THRESHOLD, SLOW_COMMIT_THRESHOLD, SLOW_ROUND_TRIP_THRESHOLD = 0.5, 0.25, 0.15
 """The p99 latency thresholds of etcd's own alerts, in seconds."""
 
 
@@ -40,6 +40,8 @@ class Measures:
     slow_commits: tuple[int, int] = (0, 0)
     round_trips: Mapping[str, float] = field(default_factory=dict)
     """Mean round-trip time in seconds to each peer, by hex ID."""
+    slow_round_trips: Mapping[str, int] = field(default_factory=dict)
+    """The number of slow round trips to each peer since the member's start."""
     active_peers: frozenset[str] | None = None
     """Hex IDs of the connected peers; None if the member does not publish this metric."""
     lost_messages: Mapping[str, float] = field(default_factory=dict)

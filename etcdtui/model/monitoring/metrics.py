@@ -17,6 +17,7 @@ from etcdtui.model.monitoring.measures import (
     RATE_WINDOW,
     SLOW_COMMIT_THRESHOLD,
     SLOW_FSYNC_THRESHOLD,
+    SLOW_ROUND_TRIP_THRESHOLD,
     TREND_WINDOW,
     Measures,
 )
@@ -175,12 +176,12 @@ class Period:
     def _old(self, family: str, key: tuple[str, ...]) -> float:
         return self.before.families.get(family, {}).get(key, 0.0)
 
-    def buckets(self, family: str) -> Sequence[tuple[float, float]]:
+    def buckets(self, family: str, *labels: str) -> Sequence[tuple[float, float]]:
         """Return a histogram's ascending upper bounds, each with its cumulative count for the period."""
         counts = [
             (_bound(key[-1]), value - self._old(family, key))
             for key, value in self.after.families.get(family, {}).items()
-            if key[0] == "_bucket"
+            if key[0] == "_bucket" and key[1 : 1 + len(labels)] == labels
         ]
         return sorted(counts)
 
@@ -197,9 +198,9 @@ class Period:
         finite = [bound for bound, _ in buckets if math.isfinite(bound)]
         return bounds[0] if math.isfinite(bounds[0]) else max(finite, default=None)
 
-    def slower(self, family: str, bound: float) -> tuple[int, int]:
+    def slower(self, family: str, bound: float, *labels: str) -> tuple[int, int]:
         """Return the number of observations above a bound, and the total number."""
-        buckets = self.buckets(family)
+        buckets = self.buckets(family, *labels)
         if not buckets:
             return 0, 0
         total = buckets[-1][1]
@@ -285,6 +286,7 @@ def measure(scrapes: Sequence[Scrape]) -> Measures:
     run = [s for s in scrapes if s.value(STARTED) == last.value(STARTED) and _member(s) == _member(last)]
     minute = Period(_since(run, last.at - RATE_WINDOW), last)
     quarter = Period(run[0], last)
+    lifetime = Period(Scrape(last.at, {}), last)
     total = _traffic(last)
     levels = Measures(
         last.at,
@@ -317,6 +319,10 @@ def measure(scrapes: Sequence[Scrape]) -> Measures:
         commit=minute.quantile(0.99, COMMIT),
         slow_commits=minute.slower(COMMIT, SLOW_COMMIT_THRESHOLD),
         round_trips=minute.means(ROUND_TRIP),
+        slow_round_trips={
+            peer: lifetime.slower(ROUND_TRIP, SLOW_ROUND_TRIP_THRESHOLD, peer)[0]
+            for peer in _first_labels(last, ROUND_TRIP)
+        },
         lost_messages={
             peer: lost / minute.seconds
             for peer in _first_labels(last, SEND_FAILURES)

@@ -118,6 +118,23 @@ def performing(*measures: Measures, **node: object) -> list[str]:
     return [f.message for f in performance(shot) if f.severity is not Severity.OK]
 
 
+@pytest.mark.parametrize(("slow_before", "found"), [(0, False), (2, True)])
+def test_one_stall_is_no_peer_latency(slow_before: int, found: bool) -> None:
+    def scrape(at: float, slow: int) -> Scrape:
+        lines = [f"# HELP {metrics.ROUND_TRIP} x", f"# TYPE {metrics.ROUND_TRIP} histogram"]
+        for peer, count in (("a", slow), ("b", 9)):
+            lines += (
+                f'{metrics.ROUND_TRIP}_bucket{{To="{peer}",le="0.1024"}} 4',
+                f'{metrics.ROUND_TRIP}_bucket{{To="{peer}",le="+Inf"}} {4 + count}',
+                f'{metrics.ROUND_TRIP}_sum{{To="{peer}"}} {0.4 * count}',
+                f'{metrics.ROUND_TRIP}_count{{To="{peer}"}} {4 + count}',
+            )
+        return parse("\n".join([*lines, ""]).encode(), at)
+
+    measures = measure((scrape(0, slow_before), scrape(2, slow_before + 2)))
+    assert performing(measures) == (["n1: a round trip to a takes 400 ms"] if found else [])
+
+
 def test_only_certain_clock_skew_is_reported() -> None:
     one, near = Measures(0, clock=(-0.5, 0.4)), Measures(0, clock=(1.3, 2.0))
     assert performing(one, near) == []
