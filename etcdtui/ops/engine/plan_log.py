@@ -152,7 +152,7 @@ class PlanLog:
             return
         if phase is Phase.BEGIN:
             if self._file is None:
-                before = done_before(self._store, self._plan)
+                before = done_before(self._store, self._plan, self._context.state())
                 kind = self._context.provider.kind
                 answers = self._context.state().answers
                 now = max(((status.raft_term, status.revision) for status in answers), default=None)

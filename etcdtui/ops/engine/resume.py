@@ -145,10 +145,21 @@ class InterruptedPlan:
         return tuple((step, state.mark) for step, state in pairs)
 
 
-def done_before(store: PlanStore, plan: Plan) -> tuple[Step, ...]:
-    """Return the completed steps of the plan that `plan` resumes. Raises StoreError."""
+def done_before(store: PlanStore, plan: Plan, state: ClusterState) -> tuple[Step, ...]:
+    """Return the steps that have taken effect in the plan that `plan` resumes. Raises StoreError."""
     entry = None if plan.starts_over else store.resumed_by(plan)
-    return InterruptedPlan(entry, "").done if entry is not None else ()
+    if entry is None:
+        return ()
+    as_resumed = with_member_id(InterruptedPlan(_updated(entry, state), ""), state)
+    return (*InterruptedPlan(entry, "").done, *_only_verified(as_resumed, plan))
+
+
+def _only_verified(interrupted: InterruptedPlan, plan: Plan) -> list[Step]:
+    """Return the steps that `_verify_only` has replaced, which a later resume must still know."""
+    awaited = [step.verify for step in plan.steps if plan.mode.continues and step.is_a(Wait)]
+    repeated = [_call(step) for step in plan.steps]
+    begun = (step for step, mark in interrupted.open if mark is not StepStatus.PENDING)
+    return [step for step in begun if step.verify in awaited and _call(step) not in repeated]
 
 
 def interrupted_plans(store: PlanStore, state: ClusterState) -> tuple[InterruptedPlan, ...]:

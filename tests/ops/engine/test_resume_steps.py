@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 
 from etcdtui.errors import StoreError, UsageError
-from etcdtui.model.cluster import ClusterState, Node, RunState
+from etcdtui.model.cluster import ClusterState, Member, Node, RunState
 from etcdtui.model.notes import archived, task
 from etcdtui.ops.engine import resume
 from etcdtui.ops.engine.plan import Check, Mode, Outcome, Step
@@ -348,17 +348,45 @@ def test_rebuilt_node_that_is_started_again_is_awaited_again(check: Check) -> No
     assert rest(interrupted, UP) == ["stop n2"]
 
 
+@pytest.mark.parametrize(("state", "done"), [(DOWN, ["node.start", "node.stop"]), (UP, ["node.start"])])
+def test_step_that_a_resume_only_verifies_counts_as_done(tmp_path: Path, state, done) -> None:
+    kept = stored(tmp_path)
+    first = left("dr-", node("start", 2), replace(STOP, verify=IS_DOWN), ASIDE)
+    file = kept.begin(replace(first.entry.plan, id="p3"), "lab", "paper", ())
+    file.mark(0, StepStatus.DONE)
+    file.mark(1, StepStatus.RUNNING)
+    plan = resume.finish_plan(InterruptedPlan(file.entry, ""), state, "p4")
+    assert [step.verb for step in resume.done_before(kept, plan, state)] == done
+
+
+def test_member_that_was_added_unnoticed_is_known_to_the_next_resume(tmp_path: Path) -> None:
+    kept = stored(tmp_path)
+    add = member("add", 4, known=False)
+    add = replace(add, verify=Check("member-listed", {**add.args, "voter": False}))
+    plan = replace(left("-", add, clusters=(CLUSTER,)).entry.plan, id="p3")
+    file = kept.begin(plan, "lab", "paper", (step("data.copy", node="n1"),))
+    file.mark(0, StepStatus.RUNNING)
+    added = Member(4, "", (peer(4),), (), is_learner=True)
+    state = replace(UP, members=(*UP.members, added))
+
+    rest = resume.finish_plan(InterruptedPlan(file.entry, ""), state, "p4")
+    again = kept.begin(rest, "lab", "paper", resume.done_before(kept, rest, state)).entry
+
+    assert [(each.verb, each.member) for each in again.before] == [("data.copy", None), ("member.add", 4)]
+    assert not resume.serves_again(InterruptedPlan(again, ""), state)
+
+
 def test_done_before_returns_the_completed_steps_of_the_origin_plan(tmp_path: Path) -> None:
     kept = stored(tmp_path)
     file = kept.begin(replace(left("--", STOP, START).entry.plan, id="p3"), "lab", "paper", ())
     file.mark(0, StepStatus.DONE)
     plan = replace(left("-", START).entry.plan, id="p4")
-    assert resume.done_before(kept, plan) == ()
-    assert resume.done_before(kept, replace(plan, origin="p3")) == (STOP,)
-    assert resume.done_before(kept, replace(plan, origin="p3", mode=Mode.UNDO)) == ()
+    assert resume.done_before(kept, plan, UP) == ()
+    assert resume.done_before(kept, replace(plan, origin="p3"), UP) == (STOP,)
+    assert resume.done_before(kept, replace(plan, origin="p3", mode=Mode.UNDO), UP) == ()
     file.update(replace(file.entry.plan, mode=Mode.UNDO))
-    assert resume.done_before(kept, replace(plan, origin="p3", mode=Mode.UNDO)) == (STOP,)
-    assert resume.done_before(kept, replace(plan, origin="p9")) == ()
+    assert resume.done_before(kept, replace(plan, origin="p3", mode=Mode.UNDO), UP) == (STOP,)
+    assert resume.done_before(kept, replace(plan, origin="p9"), UP) == ()
 
 
 def test_plan_that_names_a_discovered_host_by_address_is_resumed_by_name(tmp_path, monkeypatch):
