@@ -12,6 +12,7 @@ import pytest
 
 from etcdtui.config.remote import SshHost
 from etcdtui.model.cluster import RunState
+from etcdtui.model.leftovers import MADE_LIST
 from etcdtui.ops.actions.settings.set_unset import running_quota
 from etcdtui.runtime.member_config import settings_report
 from tests.labs.hosts.lab import Lab
@@ -68,8 +69,9 @@ OWN = (
         f"/var/lib/kubelet/{notes}"
         for notes in ("pods/", "allocated_pods_state", "actuated_pods_state", "dra_manager_state")
     ),
+    *(f"/etc/{folder}{MADE_LIST} " for folder in ("", "etcd/", "init.d/", "kubernetes/", "systemd/system/")),
 )  # fmt: skip
-"""Files that may change: etcd's own files and the kubelet's state for its pod."""
+"""Files that may change: etcd's own files, the lists of their backups, and the kubelet's state."""
 _PROCESSES = r"""
 for stat in /proc/[0-9]*/stat; do
     p=${stat#/proc/} p=${p%/stat}
