@@ -48,7 +48,9 @@ class _Streak:
                 self.crashes += 1
 
         self.outcome = outcome
-        self.pid = result.pid
+        # A poll between two processes has no PID. If it has seen the exit, that is counted already.
+        if result.pid is not None or result.lost:
+            self.pid = result.pid
 
 
 def wait_for(
@@ -82,7 +84,9 @@ def wait_for(
         streak.add(result, now)
         report(result.text)
 
-        is_stable = now - streak.since >= result.stable_for
+        # A slow check may have seen the process only at its beginning.
+        seen_at = now if result.pid is None else max(began, streak.since)
+        is_stable = seen_at - streak.since >= result.stable_for
         if result.done and is_stable:
             return WaitEnd.DONE, result
         if result.lost and (is_stable or streak.crashes >= MAX_CRASHES):
