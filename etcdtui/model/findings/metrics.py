@@ -224,10 +224,9 @@ def _version(row: EndpointRow) -> str:
 
 def _network(state: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[Finding]:
     for peer, seconds in stats.round_trips.items():
-        if (
-            seconds > SLOW_ROUND_TRIP_THRESHOLD
-            and stats.slow_round_trips.get(peer, 0) >= MIN_SLOW_ROUND_TRIPS
-        ):
+        slow = stats.slow_round_trips.get(peer)
+        is_outlier = slow is not None and slow < MIN_SLOW_ROUND_TRIPS
+        if seconds > SLOW_ROUND_TRIP_THRESHOLD and not is_outlier:
             target = _name(other) if (other := state.row_by_key(peer)) else sanitize(peer, 20)
             text = f"{_name(row)}: a round trip to {target} takes {seconds * 1000:.0f} ms"
             yield warning(Code.PEER_LATENCY, text, about=(row, other or peer))
