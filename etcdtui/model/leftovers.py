@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import re
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from dataclasses import dataclass
 from enum import Enum, auto
 from typing import NamedTuple
@@ -353,3 +353,11 @@ def kind_of_name(area: Area, name: str) -> LeftoverKind | None:
             if pattern_area is area and re.fullmatch(pattern, name, re.ASCII):
                 return kind
     return None
+
+
+Wanted = Callable[[Leftover], bool]
+"""Selects leftovers by their kind and path, which saves measuring the others."""
+
+
+def everything(_leftover: Leftover) -> bool:
+    return True

@@ -23,13 +23,14 @@ from etcdtui.model.leftovers import (
     Area,
     Leftover,
     Survey,
+    Wanted,
+    everything,
     is_reserved,
     kind_of_name,
 )
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.providers.offline.fence import IS_FENCE, UNFENCE
-from etcdtui.providers.parts.leftovers import Wanted, everything
 from etcdtui.providers.preludes import EXISTS, IN_USE, LISTABLE, MADE
 from etcdtui.providers.script import Script, script, script_file
 

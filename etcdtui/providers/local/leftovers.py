@@ -7,7 +7,7 @@ from contextlib import AbstractContextManager, nullcontext
 from dataclasses import replace
 from pathlib import Path
 
-from etcdtui.model.leftovers import ARCHIVE, Area, Leftover, Survey, merge_surveys
+from etcdtui.model.leftovers import ARCHIVE, Area, Leftover, Survey, Wanted, everything, merge_surveys
 from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.model.settings.tls import FILE_KINDS
 from etcdtui.providers.leftovers.files import (
@@ -25,7 +25,6 @@ from etcdtui.providers.local.cluster_file import CLUSTER_FILE
 from etcdtui.providers.local.data_dir import ARCHIVES, LocalData
 from etcdtui.providers.local.reconfigure import LocalSettings
 from etcdtui.providers.offline.data_dir import DataFiles, LocalFiles
-from etcdtui.providers.parts.leftovers import Wanted, everything
 
 
 class LocalLeftovers:

@@ -2,19 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Sequence
+from collections.abc import Sequence
 from contextlib import AbstractContextManager
 from typing import Protocol
 
-from etcdtui.model.leftovers import Leftover, Survey
+from etcdtui.model.leftovers import Leftover, Survey, Wanted, everything
 from etcdtui.providers.offline.data_dir import DataFiles
-
-Wanted = Callable[[Leftover], bool]
-"""Selects leftovers by their kind and path, which saves measuring the others."""
-
-
-def everything(_leftover: Leftover) -> bool:
-    return True
 
 
 class Leftovers(Protocol):

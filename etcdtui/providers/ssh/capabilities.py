@@ -11,12 +11,12 @@ from typing import TYPE_CHECKING, Concatenate, ParamSpec, Protocol, TypeVar
 from etcdtui import paths
 from etcdtui.debug_log import suppress
 from etcdtui.errors import GuardRefused, NodeError, NodesLocked, ProviderError
+from etcdtui.model.leftovers import Leftover, Survey, Wanted, everything
 from etcdtui.model.releases.versions import version_key
 from etcdtui.model.settings.setting import Changes, Setting
 from etcdtui.providers.capabilities import NewNode, Release
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.parts.hosts import Installation
-from etcdtui.providers.parts.leftovers import Wanted, everything
 from etcdtui.providers.settings.node_files import FileEdit
 from etcdtui.providers.ssh.connection.hop import Status
 from etcdtui.tasks import parallel
@@ -26,7 +26,6 @@ if TYPE_CHECKING:
     from etcdtui.etcd.api import EtcdWriter
     from etcdtui.etcd.salvage.scratch import ScratchEtcd
     from etcdtui.model.cluster import ClusterState
-    from etcdtui.model.leftovers import Leftover, Survey
     from etcdtui.model.notes import Note
     from etcdtui.model.observed.mounts import NodeStorage
     from etcdtui.model.settings.member import MemberSettings

@@ -8,7 +8,7 @@ from functools import partial
 
 from etcdtui.config.remote import HostTls
 from etcdtui.errors import NodeError
-from etcdtui.model.leftovers import RETIRED, Area, Leftover, Survey, merge_surveys
+from etcdtui.model.leftovers import RETIRED, Area, Leftover, Survey, Wanted, merge_surveys
 from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.model.settings.config_file import settings_of
 from etcdtui.model.settings.environment import parse_environment_file, parse_variables
@@ -24,7 +24,6 @@ from etcdtui.providers.leftovers.files import (
     remove_files,
 )
 from etcdtui.providers.leftovers.named_paths import paths_in_settings, paths_in_text
-from etcdtui.providers.parts.leftovers import Wanted
 from etcdtui.providers.ssh.connection.commands.result import CommandResult
 from etcdtui.providers.ssh.connection.commands.shell import checked
 from etcdtui.providers.ssh.endpoint import tls_files

@@ -15,7 +15,7 @@ from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError, ProviderError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.copies import Proof, Side
-from etcdtui.model.leftovers import Leftover, by_node, merge_surveys
+from etcdtui.model.leftovers import Leftover, by_node, everything, merge_surveys
 from etcdtui.model.notes import StepResult
 from etcdtui.model.unknown import Unknown, attempt, split
 from etcdtui.ops.arguments.base import Trait
@@ -48,7 +48,7 @@ from etcdtui.providers.base import UNATTENDED, Provider
 from etcdtui.providers.capabilities import has_pods
 from etcdtui.providers.leftovers.files import or_unread
 from etcdtui.providers.offline.recent_writes import DataCopy
-from etcdtui.providers.parts.leftovers import Leftovers, everything
+from etcdtui.providers.parts.leftovers import Leftovers
 from etcdtui.providers.progress import progress_of
 from etcdtui.tasks import parallel
 

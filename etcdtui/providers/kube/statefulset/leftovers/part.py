@@ -9,7 +9,7 @@ from functools import partial
 
 from etcdtui.errors import NodeError, NotOffered
 from etcdtui.model.cluster import RunState
-from etcdtui.model.leftovers import VOLUME, Leftover, Survey, merge_surveys
+from etcdtui.model.leftovers import VOLUME, Leftover, Survey, Wanted, everything, merge_surveys
 from etcdtui.providers.kube.siblings import on_all_sets
 from etcdtui.providers.kube.statefulset.data.helper_pod import Helper, HelperPods
 from etcdtui.providers.kube.statefulset.leftovers.objects import ObjectSearch
@@ -31,7 +31,6 @@ from etcdtui.providers.leftovers.files import (
 )
 from etcdtui.providers.leftovers.named_paths import paths_in_settings, paths_in_text
 from etcdtui.providers.offline.data_dir import DataFiles, ShellFiles
-from etcdtui.providers.parts.leftovers import Wanted, everything
 from etcdtui.tasks import parallel
 
 
