@@ -60,8 +60,8 @@ def reads_for_restore(provider: Provider, state: ClusterState, _node: Node | Non
     if provider.host_access is None or provider.data is None:
         return None
     reads = _on_each(state.nodes, "restore tool", provider.data.can_bump)
-    reads |= _on_each(state.nodes, "tools", partial(provider.host_access.missing_tools, work=[Work.DATA]))
-    return reads | _on_each(state.nodes, "data", provider.inspector.inspect_data)
+    missing_tools = partial(provider.host_access.missing_tools, work=[Work.DATA])
+    return reads | _on_each(state.nodes, "tools", missing_tools)
 
 
 def moment_of_start(provider: Provider, state: ClusterState, name: str) -> AbstractContextManager[None]:
