@@ -14,7 +14,7 @@ from unittest.mock import Mock
 import pytest
 
 from etcdtui.errors import NodeError
-from etcdtui.model.leftovers import BACKUP_PERIOD, BOOKKEEPING, Area
+from etcdtui.model.leftovers import BACKUP_PERIOD, BOOKKEEPING, Area, everything
 from etcdtui.providers.leftovers.files import Place, around_data, find_files, remove_files, write_note_file
 from etcdtui.providers.leftovers.named_paths import paths_in_settings, paths_in_text
 from etcdtui.providers.offline.fence import FENCE, IS_FENCE
@@ -107,14 +107,24 @@ def test_leftover_has_its_real_path_however_the_place_is_spelled(tmp_path, spell
     assert [leftover.path for leftover in found] == [f"{tmp_path}/real/data.shelf-{PLAN}"]
 
 
-def test_only_wanted_leftovers_are_measured(tmp_path):
-    wanted, other = f"data.shelf-{PLAN}", "data.aside-20270101T010203Z"
-    create(tmp_path, f"{wanted}/member/snap/db", f"{other}/member/snap/db")
+def test_only_wanted_archives_are_measured(tmp_path):
+    wanted, other, staged = f"data.shelf-{PLAN}", "data.aside-20270101T010203Z", "data.etcdtui-part"
+    create(tmp_path, *(f"{name}/member/snap/db" for name in (wanted, other, staged)))
     recorded = Mock(wraps=run)
     places = around_data(f"{tmp_path}/data")
-    found = find_files("n1", places, recorded, is_wanted=lambda leftover: leftover.path.endswith(wanted))
+    found = find_files("n1", places, recorded, only_archives=lambda archive: not archive.path.endswith(other))
     assert [leftover.data_dir for leftover in found.leftovers] == [f"{tmp_path}/{wanted}"]
     assert other not in str(recorded.call_args_list)
+
+
+def test_archive_whose_use_was_not_checked_is_needed_and_has_the_same_stamp(tmp_path):
+    create(tmp_path, f"data.shelf-{PLAN}/member/snap/db")
+    write_note_file(f"{tmp_path}/data.shelf-{PLAN}", "note", run)
+    (checked,) = search(tmp_path)
+    (quick,) = find_files("n1", around_data(f"{tmp_path}/data"), run, only_archives=everything).leftovers
+    assert (checked.status, quick.status) == ("optional", "needed")
+    assert checked.stamp
+    assert (quick.id, quick.stamp, quick.note) == (checked.id, checked.stamp, "note")
 
 
 def test_archive_that_a_process_uses_is_not_removed(tmp_path):

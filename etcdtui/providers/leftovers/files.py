@@ -24,7 +24,6 @@ from etcdtui.model.leftovers import (
     Leftover,
     Survey,
     Wanted,
-    everything,
     is_reserved,
     kind_of_name,
 )
@@ -107,14 +106,16 @@ def find_files(
     run: Run,
     *,
     is_etcd_hidden: bool = False,
-    is_wanted: Wanted = everything,
+    only_archives: Wanted | None = None,
 ) -> Survey:
     """Return the leftovers in these places. Symlinks are skipped. Raises ProviderError.
 
     Args:
         is_etcd_hidden: whether etcd may be running in a PID namespace that `run` cannot see.
+        only_archives: see `Leftovers.find`.
     """
-    places = [place for place in dict.fromkeys(places) if place.path.startswith("/")]
+    areas = {area for area, _ in ARCHIVE.patterns} if only_archives else set(Area)
+    places = [place for place in dict.fromkeys(places) if place.path.startswith("/") and place.area in areas]
     output = run(script(_LIST, *(word for place in places for word in (place.path, place.joint))))
 
     targets: list[str] = []
@@ -137,11 +138,13 @@ def find_files(
             found[prefix + value] = Leftover(kind, node, prefix + value, is_ours=is_reserved(area, value))
     if len(targets) != len(places):
         raise NodeError(f"{node}: unexpected output while listing its files")
-    found = {path: leftover for path, leftover in found.items() if is_wanted(leftover)}
+    if only_archives:
+        found = {path: item for path, item in found.items() if item.kind is ARCHIVE and only_archives(item)}
 
     named = [*targets, *links, *(posixpath.normpath(place.path) for place in places)]
     hidden = "1" if is_etcd_hidden else ""
-    output = "".join(run(script(_MEASURE, hidden, *paths)) for paths in _batches(list(found)))
+    unchecked = "its use was not checked" if only_archives else ""
+    output = "".join(run(script(_MEASURE, hidden, unchecked, *paths)) for paths in _batches(list(found)))
     records = _records(output, 7)
     if len(records) != len(found):
         raise NodeError(f"{node}: unexpected output while measuring its files")

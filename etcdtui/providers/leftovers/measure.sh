@@ -1,4 +1,4 @@
-# Arguments: 1 if etcd's processes cannot be seen from here, and the paths.
+# Arguments: 1 if etcd's processes cannot be seen from here, the use to report instead of checking it, and the paths.
 # Prints for each path: kilobytes, seconds since it was made, why it is in use, the evidence that it is ours,
 # where it has data, the note of that data, and a line for each of its files.
 describe() {
@@ -24,14 +24,14 @@ evidence_of() {
     [ ! -f "$1/etcd" ] || echo binary
     [ ! -f "$1/$made_list" ] || echo work
 }
-is_hidden=$1; shift
-scan_processes "$@"
+is_hidden=$1 unchecked=$2; shift 2
+[ -n "$unchecked" ] || scan_processes "$@"
 now=$(date +%s)
 for path; do
     size=$(du -sk -- "$path" 2>/dev/null) || size=''
     made=$(made_at "$path" 2>/dev/null) && age=$((now - made)) || age=''
     use=''
-    case $path in */member | *.lock | */"$made_list") ;; *) use=$(use_of "$path");; esac
+    case $path in */member | *.lock | */"$made_list") ;; *) use=${unchecked:-$(use_of "$path")};; esac
     data=''
     if [ -d "$path" ]; then
         # Any directory inside counts as data, and so does anything that cannot be listed.

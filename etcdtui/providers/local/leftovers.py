@@ -7,7 +7,7 @@ from contextlib import AbstractContextManager, nullcontext
 from dataclasses import replace
 from pathlib import Path
 
-from etcdtui.model.leftovers import ARCHIVE, Area, Leftover, Survey, Wanted, everything, merge_surveys
+from etcdtui.model.leftovers import ARCHIVE, Area, Leftover, Survey, Wanted, merge_surveys
 from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.model.settings.tls import FILE_KINDS
 from etcdtui.providers.leftovers.files import (
@@ -32,7 +32,7 @@ class LocalLeftovers:
         self._cluster = cluster
 
     def find(
-        self, node: str | None = None, *, may_create_pod: bool = True, is_wanted: Wanted = everything
+        self, node: str | None = None, *, may_create_pod: bool = True, only_archives: Wanted | None = None
     ) -> Survey:
         del may_create_pod
         directory = self._cluster.directory
@@ -50,12 +50,13 @@ class LocalLeftovers:
             places += named_places(self._named_paths(spec.name))
 
         def is_selected(leftover: Leftover) -> bool:
-            owner = self._node_of(leftover)
-            return node in (None, owner) and is_wanted(replace(leftover, node=owner))
+            named = self._with_node(leftover)
+            return node in (None, named.node) and (only_archives is None or only_archives(named))
 
-        survey = find_files(self._cluster.spec.name, places, self._run, is_wanted=is_selected)
-        named = (replace(leftover, node=self._node_of(leftover)) for leftover in survey.leftovers)
-        return merge_surveys([Survey(tuple(named), survey.unread)])
+        archives = is_selected if only_archives else None
+        survey = find_files(self._cluster.spec.name, places, self._run, only_archives=archives)
+        selected = map(self._with_node, filter(is_selected, survey.leftovers))
+        return merge_surveys([Survey(tuple(selected), survey.unread)])
 
     def _named_paths(self, node: str) -> list[str]:
         """Return the paths of a node's next start, and of its running process."""
@@ -63,6 +64,9 @@ class LocalLeftovers:
         running = LocalSettings(self._cluster).running_settings(node) or {}
         settings = [*parse_flags(command).items(), *running.items()]
         return [command[0], *paths_in_settings(settings, str(self._cluster.directory))]
+
+    def _with_node(self, leftover: Leftover) -> Leftover:
+        return replace(leftover, node=self._node_of(leftover))
 
     def _node_of(self, leftover: Leftover) -> str:
         for spec in self._cluster.spec.nodes:

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Concatenate, ParamSpec, Protocol, TypeVar
 from etcdtui import paths
 from etcdtui.debug_log import suppress
 from etcdtui.errors import GuardRefused, NodeError, NodesLocked, ProviderError
-from etcdtui.model.leftovers import Leftover, Survey, Wanted, everything
+from etcdtui.model.leftovers import Leftover, Survey, Wanted
 from etcdtui.model.releases.versions import version_key
 from etcdtui.model.settings.setting import Changes, Setting
 from etcdtui.providers.capabilities import NewNode, Release
@@ -307,12 +307,12 @@ class SshData(_Part):
 
 class SshLeftovers(_Part):
     def find(
-        self, node: str | None = None, *, may_create_pod: bool = True, is_wanted: Wanted = everything
+        self, node: str | None = None, *, may_create_pod: bool = True, only_archives: Wanted | None = None
     ) -> Survey:
         from etcdtui.providers.ssh.leftovers import find_on_hosts
 
         del may_create_pod
-        return find_on_hosts(self.hosts(), node, self._provider.host_tls, is_wanted)
+        return find_on_hosts(self.hosts(), node, self._provider.host_tls, only_archives)
 
     def remove(self, node: str, leftovers: Sequence[Leftover]) -> None:
         from etcdtui.providers.ssh.leftovers import remove_on_host

@@ -46,15 +46,19 @@ def find_on_hosts(
     hosts: Mapping[str, EtcdHost],
     node: str | None,
     host_tls: Callable[[EtcdHost], HostTls | None],
-    is_wanted: Wanted,
+    only_archives: Wanted | None,
 ) -> Survey:
     """See `Leftovers.find`."""
 
+    def places_of(host: EtcdHost) -> list[Place]:
+        probe = host.probe(full=not only_archives)
+        if host.available:
+            return _former_places(host)
+        data = [*around_data(host.data_dir.data_files().path), Place(Area.DATA, host.etcd.wal_dir)]
+        return data if only_archives else data + _configured_places(host, probe, host_tls(host))
+
     def read_places(names: Sequence[str]) -> dict[str, list[Place] | Unknown]:
-        selected = [hosts[name] for name in names]
-        results = parallel(
-            "places", lambda host: attempt(lambda: _etcd_places(host, host_tls(host))), selected
-        )
+        results = parallel("places", lambda name: attempt(partial(places_of, hosts[name])), names)
         return dict(zip(names, results, strict=True))
 
     names = [name for name in hosts if node in (None, name)]
@@ -80,20 +84,16 @@ def find_on_hosts(
                 place._replace(area=Area.FORMER_DATA) for place in searched if place.area is Area.DATA
             ]
         return find_files(
-            name, searched, lambda argv: run_on(host, hosts.values(), argv).text, is_wanted=is_wanted
+            name, searched, lambda argv: run_on(host, hosts.values(), argv).text, only_archives=only_archives
         )
 
     return merge_surveys(parallel("leftovers", lambda name: or_unread(name, partial(search, name)), names))
 
 
-def _etcd_places(host: EtcdHost, configured: HostTls | None) -> list[Place]:
-    """Return the places that follow from etcd's configuration. Raises ProviderError."""
-    probe = host.probe(full=True)
-    if host.available:
-        return _former_places(host)
-
+def _configured_places(host: EtcdHost, probe: ProbeResult, configured: HostTls | None) -> list[Place]:
+    """Return the places apart from the data that follow from etcd's configuration. Raises ProviderError."""
     detected = host.etcd
-    places = [*around_data(host.data_dir.data_files().path), Place(Area.DATA, detected.wal_dir)]
+    places: list[Place] = []
     files: list[str] = []
     source = None
     if not detected.contained:

@@ -40,6 +40,6 @@ def test_search_on_one_host_probes_no_other_machine(stage):
         run_to_its_end(session)
         ready(session, 3)
         part = session.provider.leftovers
-        with mock.patch.object(leftovers, "_etcd_places", wraps=leftovers._etcd_places) as places:
+        with mock.patch.object(leftovers, "_configured_places", wraps=leftovers._configured_places) as places:
             assert not part.find("n2").unread
             assert [call.args[0].name for call in places.call_args_list] == ["n2"]

@@ -187,7 +187,7 @@ class _Case:
             # Older archives can be on any node, also on a removed one.
             nodes = [None]
         is_wanted = everything if is_continued or self._keeps_id else self._may_be_made
-        find = partial(part.find, is_wanted=is_wanted)
+        find = partial(part.find, only_archives=is_wanted)
         surveys = parallel("archives", lambda node: or_unread("", partial(find, node)), dict.fromkeys(nodes))
         archives = [leftover for leftover in merge_surveys(surveys).leftovers if leftover.stamp]
 

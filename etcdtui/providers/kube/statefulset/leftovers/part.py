@@ -9,7 +9,7 @@ from functools import partial
 
 from etcdtui.errors import NodeError, NotOffered
 from etcdtui.model.cluster import RunState
-from etcdtui.model.leftovers import VOLUME, Leftover, Survey, Wanted, everything, merge_surveys
+from etcdtui.model.leftovers import VOLUME, Leftover, Survey, Wanted, merge_surveys
 from etcdtui.providers.kube.siblings import on_all_sets
 from etcdtui.providers.kube.statefulset.data.helper_pod import Helper, HelperPods
 from etcdtui.providers.kube.statefulset.leftovers.objects import ObjectSearch
@@ -42,7 +42,7 @@ class SetLeftovers:
 
     @on_all_sets(merge_surveys)
     def find(
-        self, node: str | None = None, *, may_create_pod: bool = True, is_wanted: Wanted = everything
+        self, node: str | None = None, *, may_create_pod: bool = True, only_archives: Wanted | None = None
     ) -> Survey:
         surveys = []
         # The objects come first, so that the helper pods of this search are not listed.
@@ -58,8 +58,8 @@ class SetLeftovers:
                 places = [*around_data(helper.place.data_dir), *named_places(self._named_paths(pod))]
                 run = partial(self._run, helper)
                 search = partial(find_files, pod, places, run, is_etcd_hidden=self._hides_etcd(helper, pod))
-                if pod in self._client.state().node_names:
-                    return search(is_wanted=is_wanted)
+                if only_archives or pod in self._client.state().node_names:
+                    return search(only_archives=only_archives)
 
                 survey = search()
                 # The PVC of a removed pod can be deleted, and only the known data is compared before that.
