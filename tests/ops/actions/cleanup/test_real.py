@@ -76,7 +76,9 @@ def test_archive_goes_only_if_selected_and_compared(session, tmp_path):
         session.prepare("cleanup")
     with pytest.raises(UsageError, match="no leftover matches '/etc'"):
         session.prepare("cleanup", None, {"remove": "/etc"})
-    assert_needs_consent(do(session, "cleanup", override=NAME, remove="archive"), "that the restore of")
+    # Without a revision bump, a new comparison can count the loss, and says more than the note.
+    loss = "that the restore of" if session.provider.data.can_bump("n1") else "has 1 revision that"
+    assert_needs_consent(do(session, "cleanup", override=NAME, remove="archive"), loss)
     assert len(listed(session, "archive")) == 2
 
     done(do(session, "cleanup", remove=archives[same].id))

@@ -181,7 +181,9 @@ def test_harmless_archive_is_compared_again_after_a_restore(tmp_path):
         assert stored_note(archive).proof is Proof.SAME_ENTRY
 
         done(do(session, "restore", override=NAME, snapshot=snapshot))
-        loses(do(session, "cleanup", remove=archive.id), "has writes that the cluster lacks")
+        # A revision bump hides the number of lost revisions.
+        writes = "writes" if provider.data.can_bump("n1") else "1 revision"
+        loses(do(session, "cleanup", remove=archive.id), f"has {writes} that the cluster lacks")
 
 
 @pytest.mark.slow
