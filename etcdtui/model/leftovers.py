@@ -356,7 +356,7 @@ def kind_of_name(area: Area, name: str) -> LeftoverKind | None:
 
 
 Wanted = Callable[[Leftover], bool]
-"""Selects leftovers by their kind and path, which saves measuring the others."""
+"""Selects archives by their node and path, which saves measuring the others."""
 
 
 def everything(_leftover: Leftover) -> bool:

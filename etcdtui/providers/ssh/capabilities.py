@@ -11,7 +11,6 @@ from typing import TYPE_CHECKING, Concatenate, ParamSpec, Protocol, TypeVar
 from etcdtui import paths
 from etcdtui.debug_log import suppress
 from etcdtui.errors import GuardRefused, NodeError, NodesLocked, ProviderError
-from etcdtui.model.leftovers import Leftover, Survey, Wanted
 from etcdtui.model.releases.versions import version_key
 from etcdtui.model.settings.setting import Changes, Setting
 from etcdtui.providers.capabilities import NewNode, Release
@@ -26,6 +25,7 @@ if TYPE_CHECKING:
     from etcdtui.etcd.api import EtcdWriter
     from etcdtui.etcd.salvage.scratch import ScratchEtcd
     from etcdtui.model.cluster import ClusterState
+    from etcdtui.model.leftovers import Leftover, Survey, Wanted
     from etcdtui.model.notes import Note
     from etcdtui.model.observed.mounts import NodeStorage
     from etcdtui.model.settings.member import MemberSettings
