@@ -11,7 +11,7 @@ import posixpath
 import shlex
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Mapping, Sequence
-from contextlib import AbstractContextManager
+from contextlib import AbstractContextManager, nullcontext
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
 from itertools import count
@@ -245,8 +245,13 @@ class NodeData(ABC):
         """Return the path at which the node reads a local snapshot."""
         return snapshot
 
+    def uploaded(self, snapshot: str) -> AbstractContextManager[None]:
+        """Keep a local snapshot at its `snapshot_path` within the block."""
+        del snapshot
+        return nullcontext()
+
     def run_staging(self, snapshot: str, restore: Callable[[], None]) -> None:
-        """Call `restore` while the snapshot is at its `snapshot_path`."""
+        """Prepare the node, and call `restore`, which fills `part`."""
         del snapshot
         restore()
 
@@ -423,9 +428,12 @@ class NodeData(ABC):
             if kept := self.delete_part(self.part):
                 raise self._error(kept, "stop using it, or move it elsewhere")
             timeout = restore_timeout(restore.snapshot)
-            if (output := self.call_tool(argv, timeout)).code:
+            with self.uploaded(restore.snapshot):
+                output = self.call_tool(argv, timeout)
+            if output.code:
                 self.delete_part(self.part)
                 raise self._error(f"{posixpath.basename(tool.path)}: {_reason(output)}")
+            # This flushes the whole file system, so the upload is deleted first.
             self.run(mark, timeout=timeout)
 
         def perform() -> str:

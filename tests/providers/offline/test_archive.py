@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import shlex
 from collections.abc import Callable, Sequence
+from contextlib import contextmanager
 from pathlib import Path
 from types import SimpleNamespace
 from unittest.mock import Mock
@@ -146,6 +147,23 @@ def test_restore_runs_the_reviewed_commands(
     assert held(data) == "" and not part.exists()
     assert set(operation.commands) <= set(node.sent)
     assert node.plan_restore(RESTORE).run().text == "n1: was already restored"
+
+
+@pytest.mark.usefixtures("tools")
+def test_upload_is_deleted_before_the_restored_data_is_flushed(tmp_path: Path) -> None:
+    node = Plain(tmp_path / "data")
+
+    @contextmanager
+    def uploaded(_snapshot):
+        node.sent.append("upload")
+        yield
+        node.sent.append("delete the upload")
+
+    node.uploaded = uploaded
+    operation = node.plan_stage_restore(RESTORE)
+    operation.run()
+    _, restore, flush = operation.commands
+    assert node.sent[-4:] == ["upload", restore, "delete the upload", flush]
 
 
 @pytest.mark.usefixtures("tools")

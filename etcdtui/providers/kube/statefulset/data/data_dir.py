@@ -197,9 +197,11 @@ class PodData(NodeData):
         del snapshot
         return FILE
 
-    def run_staging(self, snapshot: str, restore: Callable[[], None]) -> None:
+    @contextlib.contextmanager
+    def uploaded(self, snapshot: str) -> Iterator[None]:
+        """The copy is deleted with the helper pod."""
         self._pods.upload(self._helper, Path(snapshot), FILE)
-        restore()
+        yield
 
     def move_in_arguments(self, restore: Restore) -> tuple[str, ...]:
         member = member_id(restore.members[self.node].split(","), restore.token)

@@ -250,18 +250,22 @@ class HostData(RecoverableData):
         digest = hashlib.sha256(os.fsencode(f"{self.member_name} {snapshot}")).hexdigest()
         return f"{RECORDS}/snapshot-{digest[:16]}.db"
 
-    def run_staging(self, snapshot: str, restore: Callable[[], None]) -> None:
-        directory = self._directory
-        local = Path(snapshot)
-        if not directory.holds_member():
-            directory.create(self._configured, owner(self._files, read(self._host)))
+    @contextlib.contextmanager
+    def uploaded(self, snapshot: str) -> Iterator[None]:
         # The restore tool verifies the SHA-256 at the end of the snapshot.
-        self._files.send(local, upload := self._files.in_home(self._upload_name(snapshot)))
+        self._files.send(Path(snapshot), upload := self._files.in_home(self._upload_name(snapshot)))
         try:
-            restore()
+            yield
         finally:
             with suppress(ProviderError):
                 self._host.shell.run(["rm", "-f", "--", upload])
+
+    def run_staging(self, snapshot: str, restore: Callable[[], None]) -> None:
+        del snapshot
+        directory = self._directory
+        if not directory.holds_member():
+            directory.create(self._configured, owner(self._files, read(self._host)))
+        restore()
         staged = self.files_in(self.part)
         directory.staged = staged.list(), inspect(self.node, staged)
 
