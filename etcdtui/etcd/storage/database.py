@@ -114,6 +114,8 @@ DAMAGED = (ValueError, IndexError, AttributeError, OverflowError, RecursionError
 MAX_DATABASE_BYTES = 256 << 30
 MAX_PAGE_BYTES = 256 << 20
 """Limit for a page with its overflow pages. A page has at most four large values."""
+_META_OFFSETS = (0, *(1 << power for power in range(9, 17)))
+"""The first meta page, and the second one for each possible page size."""
 _READ_AHEAD_AT = (2, 4, 8, 16, 32, 64)
 """After this many children of a branch page, as many again are fetched. A short walk reads nothing ahead."""
 _FOREIGN_PAGE = "a page of the database belongs to another bucket"
@@ -297,7 +299,8 @@ def read_root(file: File) -> tuple[Tree, int]:
     bbolt alternates between two meta pages. The valid one with the higher transaction ID counts.
     """
     metas = []
-    for at in (0, *(1 << power for power in range(9, 17))):
+    file.read_ahead(_META_OFFSETS)
+    for at in _META_OFFSETS:
         head = file.read(at, 80) if at + 80 <= file.size else b"\0" * 80
         magic, _, page_size, _, root, _, _, pages, number, digest = struct.unpack_from(
             "<IIIIQQQQQQ", head, 16

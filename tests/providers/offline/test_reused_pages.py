@@ -4,12 +4,13 @@ from __future__ import annotations
 
 import json
 import os
+from functools import partial
 from unittest import mock
 
 import pytest
 
 from etcdtui.errors import NodeError
-from etcdtui.etcd.storage.database import BLOCK, bucket_items, local_file, read_file, read_root
+from etcdtui.etcd.storage.database import BLOCK, File, bucket_items, local_file, read_file, read_root
 from etcdtui.providers.offline.data_dir import DATABASE, LocalFiles
 from etcdtui.providers.offline.recent_writes import read_copy
 from tests.support.etcd import running
@@ -71,6 +72,13 @@ def test_unchanged_database_is_read(data_dir):
     copy = read_copy("n1", LocalFiles(data_dir), ())
     assert (copy.data.members, copy.sample.writes[0].key) == (1, b"key-%d" % (KEYS - 1))
     assert copy.data.revision == copy.sample.writes[0].revision > 1
+
+
+def test_meta_pages_take_one_round_trip(data_dir):
+    files = LocalFiles(data_dir)
+    read = mock.Mock(wraps=partial(files.read, DATABASE))
+    read_root(File(read, DATABASE, files.list()[DATABASE][0]))
+    assert read.call_count == 1
 
 
 def test_sample_behind_large_transactions_takes_few_round_trips(tmp_path):
