@@ -45,9 +45,10 @@ class LocalLeftovers:
             places += around_data(data.data_dir)
             # Data on another disk is archived there.
             places += (Place(Area.LOCAL_ARCHIVES, data.data_dir, joint) for joint in "./")
-            settings = data.member_settings()
-            places += (Place(Area.CONFIGURATION, settings.get(name), ".") for name in FILE_KINDS)
-            places += named_places(self._named_paths(spec.name))
+            if only_archives is None:
+                settings = data.member_settings()
+                places += (Place(Area.CONFIGURATION, settings.get(name), ".") for name in FILE_KINDS)
+                places += named_places(self._named_paths(spec.name))
 
         def is_selected(leftover: Leftover) -> bool:
             named = self._with_node(leftover)
