@@ -85,9 +85,9 @@ def written_by(spec: ClusterSpec, node: NodeSpec, directory: Path) -> str:
     return spec.etcd_version if (directory / node.data_dir).exists() else ""
 
 
-def cluster_version(client_url: str) -> str:
+def cluster_version(client_url: str, timeout: float = _VERSION_TIMEOUT) -> str:
     """Return the cluster version that a member reports; empty if it does not respond."""
-    connection = http.client.HTTPConnection("127.0.0.1", port_of(client_url), timeout=_VERSION_TIMEOUT)
+    connection = http.client.HTTPConnection("127.0.0.1", port_of(client_url), timeout=timeout)
     try:
         connection.request("GET", "/version")
         answer = read_json(connection.getresponse().read(MAX_JSON_LENGTH))
@@ -96,6 +96,15 @@ def cluster_version(client_url: str) -> str:
         return ""
     finally:
         connection.close()
+
+
+def _early_exit_code(child: subprocess.Popen[bytes], client_url: str, deadline: float) -> int | None:
+    """Return None if etcd still runs when it responds, which it does only after it has joined its cluster."""
+    while child.poll() is None and (left := deadline - time.monotonic()) > 0:
+        if cluster_version(client_url, left):
+            break
+        time.sleep(0.01)
+    return child.poll()
 
 
 DIRECTORY_LOCK_TIMEOUT = 10.0
@@ -317,15 +326,13 @@ class LocalCluster:
             result.children[name] = child
 
     def ended_early(self, started: Started, within: float) -> dict[str, NodeError]:
-        """Wait up to `within` seconds in total, and return an error for each node that has exited."""
+        """Wait until the nodes serve, at most `within` seconds. Return an error for each that has exited."""
         deadline = time.monotonic() + within
         errors = {}
         for name, child in started.children.items():
-            try:
-                code = child.wait(max(0.0, deadline - time.monotonic()))
-            except subprocess.TimeoutExpired:
-                continue
             node = self.node(name)
+            if (code := _early_exit_code(child, node.spec.client_url, deadline)) is None:
+                continue
             run = node.run()
             reason = logs.reason_for_exit(node.log, run.log_offset if run else 0)
             errors[name] = NodeError(f"{name}: etcd {describe_exit(code, reason)}", f"its log is {node.log}")

@@ -170,7 +170,7 @@ class LocalProvider(Provider, Observer):
         start. Otherwise it starts as many nodes as it can and adds the errors to `notes`.
 
         Args:
-            settle: total time in seconds to wait for nodes that exit immediately.
+            settle: total time in seconds to wait for each node to serve, or to exit immediately.
 
         Raises ProviderError if no etcd is installed, or if a node of a fully stopped cluster cannot start.
         """

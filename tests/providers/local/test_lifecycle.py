@@ -23,6 +23,7 @@ from etcdtui.model.cluster import RunState
 from etcdtui.model.monitoring.log_line import stamp_of
 from etcdtui.providers.base import HasNodes, Provider, StartStop
 from etcdtui.providers.local import node as local_node
+from etcdtui.providers.local.cluster import cluster_version
 from etcdtui.providers.local.demo import attach_demo, open_demo
 from etcdtui.providers.local.ports import is_taken, port_of
 from etcdtui.providers.offline.data_dir import Gap
@@ -359,6 +360,25 @@ def test_bad_flag_is_reported_with_the_etcd_error(tmp_path: Path, version: str) 
         with pytest.raises(NodeError, match=rf"^n1: etcd exited with \d: .*{words}.*its log is"):
             open_demo(root, nodes=1, binary=etcd(version), options=[flag], settle=EXIT_TIMEOUT)
         assert left_over(root) == []
+
+
+@pytest.mark.parametrize("version", OLD_TOO)
+def test_watch_for_an_early_exit_ends_when_the_nodes_serve(tmp_path: Path, version: str) -> None:
+    with demo(tmp_path, version=version, launch=False) as provider:
+        provider.launch(settle=24 * 3600)
+        assert all(cluster_version(url) for url in provider.seeds())
+
+
+@pytest.mark.parametrize("version", OLD_TOO)
+def test_node_that_listens_and_then_learns_of_its_removal_is_reported(tmp_path: Path, version: str) -> None:
+    with demo(tmp_path, version=version) as provider:
+        wait_healthy(provider)
+        provider.stop_node("n3", 10)
+        members = json.loads(etcdctl(provider, "member", "list", "-w=json"))["members"]
+        etcdctl(provider, "member", "remove", *(f"{m['ID']:x}" for m in members if m["name"] == "n3"))
+
+        with pytest.raises(NodeError, match=r"^n3: etcd exited with \d: .*removed"):
+            provider.launch(EXIT_TIMEOUT)
 
 
 def test_missing_binary_is_reported(tmp_path: Path) -> None:
