@@ -26,6 +26,8 @@ from tests.support.tools import etcd as binary
 THIS = Path(__file__).parent.parent
 RESTORE_SIZE = int(os.environ.get("BENCH_RESTORE", "50")) * 1_000_000
 """Small by default, so that etcdtui's own share of the time is large."""
+RESTORE_ROUNDS = 15
+"""Each of the three members exits at once or after 1 s, at random, so a few rounds say little."""
 
 
 class Comparison:
@@ -84,18 +86,19 @@ def compare_ssh(both: Comparison) -> None:
 
 
 def compare_scale(both: Comparison) -> None:
-    directory = both.root / "demo"
+    """Each run has a new cluster. An older one sends raft snapshots, which delay a join by 7 s at random."""
 
     def there_and_back() -> float:
-        time.sleep(scale.SETTLE_TIME)
+        directory = Path(tempfile.mkdtemp(dir=both.root)) / "demo"
         target = ("--local", "--dir", directory, "--yes")
-        return sum(seconds(command, *ETCDTUI, "scale", voters, *target) for voters in (5, 3))
+        try:
+            with contextlib.closing(open_demo(directory, nodes=3, binary=binary())):
+                time.sleep(scale.SETTLE_TIME)
+                return sum(seconds(command, *ETCDTUI, "scale", voters, *target) for voters in (5, 3))
+        finally:
+            command(*ETCDTUI, "demo", "--stop", "--dir", directory)
 
-    try:
-        with contextlib.closing(open_demo(directory, nodes=3, binary=binary())):
-            both.measure("scale from 3 to 5 to 3 members", "s", there_and_back, 3)
-    finally:
-        command(*ETCDTUI, "demo", "--stop", "--dir", directory)
+    both.measure("scale from 3 to 5 to 3 members", "s", there_and_back, 7)
 
 
 def compare_restore(both: Comparison) -> None:
@@ -108,8 +111,13 @@ def compare_restore(both: Comparison) -> None:
         cluster.restore_with_script()
         gaps: dict[Path, list[float]] = {checkout: [] for checkout in both.checkouts}
         work = f"restore {snapshot.size_of(file)} on 3 SSH hosts"
-        both.measure(work, "s", lambda: cluster.under_writes(cluster.restore, gaps[Path.cwd()]), 4)
-        report("its time without writes", "s", *gaps.values())
+
+        def under_writes() -> float:
+            return cluster.under_writes(cluster.restore, gaps[Path.cwd()])
+
+        both.measure(work, "s", under_writes, RESTORE_ROUNDS)
+        after_warm_up = (samples[-RESTORE_ROUNDS:] for samples in gaps.values())
+        report("its time without writes", "s", *after_warm_up)
 
 
 PARTS = {
