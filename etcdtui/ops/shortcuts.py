@@ -5,8 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable
 from typing import TYPE_CHECKING, Any, NamedTuple
 
-from etcdtui.providers.base import Provider
-from etcdtui.providers.capabilities import is_managed
+from etcdtui.providers.base import Provider, is_managed
 
 if TYPE_CHECKING:
     from etcdtui.ops.engine.action import Action

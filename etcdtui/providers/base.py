@@ -136,6 +136,10 @@ class ReadOnlyProvider(Provider):
 _BOOTTIME = getattr(time, "CLOCK_BOOTTIME", time.CLOCK_MONOTONIC)
 
 
+def is_managed(provider: Provider) -> bool:
+    return None not in (provider.lifecycle, provider.provisioning, provider.data, provider.settings)
+
+
 def boottime() -> float:
     """Return a monotonic time in seconds that keeps advancing while this machine is suspended.
 

@@ -6,6 +6,7 @@ from typing import Protocol, TypeVar
 
 from etcdtui.errors import NotOffered
 from etcdtui.providers.base import Provider
+from etcdtui.providers.base import is_managed as is_managed
 from etcdtui.providers.parts.hosts import ControlPlanes, HostAccess
 from etcdtui.providers.parts.nodes import Data, Lifecycle, OfflineTools, Provisioning, Settings
 from etcdtui.providers.parts.nodes import NewNode as NewNode
@@ -51,10 +52,6 @@ def on_hosts(provider: Provider) -> HostAccess:
     if provider.host_access is None:
         raise NotOffered(f"{provider.name}: only available for hosts that are reached over SSH")
     return provider.host_access
-
-
-def is_managed(provider: Provider) -> bool:
-    return None not in (provider.lifecycle, provider.provisioning, provider.data, provider.settings)
 
 
 def has_hosts(provider: Provider) -> bool:

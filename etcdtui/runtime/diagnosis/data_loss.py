@@ -14,7 +14,6 @@ from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError, NotPermitted
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.model.cluster import ClusterState, DataLoss, EndpointRow, Route, RunState
-from etcdtui.model.copies import Side
 from etcdtui.model.unknown import Unknown, split
 from etcdtui.providers.base import UNATTENDED, Provider
 from etcdtui.runtime.diagnosis import held_before
@@ -25,6 +24,7 @@ from etcdtui.runtime.worker import Worker
 from etcdtui.tasks import Tasks, run_all
 
 if TYPE_CHECKING:
+    from etcdtui.model.copies import Side
     from etcdtui.providers.offline.data_dir import StoredData
 
 CHECK_INTERVAL = 300.0

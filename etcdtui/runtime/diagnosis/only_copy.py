@@ -11,12 +11,12 @@ from dataclasses import dataclass, field
 from typing import TYPE_CHECKING
 
 from etcdtui.model.cluster import ClusterState, DataLoss, EndpointRow, EndpointStatus
-from etcdtui.model.copies import OwnWrites, Proof, Side
 from etcdtui.model.state.quorum import quorum_of
 from etcdtui.model.unknown import Unknown
 from etcdtui.runtime.diagnosis.held_before import HeldBefore
 
 if TYPE_CHECKING:
+    from etcdtui.model.copies import Side
     from etcdtui.providers.offline.data_dir import StoredData
 
 
@@ -123,6 +123,9 @@ class Evidence:
         return keepers
 
     def _keeps_writes(self, name: str, row: EndpointRow, data: StoredData) -> bool:
+        # Imported late, because the first frame reads no data directory.
+        from etcdtui.model.copies import OwnWrites, Proof
+
         writes = self.compared.get(name)
         if isinstance(writes, Proof):
             return False
