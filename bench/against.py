@@ -8,7 +8,9 @@ from __future__ import annotations
 
 import argparse
 import contextlib
+import math
 import os
+import statistics
 import sys
 import tempfile
 import time
@@ -53,8 +55,13 @@ class Comparison:
 
 
 def report(work: str, unit: str, ours: list[float], theirs: list[float]) -> None:
+    """Print the medians and their ratio, and the mean difference of the rounds ± two standard errors."""
     rounds, this, other = medians(ours, theirs)
-    print(f"| {work} | {this:.4g} {unit} | {other:.4g} {unit} | {this / other:.2f} | {rounds} |", flush=True)
+    differences = [one - another for one, another in zip(ours, theirs, strict=True)]
+    noise = 2 * statistics.stdev(differences) / math.sqrt(rounds)
+    difference = f"{statistics.mean(differences):+.3g} ± {noise:.2g} {unit}"
+    figures = f"{this:.4g} {unit} | {other:.4g} {unit} | {this / other:.2f} | {difference}"
+    print(f"| {work} | {figures} | {rounds} |", flush=True)
 
 
 def compare_status(both: Comparison) -> None:
