@@ -98,12 +98,13 @@ def compare_scale(both: Comparison) -> None:
     def there_and_back() -> float:
         directory = Path(tempfile.mkdtemp(dir=both.root)) / "demo"
         target = ("--local", "--dir", directory, "--yes")
+        demo = open_demo(directory, nodes=3, binary=binary())
         try:
-            with contextlib.closing(open_demo(directory, nodes=3, binary=binary())):
-                time.sleep(scale.SETTLE_TIME)
-                return sum(seconds(command, *ETCDTUI, "scale", voters, *target) for voters in (5, 3))
+            time.sleep(scale.SETTLE_TIME)
+            return sum(seconds(command, *ETCDTUI, "scale", voters, *target) for voters in (5, 3))
         finally:
-            command(*ETCDTUI, "demo", "--stop", "--dir", directory)
+            # Only their parent can reap the members. As zombies, they would slow the probes of later parts.
+            demo.shutdown(everything=True)
 
     both.measure("scale from 3 to 5 to 3 members", "s", there_and_back, 7)
 
