@@ -197,7 +197,7 @@ RULES = (
          alert_after=0),
     Rule("damaged data",
          "a member exited because its WAL or database is damaged",
-         "Power or the disk failed during a write. Restarting the member does not help.",
+         "Power or the disk may have failed during a write. Restarting the member does not help.",
          "op-guide/recovery/",
          Trait.DATA_GONE | Trait.GUESS, needs_quorum=True,
          alert_after=0),
