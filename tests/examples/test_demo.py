@@ -40,6 +40,7 @@ def test_demos_that_keep_running(shell):
     with stopped_afterwards(shell.cli.demo) as demo:
         shell.console("etcdtui demo", on_quit="k")
         demo.assert_serves(kept="")
+        assert "3 of 3 voters healthy" in shell.run("etcdtui status demo")
         shell.run("etcdtui demo --stop")
         assert all(map(demo.is_down, demo.urls()))
 
