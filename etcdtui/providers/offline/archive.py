@@ -424,11 +424,11 @@ class NodeData(ABC):
         mark = self.script(_MARK, self.part, restore.token, tool.label)
 
         def run_tool() -> None:
-            # An interrupted restore may have left files.
-            if kept := self.delete_part(self.part):
-                raise self._error(kept, "stop using it, or move it elsewhere")
             timeout = restore_timeout(restore.snapshot)
             with self.uploaded(restore.snapshot):
+                # An interrupted restore may have left files, and its tool may have run during the upload.
+                if kept := self.delete_part(self.part):
+                    raise self._error(kept, "stop using it, or move it elsewhere")
                 output = self.call_tool(argv, timeout)
             if output.code:
                 self.delete_part(self.part)

@@ -162,8 +162,8 @@ def test_upload_is_deleted_before_the_restored_data_is_flushed(tmp_path: Path) -
     node.uploaded = uploaded
     operation = node.plan_stage_restore(RESTORE)
     operation.run()
-    _, restore, flush = operation.commands
-    assert node.sent[-4:] == ["upload", restore, "delete the upload", flush]
+    clear, restore, flush = operation.commands
+    assert node.sent[-5:] == ["upload", clear, restore, "delete the upload", flush]
 
 
 @pytest.mark.usefixtures("tools")
