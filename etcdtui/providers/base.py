@@ -133,11 +133,11 @@ class ReadOnlyProvider(Provider):
         self._whole.close()
 
 
-_BOOTTIME = getattr(time, "CLOCK_BOOTTIME", time.CLOCK_MONOTONIC)
-
-
 def is_managed(provider: Provider) -> bool:
     return None not in (provider.lifecycle, provider.provisioning, provider.data, provider.settings)
+
+
+_BOOTTIME = getattr(time, "CLOCK_BOOTTIME", time.CLOCK_MONOTONIC)
 
 
 def boottime() -> float:
