@@ -325,6 +325,7 @@ class KubePods(PodLogs, Provider):
         if self._credentials is None:
             self._read_password()
         pod, port = self.pod_of(url)
+        self._state.require_own_port(port)
         if self._reader.lacking and self._client_tls() is None and is_tls(url):
             raise ProviderError(
                 self._reader.lacking, "request that permission, or give the certificate as files"

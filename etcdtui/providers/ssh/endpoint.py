@@ -118,8 +118,8 @@ class Hosts(Protocol):
     def profile(self) -> SshProfile:
         """The profile. Its TLS files may be paths on the hosts."""
 
-    def host_for(self, url: str) -> EtcdHost:
-        """Return the host that serves a URL."""
+    def host_for(self, url: str, *, may_guess: bool = False) -> EtcdHost:
+        """Return the host that serves a URL. Without `may_guess`, raise if the URL is only a guess."""
 
     def client_tls(self, host: EtcdHost) -> ClientTls | None:
         """Return the profile's local TLS files, or the TLS files on the host."""
@@ -211,8 +211,14 @@ class TunneledEndpoint:
     def _guarded(self, name: str, *, reading: bool) -> Callable[..., Any]:
         def call(*args: Any, **kwargs: Any) -> Any:
             with _connection_lost():
-                host = self._provider.host_for(self.target.url)
-                return self._call(host, name, args, kwargs, reading)
+                host = self._provider.host_for(self.target.url, may_guess=name == "status")
+                is_early = not host.probed
+                try:
+                    return self._call(host, name, args, kwargs, reading)
+                finally:
+                    if is_early:
+                        # The status is read beside the first probe. The answer may be from another cluster.
+                        self._provider.host_for(self.target.url)
 
         return call
 

@@ -17,7 +17,15 @@ from urllib.parse import urlsplit
 from etcdtui.config.profiles import TlsPaths
 from etcdtui.config.remote import HostTls, SshHost, SshProfile, this_host_name
 from etcdtui.debug_log import suppress
-from etcdtui.errors import EtcdtuiError, NodeError, NoHostAnswers, NotYet, ProviderError, UsageError
+from etcdtui.errors import (
+    EtcdtuiError,
+    NodeError,
+    NoHostAnswers,
+    NotYet,
+    ProviderError,
+    Unreachable,
+    UsageError,
+)
 from etcdtui.etcd.access import ClientTls, Credentials, Login
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.cluster import DEFAULT_TIMEOUT, ClusterState, Member, Node, RunState
@@ -95,6 +103,8 @@ class SshProvider(Provider, LoggedIn):
         self._on_change: Callable[[], None] = lambda: None
         self._directory: Path | None = None
         self._forbidden: set[HostId] = set()
+        self._listed_urls: frozenset[str] = frozenset()
+        """The client URLs in the cluster's member list."""
         self.notes: tuple[str, ...] = ()
 
         self.observer = self
@@ -371,6 +381,7 @@ class SshProvider(Provider, LoggedIn):
             self._on_change()
 
     def discover(self, members: Sequence[Member]) -> None:
+        self._listed_urls = frozenset(url for member in members for url in member.client_urls)
         self._inventory.learn(members)
 
     def nodes(self) -> tuple[Node, ...]:
@@ -446,13 +457,24 @@ class SshProvider(Provider, LoggedIn):
         distinct = tuple(url for url in host_urls if not is_loopback(url))
         return distinct or host_urls or self._inventory.member_urls.get(host.id) or (self._default_url(host),)
 
-    def host_for(self, url: str) -> EtcdHost:
-        """Return the host for a URL: the host named in it, else a host that advertises it, else any host."""
+    def host_for(self, url: str, *, may_guess: bool = False) -> EtcdHost:
+        """Return the host for a URL: the host named in it, else a host that advertises it, else any host.
+
+        Raises ProviderError if the URL is a guess that its host has not confirmed.
+
+        Args:
+            may_guess: the caller only reads, and asks again before it uses the answer.
+        """
         hosts = self.hosts()
         named = [host for host in hosts.values() if _is_at(host, url)]
         serving = [host for host in hosts.values() if url in (*host.own_urls(), *host.etcd.client_urls)]
         # Trust the hostname over a host's own claim. Hosts that share an address are distinguished by port.
         for host in [host for host in named if host in serving] or named or serving:
+            is_guess = host not in serving and url == self._default_url(host) and not self._is_listed(url)
+            # Without local TLS files, a request needs the probe anyway.
+            if is_guess and (host.probed or not (may_guess and self._tls)):
+                self._confirm_default_url(host)
+
             is_remote = self._inventory.local is not None and not host.connection.is_local
             if is_remote and (host.probe_failed or url in self._inventory.peer_seeds):
                 # etcd may still serve on a host whose sshd is down.
@@ -460,28 +482,35 @@ class SshProvider(Provider, LoggedIn):
             if not host.probed and url in self._inventory.member_urls.get(host.id, ()):
                 # The login to a discovered host may never succeed. Until it does, the seed is the way in.
                 return next(iter(hosts.values()))
-            if host not in serving and not host.probed and url == self._default_url(host) and not self._tls:
-                self._verify_default_url(host)
-            is_guess = url == self._default_url(host) and url not in self._urls(host) and host not in serving
-            is_listed = any(url in member.client_urls for member in self._inventory.members)
-            if (host.container or host.etcd.container) and is_guess and not is_listed:
-                # Another project may have published that port.
-                raise NotYet(f"etcd on {host.name} serves at {', '.join(self._urls(host))}")
             return host
         up = [host for host in hosts.values() if host.connection.status is Status.UP]
         return up[0] if up else next(iter(hosts.values()))
 
-    def _verify_default_url(self, host: EtcdHost) -> None:
-        """Probe a host to confirm its guessed default URL.
+    def _is_listed(self, url: str) -> bool:
+        """Return whether a URL comes from the cluster's member list, or from a member's settings."""
+        inventory = self._inventory
+        discovered = (listed for urls in inventory.member_urls.values() for listed in urls)
+        return url in (*self._listed_urls, *discovered, *inventory.peer_seeds)
 
-        Raises NotYet if the probe has not finished or the guess was wrong, and ProviderError if it failed.
+    def _confirm_default_url(self, host: EtcdHost) -> None:
+        """Raise unless the host's probe shows that no other etcd can have the default URL.
+
+        Another cluster often shares the hosts and the CA, such as the one for Kubernetes events.
         """
-        host.connection.wait(1.0)
-        host.wait_for_next(1.0)
+        if not host.probed:
+            host.connection.wait(1.0)
+            host.wait_for_next(1.0)
         if why := host.unprobed():
             raise why
         if self._default_url(host) not in self._urls(host):
             raise NotYet(f"etcd on {host.name} serves at {', '.join(self._urls(host))}")
+        if host.own_urls() or not host.may_run_another_etcd:
+            return
+
+        if host.latest.run_state.has_ended:
+            raise Unreachable(f"etcd is not running on {host.name}")
+        hint = "enter the sudo password in a terminal, or log in with an account that has sudo"
+        raise ProviderError(f"{host.name}: etcd's URLs are unknown, and another etcd may run there", hint)
 
     def client_tls(self, host: EtcdHost) -> ClientTls | None:
         if self._tls is not None:

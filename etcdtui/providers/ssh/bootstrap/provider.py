@@ -26,7 +26,6 @@ from etcdtui.model.bootstrap.plan import (
     problems,
     sentence,
 )
-from etcdtui.model.cluster import Member
 from etcdtui.model.notes import StepResult, warning
 from etcdtui.model.settings import etcd_config
 from etcdtui.model.text import sanitize
@@ -86,8 +85,6 @@ class SshBootstrapProvider(SshProvider):
         self._store = PkiStore(home / "pki" / profile.name, profile.name)
         self._downloads = home / "releases"
         self._additional_urls: dict[str, None] = {}
-        self._listed_urls: frozenset[str] = frozenset()
-        """The client URLs of the last member list."""
         self.replan(profile.bootstrap)
         self.provisioning, self.host_access, self.bootstrap = _Provisioning(self), _HostAccess(self), self
 
@@ -103,10 +100,6 @@ class SshBootstrapProvider(SshProvider):
         """Return the data directory of each host, falling back to the planned one before the bootstrap."""
         planned = {name: etcd_config.data_dir(self.boot, member) for name, member in self._members.items()}
         return {host: known or planned.get(host.name, "") for host, known in super().data_dirs().items()}
-
-    def discover(self, members: Sequence[Member]) -> None:
-        super().discover(members)
-        self._listed_urls = frozenset(url for member in members for url in member.client_urls)
 
     def seeds(self) -> tuple[str, ...]:
         """Return the client URLs from the member table and the URLs that the hosts advertise."""
@@ -124,10 +117,10 @@ class SshBootstrapProvider(SshProvider):
         member = self._members.get(host.name)
         return etcd_config.client_url(self.boot, member) if member else super()._default_url(host)
 
-    def host_for(self, url: str) -> EtcdHost:
+    def host_for(self, url: str, *, may_guess: bool = False) -> EtcdHost:
         """Return the host that serves a URL. The member table takes precedence over detected URLs."""
         name = self._planned_host_for(url)
-        return self.host(name) if name else super().host_for(url)
+        return self.host(name) if name else super().host_for(url, may_guess=may_guess)
 
     def _planned_host_for(self, url: str) -> str:
         """Return the name of the host with this client URL in the member table, or an empty string."""

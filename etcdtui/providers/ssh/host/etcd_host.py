@@ -22,7 +22,7 @@ from etcdtui.providers.ssh.connection.commands.shell import Shell
 from etcdtui.providers.ssh.connection.connection import Connection
 from etcdtui.providers.ssh.connection.hints import Hints
 from etcdtui.providers.ssh.host.data.records import HostRecords
-from etcdtui.providers.ssh.host.detect.detection import ServiceSettings
+from etcdtui.providers.ssh.host.detect.detection import ServiceSettings, is_configured
 from etcdtui.providers.ssh.host.detect.probe import ProbeResult
 from etcdtui.providers.ssh.host.detect.status import (
     describe,
@@ -158,6 +158,15 @@ class EtcdHost(Host):
         if (report := self._report).has_failed and report.node.detail:
             return ProviderError(report.node.detail)
         return NotYet(f"detecting how etcd is run on {self.name}")
+
+    @property
+    def may_run_another_etcd(self) -> bool:
+        """Whether the profile selects one etcd here, and the last probe has not shown it to be alone."""
+        probe = self.detection.probe
+        if probe is None or not is_configured(self.configured):
+            return False
+        others = {process.pid for process in (*probe.processes, *probe.strangers)} - {self.probed_pid}
+        return bool(others) or probe.hides_processes
 
     def reveal_address(self) -> bool:
         """Ask for the sudo password if only root can find out where etcd listens. True if it was entered."""

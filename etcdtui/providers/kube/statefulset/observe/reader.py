@@ -358,5 +358,6 @@ def _with_config(etcd: EtcdSet, config: Mapping[str, str]) -> EtcdSet:
         etcd,
         tls=etcd.tls or secure,
         client_port=port_in(urls["client"]) or etcd.client_port,
+        is_port_guessed=etcd.is_port_guessed and not port_in(urls["client"]),
         peer_port=port_in(urls["peer"]) or etcd.peer_port,
     )

@@ -136,7 +136,7 @@ def _image_name(container: Json) -> str:
 
 
 def ports_of(container: Json) -> dict[str, int]:
-    """Return the client and peer ports from the listen URLs, or else from their usual names or numbers."""
+    """Return the client and peer ports from the listen URLs, the container's ports or the advertised URL."""
     urls = {kind: options(container, f"listen-{kind}-urls") for kind in ("client", "peer")}
     ports = {kind: port for kind, texts in urls.items() if (port := port_in(",".join(texts)))}
     for port in container.get("ports") or ():
@@ -146,7 +146,16 @@ def ports_of(container: Json) -> dict[str, int]:
             ports.setdefault("client", number)
         elif number == PEER or "peer" in name or "server" in name:
             ports.setdefault("peer", number)
+    if advertised := port_in(",".join(options(container, "advertise-client-urls"))):
+        ports.setdefault("client", advertised)
     return ports
+
+
+def has_second_etcd(pod_spec: Json) -> bool:
+    containers = pod_spec.get("containers") or []
+    first = etcd_container(containers)
+    others = (container for container in containers if container is not first)
+    return any(command_name_of(other) == "etcd" and etcd_container([other]) for other in others)
 
 
 def port_in(urls: str) -> int:

@@ -26,6 +26,7 @@ from etcdtui.providers.kube.statefulset.observe.resources import (
     Json,
     Mount,
     container_of,
+    has_second_etcd,
     has_tls,
     mounts_of,
     options,
@@ -83,6 +84,11 @@ class EtcdSet:
     template: Json
     """The etcd container from the pod template."""
     client_port: int
+    is_port_guessed: bool
+    """Whether nothing that was read names `client_port`."""
+    has_second_etcd: bool
+    """Whether another container of the pod runs an etcd server."""
+    has_host_network: bool
     peer_port: int
     tls: bool
     """Whether the client URLs on etcd's command line use TLS."""
@@ -288,6 +294,9 @@ def read_set(data: Json, files: Files | None = None, kubectl: Kubectl = CURRENT_
         image=container.get("image", ""),
         template=container_of(data),
         client_port=ports.get("client", CLIENT),
+        is_port_guessed="client" not in ports,
+        has_second_etcd=has_second_etcd(pod),
+        has_host_network=bool(pod.get("hostNetwork")),
         peer_port=ports.get("peer", PEER),
         tls=has_tls(container),
         scripted=at_start or at_end,

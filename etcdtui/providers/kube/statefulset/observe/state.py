@@ -259,6 +259,18 @@ class StatefulSetState:
         if self.unread_files is not None:
             raise self._unread_error("ConfigMaps", self.unread_files)
 
+    def require_own_port(self, port: int) -> None:
+        """Raise ProviderError if a client port is only a guess, and another etcd may have it."""
+        etcd = self.etcd
+        if not etcd.is_port_guessed or port != etcd.client_port:
+            return
+
+        if etcd.has_second_etcd or etcd.has_host_network:
+            self.require_files()
+        if etcd.has_second_etcd:
+            problem = f"{etcd.name}: its pods run two etcd servers, and the client port is unknown"
+            raise ProviderError(problem, f"name it `client` in the ports of the container {etcd.container}")
+
     def _unread_error(self, what: str, unknown: Unknown) -> ProviderError:
         text = f"{self.etcd.name}: its {what} could not be read: {unknown.reason}"
         return ProviderError(text, "check your permissions, or try again")
