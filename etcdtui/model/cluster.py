@@ -348,6 +348,8 @@ class Node:
     """How often systemd has restarted the unit after a failure, since it was last started by a command."""
     restarted_by: str = ""
     """The service manager that starts etcd again after a kill; empty if none is known to."""
+    is_stopping: bool = False
+    """Whether its service manager is ending etcd, which may respond until its last moment."""
 
     @property
     def host(self) -> str:

@@ -67,6 +67,8 @@ class Trait(Flag):
     """Takes the data of a former member out of service. The data must belong to that member."""
 
     # -- resuming, undoing and reporting
+    SHOWS_EFFECT = auto()
+    """Its verification passes only if its work is done. Any other interrupted step is repeated."""
     NOTHING_TO_UNDO = auto()
     """Needs a lock, but leaves nothing to undo."""
     AUXILIARY = auto()
@@ -79,6 +81,8 @@ class Trait(Flag):
     """Refuses once its step has taken effect, so it is dropped when the step is repeated."""
     NO_LONGER_LISTED = auto()
     """The steps of earlier releases list it with its answer. That is dropped on loading, and asked again."""
+    NEEDS_OTHER_VOTERS = auto()
+    """Its step takes a voter away, so the others are polled just before it."""
     AWAITS_JOIN = auto()
     """Waits for a node that was started as a new member."""
 

@@ -12,6 +12,7 @@ class Wait(StepArgs, frozen=True):
 
     verb = "wait"
     lock = Lock.NONE
+    traits = Trait.SHOWS_EFFECT
 
 
 class RepeatClosingCheck(StepArgs, frozen=True):
@@ -102,9 +103,14 @@ class OnlyControlPlane(CheckArgs, frozen=True):
 # -- verifications -------------------------------------------------------------------------
 
 
-class HasQuorum(CheckArgs, frozen=True):
+class Serving(CheckArgs, frozen=True, omit_defaults=True):
+    started: tuple[str, ...] = ()
+    """The nodes that the plan has started. None of them may run a cluster of its own."""
+
+
+class HasQuorum(Serving, frozen=True):
     check = "quorum"
 
 
-class ClusterHealthy(CheckArgs, frozen=True):
+class ClusterHealthy(Serving, frozen=True):
     check = "cluster-healthy"

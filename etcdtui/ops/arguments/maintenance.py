@@ -29,6 +29,7 @@ class Defragment(StepArgs, frozen=True):
 class DisarmAlarm(StepArgs, frozen=True):
     verb = "alarm.disarm"
     lock = Lock.CLUSTER
+    traits = Trait.SHOWS_EFFECT
     kind: str
 
 

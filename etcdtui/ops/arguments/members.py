@@ -44,29 +44,35 @@ class OnNode(Arguments, frozen=True):
 class AddMember(OfMember, StepArgs, frozen=True, kw_only=True):
     verb = "member.add"
     lock = Lock.CLUSTER
-    traits = Trait.JOINS | Trait.CHANGES_MEMBERS
+    traits = Trait.JOINS | Trait.CHANGES_MEMBERS | Trait.SHOWS_EFFECT
     learner: bool
 
 
 class PromoteMember(OfMember, StepArgs, frozen=True):
     verb = "member.promote"
     lock = Lock.CLUSTER
-    traits = Trait.CHANGES_MEMBERS
+    traits = Trait.CHANGES_MEMBERS | Trait.SHOWS_EFFECT
 
 
 class RemoveMember(OfMember, StepArgs, frozen=True):
     verb = "member.remove"
     lock = Lock.CLUSTER
-    traits = Trait.STOPS | Trait.CHANGES_MEMBERS
+    traits = Trait.STOPS | Trait.CHANGES_MEMBERS | Trait.SHOWS_EFFECT
     halt: bool = False
     """Whether to halt its node too, whose scripts would add the member again."""
     had_started: bool | UnsetType = UNSET
     """Whether the member had ever run in this cluster. The executor records it for the node's archive."""
 
+    @classmethod
+    def traits_of(cls, args: Args) -> Trait:
+        # The member list does not show whether the node has been halted.
+        return cls.traits & ~Trait.SHOWS_EFFECT if args.get("halt") else cls.traits
+
 
 class UpdatePeerUrls(StepArgs, frozen=True):
     verb = "member.update"
     lock = Lock.CLUSTER
+    traits = Trait.SHOWS_EFFECT
     member: int
     peer_urls: tuple[str, ...]
 
@@ -140,7 +146,7 @@ class SetSize(StepArgs, frozen=True):
     """Set the number of pods."""
 
     verb = "nodes.size"
-    traits = Trait.JOINS | Trait.CHANGES_MEMBERS
+    traits = Trait.JOINS | Trait.CHANGES_MEMBERS | Trait.SHOWS_EFFECT
     size: int
     node: str
     """The pod that is added or removed."""
@@ -211,6 +217,7 @@ class VotersAsPlanned(MembershipChange, frozen=True, kw_only=True):
 
 class QuorumIfCutOff(CheckArgs, frozen=True):
     check = "quorum-if-cut-off"
+    traits = Trait.NEEDS_OTHER_VOTERS
     member: int
 
 

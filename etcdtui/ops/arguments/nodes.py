@@ -9,7 +9,7 @@ from etcdtui.ops.arguments.base import CheckArgs, StepArgs, Trait
 
 class StartNode(StepArgs, frozen=True):
     verb = "node.start"
-    traits = Trait.STARTS | Trait.ON_OWN_NODE
+    traits = Trait.STARTS | Trait.ON_OWN_NODE | Trait.SHOWS_EFFECT
     node: str
     member: int | UnsetType | None = UNSET
     """The member that the node must belong to. None until the member with `peer_urls` has been added."""
@@ -31,7 +31,7 @@ class RestartNode(StepArgs, frozen=True):
     """Restart a node in one step, unless it has restarted since planning."""
 
     verb = "node.restart"
-    traits = Trait.RESTARTS | Trait.MAY_RESTART | Trait.ON_OWN_NODE
+    traits = Trait.RESTARTS | Trait.MAY_RESTART | Trait.ON_OWN_NODE | Trait.SHOWS_EFFECT
     node: str
     run: str
     """`Node.run` at planning time."""
@@ -39,7 +39,7 @@ class RestartNode(StepArgs, frozen=True):
 
 class KillNode(StepArgs, frozen=True):
     verb = "node.kill"
-    traits = Trait.STOPS | Trait.MAY_RESTART | Trait.ON_OWN_NODE
+    traits = Trait.STOPS | Trait.MAY_RESTART | Trait.ON_OWN_NODE | Trait.SHOWS_EFFECT
     node: str
 
 
@@ -95,6 +95,7 @@ class Loss(CheckArgs, frozen=True):
 
 class QuorumAfterLoss(Loss, frozen=True):
     check = "quorum-after-loss"
+    traits = Trait.NEEDS_OTHER_VOTERS
 
 
 class KeepsData(Loss, frozen=True, kw_only=True):

@@ -18,6 +18,7 @@ class Transfer(Arguments, frozen=True):
 class MoveLeader(Transfer, StepArgs, frozen=True):
     verb = "leader.move"
     lock = Lock.CLUSTER
+    traits = Trait.SHOWS_EFFECT
 
 
 class CanLead(Transfer, CheckArgs, frozen=True):
@@ -33,6 +34,7 @@ class LeaderMoved(Transfer, CheckArgs, frozen=True):
 
 class OthersHealthy(CheckArgs, frozen=True):
     check = "others-well"
+    traits = Trait.NEEDS_OTHER_VOTERS
     apart: tuple[int, ...] = ()
     """IDs of the members to ignore."""
 
@@ -108,7 +110,7 @@ class SwitchVersion(VersionChange, frozen=True):
 
 class RestartWithVersion(VersionChange, frozen=True):
     verb = "node.renew"
-    traits = Trait.RESTARTS | Trait.MAY_RESTART | Trait.ON_OWN_NODE
+    traits = Trait.RESTARTS | Trait.MAY_RESTART | Trait.ON_OWN_NODE | Trait.SHOWS_EFFECT
     command: str = ""
     """The operator's command that installs the version on a host."""
 
@@ -162,12 +164,14 @@ class ValidateDowngrade(StepArgs, frozen=True):
 class EnableDowngrade(StepArgs, frozen=True):
     verb = "downgrade.enable"
     lock = Lock.CLUSTER
+    traits = Trait.SHOWS_EFFECT
     version: str
 
 
 class CancelDowngrade(StepArgs, frozen=True):
     verb = "downgrade.cancel"
     lock = Lock.CLUSTER
+    traits = Trait.SHOWS_EFFECT
 
 
 class DowngradeReady(CheckArgs, frozen=True, omit_defaults=True):

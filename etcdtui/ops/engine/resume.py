@@ -1,8 +1,8 @@
 """Finds interrupted plans and creates the plans that resume or undo them.
 
 These are ordinary plans with a review, checks and audit log lines. `Plan.origin` names the interrupted plan.
-If a step was running when its console exited, its verification shows whether it took effect. If not, the step
-is repeated. That is safe because every executor checks the cluster before it acts.
+A step that was running when its console exited is repeated, unless the cluster shows its effect.
+That is safe because every executor checks the cluster before it acts.
 """
 
 from __future__ import annotations
@@ -42,6 +42,7 @@ from etcdtui.ops.arguments.recovery import (
 from etcdtui.ops.arguments.rolling import CheckV2Store, RestartWithVersion, SwitchVersion
 from etcdtui.ops.engine import executors
 from etcdtui.ops.engine.action import member_ids
+from etcdtui.ops.engine.effects import has_taken_effect, undo_steps
 from etcdtui.ops.engine.node_names import with_current_node_names
 from etcdtui.ops.engine.plan import (
     WAIT_CALL,
@@ -318,7 +319,7 @@ def finish_plan(interrupted: InterruptedPlan, state: ClusterState, plan_id: str)
             continue
         if mark is StepStatus.PENDING:
             steps += [*_archive_again(interrupted, step), step]
-        elif step.verify is not None and not step.again and run_check(step.verify, state).done:
+        elif has_taken_effect(step, state):
             happened.append(step)
             steps.append(_verify_only(step))
         else:
@@ -337,7 +338,8 @@ def finish_plan(interrupted: InterruptedPlan, state: ClusterState, plan_id: str)
         *_check_v2_again(interrupted),
         *steps,
     ]
-    gone = removed_by((*interrupted.done, *happened))
+    absent = (step for step in interrupted.executed if _is_gone(step, state))
+    gone = removed_by((*interrupted.done, *happened, *absent))
     return replace(
         plan,
         id=plan_id,
@@ -462,7 +464,7 @@ def undo_plan(interrupted: InterruptedPlan, state: ClusterState, plan_id: str) -
         raise UsageError(text, "finish it", command=interrupted.command("resume"))
     steps: tuple[Step, ...] = ()
     unadded = [list(add.peer_urls) for add in all_args(executed, AddMember) if add.member is None]
-    undone = [step.own_undo for step in reversed(executed) if step.own_undo is not None]
+    undone = undo_steps(executed, [step for step, mark in interrupted.open if mark is StepStatus.PENDING])
     in_use = _copies_in_use(interrupted, state)
     for step in undone:
         if executors.other_member(step, state) or replacement(step, state) or _is_gone(step, state):

@@ -44,6 +44,7 @@ from etcdtui.ops.engine.cancelling import (
     stopped_nodes,
 )
 from etcdtui.ops.engine.consent import CHANGE_LOCK, Consent, waivable
+from etcdtui.ops.engine.effects import has_taken_effect, undo_steps
 from etcdtui.ops.engine.executors import (
     EXECUTORS,
     Context,
@@ -357,11 +358,7 @@ class _Run:
         done = self.plan.steps[: self.index]
         # Skip undo steps that the plan has already run, such as starting a node that it stopped.
         ran = {(step.verb, step.node) for step in done if step.has(Trait.STARTS | Trait.STOPS)}
-        undos = []
-        for step in reversed(done):
-            undo = step.own_undo
-            if undo and (undo.verb, undo.node) not in ran:
-                undos.append(undo)
+        undos = [u for u in undo_steps(done, self.plan.steps[self.index :]) if (u.verb, u.node) not in ran]
 
         aftermath: tuple[str, ...] = ()
         if down := stopped_nodes(self.state) - self.idle - {end.described}:
@@ -732,7 +729,7 @@ class _Run:
     def _finish_interrupted(self, step: Step) -> StepResult:
         """Repeat a step unless it has taken effect. As in a resume, its executor checks before it acts."""
         self.state = self._fresh(settled=True)
-        if step.verify is not None and not step.again and run_check(step.verify, self.state).done:
+        if has_taken_effect(step, self.state):
             return StepResult("it took effect although the connection was lost")
 
         step = self.plan.steps[self.index]

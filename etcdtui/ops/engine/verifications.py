@@ -16,7 +16,7 @@ from msgspec import UNSET
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState, State
 from etcdtui.model.state.quorum import is_healthy_voter, quorum_of, quorum_status
-from etcdtui.model.text import count_are, sanitize
+from etcdtui.model.text import count_are, name_list, sanitize
 from etcdtui.ops.arguments.base import CheckArgs
 from etcdtui.ops.arguments.cluster import ClusterHealthy, HasQuorum
 from etcdtui.ops.arguments.nodes import MemberDown, MemberHealthy, NodeRunState, NodesDown, OfNode
@@ -197,7 +197,7 @@ def _node_run_state(args: NodeRunState, state: ClusterState) -> CheckResult:
     _, node = _find(args, state)
     if node is None:
         return CheckResult(done=False, text=f"node {sanitize(args.node)} is not listed")
-    return CheckResult(str(node.run_state) in args.states, describe_node(node))
+    return CheckResult(str(node.run_state) in args.states and not node.is_stopping, describe_node(node))
 
 
 @verification(NodesDown)
@@ -210,20 +210,43 @@ def _nodes_down(_args: NodesDown, state: ClusterState) -> CheckResult:
     return CheckResult(not left, ", ".join(left) or f"{count_are(len(state.nodes), 'node')} down")
 
 
+def _outsiders(started: Iterable[str], state: ClusterState) -> CheckResult | None:
+    """Return a failed result if a started node runs outside of the cluster. A removed member exits."""
+    rows = (state.row_of_node(name) for name in started) if state.members_known else ()
+    outside = [
+        row for row in rows if row and not row.member and row.node and row.node.run_state is RunState.RUNNING
+    ]
+    if not outside:
+        return None
+
+    leaders = [row.name for row in outside if (s := row.reading.answer) and s.leader == s.member_id]
+    if not leaders:
+        return CheckResult(done=False, text=f"not in the member list: {name_list(r.name for r in outside)}")
+    text = f"the nodes run separate clusters, with further leaders on {name_list(leaders)}"
+    advice = "stop them, and check their data and their initial-cluster"
+    return CheckResult(done=False, text=f"{text}: {advice}", lost=True, stable_for=3.0, final=True)
+
+
 @verification(HasQuorum)
-def _quorum(_args: HasQuorum, state: ClusterState) -> CheckResult:
+def _quorum(args: HasQuorum, state: ClusterState) -> CheckResult:
+    if problem := _outsiders(args.started, state):
+        return problem
+
     figures = quorum_status(state)
     return CheckResult(figures.confirmed or (figures.known and figures.has_quorum), figures.sentence())
 
 
 @verification(ClusterHealthy)
-def _cluster_healthy(_args: ClusterHealthy, state: ClusterState) -> CheckResult:
+def _cluster_healthy(args: ClusterHealthy, state: ClusterState) -> CheckResult:
     """Check that all members answer and agree on one leader."""
     if not state.members_known:
         return CheckResult(
             done=False,
             text=f"the member list is not known yet: {sanitize(state.members_error) or 'no answer'}",
         )
+    if problem := _outsiders(args.started, state):
+        return problem
+
     figures = quorum_status(state)
     missing = [
         f"{sanitize(row.name)} is {row.state}"

@@ -156,6 +156,8 @@ def _remove_member(args: RemoveMember, context: Context) -> StepResult:
     member = find(args, state.members)
     name = member_name_in(args, state)
     if member is None:
+        if args.halt and args.node:
+            halt(HaltNode(args.node), context)
         _confirm_removal(args, context)
         return StepResult(f"{name} is no longer a member")
     moved = ""

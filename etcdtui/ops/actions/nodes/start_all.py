@@ -101,6 +101,8 @@ def plan_start_all(request: Request) -> Plan:
         order = "all nodes are started without waiting in between: no member is healthy before a quorum runs"
     if (gap := find_gap(data, quorum)) is not None and not gap.can_lead:
         steps[0] = _with_data_loss_guard(steps[0], gap)
+    started = tuple(node.name for node in down)
+    timeout = request.provider.timeouts.start
     if running + len(down) < quorum:
         require_finished(request)
     if running + len(down) < quorum and any(checks[node.name].held is None for node in lost):
@@ -108,13 +110,9 @@ def plan_start_all(request: Request) -> Plan:
     elif running + len(down) < quorum:
         left.append("too few members have data to form a quorum: recover it from one of them afterwards")
     elif lost:
-        steps.append(
-            wait_step("wait until the others have a quorum", HasQuorum(), request.provider.timeouts.start)
-        )
+        steps.append(wait_step("wait until the others have a quorum", HasQuorum(started), timeout))
     else:
-        steps.append(
-            wait_step("wait until all members are healthy", ClusterHealthy(), request.provider.timeouts.start)
-        )
+        steps.append(wait_step("wait until all members are healthy", ClusterHealthy(started), timeout))
     consequences = (
         *left,
         start_sentence(state, down),
@@ -173,7 +171,7 @@ def _start_together(request: Request, down: list[Node]) -> Plan:
     if why := orchestrated(provider).pods.start_blocked_reason():
         scale = "scale down to the running nodes, then scale up again"
         raise GuardRefused(why, scale if quorum_status(state).has_quorum else RECOVER_HINT)
-    step = start_all_step(provider)
+    step = replace(start_all_step(provider), verify=Check.of(ClusterHealthy(tuple(n.name for n in down))))
     consequences: list[Note | str] = [start_sentence(state, down)]
     if state.leader_id is not None:
         for node in down:

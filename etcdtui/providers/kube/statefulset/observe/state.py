@@ -376,7 +376,11 @@ class StatefulSetState:
             brief=_brief(state),
             details=self._details(name, pod, state),
             cells=self._cells(name, pod, state),
+            is_stopping=state.run_state.has_process and self._is_stopping(name, state),
         )
+
+    def _is_stopping(self, name: str, state: PodState) -> bool:
+        return bool(state.deleted_at) or name not in self.etcd.wanted or self.is_stopped_on_purpose(name)
 
     def _inherited_volume(self, pod: str) -> float | None:
         set_created = timestamp_of(self.etcd.created)
