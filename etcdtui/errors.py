@@ -93,6 +93,10 @@ class NodeError(ProviderError):
     """An operation on one node was refused or failed. The message starts with the node's name."""
 
 
+class NotReadable(NodeError):
+    """The node's setup or the account does not allow a read, so a retry will not help."""
+
+
 class OptionNeeded(NodeError):
     """A node needs an option that was not given. The console opens the action's form."""
 

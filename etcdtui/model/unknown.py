@@ -7,11 +7,11 @@ use of such a value and a plain ``if`` on a `Presence`, so each caller has to de
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field, replace
 from enum import Enum
 from typing import Final, TypeVar
 
-from etcdtui.errors import OutcomeUnknown, ProviderError
+from etcdtui.errors import AccessDenied, EtcdtuiError, NotOffered, NotReadable, OutcomeUnknown, ProviderError
 
 T = TypeVar("T")
 
@@ -22,6 +22,15 @@ class Unknown:
 
     reason: str
     """Untrusted text."""
+    has_failed: bool = field(default=False, compare=False)
+    """Whether the read should have worked. False if the account or the node's setup never allows it."""
+
+    @classmethod
+    def of(cls, error: EtcdtuiError) -> Unknown:
+        return cls(error.message, not isinstance(error, AccessDenied | NotOffered | NotReadable))
+
+    def about(self, subject: str) -> Unknown:
+        return replace(self, reason=f"{subject} ({self.reason})")
 
 
 class Known(Enum):
@@ -40,7 +49,7 @@ def attempt(probe: Callable[[], T]) -> T | Unknown:
     try:
         return probe()
     except (ProviderError, OutcomeUnknown) as error:
-        return Unknown(error.message)
+        return Unknown.of(error)
 
 
 def split(facts: Mapping[str, T | Unknown]) -> tuple[dict[str, T], dict[str, Unknown]]:

@@ -221,6 +221,8 @@ class Unchecked:
     """``certificates`` or ``settings``."""
     member: str
     reason: str
+    has_failed: bool = field(default=False, compare=False)
+    """See `Unknown.has_failed`. Only set for settings."""
 
 
 @dataclass(frozen=True, slots=True)

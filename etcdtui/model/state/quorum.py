@@ -8,6 +8,7 @@ from functools import lru_cache
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, Route, State
 from etcdtui.model.state.advertised import advertises_loopback
+from etcdtui.model.text import sanitize
 
 
 def quorum_of(voters: int) -> int:
@@ -90,6 +91,21 @@ def is_healthy_voter(state: ClusterState, row: EndpointRow) -> bool:
         return False
     claimed = (status.raft_term, status.leader)
     return claimed == state.leadership and state.is_ours(status)
+
+
+def is_stopping(row: EndpointRow) -> bool:
+    return row.node is not None and row.node.is_stopping
+
+
+def is_staying_voter(state: ClusterState, row: EndpointRow) -> bool:
+    """Return whether a change may count on a voter: it is healthy, and nobody is stopping it."""
+    return is_healthy_voter(state, row) and not is_stopping(row)
+
+
+def describe_stopping(state: ClusterState, apart: Collection[str] = ()) -> str:
+    """Return a suffix that names the healthy voters that do not count. `apart` has keys of rows."""
+    rows = (row for row in state.voters if row.key not in apart and is_healthy_voter(state, row))
+    return "".join(f"; {sanitize(row.name)} is stopping" for row in rows if is_stopping(row))
 
 
 def is_responding(row: EndpointRow) -> bool:
@@ -175,7 +191,7 @@ def transferee(state: ClusterState, prefer: Collection[int | None] = ()) -> Endp
         lag = raft_lag(row, leader)
         return lag > TRANSFER_LAG, row.member_id not in prefer, lag, row.name, row.key
 
-    candidates = (r for r in state.voters if r.member_id != state.leader_id and is_healthy_voter(state, r))
+    candidates = (r for r in state.voters if r.member_id != state.leader_id and is_staying_voter(state, r))
     return min(candidates, key=rank, default=None)
 
 
@@ -198,8 +214,8 @@ def is_unknown(row: EndpointRow) -> bool:
 
 
 def after_losing(state: ClusterState, rows: Iterable[EndpointRow]) -> QuorumStatus:
-    """Return the quorum status if these members stop responding but remain voters."""
+    """Return the quorum status if these members, and those that are stopping, go down but remain voters."""
     lost = {row.key for row in rows}
     voters = state.voters
-    healthy = sum(1 for row in voters if row.key not in lost and is_healthy_voter(state, row))
+    healthy = sum(1 for row in voters if row.key not in lost and is_staying_voter(state, row))
     return QuorumStatus(len(voters), healthy, state.members_known)

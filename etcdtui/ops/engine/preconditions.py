@@ -176,10 +176,17 @@ def _due_steps(repeat: Repeat, plan: Plan, index: int) -> tuple[Step, ...]:
     return plan.steps[index:end]
 
 
+def _refusal_if_failed(answer: Answer | Unknown | Note) -> Answer | Unknown | Note:
+    """A read that has failed may hide a refusal. One that can never work only gives a warning."""
+    if isinstance(answer, Unknown) and answer.has_failed:
+        return refuse(sanitize(f"not checked: {answer.reason}", 500), overridable=True)
+    return answer
+
+
 def _ask(precondition: Precondition, facts: Facts) -> Evaluation:
     answers = []
     notes = []
-    for answer in precondition.check(facts):
+    for answer in map(_refusal_if_failed, precondition.check(facts)):
         if isinstance(answer, Unknown):
             notes.append(warning(sanitize(f"not checked: {answer.reason}", 500)))
         elif isinstance(answer, Note):

@@ -5,7 +5,10 @@ from __future__ import annotations
 import time
 
 from etcdtui.model.cluster import ClusterState, RunState
+from etcdtui.ops.arguments.base import Trait
+from etcdtui.ops.arguments.members import RemoveMember
 from etcdtui.ops.engine.executors import Context
+from etcdtui.ops.engine.plan import Step
 
 MAX_POLL_AGE = 0.5
 """Seconds from the start of a poll after which no check or step uses it any more."""
@@ -22,6 +25,12 @@ def is_reusable(context: Context, state: ClusterState, polled_at: float) -> bool
 
     silent = [row.node for row in state.voters if not row.reading.answered]
     return all(node is not None and node.run_state is RunState.STOPPED for node in silent)
+
+
+def takes_voter_away(step: Step) -> bool:
+    """Return whether a step relies on the other voters, so that their poll must be its last read."""
+    relies_on_others = any(guard.has(Trait.NEEDS_OTHER_VOTERS) for guard in step.guards)
+    return relies_on_others or step.is_a(RemoveMember)
 
 
 def reusable_state(context: Context) -> ClusterState | None:

@@ -71,7 +71,7 @@ from etcdtui.ops.engine.plan import (
 )
 from etcdtui.ops.engine.plan_log import PlanLog
 from etcdtui.ops.engine.preconditions import RunningChecks
-from etcdtui.ops.engine.recent_poll import MAX_POLL_AGE, is_reusable, wait_for_next_poll
+from etcdtui.ops.engine.recent_poll import MAX_POLL_AGE, is_reusable, takes_voter_away, wait_for_next_poll
 from etcdtui.ops.engine.records.audit import Phase
 from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.engine.safety import node_records
@@ -280,6 +280,8 @@ class _Run:
     """`Link.losses` when the current step and its companions began."""
     polled_at: float = 0.0
     """The monotonic time at which the last poll was requested."""
+    answered_at: float | None = None
+    """The monotonic time at which it ended; None if it belongs to an earlier step."""
     handed_on_at: float | None = None
     """The monotonic time at which `state` was left for the next preconditions; None once they have run."""
 
@@ -491,6 +493,7 @@ class _Run:
         self._report(StepPhase.DONE, text)
         self.results.append(result)
         self.reports.append(text)
+        self.answered_at = None
 
     def _report_until_cancelled(self, text: str, fraction: float | None) -> None:
         if self.cancel.is_set():
@@ -580,6 +583,10 @@ class _Run:
 
         if self.check_data and (self.index == 0 or self.plan.restarts_with_data(step)):
             self.state = self.check_data(self.state)
+
+        is_last_read = self.answered_at is not None and time.monotonic() - self.answered_at <= MAX_STEP_GAP
+        if takes_voter_away(step) and not is_last_read:
+            self._poll(step, ends_moment=False)
         return [*self._ask_live(self.index), *unmet]
 
     def _require_own_cluster(self, step: Step) -> None:
@@ -614,9 +621,10 @@ class _Run:
     def _has_reusable_poll(self) -> bool:
         return is_reusable(self.context, self.state, self.polled_at)
 
-    def _poll(self, step: Step) -> None:
-        # If the last poll is too old, so are the reads that began with it.
-        end_moment()
+    def _poll(self, step: Step, *, ends_moment: bool = True) -> None:
+        if ends_moment:
+            # If the last poll is too old, so are the reads that began with it.
+            end_moment()
         try:
             self.state = self._fresh(settled=True)
         except EtcdtuiError as error:
@@ -905,6 +913,7 @@ class _Run:
         """Return a fresh state. Members without a poll since this call, or `not_before`, are unknown."""
         self.polled_at = requested_at = time.monotonic() if not_before is None else not_before
         state = self.context.settled(fresh=True) if settled else self.context.fresh(not_before=requested_at)
+        self.answered_at = time.monotonic()
 
         rows = tuple(_unknown_if_older(row, requested_at) for row in state.rows)
         return _without_old_stops(replace(state, rows=rows))

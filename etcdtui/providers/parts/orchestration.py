@@ -25,6 +25,7 @@ class Denial(NamedTuple):
     """Untrusted text."""
     is_certain: bool
     """Whether it is known to apply to the controller too."""
+    remedy: str = "change the policy, the quota or the template"
 
 
 class Pods(Protocol):
@@ -66,6 +67,9 @@ class Pods(Protocol):
 
     def creation_problems(self, nodes: Sequence[str], image: str = "") -> tuple[Denial | Unknown, ...]:
         """Find out with a dry run whether these nodes could be created again, with `image` if it is given."""
+
+    def missing_objects(self, nodes: Sequence[str]) -> tuple[Denial | Unknown, ...]:
+        """Find the Secrets and other objects that are gone, although these nodes need them to start."""
 
     def template_problem(self, node: str) -> str:
         """Return the reason a working node would come back with a broken template; else empty."""

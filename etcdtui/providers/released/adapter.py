@@ -38,7 +38,7 @@ _PAIRS = {
 _OPTIONAL: dict[str, object] = {
     **dict.fromkeys(("plan_restart", "blank_node", "require_kubelet", "require_root", "require_hosts")),
     "obstacle": None,
-    **dict.fromkeys(("managers", "creation_problems"), ()),
+    **dict.fromkeys(("managers", "creation_problems", "missing_objects"), ()),
     **dict.fromkeys(("is_held", "unlock_records"), False),
     **dict.fromkeys(("reverted_reason", "leaving_reason", "template_problem"), ""),
     "archive_path": "",

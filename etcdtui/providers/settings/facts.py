@@ -17,6 +17,7 @@ from etcdtui.model.settings.effective import startup_problems, with_rejoin_probl
 from etcdtui.model.settings.member import MemberSettings
 from etcdtui.model.state.advertised import is_loopback
 from etcdtui.model.text import sanitize
+from etcdtui.model.unknown import Unknown
 from etcdtui.providers.base import Provider
 from etcdtui.providers.certs.member import MemberTls
 from etcdtui.providers.endpoints import is_tls
@@ -35,7 +36,7 @@ class _Member:
 
     row: EndpointRow
     tls: MemberTls
-    errors: dict[Role | None, str] = field(default_factory=dict)
+    errors: dict[Role | None, Unknown] = field(default_factory=dict)
     """The reason why a port (by role) or the configuration (None) has not been read."""
 
 
@@ -74,7 +75,7 @@ def _read_members(provider: Provider, configs: _Configs, timeout: float, handsha
             readers[None] = partial(
                 _read_config, provider.inspector.node_config, member, member.row.node.name
             )
-        member.errors = dict.fromkeys(readers, f"no answer within {timeout:g} s")
+        member.errors = dict.fromkeys(readers, Unknown(f"no answer within {timeout:g} s", has_failed=True))
         tasks += [partial(_attempt, member, source, read) for source, read in readers.items()]
     run_all(tasks, "facts", timeout)
     # Threads that are overdue must not change the results any more.
@@ -124,7 +125,7 @@ def _attempt(member: _Member, source: Role | None, read: Callable[[], None]) -> 
     try:
         read()
     except EtcdtuiError as error:
-        member.errors[source] = error.message
+        member.errors[source] = Unknown.of(error)
     else:
         del member.errors[source]
 
@@ -187,11 +188,11 @@ def _host(url: str) -> str:
 
 def _unchecked(member: _Member) -> Iterable[Unchecked]:
     name = member.row.name
-    for source, reason in member.errors.items():
+    for source, error in member.errors.items():
         if source is None:
-            yield Unchecked("settings", name, sanitize(reason, 200))
+            yield Unchecked("settings", name, sanitize(error.reason, 200), error.has_failed)
         elif member.row.state is not State.DOWN:
-            yield Unchecked("certificates", name, f"{source}: {sanitize(reason, 200)}")
+            yield Unchecked("certificates", name, f"{source}: {sanitize(error.reason, 200)}")
     files = member.tls.config.files.values() if member.tls.config else ()
     for reason in dict.fromkeys(file.unchecked for file in files if file.unchecked):
         yield Unchecked("certificates", name, sanitize(reason, 200))

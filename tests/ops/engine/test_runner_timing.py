@@ -146,18 +146,25 @@ def test_restart_scenario(cluster: Cluster, clock: Clock, tmp_path: Path, what: 
 
 
 @pytest.mark.parametrize(
-    ("is_remote", "poll_time", "pause", "polls"),
-    [(True, 0.2, 0, 2), (False, 0.2, 0, 3), (True, 0.2, 0.1, 3), (True, 0.6, 0, 3)],
-    ids=["shared", "local cluster", "pause between the steps", "slow poll"],
+    ("is_remote", "poll_time", "pause", "counts_voters", "polls"),
+    [
+        (True, 0.2, 0, False, 2),
+        (True, 0.2, 0, True, 3),
+        (False, 0.2, 0, False, 3),
+        (True, 0.2, 0.1, False, 3),
+        (True, 0.6, 0, False, 3),
+    ],
+    ids=["shared", "a voter is taken away", "local cluster", "pause between the steps", "slow poll"],
 )
 def test_guards_share_only_a_new_poll_with_the_verification(
-    cluster, monkeypatch, is_remote, poll_time, pause, polls
+    cluster, monkeypatch, is_remote, poll_time, pause, counts_voters, polls
 ):
     """The cluster is polled before and after a check. A third poll may come before the next step."""
     monkeypatch.setattr(type(cluster.observer), "is_remote", is_remote, raising=False)
     check = Step.of(RepeatClosingCheck(()), "check", "", verify=NodeRunState("n2", states=("running",)))
     plan = planned(cluster)
-    plan = replace(plan, steps=(check, *plan.steps))
+    stop, start = plan.steps
+    plan = replace(plan, steps=(check, stop if counts_voters else replace(stop, guards=()), start))
     cluster.on("fresh", lambda: cluster.wait(poll_time), 2)
     counts = []
 
@@ -655,3 +662,16 @@ def test_old_list_of_nodes_does_not_prove_a_stop(cluster, error, outcome):
     cluster.on("node.stop done", lambda: cluster.fields.update(provider_error=error))
     result = run(replace(plan, steps=(stop,)), cluster)
     assert result.outcome is outcome and error in result.message
+
+
+def test_voter_that_fails_just_after_the_last_poll_keeps_the_next_one_running(cluster, monkeypatch):
+    monkeypatch.setattr(type(cluster.observer), "is_remote", True, raising=False)
+    check = Step.of(RepeatClosingCheck(()), "check", "", verify=NodeRunState("n2", states=("running",)))
+    plan = planned(cluster)
+
+    def watch(report: Progress) -> None:
+        if report.phase is StepPhase.DONE:
+            cluster.crash(3)
+
+    result = run(replace(plan, steps=(check, *plan.steps)), cluster, progress=watch)
+    assert (result.outcome, cluster.sent) == (FAILED, [])

@@ -9,7 +9,14 @@ from etcdtui.model.cluster import ClusterState, EndpointRow, Member, RunState
 from etcdtui.model.findings import MEMBER_LAG_WARNING
 from etcdtui.model.state import membership
 from etcdtui.model.state.membership import Prediction
-from etcdtui.model.state.quorum import QuorumStatus, is_healthy_voter, quorum_status
+from etcdtui.model.state.quorum import (
+    QuorumStatus,
+    after_losing,
+    describe_stopping,
+    is_healthy_voter,
+    is_staying_voter,
+    quorum_status,
+)
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.arguments.members import (
     EtcdAllows,
@@ -125,7 +132,7 @@ def after_change(args: MembershipChange, state: ClusterState) -> QuorumStatus:
     An added voter counts as unhealthy because it is not running yet. A promoted learner keeps its current
     health.
     """
-    now = quorum_status(state)
+    now = after_losing(state, ())
     member = find(args, state.members)
     row = state.row_of_member(member.id) if member is not None else None
     voters = now.voters
@@ -137,7 +144,7 @@ def after_change(args: MembershipChange, state: ClusterState) -> QuorumStatus:
         healthy = healthy + is_healthy(state, row)
     if args.change == "remove" and member is not None and row is not None and not member.is_learner:
         voters = voters - 1
-        healthy = healthy - is_healthy_voter(state, row)
+        healthy = healthy - is_staying_voter(state, row)
     return QuorumStatus(voters, healthy, now.known)
 
 
@@ -157,6 +164,7 @@ def check_quorum_after_change(args: QuorumAfterChange, state: ClusterState) -> A
         "remove": f"removing {name}",
     }
     text = f"{after.healthy} of {after.voters} voters healthy, quorum is {after.quorum}{until}"
+    text += describe_stopping(state)
     return refuse(f"{descriptions[args.change]} would leave {text}", overridable=True)
 
 
@@ -181,7 +189,7 @@ def check_quorum_if_cut_off(args: QuorumIfCutOff, state: ClusterState) -> Answer
     now = quorum_status(state)
     if now.voters <= 1 or row is None or not row.is_voter:
         return allow(f"quorum does not depend on this member: {now.sentence()}")
-    after = QuorumStatus(now.voters, now.healthy - is_healthy_voter(state, row), now.known)
+    after = after_losing(state, [row])
     text = f"if its peers cannot reach {sanitize(row.name)} at these URLs: {after.sentence()}"
     return Answer(after.has_quorum, text, overridable=True)
 

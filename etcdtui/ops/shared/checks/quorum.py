@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from etcdtui.model.cluster import ClusterState, EndpointRow
-from etcdtui.model.state.quorum import QuorumStatus, after_losing, quorum_status
+from etcdtui.model.state.quorum import QuorumStatus, after_losing, describe_stopping, quorum_status
 from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.nodes import Loss, QuorumAfterLoss
 from etcdtui.ops.engine.answers import Answer, allow, refuse
@@ -62,6 +62,9 @@ def quorum_unknown(state: ClusterState) -> Answer | None:
     if state.members_error and state.answers:
         reason = sanitize(state.members_error)
         return refuse(f"quorum unknown: the member list is outdated: {reason}", overridable=True)
+    if state.provider_error and state.nodes and state.answers:
+        reason = sanitize(state.provider_error)
+        return refuse(f"quorum unknown: a voter may be stopping unseen: {reason}", overridable=True)
     return None
 
 
@@ -79,7 +82,7 @@ def _describe_quorum_loss(
 ) -> str:
     """Explain, with the voter counts, why losing these voters is refused."""
     text = f"{doing} {names} would leave {after.healthy} of {after.voters} voters healthy"
-    text += f", quorum is {after.quorum}"
+    text += f", quorum is {after.quorum}{describe_stopping(state, [row.key for row in voting])}"
     before = quorum_status(state)
     if not before.has_quorum:
         text += f" (already lost: {before.healthy} of {before.voters} are healthy now)"

@@ -17,6 +17,7 @@ from etcdtui.model.settings.member import SettingProblem
 from etcdtui.model.settings.setting import Changes
 from etcdtui.model.settings.versions import is_version_specific
 from etcdtui.model.text import name_list, sanitize
+from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.nodes import StartNode, StopNode
 from etcdtui.ops.arguments.purposes import Purpose
@@ -52,8 +53,8 @@ def check_restart(
     *,
     changes_version: bool = False,
     changed: Changes | None = None,
-) -> tuple[Note, ...]:
-    """Return the notes for the review: what passed, and what could not be checked.
+) -> tuple[Note | Unknown, ...]:
+    """Return what passed, and what could not be checked.
 
     Raises GuardRefused if a node would not start, or would be cut off from its peers or clients. Open
     connections outlive an invalid certificate, so the cluster can look healthy until the restart.
@@ -100,6 +101,9 @@ def check_restart(
         )
     if _may_try.get():
         require_startable(provider, state, rows, changed or ())
+    if failed := [item for item in facts.unchecked if item.has_failed and item.member in names & peers]:
+        return tuple(Unknown(f"settings of {item.member}: {item.reason}", has_failed=True) for item in failed)
+
     lines = facts.unchecked_lines(names | peers)
     checked = "settings and certificates" if facts.certificate_count else "settings"
     warnings = [warning(f"not checked: {check} of {text}") for check, text in lines]

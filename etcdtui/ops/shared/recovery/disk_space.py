@@ -60,7 +60,7 @@ def check_restore_space(facts: Facts) -> Answers:
         nodes = [stage.node] if stage.node else list(stage.initial_cluster)
         lacks = missing_space(facts.provider, nodes, sizes[stage.snapshot])
         if isinstance(lacks, Unknown):
-            yield Unknown(f"the free disk space ({sanitize(lacks.reason, 200)})")
+            yield lacks.about("the free disk space")
         elif lacks:
             # A live restore is always overridden, and that must not cover a disk that has filled up since.
             was_shown = any(refusal.check.is_a(HasDiskSpace) for refusal in facts.plan.refusals)

@@ -12,7 +12,7 @@ from etcdtui.model.releases.upgrade import (
     version_gates,
 )
 from etcdtui.model.releases.versions import Version, minor_version, parse_version
-from etcdtui.model.state.quorum import TRANSFER_LAG, is_healthy_voter, quorum_status, raft_lag
+from etcdtui.model.state.quorum import TRANSFER_LAG, is_healthy_voter, is_stopping, quorum_status, raft_lag
 from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.rolling import (
     AllRunVersion,
@@ -94,11 +94,12 @@ def _switched(args: VersionSwitched, state: ClusterState) -> CheckResult:
 
 
 def unhealthy_members(state: ClusterState, exclude: set[int]) -> list[str]:
-    """Describe each unhealthy member whose ID is not in `exclude`."""
+    """Describe each unhealthy or stopping member whose ID is not in `exclude`."""
+    rows = (row for row in state.rows if row.member is not None and row.member.id not in exclude)
     return [
-        f"{sanitize(row.name)} is {row.state}"
-        for row in state.rows
-        if row.member is not None and row.member.id not in exclude and not is_healthy(state, row)
+        f"{sanitize(row.name)} is {'stopping' if is_healthy(state, row) else row.state}"
+        for row in rows
+        if is_stopping(row) or not is_healthy(state, row)
     ]
 
 

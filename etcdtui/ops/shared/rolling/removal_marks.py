@@ -39,7 +39,7 @@ def check_removal_marks(facts: Facts) -> Answers:
     affected = []
     for node, data in read_data(facts.provider, nodes).items():
         if isinstance(data, Unknown):
-            yield Unknown(f"the member list in the database of {node} ({data.reason})")
+            yield data.about(f"the member list in the database of {node}")
         elif _marks_current_member(data, facts.state):
             affected.append(sanitize(node))
 

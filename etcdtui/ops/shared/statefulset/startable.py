@@ -23,7 +23,7 @@ from etcdtui.providers.parts.orchestration import Orchestration
 
 
 def check_pods_return(facts: Facts) -> Answers:
-    """Check that Kubernetes would create the pods again that the steps delete."""
+    """Check that Kubernetes would create and start the pods again that the steps stop."""
     plan = facts.plan
     provider = facts.provider
     state = facts.state
@@ -34,6 +34,7 @@ def check_pods_return(facts: Facts) -> Answers:
         for promotion in all_args(plan.steps, PromoteMember):
             require_staying(provider, state, promotion.member)
     names = list(dict.fromkeys(_deleted_pods(facts.steps, parts, state)))
+    stopped = [step.node for step in facts.steps if step.is_a(StopNode) and _keeps_pod(parts, step.node)]
     # The other plans change the template or the data, which may be the repair.
     restarts_only = (
         not plan.clusters
@@ -42,18 +43,18 @@ def check_pods_return(facts: Facts) -> Answers:
     )
     reasons = list(filter(None, map(parts.pods.template_problem, names if restarts_only else ())))[:1]
     image = next((change.image for change in all_args(plan.steps, RestartWithVersion)), "")
-    pods = name_list(names)
-    if names and not facts.is_diagnosis:
-        for problem in parts.pods.creation_problems(names, image):
+    if not facts.is_diagnosis:
+        pods = name_list([*names, *stopped])
+        refusals = parts.pods.creation_problems(names, image) if names else ()
+        missing = parts.pods.missing_objects([*names, *stopped]) if pods else ()
+        for verb, problem in (*(("create", r) for r in refusals), *(("start", m) for m in missing)):
             if isinstance(problem, Unknown):
-                yield Unknown(f"whether Kubernetes would create {pods} again ({problem.reason})")
+                yield problem.about(f"whether Kubernetes would {verb} {pods} again")
                 continue
-            text = sanitize(f"Kubernetes would not create {pods} again: {problem.reason}", 700)
+            text = sanitize(f"Kubernetes would not {verb} {pods} again: {problem.reason}", 700)
             # The operator may want pods stopped although they cannot start.
             if problem.is_certain and plan.has(Trait.STARTS | Trait.RESTARTS):
-                raise GuardRefused(
-                    text, "nothing was stopped; change the policy, the quota or the template first"
-                )
+                raise GuardRefused(text, f"nothing was stopped; {problem.remedy} first")
             reasons.append(text)
     for reason in reasons:
         yield refuse(reason, overridable=True)
@@ -78,5 +79,8 @@ def _deleted_pods(steps: Sequence[Step], parts: Orchestration, state: ClusterSta
         elif step.node and (step.has(Trait.RESTARTS) or step.is_a(KillNode)):
             yield step.node
         elif step.is_a(StopNode) and step.node not in retired:
-            keeps_pod = parts.pods.in_place_notes(step.node) and not parts.replicas.manages_members()
-            yield from () if keeps_pod else [step.node]
+            yield from () if _keeps_pod(parts, step.node) else [step.node]
+
+
+def _keeps_pod(parts: Orchestration, node: str) -> bool:
+    return bool(parts.pods.in_place_notes(node)) and not parts.replicas.manages_members()

@@ -20,7 +20,7 @@ from typing import Any
 from urllib.parse import urlencode, urlsplit
 
 from etcdtui.debug_log import timed
-from etcdtui.errors import OutcomeUnknown, ProviderError
+from etcdtui.errors import AccessDenied, OutcomeUnknown, ProviderError
 from etcdtui.etcd.sockets import shut_down
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import MAX_JSON_LENGTH, LineReader, read_json
@@ -107,7 +107,7 @@ class ApiChangeUnknown(ApiError, OutcomeUnknown):
     """A write request was sent but its response was lost, so the change may have been applied."""
 
 
-class ApiForbidden(ApiError):
+class ApiForbidden(ApiError, AccessDenied):
     """The account lacks a permission for the request (HTTP 403)."""
 
 

@@ -447,7 +447,7 @@ class KubeProviderBase(LoggedIn):
     def mark_terminating(self, nodes: tuple[Node, ...]) -> tuple[Node, ...]:
         """Show the deletion of a pod while the StatefulSet and its related objects are still being read."""
         return tuple(
-            replace(node, brief="terminating", detail=f"terminating · {node.detail}")
+            replace(node, brief="terminating", detail=f"terminating · {node.detail}", is_stopping=True)
             if node.run != ""
             and self._deleted_runs.get(node.name) == node.run
             and node not in self._terminating

@@ -28,6 +28,7 @@ from etcdtui.providers.ssh.host.detect.status import (
     describe,
     is_restarting,
     is_service_down,
+    is_stopping,
     mismatches,
     restarted_by,
 )
@@ -359,6 +360,7 @@ class EtcdHost(Host):
             disks=probe.space,
             operations=self.records.poll(),
             unread_operations=self.records.unread,
+            is_stopping=state.has_process and is_stopping(probe, known.etcd),
             has_outlived_server=known.etcd.is_pod and pid is not None and is_service_down(probe),
         )
         silence = trouble if state is RunState.RUNNING else ""

@@ -159,8 +159,10 @@ def space_review(saved, provider):
 
 
 def test_missing_disk_space_is_detected_before_any_node_stops(saved: Path) -> None:
-    for disks in (Disks(200), Disks(-1), Disks(400, shared=True)):
+    for disks in (Disks(200), Disks(400, shared=True)):
         assert space_review(saved, disks).refusals == ()
+    (refusal,) = space_review(saved, Disks(-1)).refusals
+    assert refusal.overridable and refusal.reason == "not checked: the free disk space (n1: not reached)"
     (refusal,) = space_review(saved, Disks(100)).refusals
     assert refusal.overridable
     for node in NODES:

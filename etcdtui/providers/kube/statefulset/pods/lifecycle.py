@@ -39,6 +39,7 @@ from etcdtui.providers.kube.statefulset.pods.admission import try_creation
 from etcdtui.providers.kube.statefulset.pods.halting import KUBELET_TIMEOUT, Halting
 from etcdtui.providers.kube.statefulset.pods.hold import delete_held_pods, gates_patch, lift_hold, should_hold
 from etcdtui.providers.kube.statefulset.pods.image_pull import plan_pull
+from etcdtui.providers.kube.statefulset.pods.needed_objects import find_missing
 from etcdtui.providers.kube.statefulset.provider_base import (
     MAX_PATCH_ATTEMPTS,
     POD_TERMINATION_GRACE,
@@ -338,6 +339,11 @@ class Lifecycle:
             # A policy may reject only the old image. `plan_pull` finds one that rejects only the new image.
             problem = try_creation(self._client, existing, image)
         return () if problem is None else (problem,)
+
+    @on_all_sets(concat_unique)
+    def missing_objects(self, nodes: Sequence[str]) -> tuple[Denial | Unknown, ...]:
+        has_pod = any(node in self._client.state().pods for node in nodes)
+        return find_missing(self._client) if has_pod else ()
 
     def template_problem(self, node: str) -> str:
         state = self._client.state()

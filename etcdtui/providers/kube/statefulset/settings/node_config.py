@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping
 from typing import Any
 
 from etcdtui.debug_log import suppress
-from etcdtui.errors import NodeError
+from etcdtui.errors import NodeError, NotReadable
 from etcdtui.model.settings.effective import Launch
 from etcdtui.model.settings.environment import of_environment
 from etcdtui.model.settings.scripts import of_script
@@ -36,7 +36,7 @@ def read_config(provider: KubeProviderBase, node: str, *, is_static: bool = Fals
     launch = read_launch(provider, node, is_static=is_static)
     settings = launch.effective()
     if not launch.config_path and any(setting.name == "config-file" for setting in launch.given):
-        raise NodeError(f"{node}: its configuration file is not in a ConfigMap")
+        raise NotReadable(f"{node}: its configuration file is not in a ConfigMap")
     return NodeConfig(settings, dict.fromkeys(tls_paths(settings), _UNREAD))
 
 

@@ -233,6 +233,15 @@ def is_service_down(probe: ProbeResult) -> bool:
     return has_ended or probe.unit.get("SubState") == "auto-restart"
 
 
+def is_stopping(probe: ProbeResult, detected: DetectedService) -> bool:
+    """Return whether systemd or the kubelet has been told to end a running etcd."""
+    if detected.is_pod:
+        return bool(detected.manifest) and not detected.unit and probe.manifest in ("absent", "aside")
+    active = probe.unit.get("ActiveState")
+    # The job of an active unit is a stop or a restart that waits for other units, as in a shutdown.
+    return active == "deactivating" or (active == "active" and probe.unit.get("Job", "0") not in ("", "0"))
+
+
 def restarted_by(probe: ProbeResult, detected: DetectedService) -> str:
     """Return `Node.restarted_by`."""
     if detected.is_pod:

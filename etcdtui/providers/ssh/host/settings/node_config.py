@@ -10,7 +10,7 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from etcdtui.debug_log import suppress
-from etcdtui.errors import NodeError
+from etcdtui.errors import NodeError, NotReadable
 from etcdtui.model.settings.arguments import of_argv
 from etcdtui.model.settings.effective import Launch, listen_addresses, resolve
 from etcdtui.model.settings.member import Flaw, MemberSettings, SettingProblem
@@ -185,7 +185,8 @@ def read_launch(
         elif path not in texts:
             result = host.shell.run_privileged(["cat", "--", path])
             if result.code and (result.code != 1 or "No such file" not in result.err):
-                raise NodeError(f"{host.name}: {sanitize(result.last_error, 200)}")
+                error = NodeError if host.shell.has_passwordless_root() else NotReadable
+                raise error(f"{host.name}: {sanitize(result.last_error, 200)}")
             texts[path] = result.text
         return texts[path]
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from contextlib import nullcontext
 from random import Random
 
 import pytest
@@ -16,17 +17,18 @@ from etcdtui.ops.arguments.nodes import PodReturns, RestartNode
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.shared.statefulset.startable import check_pods_return
-from etcdtui.providers.kube.connection.api import ApiError
+from etcdtui.providers.kube.connection.api import ApiError, ApiForbidden
 from etcdtui.providers.kube.statefulset.observe.facts import collect_facts
 from etcdtui.providers.kube.statefulset.observe.resources import quantity
 from etcdtui.providers.kube.statefulset.pods.admission import judge_refusal
 from etcdtui.providers.parts.orchestration import Denial
-from tests.ops.reviews import reviewed
+from tests.ops.reviews import reviewed, with_reader
 from tests.providers.kube.sets import Shape
 from tests.providers.kube.statefulset.pods.offline import Objects, offline  # noqa: F401
 from tests.providers.kube.statefulset.pods.planning import seen
 
 PODS = "/api/v1/namespaces/shop/pods"
+SET = "/apis/apps/v1/namespaces/shop/statefulsets/etcd"
 QUOTA = (
     "exceeded quota: q, requested: limits.memory={},pods=1, used: limits.memory=3Gi,pods=3, "
     "limited: limits.memory={},pods=3"
@@ -76,7 +78,7 @@ def test_quantities_are_read_like_the_kubernetes_client_does():
 @pytest.mark.parametrize(("reason", "is_guarded"), [("ImagePullBackOff", True), ("ContainerCreating", False)])
 def test_working_pods_keep_their_template_while_the_new_one_fails(offline, reason, is_guarded):  # noqa: F811
     api = Objects(Shape())
-    api.objects["/apis/apps/v1/namespaces/shop/statefulsets/etcd"]["status"] = {"updateRevision": "new"}
+    api.objects[SET]["status"] = {"updateRevision": "new"}
     for number, revision in enumerate(("old", "old", "new")):
         meta = api.objects[f"{PODS}/etcd-{number}"]["metadata"]
         meta["labels"] = {**meta["labels"], "controller-revision-hash": revision}
@@ -100,3 +102,61 @@ def test_terminating_pod_is_not_promoted(offline):  # noqa: F811
     api.objects[f"{PODS}/etcd-2"]["metadata"]["deletionTimestamp"] = "2026-01-01T00:00:00Z"
     with pytest.raises(GuardRefused, match="terminating"):
         reviewed(plan, Request(state, provider), check_pods_return)
+
+
+def test_terminating_and_scaled_away_pods_are_stopping(offline):  # noqa: F811
+    api = Objects(Shape())
+    api.objects[f"{PODS}/etcd-1"]["metadata"]["deletionTimestamp"] = "2026-01-01T00:00:00Z"
+    api.objects[SET]["spec"]["replicas"] = 2
+    assert [node.is_stopping for node in offline(api).nodes()] == [False, True, True]
+
+
+KEY = {"name": "token", "key": "jwt"}
+
+
+@pytest.mark.parametrize(
+    ("volume", "container", "problem"),
+    [
+        ({"secret": {"secretName": "token"}}, {}, ""),
+        ({"secret": {"secretName": "gone"}}, {}, "Secret gone does not exist"),
+        ({"secret": {"secretName": "gone", "optional": True}}, {}, ""),
+        ({"secret": {"secretName": "token", "items": [{"key": "ca"}]}}, {}, "Secret token has no key ca"),
+        ({"projected": {"sources": [{"configMap": {"name": "gone"}}]}}, {}, "ConfigMap gone does not exist"),
+        ({"emptyDir": {}}, {"envFrom": [{"secretRef": {"name": "gone"}}]}, "Secret gone does not exist"),
+        ({"emptyDir": {}}, {"env": [{"name": "A", "valueFrom": {"secretKeyRef": KEY}}]}, ""),
+        (
+            {"emptyDir": {}},
+            {"env": [{"name": "A", "valueFrom": {"configMapKeyRef": KEY}}]},
+            "ConfigMap token",
+        ),
+    ],
+)
+def test_pod_is_not_deleted_if_it_needs_an_object_that_is_gone(offline, volume, container, problem):  # noqa: F811
+    api = Objects(Shape())
+    api.objects["/api/v1/namespaces/shop/secrets/token"] = {"metadata": {}, "data": {"jwt": ""}}
+    spec = api.objects[SET]["spec"]["template"]["spec"]
+    spec["volumes"].append({"name": "extra", **volume})
+    spec["initContainers"] = [{"name": "init", **container}]
+    provider = offline(api)
+    request = with_reader(Request(seen(provider, api.shape), provider))
+    with pytest.raises(GuardRefused, match=problem) if problem else nullcontext():
+        assert not reviewed(plan_of(RestartNode("etcd-1", "")), request, check_pods_return).refusals
+
+
+@pytest.mark.parametrize(("error", "needs_waiver"), [(ApiForbidden, False), (ApiError, True)])
+def test_secret_that_fails_to_be_read_needs_a_waiver(offline, monkeypatch, error, needs_waiver):  # noqa: F811
+    def find(path):
+        if "/secrets/" in path:
+            raise error("no Secret for you")
+        return api.objects.get(path)
+
+    api = Objects(Shape())
+    api.objects[SET]["spec"]["template"]["spec"]["volumes"].append(
+        {"name": "t", "secret": {"secretName": "t"}}
+    )
+    monkeypatch.setattr(api, "find", find)
+    provider = offline(api)
+    request = with_reader(Request(seen(provider, api.shape), provider))
+    plan = reviewed(plan_of(RestartNode("etcd-1", "")), request, check_pods_return)
+    shown = [refusal.reason for refusal in plan.refusals if refusal.overridable] or plan.notes
+    assert (bool(plan.refusals), "no Secret for you" in str(shown)) == (needs_waiver, True)
