@@ -21,6 +21,8 @@ class EtcdtuiError(Exception):
 
     exit_code = exit_codes.FAILED
     final = False
+    is_lasting = False
+    """Whether the account or the setup never allows the request, as opposed to a failure of this attempt."""
     steps: Sequence[str] = ()
     """The lines of a manual procedure, which are shown below the error. They are safe to print."""
 
@@ -96,6 +98,8 @@ class NodeError(ProviderError):
 class NotReadable(NodeError):
     """The node's setup or the account does not allow a read, so a retry will not help."""
 
+    is_lasting = True
+
 
 class OptionNeeded(NodeError):
     """A node needs an option that was not given. The console opens the action's form."""
@@ -103,6 +107,8 @@ class OptionNeeded(NodeError):
 
 class AccessDenied(ProviderError):
     """The provider's account lacks a permission, so a retry will not help."""
+
+    is_lasting = True
 
 
 class NodesLocked(ProviderError):
@@ -123,6 +129,7 @@ class NotOffered(ProviderError):
     """The provider lacks the part that a request needs."""
 
     exit_code = exit_codes.INVALID
+    is_lasting = True
 
 
 class EtcdError(EtcdtuiError):
@@ -177,6 +184,8 @@ class NoToken(DeadlineExceeded):
 
 class NotPermitted(EtcdError):
     """The request failed authentication or authorization."""
+
+    is_lasting = True
 
 
 class LoginRefused(NotPermitted):

@@ -31,6 +31,8 @@ _REVISION = (
 )
 _RESTORED = "newRaft .* term: 1, commit: [1-9], applied: [1-9],"
 """A restore writes a raft snapshot in term 1, with one entry for each member."""
+_UNUSED = "newRaft .* applied: 0, lastindex: [0-9]+, lastterm: [01]]"
+"""No leader exists in term 1, so such a raft log has only the members of a bootstrap."""
 _PEER_LISTENER = "listening for peers on "
 RELEVANT_LINES = "|".join(
     (
@@ -43,6 +45,7 @@ RELEVANT_LINES = "|".join(
         _VARIABLE,
         _REVISION,
         _RESTORED,
+        _UNUSED,
         _PEER_LISTENER,
     )
 )
@@ -111,6 +114,8 @@ def _add_line(start: Start, line: str, zone: str) -> None:
             start.revision = start.revision or int(match[2])
     elif re.search(_RESTORED, line):
         start.is_restored = True
+    elif re.search(_UNUSED, line):
+        start.is_unused = True
     elif _PEER_LISTENER in line:
         start.logged["peer address"] = max(start.logged.get("peer address", ""), line.rpartition(" ")[2])
     else:

@@ -26,11 +26,15 @@ class Proof(Enum):
     SAME_ENTRY = "same-entry"
     """The copy's last write is in both raft logs."""
     ALL_KEYS = "all-keys"
-    """Every record of the copy's database was compared."""
+    """Every key, user and role in the copy's database was compared."""
     RECOVERED = "recovered"
     """The cluster was recovered from the copy, with all of its entries."""
     ONLY_SNAPSHOT = "only-snapshot"
     """The copy's whole raft log shows no write since it was restored."""
+
+
+Unit = Literal["write", "revision", "access"]
+"""A raft log has requests, and a database has revisions. Changes of users and roles are not counted."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -39,11 +43,20 @@ class OwnWrites:
 
     count: int | None = None
     """Their exact number; None if they could not all be counted."""
-    unit: Literal["write", "revision"] = "write"
-    """A raft log has requests, and a database has revisions."""
+    unit: Unit = "write"
 
     def __str__(self) -> str:
+        if self.unit == "access":
+            return "changes of users or roles"
         return "writes" if self.count is None else plural(self.count, self.unit)
+
+
+OWN_ACCESS = OwnWrites(unit="access")
+
+
+@dataclass(frozen=True, slots=True)
+class Conflict(Unknown):
+    """The kept raft log has other entries in place of a copy's writes. A restore may have kept their keys."""
 
 
 Side = Proof | OwnWrites | Unknown
@@ -103,7 +116,7 @@ def state_writes(writes: OwnWrites | Unknown, context: str, verb: str = "has") -
     """Return a text such as ``has 3 writes that the cluster lacks``."""
     if isinstance(writes, Unknown):
         return f"may have writes {context} ({writes.reason})"
-    uncounted = " (how many is unknown)" if writes.count is None else ""
+    uncounted = " (how many is unknown)" if writes.count is None and writes != OWN_ACCESS else ""
     return f"{verb} {writes} {context}{uncounted}"
 
 

@@ -323,6 +323,8 @@ class Survey(NamedTuple):
     leftovers: tuple[Leftover, ...] = ()
     unread: tuple[str, ...] = ()
     """For each place that could not be searched, its name and the reason."""
+    has_failed: bool = False
+    """Whether one of these searches should have worked; see `Unknown.has_failed`."""
 
 
 def by_node(leftovers: Iterable[Leftover]) -> dict[str, list[Leftover]]:
@@ -335,10 +337,12 @@ def by_node(leftovers: Iterable[Leftover]) -> dict[str, list[Leftover]]:
 def merge_surveys(surveys: Iterable[Survey]) -> Survey:
     leftovers: dict[str, Leftover] = {}
     unread: list[str] = []
+    has_failed = False
     for survey in surveys:
         leftovers |= {leftover.id: leftover for leftover in survey.leftovers}
         unread += survey.unread
-    return Survey(tuple(leftovers.values()), tuple(dict.fromkeys(unread)))
+        has_failed |= survey.has_failed
+    return Survey(tuple(leftovers.values()), tuple(dict.fromkeys(unread)), has_failed)
 
 
 def is_reserved(area: Area, name: str) -> bool:

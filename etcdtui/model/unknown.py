@@ -11,7 +11,7 @@ from dataclasses import dataclass, field, replace
 from enum import Enum
 from typing import Final, TypeVar
 
-from etcdtui.errors import AccessDenied, EtcdtuiError, NotOffered, NotReadable, OutcomeUnknown, ProviderError
+from etcdtui.errors import EtcdtuiError, OutcomeUnknown, ProviderError
 
 T = TypeVar("T")
 
@@ -27,7 +27,7 @@ class Unknown:
 
     @classmethod
     def of(cls, error: EtcdtuiError) -> Unknown:
-        return cls(error.message, not isinstance(error, AccessDenied | NotOffered | NotReadable))
+        return cls(error.message, has_failed=not error.is_lasting)
 
     def about(self, subject: str) -> Unknown:
         return replace(self, reason=f"{subject} ({self.reason})")

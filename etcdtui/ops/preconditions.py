@@ -9,10 +9,8 @@ from etcdtui.ops.actions.access.auth import check_can_change_users
 from etcdtui.ops.actions.addresses import check_no_quorum
 from etcdtui.ops.actions.bootstrap import check_name_typed, check_no_other_cluster, check_serves_nobody
 from etcdtui.ops.actions.cleanup.preconditions import (
-    check_archives,
     check_not_needed,
     check_staged_data,
-    check_volumes,
 )
 from etcdtui.ops.actions.keys import check_writes_accepted
 from etcdtui.ops.actions.leases.revoke import check_revoke_is_safe
@@ -109,6 +107,7 @@ from etcdtui.ops.shared.checks.quorum import check_quorum_after_loss
 from etcdtui.ops.shared.checks.risks import check_only_control_plane, check_risk
 from etcdtui.ops.shared.checks.run_state import check_node_not_back, check_node_running, check_node_stopped
 from etcdtui.ops.shared.checks.tools import check_tools
+from etcdtui.ops.shared.cleanup.deletion import check_deletions
 from etcdtui.ops.shared.containers import check_same_member
 from etcdtui.ops.shared.copies.retirement import check_writes_kept
 from etcdtui.ops.shared.distributions.review import check_has_member, check_no_corrupt_alarm
@@ -145,12 +144,11 @@ TAKE_DATA_OUT_OF_SERVICE = (
     RemoveMember,
     DecommissionNode,
     ArchiveOldData,
-    DiscardData,
-    ReplaceVolume,
     ArchiveData,
     RestoreNode,
     EndOperation,
 )
+DELETE_VOLUMES = (DiscardData, ReplaceVolume, DecommissionNode, SetSize)
 _START_PODS = (StartNode, StartAll, RestartNode, KillNode)
 _CHANGE_VERSION = (SwitchVersion, RestartWithVersion)
 _ALL_STEPS = ()
@@ -196,8 +194,10 @@ PRECONDITIONS = (
         is_slow=_on_pods,
         leads=True,
     ),
-    Precondition(WritesKept.check, (RemoveLeftovers,), check_archives, Repeat.BEFORE_STEP, leads=True),
-    Precondition(WritesKept.check, (RemoveLeftovers,), check_volumes, Repeat.BEFORE_STEP, leads=True),
+    Precondition(WritesKept.check, (RemoveLeftovers,), check_deletions, Repeat.BEFORE_STEP, leads=True),
+    Precondition(
+        WritesKept.check, DELETE_VOLUMES, check_deletions, Repeat.BEFORE_STEP, is_slow=_always, leads=True
+    ),
     Precondition(WritesKept.check, (RemoveLeftovers,), check_staged_data, Repeat.BEFORE_STEP),
     Precondition("wal-of-member", ARCHIVE_WAL, check_wal_of_member, Repeat.NEVER, is_slow=_always),
     Precondition("not-needed", (RemoveLeftovers,), check_not_needed, Repeat.BEFORE_STEP),

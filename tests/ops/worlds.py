@@ -70,7 +70,9 @@ _ATTRIBUTES = {
 _NOTHING_TO_REPORT = {
     None: "blank_node obstacle plan_start_dependencies require_channels require_hosts require_kubelet "
     "require_root save_records",
-    "": "archive_path leaving_reason reverted_reason separate_wal_dir shared_api_endpoint template_problem",
+    "": "archive_path leaving_reason read_note reverted_reason separate_wal_dir shared_api_endpoint "
+    "template_problem",
+    False: "deletes_volumes",
     (): "creation_problems end_plan in_place_notes known_records managers missing_objects "
     "missing_tools planned_nodes revert_warnings tasks_after_move tasks_after_removal tasks_to_keep",
 }

@@ -76,6 +76,13 @@ class Start:
     """The highest revision that it has logged, at its beginning or in a compaction."""
     earlier_revision: int = 0
     """The `highest_revision` of the previous run, whose start may no longer be in the log."""
+    is_unused: bool = False
+    """Whether no leader had ever written to its raft log."""
+
+    @property
+    def has_no_writes(self) -> bool:
+        """Whether it has begun without a client's write, and has not served since."""
+        return (self.is_unused or not self.had_data) and self.highest_revision <= 1 and self.ready_at is None
 
 
 class LogTopic(StrEnum):

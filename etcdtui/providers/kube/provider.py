@@ -18,7 +18,7 @@ from urllib.parse import urlsplit
 from etcdtui.config.profiles import TlsPaths
 from etcdtui.config.remote import KubeProfile
 from etcdtui.debug_log import suppress
-from etcdtui.errors import EtcdError, NodeError, NotPermitted, ProviderError
+from etcdtui.errors import EtcdError, NodeError, NotPermitted, NotReadable, ProviderError
 from etcdtui.etcd.access import ClientTls, Credentials
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.etcd.exit_reason import EXIT_LOG_LINES, exit_reason
@@ -146,7 +146,8 @@ class PodLogs(KubeProviderBase):
             for line in reader.api.lines(f"{reader.core}/pods/{node}/log", query, timeout, stop):
                 yield _COLOR.sub("", line.decode(errors="replace"))
         except ApiError as error:
-            raise NodeError(f"{node}: {error.message}", error.hint) from None
+            kind = NotReadable if error.is_lasting else NodeError
+            raise kind(f"{node}: {error.message}", error.hint) from None
 
 
 class KubePods(PodLogs, Provider):

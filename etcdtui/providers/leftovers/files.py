@@ -96,7 +96,7 @@ def or_unread(name: str, search: Callable[[], Survey]) -> Survey:
     """Return the result of a search, or a survey that says why it has failed."""
     survey = attempt(search)
     if isinstance(survey, Unknown):
-        return Survey(unread=(f"{name} ({survey.reason})",))
+        return Survey(unread=(f"{name} ({survey.reason})",), has_failed=survey.has_failed)
     return survey
 
 

@@ -22,6 +22,8 @@ _V3_WRITES = {4, 5, 6}
 _V2_WRITE = re.compile(rb"\x12(\x03PUT|\x04POST|\x06DELETE)\x1a.{1,2}/1/", re.DOTALL)
 """The method and the path of a v2 request. Clients' keys are below /1."""
 _LEASE_REVOKE = 9
+_ACCESS_CHANGES = {1000, 1011, 1100, 1101, 1103, 1104, 1105, 1200, 1201, 1203, 1204}
+"""The fields that enable or disable authentication, or change a user or a role."""
 _HEADER = 100
 _KEY_OFFSET = 24
 """A request has its first key within this many bytes."""
@@ -30,12 +32,14 @@ TIME_RANGE = 1 << 40
 
 
 class Effect(Enum):
-    """The possible effect of a raft entry on the clients' keys."""
+    """The possible effect of a raft entry on the clients' data."""
 
     WRITE = auto()
     """A client's request. It may be a transaction that changes nothing."""
     REVOKE = auto()
     """The end of a lease, which deletes its keys."""
+    ACCESS = auto()
+    """A change of users, roles or authentication. etcd may have refused it."""
     ELECTION = auto()
     """The empty entry with which a leader begins its term."""
     NONE = auto()
@@ -134,6 +138,8 @@ def parse_entries(entries: Mapping[int, bytes], own_keys: Collection[bytes]) -> 
             effect = Effect.NONE if is_own else Effect.WRITE
         elif isinstance(wire.decode(request).get(_LEASE_REVOKE), bytes):
             effect = Effect.REVOKE
+        elif _ACCESS_CHANGES & wire.decode(request).keys():
+            effect = Effect.ACCESS
         parsed[index] = LogEntry(index, header.get(2, 0), request_id(request), effect)
     return parsed
 

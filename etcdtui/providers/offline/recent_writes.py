@@ -10,6 +10,7 @@ from itertools import count, islice, takewhile
 from typing import NamedTuple
 
 from etcdtui.errors import NodeError
+from etcdtui.etcd.storage.access import AccessRules, read_access
 from etcdtui.etcd.storage.database import (
     DAMAGED,
     File,
@@ -50,6 +51,8 @@ class Sample(NamedTuple):
     compacted: int = 0
     size: int = 0
     """The bytes of the database's pages, without the space that is preallocated."""
+    access: AccessRules = AccessRules()
+    """All of its users and roles."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -74,9 +77,19 @@ class DataCopy:
         return len(self.log) >= self.data.raft_index
 
     @property
-    def is_blank(self) -> bool:
-        """Whether it is certain that no client has ever written."""
+    def has_no_keys(self) -> bool:
+        """Whether it is certain that no client has ever changed a key."""
         return self.data.empty or (self.sample.is_blank and self.is_whole_log and not self.logged)
+
+    @property
+    def is_blank(self) -> bool:
+        """Whether it is certain that no client has ever changed a key, a user or a role."""
+        return self.has_no_keys and self.sample.access.is_untouched and not self.has_unapplied_access
+
+    @property
+    def has_unapplied_access(self) -> bool:
+        """Whether a change of users or roles may be only in the WAL."""
+        return any(entry.effect is Effect.ACCESS for entry in self.log[: self.data.replayed])
 
     @property
     def fingerprint(self) -> str:
@@ -169,7 +182,7 @@ def read_sample(file: File, own_keys: Collection[bytes]) -> Sample:
             break
 
     is_blank = not writes and not database.compacted and next(records, None) is None
-    return Sample(tuple(writes), is_blank, database.compacted, database.size)
+    return Sample(tuple(writes), is_blank, database.compacted, database.size, read_access(file))
 
 
 class _ReadOnce:

@@ -133,6 +133,9 @@ class Replicas(Protocol):
     def foreign_data_reason(self, node: str) -> str:
         """Describe the volumes that `quarantine_node` has protected; empty if there are none."""
 
+    def deletes_volumes(self, node: str) -> bool:
+        """Return whether the orchestrator itself deletes a node's volumes when the node is removed."""
+
     def has_old_data(self, node: str) -> bool:
         """Return whether a previous node of this name has left data."""
 
@@ -183,6 +186,16 @@ class Machines(Protocol):
         """Make the controller forget a node on a lost machine, although its etcd may still run."""
 
 
+class VolumeStatus(NamedTuple):
+    revision: int
+    """The revision of the database; 0 if there is none."""
+    has_wal: bool
+
+    @property
+    def is_blank(self) -> bool:
+        return self.revision <= 1 and not self.has_wal
+
+
 class Volumes(Protocol):
     def former_nodes(self) -> tuple[str, ...]:
         """Return the names that have a volume but no node. Scaling up would start etcd on that data."""
@@ -195,6 +208,15 @@ class Volumes(Protocol):
 
     def open_files(self, node: str, archive_id: str = "") -> AbstractContextManager[DataFiles | None]:
         """Give read access to a pod's data or archive, whether it runs or not. None without a volume."""
+
+    def ask_etcdutl(self, node: str) -> VolumeStatus:
+        """Look at the volume of a pod whose etcd does not run. It needs no shell. Raises ProviderError."""
+
+    def read_note(self, node: str) -> str:
+        """Return the note about a pod's current volumes; empty if there is none. Raises ProviderError."""
+
+    def save_note(self, node: str, text: str) -> None:
+        """Store a note that lasts as long as these volumes. Raises ProviderError."""
 
     def stage_beside(self, node: str, restore: Restore) -> str:
         """Do the work of `Data.plan_stage_restore` while the node runs, if its volume can be shared."""

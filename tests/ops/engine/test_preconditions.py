@@ -23,7 +23,7 @@ from etcdtui.ops.engine.preconditions import (
     current_answers,
     review,
 )
-from etcdtui.ops.preconditions import TAKE_DATA_OUT_OF_SERVICE
+from etcdtui.ops.preconditions import DELETE_VOLUMES, TAKE_DATA_OUT_OF_SERVICE
 from tests.ops.engine.interrupted import DOWN, UP, left, node
 from tests.ops.reviews import evaluate, facts_of
 from tests.ops.worlds import PlanningProvider
@@ -108,4 +108,4 @@ def test_guard_decorator_adds_a_precondition_that_a_step_can_list():
 def test_each_step_that_drops_the_data_of_a_node_is_compared():
     drops = Trait.NEEDS_MEMBER_DATA | Trait.DELETES_DATA
     verbs = {verb for verb in VERBS.values() if verb.traits & drops and verb.traits & Trait.ON_OWN_NODE}
-    assert verbs and verbs <= set(TAKE_DATA_OUT_OF_SERVICE)
+    assert verbs and verbs <= {*TAKE_DATA_OUT_OF_SERVICE, *DELETE_VOLUMES}

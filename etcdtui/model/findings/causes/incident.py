@@ -243,6 +243,12 @@ class Incident:
         directory = wal_dir or f"{data_dir.rstrip('/')}/member/wal"
         return any(file for path, file in self.node(row).files.items() if path.startswith(f"{directory}/"))
 
+    def may_hide_writes(self, row: EndpointRow) -> bool:
+        """Return whether neither a member's status, nor its files, nor its log show what its data holds."""
+        node = self.node(row)
+        is_blank = bool(node.starts) and node.starts[-1].has_no_writes
+        return not row.reading.answered and node.data is None and not is_blank
+
     def started_empty(self, row: EndpointRow) -> bool:
         """Return whether etcd has started without data since an earlier good start."""
         starts = self.node(row).starts

@@ -198,7 +198,10 @@ def other_cluster(incident: Incident, row: EndpointRow) -> Cause | None:
         explains += incident.problems("quorum", "leader agreement")
 
     proof = "the cluster IDs differ"
-    if any(_has_writes(incident, other) for other in reference):
+    is_unread = incident.may_hide_writes(row)
+    if is_unread:
+        steps = (f"keep the data of {row.name}: it was not read, and may be the only copy of that cluster",)
+    elif any(_has_writes(incident, other) for other in reference):
         proof += f", and the data is on {names(reference)}"
     elif has_quorum:
         proof += f", and the quorum is on {names(reference)}"
@@ -210,7 +213,7 @@ def other_cluster(incident: Incident, row: EndpointRow) -> Cause | None:
         f"{row.name}: it belongs to another cluster (cluster ID mismatch: {ids})",
         "It has other data, or was bootstrapped with another initial-cluster or initial-cluster-token.",
         steps,
-        remedies=(Remedy("replace-member", row.key),) if has_quorum else (),
+        remedies=(Remedy("replace-member", row.key),) if has_quorum and not is_unread else (),
         explains=tuple(explains),
         proof=proof,
     )

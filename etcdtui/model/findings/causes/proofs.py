@@ -80,6 +80,8 @@ def other_cluster(incident: Incident, finding: Finding, row: EndpointRow) -> str
     leader = _leader(incident)
     if finding.code is not Code.OTHER_CLUSTER or leader is None or row.reading.answered:
         return ""
+    if incident.may_hide_writes(row):
+        return ""
     if data is None or not data.member_id:
         return "a quorum serves without it, and has the data" if leader.revision > 1 else ""
     if data.cluster_id == leader.cluster_id or (data.has_writes and leader.revision <= 1):

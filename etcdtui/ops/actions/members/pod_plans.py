@@ -355,7 +355,7 @@ def _scripted_removal_steps(
         _wait_healthy_step(f"wait until the cluster is healthy before {name} is removed", others),
         _shrink_step(provider, size, node.name, (OthersHealthy(apart=others), quorum)),
         Step.of(
-            RemoveMember(**who.ref),
+            RemoveMember(**who.ref, had_started=bool(member and member.client_urls)),
             f"remove the member of {name} unless its script has done so",
             f"Cluster.MemberRemove(ID of the member with {urls}), if there is one",
             guards=(allowed,),

@@ -16,7 +16,7 @@ from etcdtui.errors import EtcdtuiError, ProviderError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.copies import Proof, Side
 from etcdtui.model.leftovers import Leftover, by_node, everything, merge_surveys
-from etcdtui.model.notes import StepResult
+from etcdtui.model.notes import Note, NoteKind, StepResult, Topic
 from etcdtui.model.unknown import Unknown, attempt, split
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.expectations import WritesKept
@@ -47,6 +47,7 @@ from etcdtui.ops.shared.copies.stores import Directory, Serving, Snapshot
 from etcdtui.providers.base import UNATTENDED, Provider
 from etcdtui.providers.capabilities import has_pods
 from etcdtui.providers.leftovers.files import or_unread
+from etcdtui.providers.offline.raft_log import Effect
 from etcdtui.providers.offline.recent_writes import DataCopy
 from etcdtui.providers.parts.leftovers import Leftovers
 from etcdtui.providers.progress import progress_of
@@ -60,6 +61,10 @@ def record_consent(plan: Plan, reader: CopyReader) -> None:
     nodes = [step.node for step in plan.steps if step.is_a(ArchiveOldData, DecommissionNode)]
     if nodes and _was_refused(plan) and reader.state.cluster_id is not None:
         record_accepted(split(reader.read(nodes))[0].values(), reader.state.cluster_id)
+
+
+def _warns_of_loss(note: Note) -> bool:
+    return note.kind is NoteKind.WARNING and note.topic in (Topic.LOSS, Topic.EARLIER)
 
 
 def _was_refused(plan: Plan) -> bool:
@@ -101,6 +106,8 @@ class ArchiveJudge(contextlib.AbstractContextManager["ArchiveJudge"]):
 
     def __call__(self, plan: Plan, results: Sequence[StepResult], state: ClusterState) -> None:
         self._plan = plan
+        with suppress(EtcdtuiError):
+            self._note_volumes(state)
         part = self._provider.leftovers
         if part is None or plan.removes_cluster or not any(map(self._archives, self._steps)):
             return
@@ -128,6 +135,20 @@ class ArchiveJudge(contextlib.AbstractContextManager["ArchiveJudge"]):
 
             groups = by_node(archives).values()
             parallel("archives", lambda group: list(map(store, group)), groups)
+
+    def _note_volumes(self, state: ClusterState) -> None:
+        """Note on the PVCs of the members that the plan has removed that the leader has all their writes."""
+        parts = self._provider.orchestration
+        removed = {args.node for args in all_args(self._steps, RemoveMember) if args.had_started is True}
+        leader = state.leader_row.reading.answer if state.leader_row else None
+        may_lose = any(map(_warns_of_loss, self._plan.notes))
+        if parts is None or not removed or leader is None or state.data_loss or may_lose:
+            return
+
+        note = ArchiveNote.of("", ClusterMark.at(leader), Proof.RAFT).encode()
+        for pod in parts.volumes.former_nodes():
+            if pod in removed:
+                parts.volumes.save_note(pod, note)
 
     def _archives(self, step: Step) -> bool:
         """A decommissioned pod leaves its data where it is."""
@@ -211,14 +232,20 @@ class _Case:
     def _note_for(self, archive: Leftover, mark: ClusterMark) -> ArchiveNote | Unknown:
         """Raises EtcdtuiError."""
         operation: Operation = ""
+        is_old_data = self._is_old_data(archive) and not self.is_outdated(archive)
+        keeps_v2 = any(step.has(Trait.FOUNDS) and step.args.get("v2") for step in self.steps)
+        copy = self.reader.archive(archive, is_v2_kept=is_old_data and keeps_v2)
         if self.is_outdated(archive):
-            writes = self.reader.own_writes(self.reader.archive(archive), self.recovered or self.cluster)
-        elif self._is_old_data(archive):
+            writes = self.reader.own_writes(copy, self.recovered or self.cluster)
+        elif is_old_data:
             operation = "recovery" if source_node(self.steps) else "restore"
-            writes = self._of_old_cluster(archive)
+            writes = self._of_old_cluster(copy)
         else:
-            writes = self._of_member(archive)
-        return writes if isinstance(writes, Unknown) else ArchiveNote.of(archive, mark, writes, operation)
+            writes = self._of_member(archive, copy)
+
+        if isinstance(writes, Unknown):
+            return writes
+        return ArchiveNote.of(archive.stamp, mark, writes, operation).with_removal(copy, self.cluster)
 
     @property
     def _keeps_id(self) -> bool:
@@ -245,9 +272,7 @@ class _Case:
         archive_ids = {step.archive_id for step in old_data_steps(self.steps)}
         return is_rebuild and any(archive.path.endswith(archive_id) for archive_id in archive_ids)
 
-    def _of_old_cluster(self, archive: Leftover) -> Side:
-        keeps_v2 = any(step.has(Trait.FOUNDS) and step.args.get("v2") for step in self.steps)
-        copy = self.reader.archive(archive, is_v2_kept=keeps_v2)
+    def _of_old_cluster(self, copy: Directory) -> Side:
         if isinstance(copy.copy, Unknown):
             return copy.copy
         if copy.node == self.source and _is_wholly_recovered(copy.copy, copy):
@@ -266,8 +291,7 @@ class _Case:
             self.harmless = copy
         return writes
 
-    def _of_member(self, archive: Leftover) -> Side:
-        copy = self.reader.archive(archive)
+    def _of_member(self, archive: Leftover, copy: Directory) -> Side:
         was_member = self._was_member(archive, copy.copy)
         writes = compare_former_member(self.reader, copy, Effort.QUICK if was_member else Effort.NORMAL).copy
         if not isinstance(writes, Unknown):
@@ -304,5 +328,6 @@ class _Case:
 
 def _is_wholly_recovered(copy: DataCopy, directory: Directory) -> bool:
     dropped = copy.data.raft_index - copy.data.recovered_index
-    is_dropped = any(write.raft_index > copy.data.recovered_index for write in copy.logged)
+    changes = (entry for entry in copy.log if entry.effect in (Effect.WRITE, Effect.ACCESS))
+    is_dropped = any(entry.raft_index > copy.data.recovered_index for entry in changes)
     return dropped <= len(copy.log) and not is_dropped and not directory.has_v2_keys()

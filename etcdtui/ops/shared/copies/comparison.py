@@ -8,17 +8,19 @@ from __future__ import annotations
 
 import math
 from collections.abc import Callable, Collection
+from dataclasses import replace
 from enum import Enum
 from typing import TypeVar
 
 from etcdtui.errors import EtcdtuiError, StepCancelled
 from etcdtui.etcd.storage.database import DAMAGED
-from etcdtui.model.copies import Comparison, OwnWrites, Proof, Side
+from etcdtui.model.copies import OWN_ACCESS, Comparison, OwnWrites, Proof, Side
 from etcdtui.model.text import si_bytes
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.shared.copies.logs import compare_logs
-from etcdtui.ops.shared.copies.records import compare_records
+from etcdtui.ops.shared.copies.records import compare_access, compare_records
 from etcdtui.ops.shared.copies.stores import Store
+from etcdtui.providers.offline.raft_log import Effect
 from etcdtui.providers.offline.recent_writes import DataCopy
 
 T = TypeVar("T")
@@ -51,33 +53,53 @@ def own_writes(
         return Proof.NO_WRITES
     if isinstance(kept, Unknown):
         return kept
+    # Start scripts create the same root user in every cluster that they found.
+    if isinstance(copy.copy, DataCopy) and copy.copy.has_no_keys and has_access_of(kept, copy.copy):
+        return Proof.NO_WRITES
 
     by_log = _attempt(lambda: _by_log(copy, kept))
     if isinstance(by_log, OwnWrites) and by_log.count is not None:
         return by_log
 
     # Members with the same log can still have different data, which a sample may show.
-    is_lost = isinstance(by_log, OwnWrites) or _attempt(lambda: kept.lacks(copy.last_writes())) is True
-    if isinstance(by_log, Proof) and not is_lost:
+    lacks = isinstance(by_log, OwnWrites) or _attempt(lambda: kept.lacks(copy.last_writes()))
+    if isinstance(by_log, Proof) and not (lacks is True or _has_failed(lacks)):
         return by_log
 
     # A mere count is not worth a large download.
-    limit = min(effort.value, Effort.NORMAL.value) if is_lost else effort.value
+    limit = min(effort.value, Effort.NORMAL.value) if lacks is True else effort.value
     by_keys = _attempt(lambda: _by_keys(copy, kept, own_keys, limit))
     if not isinstance(by_keys, Unknown):
         return by_keys
-    if is_lost:
-        return OwnWrites()
+    if lacks is True:
+        return by_log if isinstance(by_log, OwnWrites) else OwnWrites()
+
+    unknown = replace(by_keys, has_failed=any(map(_has_failed, (by_log, lacks, by_keys))))
     if isinstance(copy.copy, DataCopy) and isinstance(by_log, Unknown) and by_log != by_keys:
-        return Unknown(f"{by_log.reason}, and {by_keys.reason}")
-    return by_keys
+        return replace(by_log, reason=f"{by_log.reason}, and {by_keys.reason}", has_failed=unknown.has_failed)
+    return unknown
+
+
+def has_access_of(kept: Store, copy: DataCopy) -> bool:
+    """Return whether the kept data is known to have the users and roles of a copy."""
+    if copy.has_unapplied_access:
+        return False
+    if copy.sample.access.is_untouched:
+        return True
+    return isinstance(kept.copy, DataCopy) and not compare_access(copy.sample.access, kept.copy.sample.access)
 
 
 def writes_since_restore(copy: DataCopy) -> Side:
     """Return the writes that a restored copy has beyond its snapshot."""
     if not (copy.data.start.is_restored and copy.is_whole_log):
         return Unknown("its raft log does not reach back to a restore")
-    return OwnWrites(len(copy.logged)) if copy.logged else Proof.ONLY_SNAPSHOT
+    if copy.logged:
+        return OwnWrites(len(copy.logged))
+    return OWN_ACCESS if any(entry.effect is Effect.ACCESS for entry in copy.log) else Proof.ONLY_SNAPSHOT
+
+
+def _has_failed(answer: object) -> bool:
+    return isinstance(answer, Unknown) and answer.has_failed
 
 
 def _by_log(copy: Store, kept: Store) -> Side:
@@ -109,6 +131,6 @@ def _attempt(read: Callable[[], T]) -> T | Unknown:
     except StepCancelled:
         raise
     except EtcdtuiError as error:
-        return Unknown(error.message)
+        return Unknown.of(error)
     except DAMAGED as error:
         return Unknown(f"a database is damaged: {error}")

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 
-from etcdtui.model.copies import OwnWrites, Proof, Side
+from etcdtui.model.copies import OWN_ACCESS, Conflict, OwnWrites, Proof, Side
 from etcdtui.model.unknown import Unknown
 from etcdtui.providers.offline.conflicts import reject_each_other
 from etcdtui.providers.offline.data_dir import StoredData
@@ -39,7 +39,7 @@ def compare_logs(copy: DataCopy, kept: StoredData, read: Callable[[int], Mapping
 
     earlier = (entry for entry in copy.log if entry.raft_index < common.raft_index)
     if any(_conflicts(entry, entries) for entry in earlier):
-        return Unknown("the raft logs differ before their last common entry")
+        return Conflict("the raft logs differ before their last common entry")
 
     later = [
         entry
@@ -48,6 +48,8 @@ def compare_logs(copy: DataCopy, kept: StoredData, read: Callable[[int], Mapping
     ]
     if writes := sum(entry.effect is Effect.WRITE for entry in later):
         return OwnWrites(writes)
+    if any(entry.effect is Effect.ACCESS for entry in later):
+        return OWN_ACCESS
     if _may_have_deleted_keys(copy, later):
         return Unknown("a lease has ended in its raft log only")
     return Proof.SAME_ENTRY
@@ -96,13 +98,13 @@ def _conflicts(entry: LogEntry, entries: Mapping[int, LogEntry]) -> bool:
 
 
 def _without_common_entry(copy: DataCopy, kept: StoredData, entries: Mapping[int, LogEntry]) -> Side:
+    committed = [write for write in copy.logged if write.raft_index <= copy.data.committed]
+    if not any(write.raft_index > kept.committed or _conflicts(write, entries) for write in committed):
+        return Unknown("the raft logs have no entry in common")
     # Any other log may have begun with a snapshot that has these writes.
     if kept.start.founded and kept.start.founded == copy.data.start.founded:
-        for write in copy.logged:
-            is_absent = write.raft_index > kept.committed or _conflicts(write, entries)
-            if is_absent and write.raft_index <= copy.data.committed:
-                return OwnWrites()
-    return Unknown("the raft logs have no entry in common")
+        return OwnWrites()
+    return Conflict("the raft logs have no entry in common")
 
 
 def _was_never_committed(

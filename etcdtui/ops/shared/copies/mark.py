@@ -27,7 +27,10 @@ class ClusterMark(Struct, frozen=True):
     def of(cls, cluster: Serving) -> ClusterMark:
         """Raises EtcdError."""
         founded = 0 if isinstance(cluster.copy, Unknown) else cluster.copy.data.start.founded
-        status = cluster.status()
+        return cls.at(cluster.status(), founded)
+
+    @classmethod
+    def at(cls, status: EndpointStatus, founded: int = 0) -> ClusterMark:
         return cls(
             time.time(), status.cluster_id, status.raft_term, status.raft_index, status.revision, founded
         )

@@ -1,4 +1,4 @@
-"""The result of a comparison, as it is stored next to an archive's data."""
+"""The result of a comparison, as it is stored next to an archive's data, or on a removed pod's PVC."""
 
 from __future__ import annotations
 
@@ -6,40 +6,73 @@ from datetime import UTC, datetime
 from typing import Annotated, Literal
 
 import msgspec
-from msgspec import Meta, Struct
+from msgspec import Meta, Struct, structs
 
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.copies import OwnWrites, Proof
+from etcdtui.model.copies import Conflict, OwnWrites, Proof, Side, Unit
 from etcdtui.model.leftovers import Leftover
+from etcdtui.model.unknown import Unknown, attempt
+from etcdtui.ops.shared.copies.comparison import has_access_of
 from etcdtui.ops.shared.copies.given_up import may_be_recovered_since
 from etcdtui.ops.shared.copies.mark import ClusterMark
+from etcdtui.ops.shared.copies.stores import Store
+from etcdtui.providers.base import Provider
 from etcdtui.providers.offline.data_dir import MAX_UNIX_TIME
+from etcdtui.providers.offline.recent_writes import DataCopy
+from etcdtui.providers.orchestrated import orchestrated
 
 Operation = Literal["", "restore", "recovery"]
 
 
 class ArchiveNote(Struct, frozen=True):
     stamp: str
-    """`Leftover.stamp` at the time of the comparison."""
+    """`Leftover.stamp` at the time of the comparison. The note on a PVC has none."""
     cluster: ClusterMark
     """The cluster that it was compared with."""
     proof: Proof | None = None
     """None if it has writes of its own."""
     count: Annotated[int, Meta(gt=0)] | None = None
-    unit: Literal["write", "revision"] = "write"
+    unit: Unit = "write"
     given_up_by: Operation = ""
     format: Literal[1] = 1
+    covers_access: bool = False
+    """Whether users and roles were compared. Earlier releases compared only keys."""
+    was_removed: bool = False
+    """Whether the cluster had the archive's member among its removed ones."""
 
     @classmethod
     def of(
-        cls, archive: Leftover, cluster: ClusterMark, writes: Proof | OwnWrites, operation: Operation = ""
+        cls, stamp: str, cluster: ClusterMark, writes: Proof | OwnWrites, operation: Operation = ""
     ) -> ArchiveNote:
         if isinstance(writes, Proof):
-            return cls(archive.stamp, cluster, writes)
-        return cls(archive.stamp, cluster, None, writes.count, writes.unit, operation)
+            return cls(stamp, cluster, writes, covers_access=True)
+        return cls(stamp, cluster, None, writes.count, writes.unit, operation)
 
     def encode(self) -> str:
         return msgspec.json.encode(self).decode()
+
+    def with_removal(self, copy: Store, cluster: Store) -> ArchiveNote:
+        return structs.replace(self, was_removed=_is_removed(copy, cluster))
+
+    def survives(self, now: Side, copy: Store, cluster: Store) -> bool:
+        """Return whether nothing contradicts this proof, given the result of a new comparison.
+
+        A cluster on a disk from before the comparison can overtake all counters of `ClusterMark` again.
+        """
+        if isinstance(now, OwnWrites) or (isinstance(now, Unknown) and now.has_failed):
+            return False
+        if not isinstance(copy.copy, DataCopy):
+            return True
+
+        # A recovery may have begun a new raft log.
+        data = copy.copy.data
+        had_its_log = data.committed <= self.cluster.raft_index and data.raft_term <= self.cluster.raft_term
+        if isinstance(now, Conflict) and had_its_log and self.proof in (Proof.RAFT, Proof.SAME_ENTRY):
+            return False
+        if self.was_removed and not _is_removed(copy, cluster):
+            return False
+        is_whole_log_kept = self.proof in (Proof.RAFT, Proof.RECOVERED)
+        return self.covers_access or is_whole_log_kept or has_access_of(cluster, copy.copy)
 
     def phrase(self) -> str:
         """Complete "the archive has ..."."""
@@ -53,18 +86,38 @@ class ArchiveNote(Struct, frozen=True):
         return f"{writes} that the cluster lacked on {day}"
 
 
+def _is_removed(copy: Store, cluster: Store) -> bool:
+    if not (isinstance(copy.copy, DataCopy) and isinstance(cluster.copy, DataCopy)):
+        return False
+    return copy.copy.data.member_id in cluster.copy.data.removed
+
+
 def read_note(archive: Leftover) -> ArchiveNote | None:
     """Return an archive's note; None if it has none, if it is invalid, or if the data has changed since."""
-    try:
-        note = msgspec.json.decode(archive.note, type=ArchiveNote)
-    except (msgspec.MsgspecError, UnicodeError, RecursionError):
-        return None
-    return note if archive.stamp and note.stamp == archive.stamp else None
+    note = _decoded(archive.note)
+    return note if note and archive.stamp and note.stamp == archive.stamp else None
 
 
 def stored_note(archive: Leftover) -> ArchiveNote | None:
-    """Like `read_note`. A recovery replaces the proofs only on the nodes that it can reach."""
-    note = read_note(archive)
+    """Like `read_note`, unless this account may have recovered the cluster since."""
+    return _unless_recovered(read_note(archive))
+
+
+def volume_note(provider: Provider, pod: str) -> ArchiveNote | None:
+    """Return the note that the removal of a pod's member has left on its PVCs."""
+    text = attempt(lambda: orchestrated(provider).volumes.read_note(pod))
+    return None if isinstance(text, Unknown) else _unless_recovered(_decoded(text))
+
+
+def _decoded(text: str) -> ArchiveNote | None:
+    try:
+        return msgspec.json.decode(text, type=ArchiveNote)
+    except (msgspec.MsgspecError, UnicodeError, RecursionError):
+        return None
+
+
+def _unless_recovered(note: ArchiveNote | None) -> ArchiveNote | None:
+    """A recovery replaces the proofs only on the nodes that it can reach."""
     return None if note and note.proof and may_be_recovered_since(note.cluster) else note
 
 

@@ -119,7 +119,7 @@ class CopyReader:
                 api = stack.enter_context(closing(self.provider.dial(leader.endpoint)))
                 cluster = Serving(api, read_leader)
             except EtcdtuiError as error:
-                cluster = Unknown(error.message)
+                cluster = Unknown.of(error)
             yield cluster
 
     def own_writes(self, copy: Store, kept: Store | Unknown, effort: Effort = Effort.NORMAL) -> Side:

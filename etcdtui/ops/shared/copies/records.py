@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Collection, Iterator
 from dataclasses import dataclass, field
 
+from etcdtui.etcd.storage.access import AccessRules, read_access
 from etcdtui.etcd.storage.database import Database, File, key_value_fields, read_database, read_root
-from etcdtui.model.copies import OwnWrites, Proof, Side
+from etcdtui.model.copies import OWN_ACCESS, OwnWrites, Proof, Side
 from etcdtui.model.unknown import Unknown
 from etcdtui.providers.offline.recent_writes import REVISION_BYTES
 
@@ -37,12 +38,23 @@ def compare_records(copy: File, kept: File, kept_revision: int, own_keys: Collec
             tally.same_value(record)
             other = next(kept_records, _END)
         else:
-            tally.only_in_copy(record)
+            tally.only_in_copy(record, is_replaced=other[0][:REVISION_BYTES] == record[0][:REVISION_BYTES])
 
     while other is not _END and _revision(other) <= tally.copy.compacted:
         tally.only_kept(other)
         other = next(kept_records, _END)
-    return tally.result()
+
+    keys = tally.result()
+    if isinstance(keys, OwnWrites):
+        return keys
+    return compare_access(read_access(copy), read_access(kept)) or keys
+
+
+def compare_access(copy: AccessRules, kept: AccessRules) -> OwnWrites | Unknown | None:
+    """Return None if the kept data has all users and roles of a copy, and no fewer changes of them."""
+    if not copy.is_untouched and copy.revision > kept.revision:
+        return OWN_ACCESS
+    return None if copy.digests <= kept.digests else Unknown("its users or roles differ")
 
 
 def _records(file: File) -> Iterator[_Record]:
@@ -110,11 +122,12 @@ class _Tally:
         else:
             self.has_more_suspects = True
 
-    def only_in_copy(self, record: _Record) -> None:
+    def only_in_copy(self, record: _Record, *, is_replaced: bool) -> None:
+        """A compaction can explain that a record is missing, but not that another one has its place."""
         if not self._client_key(record):
             return
         revision = _revision(record)
-        if revision <= self.kept.compacted:
+        if revision <= self.kept.compacted and not is_replaced:
             self.doubt = f"the other side has no history before revision {self.kept.compacted}"
         elif self.kept.revision < revision <= self.kept_revision:
             self.doubt = "the other side has writes that are only in its WAL"

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.copies import (
+    Comparison,
     OwnWrites,
     Proof,
     Side,
@@ -29,8 +30,10 @@ from etcdtui.ops.arguments.members import (
     DecommissionNode,
     DiscardData,
     HaltNode,
+    NodeDecommissioned,
     RemoveMember,
     ReplaceVolume,
+    SetSize,
 )
 from etcdtui.ops.arguments.recovery import (
     ArchiveData,
@@ -49,9 +52,11 @@ from etcdtui.ops.engine.resume import InterruptedPlan, can_undo, serves_again
 from etcdtui.ops.shared.copies.comparison import writes_since_restore
 from etcdtui.ops.shared.copies.given_up import compare_former_member, is_given_up
 from etcdtui.ops.shared.copies.logs import began_empty, has_same_log
+from etcdtui.ops.shared.copies.pod_log import doubt_about_member, last_start
 from etcdtui.ops.shared.copies.reading import CopyReader, Damaged
 from etcdtui.ops.shared.copies.reviewed import ReviewedData, old_data_steps
 from etcdtui.ops.shared.copies.stores import Directory
+from etcdtui.providers.capabilities import has_pods
 from etcdtui.providers.offline.data_dir import StoredData
 from etcdtui.providers.offline.recent_writes import DataCopy
 from etcdtui.suggestions import Command, Option
@@ -82,11 +87,16 @@ def check_writes_kept(facts: Facts) -> Answers:
     if facts.moment is Moment.REVIEW and facts.plan.mode is Mode.RESUMED:
         yield from _since_snapshot(facts)
 
-    nodes: dict[Discarded, list[str]] = {}
-    for discarded in dict.fromkeys(_discarded(facts)):
-        nodes.setdefault(discarded._replace(node=""), []).append(discarded.node)
+    copies = list(_discarded(facts))
+    yield from _state_proof(facts, copies)
+    yield from judge_discarded(copies)
 
-    yield from _state_proof(facts, nodes)
+
+def judge_discarded(copies: Iterable[Discarded]) -> Answers:
+    """Name each loss, and refuse those that need consent."""
+    nodes: dict[Discarded, list[str]] = {}
+    for discarded in dict.fromkeys(copies):
+        nodes.setdefault(discarded._replace(node=""), []).append(discarded.node)
 
     # One refusal for each piece of advice is enough, because the notes list all copies.
     refusals: dict[str, Answer] = {}
@@ -110,15 +120,15 @@ def check_writes_kept(facts: Facts) -> Answers:
     yield from refusals.values()
 
 
-def _state_proof(facts: Facts, nodes: Mapping[Discarded, list[str]]) -> Iterator[Note]:
+def _state_proof(facts: Facts, copies: Sequence[Discarded]) -> Iterator[Note]:
     """Answer the review's question about a loss, unless the planner or a deletion has another answer."""
-    answers = [discarded.writes for discarded in nodes if discarded.writes is not None]
+    answers = [discarded.writes for discarded in copies if discarded.writes is not None]
     if not answers or not all(isinstance(answer, Proof) for answer in answers):
         return
     if facts.plan.has(Trait.DELETES_DATA) or any(note.topic is Topic.LOSS for note in facts.plan.notes):
         return
 
-    names = list(dict.fromkeys(name for group in nodes.values() for name in group))
+    names = list(dict.fromkeys(discarded.node for discarded in copies))
     claim = "has no writes of its own" if len(names) == 1 else "have no writes of their own"
     yield effect(f"none expected: {name_list(names)} {claim}", topic=Topic.LOSS)
 
@@ -150,15 +160,20 @@ def _fetch_from(copy: Directory) -> str:
 
 
 def _against_cluster(facts: Facts, copy: Directory) -> Discarded:
+    return advised(facts, copy.node, compare_former_member(facts.reader(CopyReader), copy))
+
+
+def advised(facts: Facts, node: str, comparison: Comparison, *, must_be_known: bool = False) -> Discarded:
     """Advise going back to a copy only if that loses nothing, or if the cluster has lost all its data."""
-    comparison = compare_former_member(facts.reader(CopyReader), copy)
-    discarded = Discarded(copy.node, comparison.copy, "that the cluster lacks")
+    discarded = Discarded(node, comparison.copy, "that the cluster lacks", must_be_known=must_be_known)
+    if isinstance(comparison.copy, Unknown) and must_be_known:
+        return discarded._replace(way_out="first copy the data that you need from its volume")
     if not isinstance(comparison.copy, OwnWrites):
         return discarded
 
-    goes_back = comparison.can_go_back or _has_only_copy(facts.state, copy.node)
-    way_out = _recover_from(copy.node) if goes_back else _fetch_from(copy)
-    return discarded._replace(way_out=way_out, other_loss=describe_going_back(comparison.kept, copy.node))
+    goes_back = comparison.can_go_back or _has_only_copy(facts.state, node)
+    way_out = _recover_from(node) if goes_back else _fetch_from(facts.reader(CopyReader).directory(node))
+    return discarded._replace(way_out=way_out, other_loss=describe_going_back(comparison.kept, node))
 
 
 def _has_only_copy(state: ClusterState, node: str) -> bool:
@@ -178,6 +193,12 @@ def _of_members(facts: Facts) -> Iterator[Discarded]:
             yield _unless_given_up(facts, copy, discarded)
             if not isinstance(discarded.writes, Unknown):
                 continue
+
+        # A removal without this warning leaves a note on the PVC that it is harmless.
+        pod = removal.node or ""
+        may_ask = has_pods(facts.provider) and facts.may_read_data and pod not in pods_losing_volumes(facts)
+        if may_ask and (doubt := doubt_about_member(last_start(facts, pod), facts)):
+            yield Discarded(pod, doubt, "that the cluster lacks")
 
         # A quorum may have lost its disks.
         last = last_seen(leader.cluster_id, state).get(removal.member or 0)
@@ -223,16 +244,31 @@ def _with_other_log(facts: Facts, row: EndpointRow) -> Directory | None:
     return copy if leader is not None and not has_same_log(copy.copy.data, leader) else None
 
 
+def pods_losing_volumes(facts: Facts) -> list[str]:
+    """Return the pods whose PVCs the steps delete. `check_deletions` judges those."""
+    parts = facts.provider.orchestration
+    if parts is None or _needs_no_comparison(facts):
+        return []
+
+    def deletes(step: Step) -> bool:
+        if step.is_a(DecommissionNode) or (step.is_a(SetSize) and step.awaits(NodeDecommissioned)):
+            return parts.replicas.deletes_volumes(step.node)
+        return step.is_a(DiscardData, ReplaceVolume)
+
+    return list(dict.fromkeys(step.node for step in facts.steps if deletes(step)))
+
+
+def _needs_no_comparison(facts: Facts) -> bool:
+    """An undo removes only the data that its plan has created, and `destroy` has its own confirmation."""
+    return facts.plan.undoes or facts.plan.may_lack_nodes
+
+
 def _of_former_members(facts: Facts) -> Iterator[Discarded]:
-    if facts.plan.undoes or facts.plan.may_lack_nodes:
-        # An undo removes only the data that its plan has created, and `destroy` has its own confirmation.
+    if _needs_no_comparison(facts):
         return
-    nodes = [
-        step.node
-        for step in facts.steps
-        if step.is_a(ArchiveOldData, DecommissionNode, DiscardData, ReplaceVolume)
-        and not _was_member(facts, step.node)
-    ]
+    deleted = pods_losing_volumes(facts)
+    archived = (step.node for step in facts.steps if step.is_a(ArchiveOldData, DecommissionNode))
+    nodes = [node for node in archived if node not in deleted and not was_member(facts, node)]
     for node in facts.reader(CopyReader).read(nodes):
         copy = facts.reader(CopyReader).directory(node)
         if facts.state.leader_id is None:
@@ -271,15 +307,22 @@ def _unless_given_up(facts: Facts, copy: Directory, discarded: Discarded) -> Dis
     return discarded
 
 
-def _was_member(facts: Facts, node: str) -> bool:
+def was_member(facts: Facts, node: str) -> bool:
     """Return whether a node has taken part in the serving cluster until this plan has removed it."""
-    if facts.plan.mode.continues and facts.state.leader_id is None:
-        # No member list shows whether the cluster has been recovered from this node since.
-        return False
-    if any(step.is_a(RemoveMember, HaltNode) and step.node == node for step in facts.executed):
-        return True
     row = facts.state.row_of_node(node)
-    return row is not None and row.member is not None and bool(row.member.client_urls)
+    is_listed = row is not None and row.member is not None and bool(row.member.client_urls)
+    return was_removed_by_plan(facts, node) or (is_listed and not _may_be_recovered(facts))
+
+
+def was_removed_by_plan(facts: Facts, node: str) -> bool:
+    """The review before that step has judged the node's data."""
+    removals = (step for step in facts.executed if step.is_a(RemoveMember, HaltNode))
+    return any(step.node == node for step in removals) and not _may_be_recovered(facts)
+
+
+def _may_be_recovered(facts: Facts) -> bool:
+    """No member list shows whether the cluster has been recovered from a node since the interruption."""
+    return facts.plan.mode.continues and facts.state.leader_id is None
 
 
 def _of_archives(facts: Facts) -> Iterator[Discarded]:

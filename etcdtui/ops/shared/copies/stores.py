@@ -13,7 +13,7 @@ from functools import cached_property, partial
 from typing import IO
 
 from etcdtui import paths
-from etcdtui.errors import EtcdError, NodeError, Refused, os_errors
+from etcdtui.errors import EtcdError, NodeError, NotReadable, Refused, os_errors
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.storage.database import BLOCK, CHUNK, File, UncachedFile, read_database, read_root
 from etcdtui.model.cluster import EndpointStatus
@@ -120,7 +120,7 @@ class Directory(Store):
             return read_committed(self.node, files, index, committed)
 
     def outside_database(self) -> str:
-        if self.max_revision > self._known().data.revision:
+        if self.max_revision > self._known().data.revision or self._known().has_unapplied_access:
             return "its last writes are only in its WAL"
         return _HAS_V2_KEYS if self.has_v2_keys() else ""
 
@@ -152,7 +152,8 @@ class Directory(Store):
 
     def _known(self) -> DataCopy:
         if isinstance(self._copy, Unknown):
-            raise NodeError(f"the data of {self.node} could not be read: {self._copy.reason}")
+            error = NodeError if self._copy.has_failed else NotReadable
+            raise error(f"the data of {self.node} could not be read: {self._copy.reason}")
         return self._copy
 
     @contextlib.contextmanager
@@ -254,7 +255,7 @@ class Serving(Store):
 
     def kept_log(self) -> StoredData | Unknown:
         if isinstance(self.copy, Unknown):
-            return Unknown(f"the WAL of the leader cannot be read: {self.copy.reason}")
+            return Unknown(f"the WAL of the leader cannot be read: {self.copy.reason}", self.copy.has_failed)
 
         status = self.status()
         data = self.copy.data

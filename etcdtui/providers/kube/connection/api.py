@@ -20,7 +20,7 @@ from typing import Any
 from urllib.parse import urlencode, urlsplit
 
 from etcdtui.debug_log import timed
-from etcdtui.errors import AccessDenied, OutcomeUnknown, ProviderError
+from etcdtui.errors import OutcomeUnknown, ProviderError
 from etcdtui.etcd.sockets import shut_down
 from etcdtui.model.text import sanitize
 from etcdtui.model.untrusted import MAX_JSON_LENGTH, LineReader, read_json
@@ -97,6 +97,7 @@ class ApiError(ProviderError):
         super().__init__(message, hint)
         self.status = status
         self.causes = causes
+        self.is_lasting |= status in (400, 403, 404, 405, 422)
 
     def about(self, what: str) -> ApiError:
         """Return a copy of the error with a prefix, such as a node name, added to the message."""
@@ -107,8 +108,10 @@ class ApiChangeUnknown(ApiError, OutcomeUnknown):
     """A write request was sent but its response was lost, so the change may have been applied."""
 
 
-class ApiForbidden(ApiError, AccessDenied):
+class ApiForbidden(ApiError):
     """The account lacks a permission for the request (HTTP 403)."""
+
+    is_lasting = True
 
 
 class ApiUntrusted(ApiError):

@@ -98,6 +98,29 @@ def test_archive_keeps_the_only_copy_of_deleted_keys(tmp_path, version):
         loses(do(session, "cleanup", remove="archive"), "that the cluster lacks")
 
 
+@pytest.mark.parametrize("version", VERSIONS)
+@pytest.mark.slow
+def test_archive_keeps_the_only_copy_of_a_user(tmp_path, version):
+    """The members of etcd 3.4 store different hashes of one password."""
+    with cluster(tmp_path / "c", 2, version) as provider, console(provider, tmp_path) as session:
+        ready(session, 2)
+        etcdctl(provider, "user", "add", "shop:secret")
+        etcdctl(provider, "role", "add", "orders")
+        snapshot = snapshot_of(session, tmp_path / "saved")
+        done(do(session, "restore", override=NAME, snapshot=snapshot))
+        done(do(session, "cleanup", remove="archive"))
+
+        etcdctl(provider, "user", "add", "billing:secret")
+        done(do(session, "restore", override=NAME, snapshot=snapshot))
+        loses(do(session, "cleanup", remove="archive"), "has changes of users or roles that the restore of")
+
+        for archive in archives(session):
+            Path(archive.data_dir, NOTE_FILE).unlink()
+        loses(
+            do(session, "cleanup", remove="archive"), "has changes of users or roles that the cluster lacks"
+        )
+
+
 @pytest.mark.slow
 def test_answer_is_stored_if_the_archive_cannot_be_closed(tmp_path, monkeypatch):
     """In Kubernetes, closing it deletes a helper pod."""

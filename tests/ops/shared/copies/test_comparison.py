@@ -5,10 +5,12 @@ from dataclasses import replace
 from types import SimpleNamespace
 
 import pytest
+from msgspec import structs
 
 from etcdtui import paths
 from etcdtui.errors import NodeError, StepCancelled
-from etcdtui.model.copies import NOT_COMPARED, Comparison, Outcome, OwnWrites, Proof
+from etcdtui.etcd.storage.access import AccessRules
+from etcdtui.model.copies import NOT_COMPARED, Comparison, Conflict, Outcome, OwnWrites, Proof
 from etcdtui.model.leftovers import ARCHIVE, Leftover
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.shared.copies import comparison
@@ -195,9 +197,40 @@ def test_log_that_began_after_the_comparison_is_another_one(seconds, clock, is_c
     assert mark.is_continued_by(serving(leader)) == is_continued
 
 
+USERS = replace(COPY, sample=COPY.sample._replace(access=AccessRules(2, frozenset({b"billing"}))))
+CONFLICT = Conflict("the raft logs have no entry in common")
+
+
+@pytest.mark.parametrize(
+    ("note", "now", "copy", "leader", "survives"),
+    [
+        pytest.param({}, NO_LOG, COPY, COPY, True, id="the evidence is gone"),
+        pytest.param({}, CONFLICT, with_data(raft_term=1), COPY, False, id="the logs contradict each other"),
+        pytest.param({}, CONFLICT, with_data(committed=10**6), COPY, True, id="a recovery began a new log"),
+        pytest.param({"was_removed": True}, NO_LOG, COPY, with_data(removed=(2,)), True, id="still removed"),
+        pytest.param({"was_removed": True}, NO_LOG, COPY, COPY, False, id="the removal is forgotten"),
+        pytest.param({}, NO_LOG, USERS, COPY, True, id="the cluster has deleted a user since"),
+        pytest.param({"covers_access": False}, NO_LOG, USERS, COPY, False, id="users were not compared"),
+        pytest.param({"covers_access": False}, NO_LOG, USERS, USERS, True, id="they are the same"),
+    ],
+)
+def test_any_contradiction_voids_a_stored_proof(note, now, copy, leader, survives):
+    stored = structs.replace(ArchiveNote.of("s1", MARK, Proof.SAME_ENTRY), **note)
+    assert stored.survives(now, Files(copy), Files(leader)) == survives
+
+
+def test_sample_that_cannot_be_read_leaves_no_proof_from_the_logs(answers, monkeypatch):
+    def fail(_self, _writes):
+        raise NodeError("timeout")
+
+    answers.log = Proof.SAME_ENTRY
+    monkeypatch.setattr(Files, "lacks", fail)
+    assert own_writes(Files(), Files(), ()).has_failed
+
+
 def archive(writes, operation="", mark=MARK):
     leftover = Leftover(ARCHIVE, "n2", "/archive", data_dir="/archive", stamp="s1")
-    return replace(leftover, note=ArchiveNote.of(leftover, mark, writes, operation).encode())
+    return replace(leftover, note=ArchiveNote.of(leftover.stamp, mark, writes, operation).encode())
 
 
 @pytest.mark.parametrize(

@@ -4,9 +4,10 @@ import random
 
 import pytest
 
+from etcdtui.etcd.storage.access import AccessRules
 from etcdtui.etcd.storage.database import Database
 from etcdtui.model import wire
-from etcdtui.model.copies import OwnWrites, Proof
+from etcdtui.model.copies import OWN_ACCESS, OwnWrites, Proof
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.shared.copies import records
 
@@ -56,6 +57,7 @@ class Store:
 
 @pytest.fixture(autouse=True)
 def _read_models(monkeypatch):
+    monkeypatch.setattr(records, "read_access", lambda _store: AccessRules())
     monkeypatch.setattr(records, "_records", lambda store: iter(store.records))
     monkeypatch.setattr(
         records, "read_database", lambda store: Database(store.revision, 0, 1, (), (), 0, store.compacted)
@@ -88,7 +90,8 @@ def revisions(count):
         pytest.param("a1 b1 b2 | c1", "a1", revisions(None), id="compacted after they parted"),
         pytest.param("a1 b1 b- | c1", "a1", revisions(None), id="compacted beyond the kept data"),
         pytest.param("a1 a- | c1", "a1 L1 L-", revisions(None), id="a compacted deletion, and more"),
-        pytest.param("a1 b1 c1", "a1 d1 |", revisions(None), id="partly before the kept history"),
+        pytest.param("a1 b1 c1 e1", "a1 d1 d2 |", revisions(None), id="partly before the kept history"),
+        pytest.param("a1 b1", "a1 c1 d1 |", revisions(1), id="another key in its place, before a compaction"),
         pytest.param("a1 b1 a- |", "a1 b1 c1", UNKNOWN, id="a compacted deletion"),
         pytest.param("a1 b1 a- |", "a1 b1", UNKNOWN, id="the same, with a lagging side"),
         pytest.param("a1 a- | a2", "a1 L1 a2", UNKNOWN, id="a compacted deletion of a key that came back"),
@@ -102,6 +105,26 @@ def revisions(count):
 )
 def test_every_record_is_accounted_for(copy, kept, expected):
     assert compared(Store(copy), Store(kept)) == expected
+
+
+def rules(revision, names):
+    return AccessRules(revision, frozenset(name.encode() for name in names))
+
+
+@pytest.mark.parametrize(
+    ("copy", "kept", "expected"),
+    [
+        (rules(1, ""), rules(0, ""), None),
+        (rules(3, "ab"), rules(3, "ab"), None),
+        (rules(2, "a"), rules(3, "ab"), None),
+        pytest.param(rules(3, "ab"), rules(2, "a"), OWN_ACCESS, id="a new user"),
+        pytest.param(rules(4, "a"), rules(3, "ab"), OWN_ACCESS, id="a deleted user"),
+        pytest.param(rules(4, "ab"), rules(3, "ab"), OWN_ACCESS, id="a new password"),
+        pytest.param(rules(3, "ab"), rules(9, "ac"), Unknown("its users or roles differ"), id="both"),
+    ],
+)
+def test_users_and_roles_are_compared_too(copy, kept, expected):
+    assert records.compare_access(copy, kept) == expected
 
 
 def test_writes_may_be_in_the_kept_wal():

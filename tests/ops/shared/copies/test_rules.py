@@ -9,7 +9,7 @@ from etcdtui.model.notes import Topic, effect
 from etcdtui.model.state.quorum import TRANSFER_LAG
 from etcdtui.model.state.unfinished import OperationRecord
 from etcdtui.model.unknown import Unknown
-from etcdtui.ops.arguments.members import ArchiveOldData, DiscardData, RemoveMember
+from etcdtui.ops.arguments.members import ArchiveOldData, RemoveMember
 from etcdtui.ops.arguments.recovery import ArchiveData, CopyData, EndOperation
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.answers import Answer
@@ -300,7 +300,7 @@ def advice(step, reader):
     return "; ".join(answer.reason for answer in answers if isinstance(answer, Answer))
 
 
-ARCHIVE_N4, DELETE_N4 = Step.of(ArchiveOldData("n4"), "", ""), Step.of(DiscardData("n4"), "", "")
+ARCHIVE_N4 = Step.of(ArchiveOldData("n4"), "", "")
 
 
 @pytest.mark.parametrize(
@@ -318,11 +318,10 @@ def test_going_back_to_a_former_member_is_advised_only_if_it_loses_nothing(compa
     assert expected in text if expected else not text
 
 
-def test_accepted_loss_needs_another_consent_only_for_a_deletion():
+def test_accepted_loss_needs_no_second_consent_for_an_archive():
     reader = compared_as(Comparison(OwnWrites(1), OwnWrites(60)), simple(3), n4=copy(100))
     record_accepted([copy(100)], CLUSTER)
     assert not advice(ARCHIVE_N4, reader)
-    assert "n4 has 1 write that the cluster lacks" in advice(DELETE_N4, reader)
 
 
 @pytest.mark.parametrize(

@@ -11,7 +11,7 @@ from functools import cached_property, partial
 from pathlib import Path
 from typing import Any
 
-from etcdtui.errors import NodeError, NotOffered, ProviderError
+from etcdtui.errors import NodeError, NotOffered, NotReadable, ProviderError
 from etcdtui.etcd.salvage.scratch import ScratchEtcd
 from etcdtui.model.cluster import RunState
 from etcdtui.model.findings.environment import restorable
@@ -28,6 +28,8 @@ from etcdtui.providers.kube.connection.api import ApiError
 from etcdtui.providers.kube.connection.websocket import execute
 from etcdtui.providers.kube.siblings import concat_unique, on_all_sets
 from etcdtui.providers.kube.statefulset.bitnami.scripts import MEMBER_ID, REMOVAL_LOG
+from etcdtui.providers.kube.statefulset.data import volume_notes
+from etcdtui.providers.kube.statefulset.data.etcdutl import read_status
 from etcdtui.providers.kube.statefulset.data.fence import former_pods_could_bootstrap
 from etcdtui.providers.kube.statefulset.data.helper_pod import (
     FENCE_VOLUME,
@@ -68,6 +70,7 @@ from etcdtui.providers.offline.data_dir import (
 from etcdtui.providers.offline.sole_member import COMMIT, commit_arguments
 from etcdtui.providers.offline.wal_dir import FIND_WAL, WAL_TOOLS
 from etcdtui.providers.operation import Operation, joined
+from etcdtui.providers.parts.orchestration import VolumeStatus
 from etcdtui.providers.preludes import SYNCED
 from etcdtui.providers.script import Script, tools_of
 
@@ -538,6 +541,27 @@ class DataDir:
         path = self.archive_path(node, archive_id) if archive_id else ""
         with self._reader(node, state) as helper:
             yield self._files(helper, path)
+
+    def ask_etcdutl(self, node: str) -> VolumeStatus:
+        state = self._client.refresh_all()
+        status = pod_state(state.pods[node], state.etcd.container) if node in state.pods else None
+        if status is not None and status.run_state.has_process:
+            raise NotReadable(f"{node}: its etcd may hold the lock on its database")
+        obstacle = Machines(self._client).obstacle(node, responds=False)
+        if obstacle is not None and not obstacle.is_latent:
+            raise NotReadable(obstacle.problem)
+
+        try:
+            with self._pods.beside(node, status.machine if status else "", needs_shell=False) as helper:
+                return read_status(self._pods, helper)
+        except NodeError as error:
+            raise NotReadable(error.message, error.hint) from None
+
+    def read_note(self, node: str) -> str:
+        return volume_notes.read_note(self._client, node)
+
+    def save_note(self, node: str, text: str) -> None:
+        volume_notes.write_note(self._client, node, text)
 
     def _reader(self, node: str, state: StatefulSetState) -> contextlib.AbstractContextManager[Helper]:
         """Return a container with a shell that has a node's volume."""

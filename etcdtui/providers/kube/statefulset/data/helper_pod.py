@@ -417,7 +417,9 @@ class HelperPods:
         return not any("ReadWriteOncePod" in spec.get("accessModes", ()) for spec in specs)
 
     @contextmanager
-    def beside(self, node: str, machine: str, *, is_writable: bool = False) -> Iterator[Helper]:
+    def beside(
+        self, node: str, machine: str, *, is_writable: bool = False, needs_shell: bool = True
+    ) -> Iterator[Helper]:
         """Run a helper pod that mounts a pod's PVCs. Raises ProviderError.
 
         Args:
@@ -429,6 +431,9 @@ class HelperPods:
         place = self.place(node, data)
         manifest = helper_pod(data, node, place, self._client.profile.helper_image)
         manifest["metadata"]["name"] += "-writer" if is_writable else "-reader"
+        if not needs_shell:
+            manifest["metadata"]["name"] += "-etcdutl"
+            manifest["spec"]["containers"][0]["command"] = _idle_etcd(container_of(data))
         # Pods can share a ReadWriteOnce volume only on one machine.
         manifest["spec"]["nodeName"] = machine
         if not is_writable:

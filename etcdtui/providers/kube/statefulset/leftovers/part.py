@@ -7,8 +7,9 @@ from collections.abc import Iterator, Sequence
 from contextlib import AbstractContextManager, contextmanager, nullcontext
 from functools import partial
 
-from etcdtui.errors import NodeError, NotOffered
+from etcdtui.errors import NodeError, NotOffered, NotReadable
 from etcdtui.model.cluster import RunState
+from etcdtui.model.kubernetes.statefulset import IMAGE_PULL_ERRORS
 from etcdtui.model.leftovers import VOLUME, Leftover, Survey, Wanted, merge_surveys
 from etcdtui.providers.kube.siblings import on_all_sets
 from etcdtui.providers.kube.statefulset.data.helper_pod import Helper, HelperPods
@@ -69,8 +70,15 @@ class SetLeftovers:
                 unread = [f"{pod} ({path} has other data of etcd)" for path in others]
                 return merge_surveys([survey, Survey(unread=tuple(unread))])
 
+        def on_any_volume(pod: str) -> Survey:
+            try:
+                return on_volume(pod)
+            except NodeError as error:
+                # Kubernetes has answered, so the fault is in the volume or its machine.
+                raise NotReadable(error.message, error.hint) from None
+
         pods = [pod for pod in self._pods_with_volumes() if node in (None, pod)]
-        surveys += parallel("leftovers", lambda pod: or_unread(pod, partial(on_volume, pod)), pods)
+        surveys += parallel("leftovers", lambda pod: or_unread(pod, partial(on_any_volume, pod)), pods)
         return merge_surveys(surveys)
 
     @on_all_sets(lambda _: None)
@@ -136,6 +144,9 @@ class SetLeftovers:
         obstacle = Machines(self._client).obstacle(node, responds=is_running)
         if obstacle is not None and not obstacle.is_latent:
             raise NodeError(obstacle.problem)
+        if status is not None and status.waiting_reason in (*IMAGE_PULL_ERRORS, "ContainerCreating"):
+            # A helper pod would wait for the same image or volume.
+            raise NodeError(f"its pod does not start: {status.summary}")
         return self._pods.beside(node, status.machine if status else "", is_writable=is_writable)
 
     def _run(self, helper: Helper, argv: Sequence[str]) -> str:

@@ -68,7 +68,7 @@ def judge_refusal(error: ApiError, pods: Sequence[resources.Json]) -> Denial | U
         return None
     is_webhook_down = "failed calling webhook" in response  # text of Kubernetes
     if _NO_VERDICT.search(response) or not (error.status in (400, 403, 422) or is_webhook_down):
-        return Unknown(error.message, has_failed=error.status in (0, 429) or error.status >= 500)
+        return Unknown(error.message, has_failed=not error.is_lasting)
     # Quotas are checked last, and they still count the old pods.
     if quota := _QUOTA.search(response):
         try:

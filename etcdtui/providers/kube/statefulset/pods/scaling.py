@@ -394,6 +394,10 @@ class Scaling:
             command = state.etcd.command("delete", "pvc", *state.foreign_pvcs(node))
             raise NodeError(f"{node}: {reason}", f"copy the data that you need, then run `{command}`")
 
+    def deletes_volumes(self, node: str) -> bool:
+        del node
+        return self._client.state().etcd.deletes_pvcs
+
     def has_old_data(self, node: str) -> bool:
         state = self._client.state()
         return bool(_remaining_pvcs(state, node) or state.foreign_pvcs(node))

@@ -15,6 +15,8 @@ from etcdtui.ops.arguments.cleanup import RemoveLeftovers, Selected
 from etcdtui.ops.engine.answers import Answer
 from etcdtui.ops.engine.plan import Step
 from etcdtui.ops.engine.preconditions import Facts, Moment
+from etcdtui.ops.shared.cleanup.deletion import check_deletions
+from etcdtui.ops.shared.copies import recall
 from etcdtui.ops.shared.copies.comparison import Effort
 from etcdtui.ops.shared.copies.mark import ClusterMark
 from etcdtui.ops.shared.copies.notes import ArchiveNote
@@ -32,7 +34,7 @@ COMPACTED = Unknown("compacted")
 
 @pytest.fixture(autouse=True)
 def _no_earlier_reviews(monkeypatch):
-    monkeypatch.setattr(preconditions, "_REVIEWED", {})
+    monkeypatch.setattr(recall, "_REVIEWED", {})
 
 
 class Reader:
@@ -58,9 +60,11 @@ class Reader:
 def refusal(check, leftover, now=COMPACTED, *, state=SERVING, thorough=None, moment=Moment.REVIEW):
     selected = Selected(leftover.kind.name, leftover.path, leftover.data_dir)
     plan = left("-", Step.of(RemoveLeftovers("n2", (selected,)), "", "")).entry.plan
-    provider = SimpleNamespace(name="p", leftovers=SimpleNamespace(find=lambda _node: Survey((leftover,))))
+    provider = SimpleNamespace(
+        name="p", orchestration=None, leftovers=SimpleNamespace(find=lambda _node: Survey((leftover,)))
+    )
 
-    request = SimpleNamespace(state=state, provider=provider)
+    request = SimpleNamespace(state=state, provider=provider, reader=object())
     facts = Facts(plan, plan.steps, request, moment, readers={CopyReader: Reader(state, now, thorough)})
     refusals = [answer for answer in check(facts) if isinstance(answer, Answer)]
     assert all(answer.loses_data and not answer.ok for answer in refusals)
@@ -68,7 +72,7 @@ def refusal(check, leftover, now=COMPACTED, *, state=SERVING, thorough=None, mom
 
 
 def noted(writes, mark=SAME):
-    return replace(LEFTOVER, note=ArchiveNote.of(LEFTOVER, mark, writes, "restore").encode())
+    return replace(LEFTOVER, note=ArchiveNote.of(LEFTOVER.stamp, mark, writes, "restore").encode())
 
 
 @pytest.mark.parametrize(
@@ -79,6 +83,7 @@ def noted(writes, mark=SAME):
         (LEFTOVER, OwnWrites(3), "has 3 writes that the cluster lacks"),
         (noted(Proof.RAFT), COMPACTED, ""),
         pytest.param(noted(Proof.RAFT), OwnWrites(3), "has 3 writes", id="a sample outranks the note"),
+        pytest.param(noted(Proof.RAFT), Unknown("timeout", True), "may have writes", id="a read has failed"),
         (noted(Proof.RAFT, REBUILT), COMPACTED, "may have writes"),
         (noted(Proof.RAFT, REBUILT), Proof.ALL_KEYS, ""),
         (replace(noted(Proof.RAFT), stamp="s2"), COMPACTED, "may have writes"),
@@ -90,18 +95,18 @@ def noted(writes, mark=SAME):
     ],
 )
 def test_archive_goes_without_consent_only_with_a_proof_that_still_holds(archive, now, expected):
-    text = refusal(preconditions.check_archives, archive, now)
+    text = refusal(check_deletions, archive, now)
     assert expected in text if expected else not text
 
 
 @pytest.mark.parametrize("state", [DOWN, replace(SERVING, data_loss=DataLoss(CLUSTER, 50, 1, 0))])
 def test_stored_proof_does_not_count_while_the_cluster_may_lack_the_data(state):
-    assert refusal(preconditions.check_archives, noted(Proof.RAFT), state=state)
+    assert refusal(check_deletions, noted(Proof.RAFT), state=state)
 
 
 @pytest.mark.parametrize(("stamp", "is_refused"), [("s1", False), ("s2", True)])
 def test_proof_of_the_review_counts_for_the_steps_unless_the_archive_has_changed(stamp, is_refused):
-    check, outdated = preconditions.check_archives, noted(Proof.RAFT, REBUILT)
+    check, outdated = check_deletions, noted(Proof.RAFT, REBUILT)
     assert not refusal(check, outdated, thorough=Proof.ALL_KEYS)
     later = refusal(check, replace(outdated, stamp=stamp), thorough=Proof.ALL_KEYS, moment=Moment.STEP)
     assert bool(later) == is_refused
@@ -112,4 +117,4 @@ def test_staged_data_needs_consent_only_without_a_leader():
     assert refusal(preconditions.check_staged_data, staged, state=DOWN)
     assert not refusal(preconditions.check_staged_data, staged)
     assert not refusal(preconditions.check_staged_data, LEFTOVER, state=DOWN)
-    assert not refusal(preconditions.check_archives, staged, state=DOWN)
+    assert not refusal(check_deletions, staged, state=DOWN)

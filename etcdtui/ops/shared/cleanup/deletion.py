@@ -1,0 +1,139 @@
+"""The one rule for deleting an archive or a PVC: a proof that it has no writes of its own, or consent."""
+
+from __future__ import annotations
+
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from functools import partial
+
+from etcdtui.model.copies import Comparison, Proof, describe_fetching, state_writes
+from etcdtui.model.leftovers import VOLUME, Leftover, Survey, by_node, everything
+from etcdtui.model.notes import Note, Topic, effect, warning
+from etcdtui.model.text import name_list
+from etcdtui.model.unknown import Unknown, attempt
+from etcdtui.ops.arguments.cleanup import RemoveLeftovers
+from etcdtui.ops.engine.answers import Answer, refuse
+from etcdtui.ops.engine.plan import all_args
+from etcdtui.ops.engine.preconditions import Answers, Facts, Moment
+from etcdtui.ops.shared.cleanup.removal import leftovers_of, selected_in
+from etcdtui.ops.shared.copies.notes import ArchiveNote, stored_note
+from etcdtui.ops.shared.copies.reading import CopyReader
+from etcdtui.ops.shared.copies.recall import recall_or_compare
+from etcdtui.ops.shared.copies.retirement import advised, judge_discarded, pods_losing_volumes, was_member
+from etcdtui.ops.shared.copies.volumes import compare_volume
+from etcdtui.providers.leftovers.files import or_unread
+
+_LACKS = "that the cluster lacks"
+
+
+def selected_leftovers(facts: Facts) -> list[Leftover]:
+    return [leftover for args in all_args(facts.steps, RemoveLeftovers) for leftover in selected_in(args)]
+
+
+def check_deletions(facts: Facts) -> Answers:
+    """Nothing undoes a deletion, so an answer that is unknown needs consent, like a loss."""
+    selected = selected_leftovers(facts)
+    pods = [leftover.node for leftover in selected if leftover.kind is VOLUME]
+    if facts.may_read_data:
+        pods += pods_losing_volumes(facts)
+
+    losses = {archive: _loss_with(archive, facts) for archive in _selected_archives(selected, facts)}
+    volumes: dict[str, Comparison] = {}
+    for pod in pods:
+        found = _search(pod, facts)
+        volumes[pod] = _compare_volume(pod, found, selected, facts)
+        if found.unread and isinstance(volumes[pod].copy, Proof):
+            yield Unknown(f"the archives on the volume of {found.unread[0]}")
+        if not selected:
+            losses |= {item: _loss_with(item, facts, pods) for item in found.leftovers if item.data_dir}
+
+    yield from _judge_archives(losses)
+    yield from judge_discarded(advised(facts, pod, volumes[pod], must_be_known=True) for pod in volumes)
+
+    is_proven = not any(losses.values()) and all(isinstance(v.copy, Proof) for v in volumes.values())
+    if is_proven and selected and losses:
+        text = "only values that were changed or deleted since: no archive has writes of its own"
+        yield effect(text, topic=Topic.LOSS)
+    elif is_proven and selected and volumes:
+        yield effect("none expected: no volume has writes of its own", topic=Topic.LOSS)
+
+
+# -- volumes ---------------------------------------------------------------------------------
+
+
+def _search(pod: str, facts: Facts) -> Survey:
+    """Return what a volume holds beside its data directory."""
+    part = facts.provider.leftovers
+    is_member = was_member(facts, pod)
+    # No plan archives anything on a member's volume while this one holds the lock.
+    if part is None or (is_member and facts.moment is Moment.STEP):
+        return Survey()
+    return or_unread(pod, partial(part.find, pod, only_archives=everything if is_member else None))
+
+
+def _compare_volume(pod: str, found: Survey, selected: Sequence[Leftover], facts: Facts) -> Comparison:
+    unsearched = Unknown(found.unread[0], found.has_failed) if found.unread else None
+    reviewed = {leftover.id for leftover in selected}
+    if selected and (new := [leftover for leftover in found.leftovers if leftover.id not in reviewed]):
+        return Comparison(Unknown(f"{new[0].label} was not reviewed"))
+    return compare_volume(facts, pod, unsearched)
+
+
+# -- archives --------------------------------------------------------------------------------
+
+
+def _selected_archives(selected: Sequence[Leftover], facts: Facts) -> list[Leftover]:
+    """A plan stores only the paths, and the data may have changed since its review."""
+    archives = [leftover for leftover in selected if leftover.data_dir]
+    current: dict[tuple[str, str], Leftover] = {}
+    for node in by_node(archives):
+        found = attempt(partial(leftovers_of(facts.provider).find, node))
+        if not isinstance(found, Unknown):
+            current |= {(leftover.id, leftover.data_dir): leftover for leftover in found.leftovers}
+    return [current.get((archive.id, archive.data_dir), archive) for archive in archives]
+
+
+def _loss_with(archive: Leftover, facts: Facts, deleted_volumes: Collection[str] = ()) -> str:
+    """Complete "the archive ..."; empty if nothing is lost with it.
+
+    Args:
+        deleted_volumes: given if it only goes with its volume. The archives on all others stay.
+    """
+    copy = facts.reader(CopyReader).archive(archive)
+    answer = recall_or_compare(facts, copy, (archive.id, archive.stamp), stored_note(archive))
+    if isinstance(answer, ArchiveNote):
+        loss = "" if answer.proof else f"has {answer.phrase()}"
+    else:
+        loss = "" if isinstance(answer.copy, Proof) else state_writes(answer.copy, _LACKS)
+    return "" if loss and deleted_volumes and _is_kept_elsewhere(archive, deleted_volumes, facts) else loss
+
+
+def _is_kept_elsewhere(archive: Leftover, deleted_volumes: Collection[str], facts: Facts) -> bool:
+    """A restore leaves an archive on each volume, and one of them is enough."""
+    reader = facts.reader(CopyReader)
+    copy = reader.archive(archive)
+    find = partial(leftovers_of(facts.provider).find, only_archives=everything)
+    for node in facts.state.nodes:
+        others = () if node.name in deleted_volumes else or_unread("", partial(find, node.name)).leftovers
+        for other in others:
+            is_of_same_plan = bool(other.data_dir) and other.plan == archive.plan
+            if is_of_same_plan and isinstance(reader.own_writes(copy, reader.archive(other)), Proof):
+                return True
+    return False
+
+
+def _judge_archives(losses: Mapping[Leftover, str]) -> Iterator[Answer | Note]:
+    # The members' archives usually have the same answer.
+    lossy: dict[str, list[Leftover]] = {}
+    for archive, loss in losses.items():
+        if loss:
+            lossy.setdefault(loss, []).append(archive)
+    if not lossy:
+        return
+
+    texts = [
+        f"the archive on {name_list(archive.node for archive in archives)} {loss}"
+        for loss, archives in lossy.items()
+    ]
+    yield from (warning(text, topic=Topic.LOSS) for text in texts)
+    first = next(iter(lossy.values()))[0]
+    yield refuse(f"{texts[0]}: {describe_fetching(f'{first.node}:{first.data_dir}')}", loses_data=True)
