@@ -348,6 +348,8 @@ class Node:
     """How often systemd has restarted the unit after a failure, since it was last started by a command."""
     restarted_by: str = ""
     """The service manager that starts etcd again after a kill; empty if none is known to."""
+    remembered_at: float | None = None
+    """If only a record says how to start the stopped etcd: its Unix time, or 0 if it has none."""
     is_stopping: bool = False
     """Whether its service manager is ending etcd, which may respond until its last moment."""
 

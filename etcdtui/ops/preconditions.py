@@ -123,6 +123,7 @@ from etcdtui.ops.shared.nodes.preconditions import (
     check_quorum_returns,
     check_stops,
 )
+from etcdtui.ops.shared.nodes.remembered import check_remembered_commands
 from etcdtui.ops.shared.nodes.restart_check import check_restarts
 from etcdtui.ops.shared.recovery.checks import check_quorum_lost
 from etcdtui.ops.shared.recovery.disk_space import check_restore_space
@@ -204,6 +205,9 @@ PRECONDITIONS = (
     Precondition(HasDiskSpace.check, (StageRestore,), check_restore_space, Repeat.NEVER),
     Precondition(HasDiskSpace.check, (PrepareNode, Defragment), check_database_space),
     Precondition(QuorumAfterLoss.check, (StopNode, StopAll), check_stops, Repeat.NEVER),
+    Precondition(
+        "remembered-command", (StartNode,), check_remembered_commands, Repeat.NEVER, is_slow=_always
+    ),
     Precondition("complete-leader", (StartNode,), check_election, Repeat.NEVER),
     Precondition("has-quorum", (AddMember, PromoteMember, RemoveMember), check_quorum_returns, Repeat.NEVER),
     Precondition(JoinIsCertain.check, (SetSize, ReplaceVolume), check_pods_join),

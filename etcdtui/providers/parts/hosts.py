@@ -3,13 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Mapping, Sequence
-from typing import TYPE_CHECKING, Protocol
+from typing import TYPE_CHECKING, NamedTuple, Protocol
 
 if TYPE_CHECKING:
     from etcdtui.etcd.api import EtcdWriter
     from etcdtui.model.cluster import ClusterState
     from etcdtui.model.settings.setting import Changes
     from etcdtui.providers.certs.kubeadm import Kubeadm
+    from etcdtui.providers.offline.data_dir import StoredData
     from etcdtui.providers.operation import Operation
     from etcdtui.providers.parts.nodes import NewNode
     from etcdtui.providers.setup.host_setup import HostSetup
@@ -36,6 +37,15 @@ class Installation(Protocol):
 
         Raises NodeError if the command fails, or if the binary has another version afterwards.
         """
+
+
+class LaterRuns(NamedTuple):
+    """What a host shows of runs of etcd that its remembered command does not know."""
+
+    changed_settings: tuple[str, ...] = ()
+    """The URLs of the last start in its log that differ, as ``name=value``. Untrusted text."""
+    other_data: tuple[StoredData, ...] = ()
+    """The other data directories that were written later. They may belong to any cluster."""
 
 
 class HostAccess(Protocol):
@@ -96,6 +106,9 @@ class HostAccess(Protocol):
 
         May block. Raises ProviderError if their state is unknown.
         """
+
+    def later_runs(self, node: str) -> LaterRuns:
+        """Search the log and the disks of a node that has `Node.remembered_at`. Raises ProviderError."""
 
     def separate_wal_dir(self, node: str) -> str:
         """Return the path of a node's ``wal-dir``; empty if the WAL is in etcd's default place."""

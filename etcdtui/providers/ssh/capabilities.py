@@ -15,7 +15,7 @@ from etcdtui.model.releases.versions import version_key
 from etcdtui.model.settings.setting import Changes, Setting
 from etcdtui.providers.capabilities import NewNode, Release
 from etcdtui.providers.operation import Operation
-from etcdtui.providers.parts.hosts import Installation
+from etcdtui.providers.parts.hosts import Installation, LaterRuns
 from etcdtui.providers.settings.node_files import FileEdit
 from etcdtui.providers.ssh.connection.hop import Status
 from etcdtui.tasks import parallel
@@ -403,6 +403,11 @@ class SshHostAccess(_Part):
 
     def plan_start_dependencies(self, node: str) -> Operation | None:
         return self._host(node).service.plan_start_dependencies()
+
+    def later_runs(self, node: str) -> LaterRuns:
+        from etcdtui.providers.ssh.host.service.later_runs import read_traces
+
+        return read_traces(self._host(node))
 
     def separate_wal_dir(self, node: str) -> str:
         from etcdtui.providers.offline.wal_dir import is_separate

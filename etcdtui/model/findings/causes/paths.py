@@ -113,6 +113,9 @@ def data_beside(incident: Incident, row: EndpointRow) -> Cause | None:
     if not node.data_beside or not incident.is_member(row) or incident.references(row):
         return None
 
+    if "data-dir" not in settings.values:
+        return None
+
     path, file = max(node.data_beside.items(), key=lambda item: item[1].changed)
     message = f"{row.name} does not start: {settings.get('data-dir')} has no data, but {path} has"
     account = account_of(incident, row)

@@ -22,7 +22,7 @@ from etcdtui.providers.ssh.connection.commands.shell import Shell
 from etcdtui.providers.ssh.connection.connection import Connection
 from etcdtui.providers.ssh.connection.hints import Hints
 from etcdtui.providers.ssh.host.data.records import HostRecords
-from etcdtui.providers.ssh.host.detect.detection import ServiceSettings, is_configured
+from etcdtui.providers.ssh.host.detect.detection import ServiceManager, ServiceSettings, is_configured
 from etcdtui.providers.ssh.host.detect.probe import ProbeResult
 from etcdtui.providers.ssh.host.detect.status import (
     describe,
@@ -94,6 +94,8 @@ class EtcdHost(Host):
         self._wanted = -math.inf
         """The latest `not_before`. A task updates the report for as long as it is older."""
         self._probe_duration = 0.0
+        self._ran_at = 0.0
+        """The Unix time of the last probe that has found etcd's process."""
         self._client_tls = SharedCalls[ClientTls]()
 
     @property
@@ -351,6 +353,8 @@ class EtcdHost(Host):
         probe = known.probe or probe
         seen = probe, known.etcd, self.configured, trouble
         state, detail, pid = describe(*seen)
+        if state.has_process:
+            self._ran_at = time.time()
         if state is RunState.FAILED and (why := self._why_failed(probe)):
             detail = f"{detail}: {why}"
         disks = [f"{si_bytes(free)} free of {si_bytes(size)}" for free, size in dict.fromkeys(probe.space)]
@@ -360,11 +364,19 @@ class EtcdHost(Host):
             disks=probe.space,
             operations=self.records.poll(),
             unread_operations=self.records.unread,
+            remembered_at=self._remembered_at(known, state),
             is_stopping=state.has_process and is_stopping(probe, known.etcd),
             has_outlived_server=known.etcd.is_pod and pid is not None and is_service_down(probe),
         )
         silence = trouble if state is RunState.RUNNING else ""
         return Report(node, began, mismatches=mismatches(*seen), silence=silence)
+
+    def _remembered_at(self, known: Detection, state: RunState) -> float | None:
+        detected = known.etcd
+        is_manual = detected.manager is ServiceManager.PROCESS and not self.configured.command
+        if not (is_manual and state.has_ended and detected.argv) or detected.contained:
+            return None
+        return max(detected.recorded_at or 0.0, self._ran_at)
 
     def _why_failed(self, probe: ProbeResult) -> str:
         """Return the failure reason from the log. The log is read only once per failure."""

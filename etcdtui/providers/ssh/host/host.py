@@ -805,7 +805,9 @@ class _Detector:
         recorded = self._recorded(detected, saved)
         if not self._host.last_process.follows(saved, probe.machine_id):
             return recorded
-        if not (values := self._last_seen(probe, detected)):
+        # An earlier probe may have found either command, which says nothing about the host's setup.
+        found = DetectedService() if detected.manager is ServiceManager.PROCESS else detected
+        if not (values := self._last_seen(probe, found)):
             return recorded
         seen = self._recorded(detected, values)
         return recorded if (seen.data_dir, seen.wal_dir) == (recorded.data_dir, recorded.wal_dir) else seen
@@ -836,6 +838,7 @@ class _Detector:
                 settings=settings, cwd=cwd, env=env, supervisor=supervisor,
                 service=str(raw.get("service", "")), label=str(raw.get("label", "")),
                 contained=raw.get("contained") is True,
+                recorded_at=float(raw.get("seen_at") or raw.get("saved_at") or 0),
             )  # fmt: skip
         return detected
 

@@ -30,8 +30,9 @@ PROCESS = Process(
 def look(tmp_path):
     """Return a function that detects the service as a new command would."""
 
-    def look(*processes, records=None, has_binary=True, config="", **probe) -> DetectedService:
+    def look(*processes, records=None, has_binary=True, config="", probes=1, **probe) -> DetectedService:
         host = host_module.Host("n1", mock.Mock(), mock.MagicMock(), SshHost())
+        host.connection.tasks.submit.return_value = None
         host.last_process = LastProcess(tmp_path / "n1.json")
         host.kept = lambda what="": (records or {}).get(what, {})
         host.exists = lambda _: has_binary
@@ -39,7 +40,8 @@ def look(tmp_path):
 
         result = ProbeResult(processes=list(processes), **{"machine_id": "first", **probe})
         with mock.patch.object(host_module._Detector, "_run_probe", return_value=result):
-            host.probe(full=True)
+            for _ in range(probes):
+                host.probe(full=True)
         return host.etcd
 
     return look
@@ -82,6 +84,7 @@ def test_process_that_was_seen_after_the_command_was_saved_goes_first(look):
     records = {"": {"argv": list(ARGV), "log": "", "uid": 0, "env": {"ETCD_DATA_DIR": "/old"}}}
     look(PROCESS, records=records)
     assert look(records=records).data_dir == "/d"
+    assert look(records=records, probes=2).data_dir == "/d"
 
 
 def test_process_that_is_seen_without_root_neither_is_saved_nor_erases_the_saved_one(look):

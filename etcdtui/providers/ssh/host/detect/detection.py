@@ -136,6 +136,8 @@ class DetectedService:
     """The data directory and a separate WAL directory, as paths inside of `container`. Empty if unknown."""
     hides_address: bool = False
     """Whether etcd runs in a container with its own network, which could not be inspected."""
+    recorded_at: float | None = None
+    """If a record is the source of this value: its Unix time, or 0 if it has none."""
 
     def refusal(self, action: Action) -> tuple[str, str]:
         """Return the reason why an action is unavailable and an alternative. Both are empty if available."""

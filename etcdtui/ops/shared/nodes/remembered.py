@@ -1,0 +1,81 @@
+"""The precondition that a remembered command still starts the etcd that ran last."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Iterator
+from functools import partial
+
+from etcdtui.model.cluster import Node
+from etcdtui.model.notes import effect
+from etcdtui.model.text import duration, name_list
+from etcdtui.model.unknown import Unknown, attempt
+from etcdtui.ops.arguments.base import Trait
+from etcdtui.ops.arguments.nodes import StartNode
+from etcdtui.ops.arguments.recovery import RestoreNode
+from etcdtui.ops.engine.answers import Answer, refuse
+from etcdtui.ops.engine.node_data import stored_data
+from etcdtui.ops.engine.preconditions import Answers, Facts
+from etcdtui.ops.shared.copies.logs import has_same_log
+from etcdtui.providers.offline.data_dir import StoredData
+from etcdtui.providers.parts.hosts import LaterRuns
+from etcdtui.tasks import parallel
+
+_ADVICE = "start it by hand once, or set `command` in the profile"
+
+
+def check_remembered_commands(facts: Facts) -> Answers:
+    """Give the age of each remembered command, and refuse if its host shows a later run that differs."""
+    plan = facts.plan
+    hosts = facts.provider.host_access
+    gets_other_data = plan.has(Trait.JOINS) or any(step.is_a(RestoreNode) for step in plan.steps)
+    if hosts is None or gets_other_data or (plan.mode.continues and plan.is_mid_rebuild):
+        return
+
+    started = {step.node for step in facts.steps if step.is_a(StartNode)}
+    nodes = [node for node in facts.state.nodes if node.name in started and node.remembered_at is not None]
+    by_age: dict[str, list[str]] = {}
+    for node in nodes:
+        by_age.setdefault(_age(node), []).append(node.name)
+    for age, names in by_age.items():
+        yield effect(f"the command of {name_list(names)} is remembered from {age}")
+
+    traces = parallel("traces", lambda node: attempt(partial(hosts.later_runs, node.name)), nodes)
+    for node, found in zip(nodes, traces, strict=True):
+        if isinstance(found, Unknown):
+            yield found.about(f"whether etcd has run on {node.name} with another command")
+        else:
+            yield from _contradictions(facts, node, found)
+
+
+def _age(node: Node) -> str:
+    if not node.remembered_at:
+        return "an unknown time"
+    # Nodes that were seen together get one sentence.
+    minutes = (time.time() - node.remembered_at) // 60
+    return f"{duration(60 * minutes).removesuffix('00s')} ago" if minutes > 0 else "the last minute"
+
+
+def _contradictions(facts: Facts, node: Node, found: LaterRuns) -> Iterator[Answer | Unknown]:
+    own = stored_data(facts.provider, node.name) if found.other_data else StoredData(node.data_dir)
+    if isinstance(own, Unknown):
+        yield own.about(f"whether {node.name} has newer data in {found.other_data[0].path}")
+    elif newer := [other for other in found.other_data if _is_newer(other, own, node)]:
+        text = f"{node.name} has newer data in {newer[0].path} than its remembered command uses ({own.path})"
+        yield refuse(f"{text}: {_ADVICE}", loses_data=True)
+        return
+
+    if found.changed_settings:
+        text = f"{node.name} last ran with {found.changed_settings[0]}, unlike its remembered command"
+        yield refuse(f"{text}: {_ADVICE}", overridable=True)
+
+
+def _is_newer(other: StoredData, own: StoredData, node: Node) -> bool:
+    """Return whether a directory is this member's, and neither a backup nor a restore that never ran."""
+    is_same_member = (other.cluster_id, other.member_id) == (own.cluster_id, own.member_id)
+    has_its_url = not set(node.peer_urls).isdisjoint(dict(other.peers).get(other.member_id, ()))
+    if is_same_member and has_same_log(other, own):
+        return other.progress > own.progress
+    # No leader exists in term 1.
+    has_served = other.has_writes and other.raft_term > 1
+    return (is_same_member or has_its_url) and has_served and other.modified > own.modified

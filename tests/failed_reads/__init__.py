@@ -1,0 +1,1 @@
+"""Repeats reviews with each read in turn failing, late or outdated. Knowing less must never permit more."""
