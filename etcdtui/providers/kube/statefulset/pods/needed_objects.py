@@ -53,8 +53,12 @@ def _needs_in(source: Json) -> Iterator[Need]:
 
 
 def find_missing(client: KubeProviderBase) -> tuple[Denial | Unknown, ...]:
-    """Return a denial for each needed object or key that is gone. Raises ProviderError."""
-    needs = needs_of(client.statefulset())
+    """Return a denial for each needed object or key that is gone."""
+    statefulset = attempt(client.statefulset)
+    if isinstance(statefulset, Unknown):
+        return (statefulset,)
+
+    needs = needs_of(statefulset)
     objects = list(dict.fromkeys(Need(need.kind, need.name) for need in needs))
     answers = parallel("objects", lambda need: attempt(partial(_fetch, client, need)), objects)
     found = dict(zip(objects, answers, strict=True))
