@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterable, Mapping
 from dataclasses import replace
 from urllib.parse import urlsplit
 
-from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Node, Reading, Route, State
+from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Node, Reading, Route, RunState, State
 from etcdtui.model.state.advertised import is_elsewhere, is_loopback
 from etcdtui.model.text import natural_order
 
@@ -135,6 +135,14 @@ def join_rows(
     if all(row.node is not None for row in others):
         others.sort(key=lambda row: (not row.endpoint, natural_order(row.name)))
     return (*rows, *others)
+
+
+def unidentified_nodes(state: ClusterState) -> tuple[Node, ...]:
+    """Return the nodes that could not be read, and so may belong to a member that seems to have none."""
+    if all(row.node for row in state.rows if row.member):
+        return ()
+    unmatched = (row.node for row in state.rows if row.node and not row.member)
+    return tuple(node for node in unmatched if node.run_state is RunState.UNKNOWN)
 
 
 def mark_unreachable(rows: Iterable[EndpointRow], seeds: Collection[str]) -> tuple[EndpointRow, ...]:

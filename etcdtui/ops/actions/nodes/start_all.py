@@ -9,6 +9,7 @@ from etcdtui.errors import AlreadyDone, GuardRefused, NodeError, ProviderError, 
 from etcdtui.model.cluster import Node, RunState
 from etcdtui.model.notes import Note, Topic, effect, warning
 from etcdtui.model.state.quorum import quorum_status
+from etcdtui.model.state.topology import unidentified_nodes
 from etcdtui.model.text import name_list, sanitize
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.actions.nodes.start_stop import may_be_looping, start_sentence
@@ -47,7 +48,8 @@ def plan_start_all(request: Request) -> Plan:
     if not state.nodes:
         raise UsageError(f"{sanitize(state.name)}: no nodes are known", sanitize(state.provider_error))
     # The nodes of removed members stay stopped.
-    removed = {r.node.name for r in state.rows if r.node and not r.member} if state.members_known else ()
+    unmatched = {row.node.name for row in state.rows if row.node and not row.member and state.members_known}
+    removed = unmatched - {node.name for node in unidentified_nodes(state)}
     wanted = [node for node in state.nodes if node.name not in removed]
     down = [
         n

@@ -10,7 +10,7 @@ from contextlib import AbstractContextManager, nullcontext
 from dataclasses import dataclass, replace
 
 from etcdtui.debug_log import suppress
-from etcdtui.errors import AlreadyDone, GuardRefused, PlanStale
+from etcdtui.errors import AlreadyDone, GuardRefused, PlanStale, ProviderError
 from etcdtui.model.cluster import ClusterState, Node, RunState
 from etcdtui.model.notes import Notes, StepResult, Topic, effect, task, warning
 from etcdtui.model.state.quorum import quorum_of
@@ -26,6 +26,7 @@ from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.lock import node_lock_refusal
 from etcdtui.ops.engine.plan import Plan, Step, wait_step, with_guard
 from etcdtui.ops.engine.safety import node_records
+from etcdtui.ops.shared.checks.archived_data import unread_operations
 from etcdtui.ops.shared.copies.logs import began_empty
 from etcdtui.ops.shared.copies.reading import NO_DATA, CopyReader, Damaged
 from etcdtui.ops.shared.nodes import steps as nodes
@@ -108,6 +109,8 @@ def plan_take_over(request: Request) -> Plan:
 
     if record is None and may_have_lost_record and request.state.leader_id is None:
         record = _record_from_archives(request)
+    if record is None and (unread := unread_operations(request.provider, request.state)):
+        raise ProviderError(sanitize(f"the records of operations could not be read: {unread.reason}", 400))
     if record is None:
         raise AlreadyDone(f"{sanitize(request.state.name)}: the nodes record no unfinished operation")
 

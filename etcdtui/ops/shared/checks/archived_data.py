@@ -3,10 +3,11 @@
 from __future__ import annotations
 
 from etcdtui.errors import GuardRefused
-from etcdtui.model.cluster import Node
+from etcdtui.model.cluster import ClusterState, Node, RunState
 from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.ops.engine.action import Request
-from etcdtui.providers.capabilities import data_of
+from etcdtui.providers.base import Provider
+from etcdtui.providers.capabilities import data_of, has_hosts
 from etcdtui.suggestions import Command
 from etcdtui.tasks import parallel
 
@@ -23,6 +24,20 @@ def require_finished(request: Request) -> None:
         hint = "finish it" if record.is_undo else f"revert it with {undo}, or finish it"
         raise GuardRefused(text, hint, command=Command("resume", (record.plan,)))
     raise GuardRefused(text, "end it first", command=Command.action("take-over"))
+
+
+def unread_operations(provider: Provider, state: ClusterState) -> Unknown | None:
+    """Return a reason if no host's record of unfinished operations could be read. One would be enough."""
+
+    def failure(node: Node) -> Unknown | None:
+        if node.run_state is RunState.UNKNOWN:
+            return Unknown(node.detail, has_failed=True)
+        return (
+            node.unread_operations if node.unread_operations and node.unread_operations.has_failed else None
+        )
+
+    failures = list(map(failure, state.nodes)) if has_hosts(provider) else []
+    return failures[0] if failures and all(failures) else None
 
 
 def _may_have_archives(request: Request, archive_id: str) -> bool:

@@ -12,6 +12,7 @@ from etcdtui.ops.arguments.recovery import ArchiveData, CopyData
 from etcdtui.ops.engine.answers import refuse
 from etcdtui.ops.engine.plan import Plan
 from etcdtui.ops.engine.preconditions import Answers, Facts, Moment
+from etcdtui.ops.shared.checks.archived_data import unread_operations
 from etcdtui.providers.capabilities import has_member_scripts
 
 _ENDANGERS_DATA = Trait.SAVES_SNAPSHOT | Trait.STARTS | Trait.MAY_RESTART | Trait.CHANGES_MEMBERS
@@ -58,7 +59,11 @@ def check_records_readable(facts: Facts) -> Answers:
 
     A warning is enough for a snapshot, and while all voters respond and can be compared with each other.
     """
-    if not facts.unreadable_records or not depends_on_data(facts.plan):
+    if not depends_on_data(facts.plan):
+        return
+    if facts.state.leader_id is None and (unread := unread_operations(facts.provider, facts.state)):
+        yield unread.about("whether an operation is unfinished")
+    if not facts.unreadable_records:
         return
 
     text = sanitize("; ".join(facts.unreadable_records))

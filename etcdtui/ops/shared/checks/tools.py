@@ -5,11 +5,10 @@ from __future__ import annotations
 from collections import defaultdict
 from functools import partial
 
-from etcdtui.debug_log import suppress
-from etcdtui.errors import GuardRefused, ProviderError
+from etcdtui.errors import GuardRefused
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.text import sanitize
-from etcdtui.model.unknown import Unknown
+from etcdtui.model.unknown import Unknown, attempt, split
 from etcdtui.ops.arguments.backups import SaveStoppedNode
 from etcdtui.ops.arguments.base import VERBS, Lock, StepArgs, Trait
 from etcdtui.ops.arguments.bootstrap import CheckForBootstrap, RunBootstrapStep, SetUpHost
@@ -55,21 +54,22 @@ def require_tools(plan: Plan, provider: Provider, state: ClusterState) -> list[U
     if (host_access := provider.host_access) is None:
         return []
     work = defaultdict[str, set[Work]](set)
-    missing = dict[str, tuple[str, ...]]()
+    missing = dict[str, tuple[str, ...] | Unknown]()
     for step in plan.steps:
         for name in _nodes(step, provider, state):
             if (node := state.node(name)) is None or not node.unreachable:
                 work[name].update(_work(step))
 
     def check(name: str) -> None:
-        with suppress(ProviderError):
-            missing[name] = host_access.missing_tools(name, work[name])
+        missing[name] = attempt(partial(host_access.missing_tools, name, work[name]))
 
     parallel("channels", host_access.require_channels, work)
     run_all((partial(check, name) for name in work), "tools", state.scaled(TIMEOUT))
-    if lacks := [f"{sanitize(name)} lacks {', '.join(missing[name])}" for name in work if missing.get(name)]:
+    late = Unknown("no answer in time", has_failed=True)
+    known, unread = split({name: missing.get(name, late) for name in work})
+    if lacks := [f"{sanitize(name)} lacks {', '.join(tools)}" for name, tools in known.items() if tools]:
         raise GuardRefused("; ".join(lacks), "install what is missing, and try again")
-    return [Unknown(f"the tools on {name}") for name in work if name not in missing]
+    return [unknown.about(f"the tools on {name}") for name, unknown in unread.items()]
 
 
 def _nodes(step: Step, provider: Provider, state: ClusterState) -> list[str]:

@@ -43,7 +43,7 @@ def check_remembered_commands(facts: Facts) -> Answers:
     traces = parallel("traces", lambda node: attempt(partial(hosts.later_runs, node.name)), nodes)
     for node, found in zip(nodes, traces, strict=True):
         if isinstance(found, Unknown):
-            yield found.about(f"whether etcd has run on {node.name} with another command")
+            yield _unsearched(node, found)
         else:
             yield from _contradictions(facts, node, found)
 
@@ -56,10 +56,15 @@ def _age(node: Node) -> str:
     return f"{duration(60 * minutes).removesuffix('00s')} ago" if minutes > 0 else "the last minute"
 
 
+def _unsearched(node: Node, why: Unknown) -> Answer | Unknown:
+    unknown = why.about(f"whether {node.name} has newer data than its remembered command uses")
+    return refuse(f"not checked: {unknown.reason}", loses_data=True) if why.has_failed else unknown
+
+
 def _contradictions(facts: Facts, node: Node, found: LaterRuns) -> Iterator[Answer | Unknown]:
     own = stored_data(facts.provider, node.name) if found.other_data else StoredData(node.data_dir)
     if isinstance(own, Unknown):
-        yield own.about(f"whether {node.name} has newer data in {found.other_data[0].path}")
+        yield _unsearched(node, own)
     elif newer := [other for other in found.other_data if _is_newer(other, own, node)]:
         text = f"{node.name} has newer data in {newer[0].path} than its remembered command uses ({own.path})"
         yield refuse(f"{text}: {_ADVICE}", loses_data=True)

@@ -11,7 +11,8 @@ from etcdtui.model.notes import Note, effect, warning
 from etcdtui.model.releases.upgrade import downgrade_target
 from etcdtui.model.releases.versions import Version, minor_version
 from etcdtui.model.state.quorum import quorum_status, transferee
-from etcdtui.model.text import sanitize
+from etcdtui.model.state.topology import unidentified_nodes
+from etcdtui.model.text import name_list, sanitize
 from etcdtui.ops.arguments.nodes import NodeStopped
 from etcdtui.ops.arguments.rolling import (
     CancelDowngrade,
@@ -91,6 +92,10 @@ def plan_order(state: ClusterState, stable_for: float = MIN_HEALTHY_PERIOD) -> R
     if not pairs:
         raise UsageError(f"{name}: no member runs on a node of this profile", sanitize(state.provider_error))
     here = {row.member_id for row, _ in pairs}
+    left_out = [row.name for row in state.rows if row.member and not row.node and row.reading.answered]
+    if left_out and (unread := unidentified_nodes(state)):
+        problem = f"the node of {name_list(left_out)} is unknown: {sanitize(unread[0].detail)}"
+        raise GuardRefused(problem, f"check {sanitize(unread[0].name)}, and try again")
     exclude = frozenset(
         row.member.id
         for row in state.rows

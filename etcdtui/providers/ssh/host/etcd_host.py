@@ -17,6 +17,7 @@ from etcdtui.model.cluster import Node, RunState
 from etcdtui.model.settings.effective import split_urls
 from etcdtui.model.state.advertised import is_loopback, parse_ip
 from etcdtui.model.text import sanitize, si_bytes
+from etcdtui.model.unknown import Unknown
 from etcdtui.providers.shared_calls import SharedCalls
 from etcdtui.providers.ssh.connection.commands.shell import Shell
 from etcdtui.providers.ssh.connection.connection import Connection
@@ -363,13 +364,20 @@ class EtcdHost(Host):
             details=(("disk", ", ".join(disks)),) if disks else (),
             disks=probe.space,
             operations=self.records.poll(),
-            unread_operations=self.records.unread,
+            unread_operations=self.records.unread or self._unread_data_dir(known),
             remembered_at=self._remembered_at(known, state),
             is_stopping=state.has_process and is_stopping(probe, known.etcd),
             has_outlived_server=known.etcd.is_pod and pid is not None and is_service_down(probe),
         )
         silence = trouble if state is RunState.RUNNING else ""
         return Report(node, began, mismatches=mismatches(*seen), silence=silence)
+
+    def _unread_data_dir(self, known: Detection) -> Unknown | None:
+        """The record of operations is next to the data directory, which unreadable settings may name."""
+        if known.etcd.data_dir or not known.read_errors or not self.shell.has_passwordless_root():
+            return None
+        unread = self.unread_settings(known)
+        return unread and replace(unread, has_failed=True)
 
     def _remembered_at(self, known: Detection, state: RunState) -> float | None:
         detected = known.etcd

@@ -61,7 +61,7 @@ def flag_for(refusal: Answer) -> str:
         pytest.param(LaterRuns((), (RESTORED,)), OWN, ["--accept-data-loss"], id="a manual restore"),
         pytest.param(LaterRuns((), (RESTORED,)), StoredData("/disk"), ["--accept-data-loss"], id="moved"),
         pytest.param(LaterRuns(("listen-peer-urls=http://new",)), OWN, ["--waive"], id="other URLs"),
-        pytest.param(NodeError("timeout"), OWN, ["--waive"], id="the search has failed"),
+        pytest.param(NodeError("timeout"), OWN, ["--accept-data-loss"], id="the search has failed"),
     ],
 )
 def test_start_needs_a_flag_only_if_the_host_contradicts_the_command(found, own, flags):

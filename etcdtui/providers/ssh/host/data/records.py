@@ -94,7 +94,8 @@ class HostRecords:
         elif result.code == _UNREADABLE_FILE:
             self._store((UNREADABLE,), now)
         elif result.code:
-            self._store(Unknown(result.last_error or f"exit code {result.code}"), now)
+            has_failed = self._host.shell.has_passwordless_root()
+            self._store(Unknown(result.last_error or f"exit code {result.code}", has_failed), now)
         else:
             self._store(parse_records(result.out), now)
 
