@@ -6,7 +6,7 @@ from dataclasses import dataclass
 
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.releases.versions import Version, known_issues, parse_version
-from etcdtui.model.state.quorum import is_healthy_voter
+from etcdtui.model.state.quorum import is_staying_voter
 from etcdtui.model.text import name_list, sanitize
 
 DEFAULT_QUOTA = 2 * 1024**3
@@ -122,7 +122,7 @@ def version_gates(state: ClusterState, target: Version) -> tuple[Gate, ...]:
 def health_gates(state: ClusterState) -> tuple[Gate, ...]:
     """Return the health preconditions: healthy members, no alarms, and free space within the quota."""
     gates = []
-    unhealthy = [sanitize(row.name) for row in state.voters if not is_healthy_voter(state, row)]
+    unhealthy = [sanitize(row.name) for row in state.voters if not is_staying_voter(state, row)]
     if not state.members_known:
         gates.append(Gate(ok=False, text="the member list is not known"))
     health = f"not healthy: {', '.join(unhealthy)}" if unhealthy else "all members are healthy"

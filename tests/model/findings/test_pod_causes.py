@@ -48,7 +48,7 @@ def event(reason, message, uid="etcd-2"):
     return {"involvedObject": {"uid": uid}, "reason": reason, "message": message, "lastTimestamp": JUST_NOW}
 
 
-def diagnosed(statuses, events=(), *, edit=None, node=None, workload=None, alarms=(), serving=()):
+def diagnosed(statuses, events=(), *, edit=None, node=None, workload=None, alarms=(), serving=(), size=3):
     """`statuses` has the status of each failing pod, or None if it does not exist."""
     data = manifest("config-files", metadata={"uid": "set"})
     spec = data["spec"]["template"]["spec"]
@@ -66,7 +66,7 @@ def diagnosed(statuses, events=(), *, edit=None, node=None, workload=None, alarm
     shared = replace(describe_workload(objects, data), **{"services": [HEADLESS], **(workload or {})})
     described = describe_pods(objects, data, shared, events)
     serves = [described[name].is_ready or name in serving for name in NAMES]
-    members, nodes = tuple(map(member, range(3))), objects.nodes(tls=False)
+    members, nodes = tuple(map(member, range(size))), objects.nodes(tls=False)
     readings = {own.client_urls[0]: up(own.id) if serves[own.id - 1] else down() for own in members}
     members = members if any(serves) else ()
     rows = join_rows(members, nodes, readings)
@@ -273,3 +273,17 @@ def test_command_is_not_blamed_for_the_failure_of_an_etcd_that_it_has_started(co
     """In a restart loop, the log can be read before etcd has repeated its error. Code 0 is `etcd &`."""
     results = diagnosed({"etcd-2": waiting("CrashLoopBackOff", code=code)}, node={"starts": [Start({})]})
     assert results and any("`command`" in manual_of(finding) for finding in results) == (code == 0)
+
+
+@pytest.mark.parametrize(
+    ("starts", "is_offered"),
+    [
+        pytest.param((), False, id="its log was not read"),
+        pytest.param((Start(had_data=True, highest_revision=40),), False, id="it has started with data"),
+        pytest.param((Start(had_data=False),), True, id="it has started empty"),
+    ],
+)
+def test_running_pod_without_a_member_is_replaced_only_if_it_has_no_writes(starts, is_offered):
+    results = diagnosed({"etcd-2": {"container": {**RUNS, "ready": False}}}, node={"starts": starts}, size=2)
+    assert any(finding.code is Code.POD_WITHOUT_MEMBER for finding in results)
+    assert any(finding.remedy == "replace-member" for finding in results) == is_offered

@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
+from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.findings.base import on_node
 from etcdtui.model.findings.causes import proofs
 from etcdtui.model.findings.causes.incident import Incident
@@ -54,6 +55,8 @@ def _judge(incident: Incident, finding: Finding) -> Finding:
     if is_unread and (has_trait(finding, Trait.DATA_GONE) or (replaces_data and finding.row == row.key)):
         # A failed disk, a limit or a moved directory causes the same errors as lost or damaged data.
         return replace(finding, proof="", verify=incident.read_log(row))
+    if _is_unknown_stranger(incident, row) and any(r.action == "replace-member" for r in finding.remedies):
+        return replace(finding, proof="", verify=incident.read_log(row))
     if finding.proof:
         return finding
     rule = rule_for(finding)
@@ -78,3 +81,8 @@ def _judge(incident: Incident, finding: Finding) -> Finding:
     if proof or finding.is_observed:
         return replace(finding, proof=proof)
     return replace(finding, verify=incident.read_log(row))
+
+
+def _is_unknown_stranger(incident: Incident, row: EndpointRow) -> bool:
+    """Return whether a node without a member may have another cluster's data, with which it runs a moment."""
+    return not incident.is_member(row) and incident.may_hide_writes(row) and not incident.node(row).exit_error
