@@ -7,7 +7,7 @@ DEV := $(VENV)/.dev-installed
 DEMO := $(VENV)/.demo-installed
 INSTALL := $(BIN)/python -m pip install --quiet --disable-pip-version-check --use-pep517
 
-.PHONY: demo help test test-quick test-slow test-without-go test-busy test-disturbed test-labs test-discovery test-kube test-kubeadm test-containers test-examples check lint coverage bench bench-kubeadm mutants chaos histories routine faults soak test-matrix installations lab-hosts lab-kube lab-kubeadm tools compiled docs site runbooks runbooks-hosts pictures pictures-hosts pictures-kube pictures-bootstrap lock wheel standalone man clean
+.PHONY: demo help test test-quick test-slow test-without-go test-busy test-disturbed test-labs test-discovery test-kube test-kubeadm test-containers test-examples check lint coverage bench bench-kubeadm mutants chaos histories failed-reads routine faults soak test-matrix installations lab-hosts lab-kube lab-kubeadm tools compiled docs site runbooks runbooks-hosts pictures pictures-hosts pictures-kube pictures-bootstrap lock wheel standalone man clean
 
 ### Start
 
@@ -186,6 +186,13 @@ chaos: $(DEV) tools compiled
 # One pair: make histories SEED=7 PAIRS=1 MORE=--verbose
 histories: $(DEV) tools compiled
 	$(BIN)/python -m tests.histories --pairs $(or $(PAIRS),300) --seed $(SEED) --jobs 2 $(MORE)
+
+## Repeat the reviews with each read in turn failing or late. Needs root.
+# Hosts and pods run side by side. A part: make failed-reads ON=hosts MORE="--situation healthy --read survey"
+ON := hosts pods
+failed-reads: $(DEV) tools compiled lab-kube
+	@for site in $(ON); do GOMAXPROCS=1 GOGC=400 $(BIN)/python -m tests.failed_reads $$site $(MORE) & runs="$$runs $$!"; done; \
+	code=0; for run in $$runs; do wait $$run || code=1; done; exit $$code
 
 ## Play a month of routine work under `record`. Needs root.
 # It must cause no false alert and no refusal. Another month: make routine SEED=7

@@ -42,6 +42,7 @@ def make_pki(
     issued: bool = False,
     days: float = 400,
     key_types: dict[str, str] | None = None,
+    ca_key_file: Path | None = None,
 ) -> TlsFiles:
     """Create a CA, a server pair valid for `dns` and `ips`, and a client pair (common name ``root``).
 
@@ -72,6 +73,8 @@ def make_pki(
         .add_extension(x509.BasicConstraints(ca=True, path_length=None), critical=True)
         .sign(issuer_key, _hash_for(issuer_key))
     )
+    if ca_key_file is not None:
+        _write_key(ca_key_file, ca_key)
     (root / "ca.pem").write_bytes(ca.public_bytes(serialization.Encoding.PEM))
     for role, common in (("server", "etcd"), ("client", "root")):
         key = KEY_TYPES[key_types[role]]()
