@@ -44,11 +44,15 @@ class OwnWrites:
     count: int | None = None
     """Their exact number; None if they could not all be counted."""
     unit: Unit = "write"
+    with_access: bool = False
+    """Whether it also has changes of users or roles."""
 
     def __str__(self) -> str:
+        access = "changes of users or roles"
         if self.unit == "access":
-            return "changes of users or roles"
-        return "writes" if self.count is None else plural(self.count, self.unit)
+            return access
+        writes = "writes" if self.count is None else plural(self.count, self.unit)
+        return f"{writes} and {access}" if self.with_access else writes
 
 
 OWN_ACCESS = OwnWrites(unit="access")
@@ -99,7 +103,11 @@ FETCH_COMMANDS = (
 """List and restore the keys of a copy, once it is in DIR on this machine."""
 
 
-def describe_fetching(place: str) -> str:
+def describe_fetching(place: str, writes: Side = NOT_COMPARED) -> str:
+    if writes == OWN_ACCESS:
+        return (
+            f"add those that you need again; an etcd that is restored from {place}/member/snap/db lists them"
+        )
     diff, undelete = FETCH_COMMANDS
     return f"to fetch their keys, copy {place} to DIR on this machine, and use {diff} and {undelete}"
 

@@ -175,7 +175,9 @@ def _lossless(away: Sequence[Missing], needed: int) -> Iterator[str]:
         repairs.append(template.format(_some_of(subjects, needed)))
         needed -= len(rows)
 
-    yield f"{' and '.join(repairs)}, and nothing is lost"
+    # Only the review of a start compares a remembered command with its host.
+    is_sure = all(row.node is None or row.node.remembered_at is None for row in _rows(away, Absence.STOPPED))
+    yield " and ".join(repairs) + (", and nothing is lost" if is_sure else "")
 
     if machines and all(is_plain_word(machine) for machine in machines):
         kubectl = next(row.node.kubectl for row in _rows(away, Absence.UNREACHABLE) if row.node)

@@ -52,6 +52,8 @@ class Topic(StrEnum):
     """A PodDisruptionBudget does not fit the new size. The summary repeats this warning of the review."""
     EARLIER = "earlier"
     """A warning of the interrupted plan, which a resumed plan repeats and marks as old."""
+    AGE = "age"
+    """Gives the age of a record that a step relies on. A brief review shows it too."""
     LOSS = "loss"
     """States which data the plan gives up. The review leads with it."""
     OUTAGE = "outage"

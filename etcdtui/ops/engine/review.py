@@ -67,7 +67,7 @@ def summary(
     remarks += [Remark("warning", sanitize(v.reason)) for v in verdicts if v.ok and v.warning]
     answers = sum(note.topic in LABELS for note in plan.notes)
     for number, note in enumerate((*notes_of(NoteKind.EFFECT), *notes_of(NoteKind.TASK)), answers):
-        is_essential = number < _MAX_STATEMENTS or note.lines or note.topic is Topic.OWNER
+        is_essential = number < _MAX_STATEMENTS or note.lines or note.topic in (Topic.OWNER, Topic.AGE)
         remarks.append(remark(note, is_detail=not (is_essential or plan.has(Trait.EDITS_KEYS))))
     if passed := len(passed_checks(verdicts)):
         remarks.append(Remark("passed", f"{plural(passed, 'safety check')} passed"))

@@ -55,7 +55,7 @@ def _judge(incident: Incident, finding: Finding) -> Finding:
     if is_unread and (has_trait(finding, Trait.DATA_GONE) or (replaces_data and finding.row == row.key)):
         # A failed disk, a limit or a moved directory causes the same errors as lost or damaged data.
         return replace(finding, proof="", verify=incident.read_log(row))
-    if _is_unknown_stranger(incident, row) and any(r.action == "replace-member" for r in finding.remedies):
+    if _may_have_other_data(incident, row) and any(r.action == "replace-member" for r in finding.remedies):
         return replace(finding, proof="", verify=incident.read_log(row))
     if finding.proof:
         return finding
@@ -83,6 +83,8 @@ def _judge(incident: Incident, finding: Finding) -> Finding:
     return replace(finding, verify=incident.read_log(row))
 
 
-def _is_unknown_stranger(incident: Incident, row: EndpointRow) -> bool:
-    """Return whether a node without a member may have another cluster's data, with which it runs a moment."""
-    return not incident.is_member(row) and incident.may_hide_writes(row) and not incident.node(row).exit_error
+def _may_have_other_data(incident: Incident, row: EndpointRow) -> bool:
+    """Return whether a pod without a member may have another cluster's data, which its fix would delete."""
+    node = incident.node(row)
+    is_stranger = node.pod is not None and not incident.is_member(row)
+    return is_stranger and incident.may_hide_writes(row) and not node.exit_error

@@ -178,4 +178,6 @@ def _behind(revision: int, state: ClusterState, held: Mapping[str, StoredData]) 
     lost = plural(highest - saved, "revision")
     if highest > now:
         return effect(f"{text}: up to {lost}, the cluster is at {now} or later")
-    return effect(f"{text}: {lost}, the cluster is at {now}")
+    # Changes of users and roles have no revision.
+    access = "; users and roles go back to the snapshot's" if highest == saved else ""
+    return effect(f"{text}: {lost}, the cluster is at {now}{access}")

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from functools import partial
+from typing import NamedTuple
 
-from etcdtui.model.copies import Comparison, Proof, describe_fetching, state_writes
+from etcdtui.model.copies import Comparison, Proof, Side, describe_fetching, state_writes
 from etcdtui.model.leftovers import VOLUME, Leftover, Survey, by_node, everything
 from etcdtui.model.notes import Note, Topic, effect, warning
 from etcdtui.model.text import name_list
@@ -23,6 +24,12 @@ from etcdtui.ops.shared.copies.volumes import compare_volume
 from etcdtui.providers.leftovers.files import or_unread
 
 _LACKS = "that the cluster lacks"
+
+
+class _Loss(NamedTuple):
+    writes: Side
+    phrase: str
+    """Completes "the archive ..."."""
 
 
 def selected_leftovers(facts: Facts) -> list[Leftover]:
@@ -92,8 +99,8 @@ def _selected_archives(selected: Sequence[Leftover], facts: Facts) -> list[Lefto
     return [current.get((archive.id, archive.data_dir), archive) for archive in archives]
 
 
-def _loss_with(archive: Leftover, facts: Facts, deleted_volumes: Collection[str] = ()) -> str:
-    """Complete "the archive ..."; empty if nothing is lost with it.
+def _loss_with(archive: Leftover, facts: Facts, deleted_volumes: Collection[str] = ()) -> _Loss | None:
+    """Return what would be lost with an archive.
 
     Args:
         deleted_volumes: given if it only goes with its volume. The archives on all others stay.
@@ -101,10 +108,11 @@ def _loss_with(archive: Leftover, facts: Facts, deleted_volumes: Collection[str]
     copy = facts.reader(CopyReader).archive(archive)
     answer = recall_or_compare(facts, copy, (archive.id, archive.stamp), stored_note(archive))
     if isinstance(answer, ArchiveNote):
-        loss = "" if answer.proof else f"has {answer.phrase()}"
+        loss = None if answer.proof else _Loss(answer.writes, f"has {answer.phrase()}")
     else:
-        loss = "" if isinstance(answer.copy, Proof) else state_writes(answer.copy, _LACKS)
-    return "" if loss and deleted_volumes and _is_kept_elsewhere(archive, deleted_volumes, facts) else loss
+        writes = answer.copy
+        loss = None if isinstance(writes, Proof) else _Loss(writes, state_writes(writes, _LACKS))
+    return None if loss and deleted_volumes and _is_kept_elsewhere(archive, deleted_volumes, facts) else loss
 
 
 def _is_kept_elsewhere(archive: Leftover, deleted_volumes: Collection[str], facts: Facts) -> bool:
@@ -121,9 +129,9 @@ def _is_kept_elsewhere(archive: Leftover, deleted_volumes: Collection[str], fact
     return False
 
 
-def _judge_archives(losses: Mapping[Leftover, str]) -> Iterator[Answer | Note]:
+def _judge_archives(losses: Mapping[Leftover, _Loss | None]) -> Iterator[Answer | Note]:
     # The members' archives usually have the same answer.
-    lossy: dict[str, list[Leftover]] = {}
+    lossy: dict[_Loss, list[Leftover]] = {}
     for archive, loss in losses.items():
         if loss:
             lossy.setdefault(loss, []).append(archive)
@@ -131,9 +139,10 @@ def _judge_archives(losses: Mapping[Leftover, str]) -> Iterator[Answer | Note]:
         return
 
     texts = [
-        f"the archive on {name_list(archive.node for archive in archives)} {loss}"
+        f"the archive on {name_list(archive.node for archive in archives)} {loss.phrase}"
         for loss, archives in lossy.items()
     ]
     yield from (warning(text, topic=Topic.LOSS) for text in texts)
-    first = next(iter(lossy.values()))[0]
-    yield refuse(f"{texts[0]}: {describe_fetching(f'{first.node}:{first.data_dir}')}", loses_data=True)
+    loss, (first, *_) = next(iter(lossy.items()))
+    advice = describe_fetching(f"{first.node}:{first.data_dir}", loss.writes)
+    yield refuse(f"{texts[0]}: {advice}", loses_data=True)

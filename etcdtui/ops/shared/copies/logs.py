@@ -46,9 +46,10 @@ def compare_logs(copy: DataCopy, kept: StoredData, read: Callable[[int], Mapping
         for entry in copy.log
         if entry.raft_index > common.raft_index and not _was_never_committed(entry, copy, kept, entries)
     ]
+    has_access = any(entry.effect is Effect.ACCESS for entry in later)
     if writes := sum(entry.effect is Effect.WRITE for entry in later):
-        return OwnWrites(writes)
-    if any(entry.effect is Effect.ACCESS for entry in later):
+        return OwnWrites(writes, with_access=has_access)
+    if has_access:
         return OWN_ACCESS
     if _may_have_deleted_keys(copy, later):
         return Unknown("a lease has ended in its raft log only")

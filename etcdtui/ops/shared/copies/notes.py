@@ -39,6 +39,7 @@ class ArchiveNote(Struct, frozen=True):
     """Whether users and roles were compared. Earlier releases compared only keys."""
     was_removed: bool = False
     """Whether the cluster had the archive's member among its removed ones."""
+    with_access: bool = False
 
     @classmethod
     def of(
@@ -46,7 +47,7 @@ class ArchiveNote(Struct, frozen=True):
     ) -> ArchiveNote:
         if isinstance(writes, Proof):
             return cls(stamp, cluster, writes, covers_access=True)
-        return cls(stamp, cluster, None, writes.count, writes.unit, operation)
+        return cls(stamp, cluster, None, writes.count, writes.unit, operation, with_access=writes.with_access)
 
     def encode(self) -> str:
         return msgspec.json.encode(self).decode()
@@ -74,16 +75,19 @@ class ArchiveNote(Struct, frozen=True):
         is_whole_log_kept = self.proof in (Proof.RAFT, Proof.RECOVERED)
         return self.covers_access or is_whole_log_kept or has_access_of(cluster, copy.copy)
 
+    @property
+    def writes(self) -> Proof | OwnWrites:
+        return self.proof or OwnWrites(self.count, self.unit, self.with_access)
+
     def phrase(self) -> str:
         """Complete "the archive has ..."."""
         if self.proof:
             return "no writes of its own"
-        writes = OwnWrites(self.count, self.unit)
         when = datetime.fromtimestamp(min(max(0, self.cluster.time), MAX_UNIX_TIME), UTC)
         day = f"{when.day} {when:%B}"
         if self.given_up_by:
-            return f"{writes} that the {self.given_up_by} of {day} gave up"
-        return f"{writes} that the cluster lacked on {day}"
+            return f"{self.writes} that the {self.given_up_by} of {day} gave up"
+        return f"{self.writes} that the cluster lacked on {day}"
 
 
 def _is_removed(copy: Store, cluster: Store) -> bool:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterator
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from etcdtui.etcd.storage.access import AccessRules, read_access
 from etcdtui.etcd.storage.database import Database, File, key_value_fields, read_database, read_root
@@ -45,9 +45,10 @@ def compare_records(copy: File, kept: File, kept_revision: int, own_keys: Collec
         other = next(kept_records, _END)
 
     keys = tally.result()
+    access = compare_access(read_access(copy), read_access(kept))
     if isinstance(keys, OwnWrites):
-        return keys
-    return compare_access(read_access(copy), read_access(kept)) or keys
+        return replace(keys, with_access=access == OWN_ACCESS)
+    return access or keys
 
 
 def compare_access(copy: AccessRules, kept: AccessRules) -> OwnWrites | Unknown | None:

@@ -7,7 +7,7 @@ from collections.abc import Iterator
 from functools import partial
 
 from etcdtui.model.cluster import Node
-from etcdtui.model.notes import effect
+from etcdtui.model.notes import Topic, effect
 from etcdtui.model.text import duration, name_list
 from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.ops.arguments.base import Trait
@@ -21,7 +21,7 @@ from etcdtui.providers.offline.data_dir import StoredData
 from etcdtui.providers.parts.hosts import LaterRuns
 from etcdtui.tasks import parallel
 
-_ADVICE = "start it by hand once, or set `command` in the profile"
+_ADVICE = "set its last `command` in the profile, or run that by hand and let etcdtui see it"
 
 
 def check_remembered_commands(facts: Facts) -> Answers:
@@ -38,7 +38,7 @@ def check_remembered_commands(facts: Facts) -> Answers:
     for node in nodes:
         by_age.setdefault(_age(node), []).append(node.name)
     for age, names in by_age.items():
-        yield effect(f"the command of {name_list(names)} is remembered from {age}")
+        yield effect(f"remembered command of {name_list(names)}: last seen running {age}", topic=Topic.AGE)
 
     traces = parallel("traces", lambda node: attempt(partial(hosts.later_runs, node.name)), nodes)
     for node, found in zip(nodes, traces, strict=True):
@@ -50,10 +50,10 @@ def check_remembered_commands(facts: Facts) -> Answers:
 
 def _age(node: Node) -> str:
     if not node.remembered_at:
-        return "an unknown time"
+        return "at an unknown time"
     # Nodes that were seen together get one sentence.
     minutes = (time.time() - node.remembered_at) // 60
-    return f"{duration(60 * minutes).removesuffix('00s')} ago" if minutes > 0 else "the last minute"
+    return f"{duration(60 * minutes).removesuffix('00s')} ago" if minutes > 0 else "under a minute ago"
 
 
 def _unsearched(node: Node, why: Unknown) -> Answer | Unknown:

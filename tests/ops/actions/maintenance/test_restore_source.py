@@ -148,7 +148,10 @@ def test_review_shows_how_many_writes_a_restore_loses(saved: Path) -> None:
     one_ahead = says(says(ours, revision=41), 2, revision=45)
     assert "lost: 4 revisions, the cluster is at 45" in planned(saved, one_ahead, Disks(1000)).notes[0].text
     same = planned(saved, says(ours, revision=41), Disks(1000)).notes[0].text
-    assert same == "writes after revision 41 will be lost: 0 revisions, the cluster is at 41"
+    assert same == (
+        "writes after revision 41 will be lost: 0 revisions, the cluster is at 41; "
+        "users and roles go back to the snapshot's"
+    )
 
 
 def space_review(saved, provider):

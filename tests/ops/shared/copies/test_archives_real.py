@@ -120,6 +120,15 @@ def test_archive_keeps_the_only_copy_of_a_user(tmp_path, version):
             do(session, "cleanup", remove="archive"), "has changes of users or roles that the cluster lacks"
         )
 
+        # Whoever fetches only the key would lose the user.
+        done(
+            session.execute(prepare(session, "cleanup", options={"remove": "archive"}), accept_data_loss=True)
+        )
+        etcdctl(provider, "user", "add", "billing:secret")
+        etcdctl(provider, "put", "later", "v")
+        done(do(session, "restore", override=NAME, snapshot=snapshot))
+        loses(do(session, "cleanup", remove="archive"), "has 1 revision and changes of users or roles that")
+
 
 @pytest.mark.slow
 def test_answer_is_stored_if_the_archive_cannot_be_closed(tmp_path, monkeypatch):

@@ -9,10 +9,12 @@ from types import SimpleNamespace
 import pytest
 
 from etcdtui.errors import NodeError
+from etcdtui.model.notes import effect
 from etcdtui.ops.arguments.nodes import StartNode
 from etcdtui.ops.engine.answers import Answer
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.preconditions import Facts, review
+from etcdtui.ops.engine.review import summary
 from etcdtui.ops.preconditions import all_preconditions
 from etcdtui.providers.offline.data_dir import StoredData
 from etcdtui.providers.offline.raft_log import LogStart
@@ -69,5 +71,8 @@ def test_start_needs_a_flag_only_if_the_host_contradicts_the_command(found, own,
 
 
 def test_review_gives_the_age_of_the_command():
-    assert reviewed(LaterRuns()).consequences == ("the command of n3 is remembered from 3h00m ago",)
+    plan = reviewed(LaterRuns())
+    plan = replace(plan, notes=(*(effect(f"note {n}") for n in range(5)), *plan.notes))
+    brief = [remark.text for remark in summary(plan, ()) if not remark.is_detail]
+    assert "remembered command of n3: last seen running 3h00m ago" in brief
     assert not reviewed(NodeError("never asked"), age=None).consequences
