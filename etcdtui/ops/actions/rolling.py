@@ -284,7 +284,8 @@ def _rolling_steps(
     )
     moved = AllRunVersion(version, tuple(sorted(rolling.exclude)))
     wait = wait_step(f"wait until the cluster has moved to etcd {version}", moved, 60.0)
-    return (*pull_steps(request.provider, steps), *with_guard(steps, gates), wait)
+    # A review shows only the preconditions of the first step, and a pull can take minutes.
+    return with_guard((*pull_steps(request.provider, steps), *with_guard(steps, gates), wait), gates)
 
 
 def _require_gates(gates: Iterable[Gate]) -> None:
