@@ -105,9 +105,7 @@ FETCH_COMMANDS = (
 
 def describe_fetching(place: str, writes: Side = NOT_COMPARED) -> str:
     if writes == OWN_ACCESS:
-        return (
-            f"add those that you need again; an etcd that is restored from {place}/member/snap/db lists them"
-        )
+        return f"add them again if needed; an etcd restored from {place}/member/snap/db lists them"
     diff, undelete = FETCH_COMMANDS
     return f"to fetch their keys, copy {place} to DIR on this machine, and use {diff} and {undelete}"
 

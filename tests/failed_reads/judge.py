@@ -34,7 +34,7 @@ def wrong_answers(situation: Situation, full: Outcome) -> Iterator[str]:
 
 
 def additions(full: Outcome, less: Outcome) -> Iterator[str]:
-    """Yield what the run that knows less permits or claims, and the full run does not."""
+    """Yield the permissions and claims that only the run that knows less has."""
     for line, review in less.reviews.items():
         known = full.reviews.get(line)
         if known is None or review.need is Need.ANOTHER_PLAN:
@@ -101,7 +101,7 @@ class Sweep:
             self.faults["another cluster is changed"].append("some run")
 
     def _reviews_with(self, read: Read, full: Outcome, turn: int) -> list[str]:
-        """Return the reviews to repeat for a read. All of them depend on one that opens the session."""
+        """Return the reviews to repeat for a read. All of them depend on a read that opens the session."""
         phases = full.phases.get(read, {""})
         reviews = [line for line in self._situation.reviews if line in phases or "" in phases]
         if self._scope.is_exhaustive:
@@ -113,7 +113,7 @@ class Sweep:
         return [line for line in reviews if line not in safe or line == safe[turn % len(safe)]]
 
     def _is_on_a_twin(self, read: Read) -> bool:
-        """The answers of each member count, also those of a twin."""
+        """The answers of a twin still count for the quorum."""
         return read.kind is not Kind.REQUEST and any(twin in read.place for twin in self._situation.twins)
 
     def _cases(self, full: Outcome) -> Iterator[tuple[Read, Fault]]:

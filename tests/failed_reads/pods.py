@@ -250,4 +250,4 @@ def lost_quorum(pods: Pods) -> Iterator[Situation]:
 
 
 STORIES = (lost_quorum, without_a_shell, with_a_shell)
-"""Those that mostly wait for helper pods come first, while the hosts keep the cores busy."""
+"""The stories that mostly wait for helper pods come first, while the hosts keep the cores busy."""

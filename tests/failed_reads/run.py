@@ -28,7 +28,7 @@ from tests.failed_reads.situation import DIAGNOSE, WRITE, directories_in
 
 
 class Need(IntEnum):
-    """What the operator has to add so that a plan runs."""
+    """The consent that a plan needs."""
 
     NO_FLAG = 0
     A_WAIVER = 1

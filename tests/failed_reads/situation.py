@@ -54,7 +54,7 @@ class Site:
     """The IDs of the clusters that no run may show."""
     earlier: Mapping[Path, bytes] = field(default_factory=dict)
     timeouts: set = field(default_factory=set)
-    """Those that earlier situations have tried."""
+    """The timeouts that earlier situations have tried."""
 
     @property
     def config(self) -> Path:
@@ -72,7 +72,7 @@ class Site:
         return 0
 
     def tidy(self) -> None:
-        """Remove what the disturbed runs have left."""
+        """Remove the leftovers of the disturbed runs."""
 
     @property
     def environ(self) -> dict[str, str]:

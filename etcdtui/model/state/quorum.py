@@ -98,7 +98,7 @@ def is_stopping(row: EndpointRow) -> bool:
 
 
 def is_staying_voter(state: ClusterState, row: EndpointRow) -> bool:
-    """Return whether a change may count on a voter: it is healthy, and nobody is stopping it."""
+    """Return whether a change may count on a voter: it is healthy, and is not stopping."""
     return is_healthy_voter(state, row) and not is_stopping(row)
 
 
@@ -214,7 +214,7 @@ def is_unknown(row: EndpointRow) -> bool:
 
 
 def after_losing(state: ClusterState, rows: Iterable[EndpointRow]) -> QuorumStatus:
-    """Return the quorum status if these members, and those that are stopping, go down but remain voters."""
+    """Return the quorum status if these members, and the stopping members, go down but remain voters."""
     lost = {row.key for row in rows}
     voters = state.voters
     healthy = sum(1 for row in voters if row.key not in lost and is_staying_voter(state, row))

@@ -1,4 +1,4 @@
-"""Decides what an interrupted step has done, and which steps revert it.
+"""Decides whether an interrupted step has taken effect, and which steps revert it.
 
 A verification is no such proof by itself: a node is stopped both before and after its data is archived.
 """

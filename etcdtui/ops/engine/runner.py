@@ -281,7 +281,7 @@ class _Run:
     polled_at: float = 0.0
     """The monotonic time at which the last poll was requested."""
     answered_at: float | None = None
-    """The monotonic time at which it ended; None if it belongs to an earlier step."""
+    """The monotonic time at which it finished; None if it belongs to an earlier step."""
     handed_on_at: float | None = None
     """The monotonic time at which `state` was left for the next preconditions; None once they have run."""
 

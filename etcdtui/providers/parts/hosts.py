@@ -40,7 +40,7 @@ class Installation(Protocol):
 
 
 class LaterRuns(NamedTuple):
-    """What a host shows of runs of etcd that its remembered command does not know."""
+    """A host's traces of etcd runs that differ from its remembered command."""
 
     changed_settings: tuple[str, ...] = ()
     """The URLs of the last start in its log that differ, as ``name=value``. Untrusted text."""

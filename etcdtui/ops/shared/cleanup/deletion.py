@@ -68,7 +68,7 @@ def check_deletions(facts: Facts) -> Answers:
 
 
 def _search(pod: str, facts: Facts) -> Survey:
-    """Return what a volume holds beside its data directory."""
+    """Return the leftovers on a volume, beside its data directory."""
     part = facts.provider.leftovers
     is_member = was_member(facts, pod)
     # No plan archives anything on a member's volume while this one holds the lock.
@@ -100,7 +100,7 @@ def _selected_archives(selected: Sequence[Leftover], facts: Facts) -> list[Lefto
 
 
 def _loss_with(archive: Leftover, facts: Facts, deleted_volumes: Collection[str] = ()) -> _Loss | None:
-    """Return what would be lost with an archive.
+    """Return the writes that would be lost with an archive.
 
     Args:
         deleted_volumes: given if it only goes with its volume. The archives on all others stay.

@@ -93,7 +93,7 @@ def check_writes_kept(facts: Facts) -> Answers:
 
 
 def judge_discarded(copies: Iterable[Discarded]) -> Answers:
-    """Name each loss, and refuse those that need consent."""
+    """Name each loss, and refuse if it needs consent."""
     nodes: dict[Discarded, list[str]] = {}
     for discarded in dict.fromkeys(copies):
         nodes.setdefault(discarded._replace(node=""), []).append(discarded.node)

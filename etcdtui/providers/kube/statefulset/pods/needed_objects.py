@@ -25,7 +25,7 @@ class Need(NamedTuple):
 
 
 def needs_of(statefulset: Json) -> list[Need]:
-    """Return what the pod template refers to without marking it as optional."""
+    """Return the objects that the pod template refers to without marking it as optional."""
     spec = statefulset["spec"]
     pod = spec["template"]["spec"]
     # A PVC template overrides a volume with the same name.
