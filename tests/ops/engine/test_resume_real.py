@@ -49,7 +49,9 @@ def test_stale_add_member_plan_does_not_touch_a_newer_member(tmp_path: Path) -> 
         cut_off(session, prepare(session, "add-member"), 4)
         (left,) = session.interrupted()
         session.provider.host_access = SimpleNamespace(
-            missing_tools=lambda _node, _work: ("tar",), require_channels=lambda _node: None
+            missing_tools=lambda _node, _work: ("tar",),
+            require_channels=lambda _node: None,
+            separate_wal_dir=lambda _node: "",  # only asked while n2 does not answer yet
         )
         for proceed in (session.resume, session.undo):
             with pytest.raises(GuardRefused, match="n2 lacks tar"):
