@@ -20,6 +20,7 @@ from tests.failed_reads.situation import COSTLY, Site, Situation
 
 _PROCESSES = multiprocessing.get_context("forkserver")
 _PROCESSES.set_forkserver_preload(["tests.failed_reads.preload"])
+_ORDINAL_OR_UID = re.compile(r"-([0-9a-f-]{36}|\d\b)")
 
 
 def wrong_answers(situation: Situation, full: Outcome) -> Iterator[str]:
@@ -76,6 +77,7 @@ class Sweep:
         self._site = site
         self._situation = situation
         self._scope = scope
+        self._twins = [name for twin in situation.twins for name in site.names_of(twin)]
 
     def run(self) -> None:
         full = self._run(self._situation.reviews)
@@ -114,7 +116,7 @@ class Sweep:
 
     def _is_on_a_twin(self, read: Read) -> bool:
         """The answers of a twin still count for the quorum."""
-        return read.kind is not Kind.REQUEST and any(twin in read.place for twin in self._situation.twins)
+        return read.kind is not Kind.REQUEST and any(twin in read.place for twin in self._twins)
 
     def _cases(self, full: Outcome) -> Iterator[tuple[Read, Fault]]:
         site = self._site
@@ -135,7 +137,7 @@ class Sweep:
 
     def _is_first_timeout(self, read: Read) -> bool:
         """A timeout is handled much like a failure. Try it once for each command, request or path."""
-        case = read.subject if read.kind is not Kind.KUBERNETES else re.sub(r"-\d\b", "", str(read))
+        case = read.subject if read.kind is not Kind.KUBERNETES else _ORDINAL_OR_UID.sub("", str(read))
         is_first = case not in self._site.timeouts
         self._site.timeouts.add(case)
         return is_first or self._scope.is_exhaustive

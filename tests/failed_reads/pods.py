@@ -130,6 +130,10 @@ class Pods(Site):
         for number in range(count):
             self.etcdctl(0, "put", f"{prefix}{number}", "v")
 
+    def names_of(self, node: str) -> tuple[str, ...]:
+        pvcs = self.place.get("pvc")["items"]
+        return node, *(pvc["spec"]["volumeName"] for pvc in pvcs if pvc["metadata"]["name"] == f"data-{node}")
+
     def decoy_writes(self) -> int:
         ready = [int(name[-1]) for name in self.place.ready()] if self.decoys else []
         return sum(int(self.etcdctl(n, "del", "/probe", port=_DECOY_PORT)) for n in ready)

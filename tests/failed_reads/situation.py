@@ -68,6 +68,10 @@ class Site:
         """Return the files that etcdtui has stored on the nodes."""
         return []
 
+    def names_of(self, node: str) -> tuple[str, ...]:
+        """Return the names under which a node's parts are read."""
+        return (node,)
+
     def decoy_writes(self) -> int:
         return 0
 
