@@ -349,7 +349,7 @@ class Node:
     restarted_by: str = ""
     """The service manager that starts etcd again after a kill; empty if none is known to."""
     remembered_at: float | None = None
-    """If only a record says how to start the stopped etcd: its Unix time, or 0 if it has none."""
+    """If no process is seen, and only a record says how to start etcd: its Unix time, or 0 without one."""
     is_stopping: bool = False
     """Whether its service manager is ending etcd, which may respond until its last moment."""
 

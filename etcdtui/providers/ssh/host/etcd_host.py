@@ -365,7 +365,6 @@ class EtcdHost(Host):
             disks=probe.space,
             operations=self.records.poll(),
             unread_operations=self.records.unread or self._unread_data_dir(known),
-            remembered_at=self._remembered_at(known, state),
             is_stopping=state.has_process and is_stopping(probe, known.etcd),
             has_outlived_server=known.etcd.is_pod and pid is not None and is_service_down(probe),
         )
@@ -380,9 +379,10 @@ class EtcdHost(Host):
         return unread and replace(unread, has_failed=True)
 
     def _remembered_at(self, known: Detection, state: RunState) -> float | None:
+        """A node in an unknown state can be started too, and then with the same command."""
         detected = known.etcd
         is_manual = detected.manager is ServiceManager.PROCESS and not self.configured.command
-        if not (is_manual and state.has_ended and detected.argv) or detected.contained:
+        if not (is_manual and detected.argv) or state.has_process or detected.contained:
             return None
         return max(detected.recorded_at or 0.0, self._ran_at)
 
@@ -408,4 +408,5 @@ class EtcdHost(Host):
             restarted_by=restarted_by(known.probe or ProbeResult(), detected),
             server=detected.server, container=detected.container.name if detected.container else "",
             was_oom_killed=bool(detected.container and detected.container.was_oom_killed),
+            remembered_at=self._remembered_at(known, state),
         )  # fmt: skip

@@ -108,3 +108,16 @@ def test_shared_call_caches_a_result_but_no_error(tasks):
     ]
     answers.put("once")
     assert [reader.result(30) for reader in readers] == ["once"] * 3
+
+
+@pytest.mark.parametrize(("command", "remembered_at"), [((), 100.0), (("etcd",), None)])
+def test_failed_probe_leaves_a_command_marked_as_remembered(tasks, command, remembered_at):
+    """The review of a start compares only such a command with its host."""
+    host = EtcdHost("n1", mock.Mock(tasks=tasks), mock.Mock(), SshHost(command=command))
+    host._detection = Detection(
+        etcd=DetectedService(ServiceManager.PROCESS, argv=("etcd",), recorded_at=100.0)
+    )
+    host._detect = mock.Mock(side_effect=ProviderError("the connection broke"))
+
+    assert host.wait(30, time.monotonic()) and host.probe_failed
+    assert host.latest.remembered_at == remembered_at
