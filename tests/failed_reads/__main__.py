@@ -30,7 +30,7 @@ def parse() -> argparse.Namespace:
     parser.add_argument("--run", metavar="COMMAND", help="run this in each situation instead, such as bash")
     parser.add_argument("--etcd", default="3.5", help="the version on the hosts")
     parser.add_argument(
-        "--jobs", type=int, default=4, help="most repetitions wait, so use more than the cores"
+        "--jobs", type=int, default=5, help="most repetitions wait, so use more than the cores"
     )
     return parser.parse_args()
 
