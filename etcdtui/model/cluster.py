@@ -349,7 +349,7 @@ class Node:
     restarted_by: str = ""
     """The service manager that starts etcd again after a kill; empty if none is known to."""
     remembered_at: float | None = None
-    """If no process is seen, and only a record says how to start etcd: its Unix time, or 0 without one."""
+    """If a start would use a remembered command: the Unix time when it last ran, or 0 if that is unknown."""
     is_stopping: bool = False
     """Whether its service manager is ending etcd, which may respond until its last moment."""
 

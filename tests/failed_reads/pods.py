@@ -131,6 +131,7 @@ class Pods(Site):
             self.etcdctl(0, "put", f"{prefix}{number}", "v")
 
     def names_of(self, node: str) -> tuple[str, ...]:
+        """Return the names of a pod and of its volume, if it has a PVC."""
         pvcs = self.place.get("pvc")["items"]
         return node, *(pvc["spec"]["volumeName"] for pvc in pvcs if pvc["metadata"]["name"] == f"data-{node}")
 

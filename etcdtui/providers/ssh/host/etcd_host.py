@@ -379,7 +379,7 @@ class EtcdHost(Host):
         return unread and replace(unread, has_failed=True)
 
     def _remembered_at(self, known: Detection, state: RunState) -> float | None:
-        """A node in an unknown state can be started too, and then with the same command."""
+        """Return `Node.remembered_at`, also in an unknown state: a start would use the same command."""
         detected = known.etcd
         is_manual = detected.manager is ServiceManager.PROCESS and not self.configured.command
         if not (is_manual and detected.argv) or state.has_process or detected.contained:
