@@ -336,7 +336,7 @@ class Host:
         unit = known.probe.unit if known.probe else {}
         if known.etcd.unit and not unit:
             return Unknown(f"{self.name}: systemctl does not show {known.etcd.unit}")
-        config = "" if known.etcd.contained else parse_flags(known.etcd.argv).get("config-file", "")
+        config = "" if known.etcd.contained else known.etcd.config_file
         for path in (config, *environment_files(unit)):
             if (error := known.read_errors.get(path)) and attempt(partial(self.exists, path)) is not False:
                 return Unknown(error)

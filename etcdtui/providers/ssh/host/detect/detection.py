@@ -11,6 +11,7 @@ from etcdtui.config.remote import SshHost, SshProfile
 from etcdtui.model.distributions import Distribution, Server
 from etcdtui.model.settings.arguments import parse_flags, without_force_new
 from etcdtui.model.settings.effective import ReadFile, read_settings, split_urls
+from etcdtui.model.settings.environment import parse_variables
 from etcdtui.providers.ssh.host.detect.containers import REMOVED, UNLISTED, Container, ContainerCluster, group
 from etcdtui.providers.ssh.host.detect.manifest import (
     MANIFEST,
@@ -106,7 +107,7 @@ class DetectedService:
     why: str = ""
     """The reason why detection failed, if it did."""
     cwd: str = ""
-    """The working directory of the process."""
+    """The working directory of the process, or of a stopped unit."""
     env: Mapping[str, str] = field(default_factory=dict)
     """The environment variables of the process that etcd and the Go runtime read."""
     supervisor: Supervisor | None = None
@@ -186,6 +187,12 @@ class DetectedService:
     @property
     def member_name(self) -> str:
         return self.settings.get("name", "")
+
+    @property
+    def config_file(self) -> str:
+        """The path of etcd's configuration file; empty if it has none."""
+        path = (parse_variables(self.env) | parse_flags(self.argv)).get("config-file", "")
+        return path and posixpath.join(self.cwd, path)
 
     @property
     def data_dir(self) -> str:
@@ -585,7 +592,7 @@ def with_unit(detected: DetectedService, probe: ProbeResult, read: ReadFile) -> 
         argv = without_force_new(process.argv)
         env = env | process.env
         cwd = process.cwd
-    elif not start.contained and read_settings(argv, env, read):
+    if not cwd and not start.contained and (parse_variables(env) or parse_flags(argv)):
         # Only resolve paths if etcd is configured. A freshly installed package unit has no data directory.
         cwd = working_directory(probe.unit)
     # If the unit starts something other than etcd, its flags are not etcd settings.
@@ -600,7 +607,7 @@ def with_unit(detected: DetectedService, probe: ProbeResult, read: ReadFile) -> 
     next_settings = read_settings(start.argv, start.env, lambda _: "") if is_server(start.program) else {}
     return DetectedService(
         manager=ServiceManager.SYSTEMD, unit=detected.unit, argv=argv, settings=settings, supervisor=row,
-        next_settings=next_settings,
+        next_settings=next_settings, cwd="" if contained else cwd,
         binary=process.exe if process and process.exe else start.program,
         others=others_in(probe.beside, detected.unit, process), contained=contained,
         tied="it was started by systemd-run: stopping it removes its unit"

@@ -5,7 +5,6 @@ from __future__ import annotations
 from etcdtui.errors import ProviderError
 from etcdtui.model.findings.hosts import HostFacts, failed_login, missing_tool, root_access
 from etcdtui.model.health import Finding
-from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.model.state.membership import hardening_changes
 from etcdtui.model.unknown import ABSENT, PRESENT, Presence, Unknown
 from etcdtui.providers.ssh.connection.commands.sudo import Root
@@ -21,8 +20,7 @@ def host_facts(host: EtcdHost, *, is_suspect: bool = False) -> HostFacts:
     address = host.connection.hop.host
     needs_password = host.shell.root is Root.PASSWORD
     has_etcd = not host.available
-    config_file = parse_flags(host.etcd.argv).get("config-file", "")
-    lost_file = "" if has_etcd or host.etcd.settings else config_file
+    lost_file = "" if has_etcd or host.etcd.settings else host.etcd.config_file
     unmounted = host_storage(host).missing() if is_suspect and not has_etcd else ()
     etcd: Presence = PRESENT if has_etcd else ABSENT
     if (unlisted := host.detection.unlisted) and not has_etcd:

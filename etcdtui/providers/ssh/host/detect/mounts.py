@@ -10,7 +10,6 @@ from typing import NamedTuple
 
 from etcdtui.errors import GuardRefused, NodeError
 from etcdtui.model.observed.mounts import MissingMount, NodeStorage, refuse_missing
-from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.model.unknown import PRESENT
 from etcdtui.providers.offline.fence import IS_FENCE
 from etcdtui.providers.offline.wal_dir import FIND_WAL
@@ -61,7 +60,7 @@ def host_storage(host: Host) -> NodeStorage:
         host.probe()
     if not host.etcd.settings and not host.etcd.contained:
         # The files that name the data directory may be on the missing disk too.
-        config = parse_flags(host.etcd.argv).get("config-file", "")
+        config = host.etcd.config_file
         usual = [config] if config.startswith("/") else [row.data for row in SUPERVISORS if row.data]
         storage = NodeStorage(read_storage(_runner(host), "/var/lib/etcd", others=usual).mounts)
     else:

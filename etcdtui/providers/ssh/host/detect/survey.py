@@ -14,7 +14,7 @@ FULL_PROBE = Script(
     PROBE,
     script_file(__name__, "survey.sh"),
     needs="awk basename head readlink sort tail",
-    optional="busctl",
+    optional="busctl getent",
 )
 """Takes the same arguments as `PROBE`."""
 IF_ROOTLESS = Script('[ ! -d "${XDG_DATA_HOME:-$HOME/.local/share}/containers" ] || exec "$@"')

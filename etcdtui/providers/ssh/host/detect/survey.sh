@@ -112,6 +112,10 @@ if [ -n "$unit" ]; then
         while read -r pattern; do
             for file in $pattern; do [ ! -f "$file" ] || line unit "files of $pattern=$file"; done
         done
+    case $shown in *WorkingDirectory=~* | *WorkingDirectory=!~*)
+        account=$(printf '%s\n' "$shown" | sed -n 's/^User=//p')
+        line unit "home=$(getent passwd "${account:-0}" 2>/dev/null | awk -F: '{ print $6 }')";;
+    esac
     # A wrapper script may also be named etcd.
     printf '%s\n' "$shown" | sed -n 's/^ExecStart=.*{ path=\(.*\) ; argv\[\]=.*/\1/p' |
         while read -r program; do

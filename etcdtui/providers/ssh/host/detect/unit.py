@@ -15,6 +15,8 @@ BUSCTL_PREFIX = "bus "
 """Prefix of properties read with busctl. Unlike ``systemctl show``, busctl preserves quoting."""
 SCRIPTS = "scripts"
 """Pseudo-property that lists the unit's executables that are scripts, one per line."""
+HOME = "home"
+"""Pseudo-property with the home directory of the unit's account, if that is its working directory."""
 GLOB_FILES_PREFIX = "files of "
 """Prefix of pseudo-properties that list the files matching an ``EnvironmentFile`` glob."""
 _WORD = re.compile(r'"((?:[^"\\]|\\.)*)"|(\S+)', re.DOTALL)
@@ -172,11 +174,13 @@ def environment_files(unit: Mapping[str, str]) -> list[str]:
 
 
 def working_directory(unit: Mapping[str, str]) -> str:
-    """Return the unit's working directory, or an empty string if it is unknown (such as ``~``)."""
+    """Return the unit's working directory, or an empty string if it is unknown."""
     if "WorkingDirectory" not in unit:
         return ""
     # systemd prefixes the directory with "!" if it is allowed to be missing.
     path = unit["WorkingDirectory"].removeprefix("!") or "/"
+    if path == "~":
+        path = unit.get(HOME, "")
     return path if path.startswith("/") else ""
 
 
