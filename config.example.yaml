@@ -155,8 +155,9 @@ profiles:
     # pid_file: /var/run/etcd.pid
     # A container or Compose project, if a host has several clusters in containers.
     # container: milvus-etcd
-    # Command line and log file of a plain process.
+    # Command line, account and log file of a plain process.
     # command: [/opt/etcd/etcd, --config-file, /etc/etcd.yaml]
+    # command_uid: 0
     # log_file: /var/log/etcd.log
     # TLS files on the hosts, read with sudo and kept in memory; those of kubeadm and kubespray are detected.
     # For local files use `tls` as above.

@@ -6,7 +6,7 @@ import contextlib
 from collections.abc import Iterator, Mapping, Sequence
 
 from etcdtui import exit_codes
-from etcdtui.suggestions import Command
+from etcdtui.suggestions import Command, Option
 
 
 class EtcdtuiError(Exception):
@@ -103,6 +103,13 @@ class NotReadable(NodeError):
 
 class OptionNeeded(NodeError):
     """A node needs an option that was not given. The console opens the action's form."""
+
+    option: Option | None = None
+    """If set, a diagnosis suggests the action with this option."""
+
+    def with_option(self, option: Option) -> OptionNeeded:
+        self.option = option
+        return self
 
 
 class AccessDenied(ProviderError):

@@ -441,6 +441,7 @@ def _ssh_host(tree: Tree, *, single: bool = False) -> SshHost:
         pid_file=tree.text("pid_file", "a path on the host"),
         container=tree.names("container", "the name of a container or a Compose project, or a list of them"),
         command=tree.command("command", "a list of a command and its arguments", local=False),
+        command_uid=tree.integer("command_uid", 0, 2**32 - 2),
         log_file=tree.text("log_file", "a path on the host"),
         host_tls=_host_tls(host_tls) if (host_tls := tree.child("host_tls")) else None,
     )

@@ -48,6 +48,8 @@ class SshHost:
     """The names of containers or Compose projects. Each selects its whole cluster on the host."""
     command: tuple[str, ...] = ()
     """The command line of a manually started etcd."""
+    command_uid: int | None = None
+    """The account that runs `command`; None for the one that last ran it, or else the login account."""
     log_file: str = ""
     host_tls: HostTls | None = None
 
@@ -92,6 +94,7 @@ class SshProfile(Profile):
     pid_file: str = ""
     container: tuple[str, ...] = ()
     command: tuple[str, ...] = ()
+    command_uid: int | None = None
     log_file: str = ""
     tls: TlsPaths | None = None
     host_tls: HostTls | None = None

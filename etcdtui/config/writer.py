@@ -106,10 +106,20 @@ def with_bootstrap_values(
 
     Raises ConfigError if the file is written in a way that cannot be edited, such as with aliases.
     """
+    written, previous = with_values(
+        file, name, {("bootstrap", *key.split(".")): values[key] for key in values}
+    )
+    return written, dict(zip(values, previous.values(), strict=True))
+
+
+def with_values(
+    file: Path, name: str, values: Mapping[tuple[str, ...], Value]
+) -> tuple[Written, dict[tuple[str, ...], Value]]:
+    """Like `with_bootstrap_values`, for any keys of a profile. Each key is a path below the profile."""
     before = after = _read(file)
     previous = {}
     for key, value in values.items():
-        path = ["profiles", name, "bootstrap", *key.split(".")]
+        path = ["profiles", name, *key]
         try:
             previous[key] = _value_at(after, path)
             after = after if previous[key] == value else _with_value(after, yaml.compose(after), path, value)
@@ -137,7 +147,7 @@ def _with_value(text: str, node: Any, path: Sequence[str], value: Value) -> str:
         return _with_value(text, old, rest, value)
     for inner in reversed(rest):
         value = {inner: value}
-    entry = f"{name}: {as_flow(value)}"
+    entry = f"{as_flow(name)}: {as_flow(value)}"
     if key is None or old is None:
         if not node.value:
             return f"{text[: node.start_mark.index]}{{{entry}}}{text[node.end_mark.index :]}"

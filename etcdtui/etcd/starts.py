@@ -88,7 +88,8 @@ def read_starts(lines: Iterable[str], zone: str = "Z") -> list[Start]:
 
 def _begin(line: str, variables: dict[str, str], zone: str) -> Start:
     argv = _fields(line).get("args")
-    flags = parse_flags(list(map(str, argv))) if isinstance(argv, list) else {}
+    words = list(map(str, argv)) if isinstance(argv, list) else []
+    flags = parse_flags(words)
     return Start(
         began_at=parse_time(line, zone),
         version="".join(re.findall(r"etcd Version: (\S+)", line)),
@@ -98,6 +99,7 @@ def _begin(line: str, variables: dict[str, str], zone: str) -> Start:
             if not _NOT_SETTINGS.fullmatch(name)
         },
         logs_flags=argv is not None,
+        program="".join(words[:1]),
     )
 
 

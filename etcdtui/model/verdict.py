@@ -136,7 +136,13 @@ def _seen(state: ClusterState, service: Service, missing: tuple[Missing, ...]) -
     if service is Service.NO_QUORUM and not quorum.known:
         if state.behind_proxy:
             return "a linearizable read through the gRPC proxy failed"
+        if len(stopped_nodes(state)) == len(state.nodes):
+            return "no member is running: quorum lost"
         return "too few members are running: quorum lost"
+
+    if service is Service.NO_ACCESS and runs_nowhere(state):
+        stopped = name_list(sanitize(name, 60) for name in stopped_nodes(state))
+        return f"etcd is not running on {stopped}: quorum unknown" if stopped else "no etcd is running"
 
     if service not in _UNPROVEN_OUTAGES:
         return quorum.sentence()
@@ -144,6 +150,15 @@ def _seen(state: ClusterState, service: Service, missing: tuple[Missing, ...]) -
     headline = _UNPROVEN_OUTAGES[service]
     details = ", and ".join(_describe_missing(missing))
     return f"{headline}: {details}" if details else headline
+
+
+def stopped_nodes(state: ClusterState) -> list[str]:
+    return [node.name for node in state.nodes if node.run_state.has_ended]
+
+
+def runs_nowhere(state: ClusterState) -> bool:
+    """Return whether all nodes were read, and none runs etcd."""
+    return not state.provider_error and all(row.node and row.node.run_state.has_ended for row in state.rows)
 
 
 def _describe_missing(missing: tuple[Missing, ...]) -> Iterator[str]:

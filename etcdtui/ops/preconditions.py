@@ -123,6 +123,7 @@ from etcdtui.ops.shared.nodes.preconditions import (
     check_quorum_returns,
     check_stops,
 )
+from etcdtui.ops.shared.nodes.proposed import show_proposals
 from etcdtui.ops.shared.nodes.remembered import check_remembered_commands
 from etcdtui.ops.shared.nodes.restart_check import check_restarts
 from etcdtui.ops.shared.recovery.checks import check_quorum_lost
@@ -208,6 +209,7 @@ PRECONDITIONS = (
     Precondition(
         "remembered-command", (StartNode,), check_remembered_commands, Repeat.NEVER, is_slow=_always
     ),
+    Precondition("proposed-command", (StartNode,), show_proposals, Repeat.NEVER),
     Precondition("complete-leader", (StartNode,), check_election, Repeat.NEVER),
     Precondition("has-quorum", (AddMember, PromoteMember, RemoveMember), check_quorum_returns, Repeat.NEVER),
     Precondition(JoinIsCertain.check, (SetSize, ReplaceVolume), check_pods_join),

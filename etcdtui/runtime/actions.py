@@ -201,6 +201,9 @@ class ActionService:
             # A row that was selected before its member was known has another key now.
             key = row and (moved(row, state) if row.member_id is None else None)
             current = row and (state.row_by_key(key or row.key) or row)
+            if self._locate(action_id, state, current, options):
+                state = self._session.settled(fresh=True)
+                current = current and state.row_by_key(moved(current, state) or current.key)
             with moment_of_review(self._action(action_id), self._session.provider, state, current):
                 return self._plan(action_id, state, current, options, stale)
 
@@ -209,6 +212,15 @@ class ActionService:
         except (UsageError, GuardRefused) as error:
             self._check_other_console(error)
             raise
+
+    def _locate(
+        self, action_id: str, state: ClusterState, row: EndpointRow | None, options: Mapping[str, Any] | None
+    ) -> bool:
+        action = self._action(action_id)
+        values = engine_action.values(action, options or {}) if action.locate else {}
+        return action.locate is not None and action.locate(
+            Request(state, self._session.provider, row, values)
+        )
 
     def _with_records(self, action_id: str, row: EndpointRow | None, state: ClusterState) -> ClusterState:
         """Return the state with the records that only a sudo password reveals. May prompt."""

@@ -148,7 +148,8 @@ class ActionFlow:
         self._prepare(action.title, lambda: self._session.prompts(action.id, row, typed), show, self._refused)
 
     def _plan(self, action: Action, row: EndpointRow | None, typed: Mapping[str, str]) -> None:
-        has_form = any(field.in_form for field in action.fields)
+        has_fields = any(field.in_form for field in action.fields)
+        has_form = has_fields and action.has_options_for(self._session.provider, row)
         self.attempt = attempt = Attempt(action, row.name if row else "")
 
         def failed(error: EtcdtuiError) -> None:

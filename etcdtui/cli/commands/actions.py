@@ -41,6 +41,7 @@ from etcdtui.ops.engine.review import leading_warnings
 from etcdtui.ops.engine.runner import Progress
 from etcdtui.ops.registry import follow_up
 from etcdtui.ops.shared.cleanup.survey import describe_remaining
+from etcdtui.ops.shared.nodes.proposed import refuse_unreviewed
 from etcdtui.ops.shared.summary import next_steps
 from etcdtui.runtime import lost_terminal
 from etcdtui.runtime.session import Session
@@ -125,6 +126,8 @@ def decide(args: argparse.Namespace, session: Session, plan: Plan, **details: An
         raise AlreadyDone(reason)
     if args.dry_run:
         return _dry_run(args, session, plan, verdicts, **details)
+    if (args.yes or not can_ask()) and not _refusals(args, plan, verdicts):
+        refuse_unreviewed(session.provider, plan)
     if not args.yes:
         if can_ask():
             _refuse_before_asking(args, session, plan, verdicts, **details)

@@ -122,6 +122,7 @@ _FOREIGN_PAGE = "a page of the database belongs to another bucket"
 _KEYS = {
     b"key": re.compile(rb".{8}_.{8}t?", re.DOTALL),
     b"meta": re.compile(rb"\w+"),
+    b"cluster": re.compile(rb"\w+"),
     b"members": re.compile(rb"[0-9a-f]{1,16}"),
     b"members_removed": re.compile(rb"[0-9a-f]{1,16}"),
 }

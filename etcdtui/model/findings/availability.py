@@ -18,7 +18,7 @@ from etcdtui.model.state.events import Severity
 from etcdtui.model.state.membership import predict_promote
 from etcdtui.model.state.quorum import quorum_status, runs, views
 from etcdtui.model.text import as_sentence, plural, sanitize
-from etcdtui.model.verdict import Verdict, judge
+from etcdtui.model.verdict import Verdict, judge, runs_nowhere
 
 _HAVE_DATA = (Absence.WAITING, Absence.STOPPED, Absence.FROZEN, Absence.SILENT)
 _LISTED_BY_PEERS = (
@@ -118,6 +118,10 @@ def outage(state: ClusterState, verdict: Verdict) -> Finding:
 
 
 def _cause_of_outage(state: ClusterState, verdict: Verdict) -> str:
+    if verdict.service is Service.NO_ACCESS and runs_nowhere(state):
+        if state.rows:
+            return "Its other members, if it has any, were not found. Name their hosts too."
+        return "No stopped member was found either."
     if verdict.service is Service.NO_ACCESS:
         reasons = (state.provider_error, *(row.reading.reason for row in state.rows), "no etcd was found")
         return as_sentence(f"the cluster may still serve: {sanitize(next(filter(None, reasons)), 300)}")
@@ -307,6 +311,9 @@ def with_slow_members(
 def _inspect(row: EndpointRow) -> str:
     if row.node is not None and row.node.describe_command:
         return f"run `{sanitize(row.node.describe_command)}`, and read the log of {names([row])}"
+    if row.node is not None and row.node.run_state.has_ended:
+        # Its machine answers, so the member is not gone.
+        return f"read the log of {names([row])}, and start its etcd"
     text = f"check the machine, the etcd process and the log of {names([row])}"
     if row.member is None:
         return text

@@ -7,7 +7,7 @@ from functools import partial
 from typing import NamedTuple
 from urllib.parse import urlsplit
 
-from etcdtui.model.cluster import ClusterState
+from etcdtui.model.cluster import ClusterState, EndpointRow, Member
 from etcdtui.model.findings.base import critical, not_checked, observing, ok, problem, run, warning
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.mounts import START_ALL, hides_etcd
@@ -18,7 +18,7 @@ from etcdtui.model.state.events import Severity
 from etcdtui.model.text import name_list, sanitize
 from etcdtui.model.unknown import ABSENT, PRESENT, Presence, Unknown
 from etcdtui.model.verdict import judge
-from etcdtui.suggestions import Command
+from etcdtui.suggestions import Command, is_plain_word
 
 CHECK = "drift"
 
@@ -38,6 +38,8 @@ class HostFacts(NamedTuple):
     """For a host without etcd, the missing mounts where etcd's files usually are."""
     trouble: str = ""
     """The reason why its running etcd does not respond."""
+    unsearched: str = ""
+    """For a host without etcd, the reason why the search may have missed a member's data."""
 
 
 @observing
@@ -92,14 +94,24 @@ def _without_etcd(hosts: Sequence[HostFacts], state: ClusterState) -> Iterator[F
         elif host is not None and isinstance(host.etcd, Unknown):
             yield not_checked(CHECK, f"{host.name}: {host.etcd.reason}", row.key)
         elif host is not None and host.etcd is ABSENT:
-            label = f"member {sanitize(row.member.label)} ({row.member.hex_id})"
-            yield warning(
-                Code.MEMBER_WITHOUT_NODE,
-                f"{label} is down, and nothing on {host.name} is set up to run it: no unit, static pod or "
-                "process. If it was started by hand, start it that way again; else remove the member",
-                Remedy("remove-member", row.key),
-                row=row,
-            )
+            yield _not_found(row, row.member, host)
+
+
+def _not_found(row: EndpointRow, member: Member, host: HostFacts) -> Finding:
+    """The search covers only the usual places, so the start comes first."""
+    text = (
+        f"member {sanitize(member.label)} ({member.hex_id}) is down, and {sanitize(host.name)} has no unit, "
+        "static pod or process for it"
+    )
+    name = member.label if is_plain_word(member.label) else member.hex_id
+    start = Command.action("start", name).with_option("data_dir", "DIR")
+    steps = [run("if its data is on the host, run", start)]
+    if host.unsearched:
+        cause = f"Its data was not found, but the search was incomplete: {sanitize(host.unsearched, 200)}."
+    else:
+        cause = "Its data is not in the usual places."
+        steps.append(run("if its data is lost, run", Command.action("replace-member", name)))
+    return warning(Code.MEMBER_WITHOUT_NODE, text, row=row, cause=cause, manual=tuple(steps))
 
 
 def _lost_file(hosts: Sequence[str], file: str, row: str = "") -> Finding:

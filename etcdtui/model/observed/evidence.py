@@ -78,6 +78,8 @@ class Start:
     """The `highest_revision` of the previous run, whose start may no longer be in the log."""
     is_unused: bool = False
     """Whether no leader had ever written to its raft log."""
+    program: str = ""
+    """The first word of its command line, if it `logs_flags`. Untrusted text."""
 
     @property
     def has_no_writes(self) -> bool:

@@ -106,13 +106,29 @@ def _is_quorum_lost(state: ClusterState) -> bool:
     quorum = quorum_status(state)
     if quorum.known:
         return not quorum.is_uncertain
-    return not state.answers and _costs_quorum(state, _cannot_answer)
+    return not state.answers and _costs_quorum(state, _cannot_answer) and not has_unseen_quorum(state)
+
+
+def has_unseen_quorum(state: ClusterState) -> bool:
+    """Return whether members without a node could form a quorum, for all that is known without their list."""
+    counts = [node.unseen_members for node in state.nodes]
+    if state.members_known or not any(count != 0 for count in counts):
+        return False
+    if None in counts:
+        return True
+
+    unseen = max(filter(None, counts))
+    voters = presumed_voters(state)
+    return unseen + sum(not _cannot_answer(row) for row in voters) >= quorum_of(unseen + len(voters))
 
 
 def _service_without_answers(state: ClusterState) -> Service:
     voters = presumed_voters(state)
     if any(_is_denied_or_slow(row) for row in voters):
         return Service.UNKNOWN
+
+    if all(map(_cannot_answer, state.rows)) and has_unseen_quorum(state):
+        return Service.NO_ACCESS
 
     asked = [row for row in voters if row.endpoint or is_unreachable(row)]
     if asked and all(row.state is State.DOWN or is_unreachable(row) for row in asked):

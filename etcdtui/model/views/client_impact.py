@@ -11,7 +11,8 @@ from etcdtui.model.health import Finding
 from etcdtui.model.state.availability import Service
 from etcdtui.model.state.events import Severity
 from etcdtui.model.state.quorum import quorum_status
-from etcdtui.model.verdict import judge
+from etcdtui.model.text import name_list
+from etcdtui.model.verdict import judge, runs_nowhere
 
 
 class ClientImpact(NamedTuple):
@@ -71,12 +72,23 @@ _DESPITE_QUORUM = {
 """The effects that the verdict does not show, the worst first, with the problems that have them."""
 
 
+def _nothing_runs(state: ClusterState, service: Service) -> str:
+    if not state.nodes:
+        return "No etcd is running."
+    stopped = f"etcd is not running on {name_list(node.name for node in state.nodes)}"
+    if service is Service.NO_QUORUM:
+        return f"All requests fail: {stopped}."
+    return f"The quorum is unknown: {stopped}, and no other member was found."
+
+
 def client_impact(state: ClusterState, findings: Sequence[Finding]) -> ClientImpact:
     """Return the worst effect that is known."""
     verdict = judge(state)
     if not verdict.serves:
         severity = Severity.CRITICAL if verdict.service.is_critical else Severity.WARNING
-        return ClientImpact(severity, _WITHOUT_SERVICE[verdict.service])
+        is_stopped = verdict.service.is_critical and runs_nowhere(state)
+        text = _nothing_runs(state, verdict.service) if is_stopped else _WITHOUT_SERVICE[verdict.service]
+        return ClientImpact(severity, text)
 
     problems = [finding for finding in findings if finding.is_problem]
     for text, codes in _DESPITE_QUORUM.items():

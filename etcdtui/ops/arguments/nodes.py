@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from msgspec import UNSET, UnsetType
 
-from etcdtui.ops.arguments.base import CheckArgs, StepArgs, Trait
+from etcdtui.ops.arguments.base import CheckArgs, Lock, StepArgs, Trait
 
 
 class StartNode(StepArgs, frozen=True):
@@ -16,6 +16,15 @@ class StartNode(StepArgs, frozen=True):
     peer_urls: tuple[str, ...] | UnsetType = UNSET
     raft_index: int | UnsetType = UNSET
     """The raft index of outdated data that the operator has accepted."""
+
+
+class SaveCommand(StepArgs, frozen=True):
+    """Write the command of a node into the profile."""
+
+    verb = "profile.command"
+    lock = Lock.NONE
+    traits = Trait.REPORTED
+    node: str
 
 
 class StopNode(StepArgs, frozen=True):

@@ -106,6 +106,8 @@ class Field:
     """The flag's sentence in `--help`. A constant `default` is appended; name any other default here."""
     proposal: Callable[[Request], Any] | None = None
     """Fills the form with a value that applies only if the operator submits it."""
+    is_long: bool = False
+    """Whether the form wraps its text over several rows."""
 
 
 class Options:
@@ -225,6 +227,8 @@ class Action:
     """Builds the plan without changing anything. Raises UsageError or GuardRefused if no plan is possible."""
     fields: tuple[Field, ...] = ()
     """The `fields` of the action's `Options`."""
+    has_options_for: Callable[[Provider, EndpointRow | None], bool] = lambda _provider, _row: True
+    """Returns whether the console offers its form for a target."""
     follow_up: Callable[[Plan], Remedy | None] = lambda _plan: None
     """Returns the action to offer after a plan has succeeded. It gets its own review."""
 
@@ -243,6 +247,8 @@ class Action:
 
     # -- planning
     reach: Reach = Reach.NONE
+    locate: Callable[[Request], bool] | None = None
+    """Tells the provider what the options say about the node. Returns whether that needs a new poll."""
     read_ahead: Callable[[Provider, ClusterState, Node | None], Reads | None] | None = None
     """Returns the reads that its checks will ask hosts for, so that they start together; None for none."""
     reads_pod_ahead: bool = False
@@ -383,6 +389,7 @@ class Prompt:
     proposal: str
     """The initial text of the field. For `Kind.BOOL` it is ``yes`` or ``no``."""
     choices: tuple[str, ...] = ()
+    is_long: bool = False
 
 
 def prompts(action: Action, request: Request, typed: Mapping[str, str] | None = None) -> tuple[Prompt, ...]:
@@ -397,6 +404,7 @@ def prompts(action: Action, request: Request, typed: Mapping[str, str] | None = 
             field.required,
             typed.get(field.name, as_typed(field, _resolve(request, field.proposal or field.default))),
             _resolve(request, field.choices),
+            field.is_long,
         )
         for field in action.fields
         if field.in_form and (field.offered is None or field.offered(request.provider))

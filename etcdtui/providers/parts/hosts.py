@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING, NamedTuple, Protocol
 
 if TYPE_CHECKING:
     from etcdtui.etcd.api import EtcdWriter
-    from etcdtui.model.cluster import ClusterState
+    from etcdtui.model.cluster import ClusterState, EndpointRow
     from etcdtui.model.settings.setting import Changes
     from etcdtui.providers.certs.kubeadm import Kubeadm
     from etcdtui.providers.offline.data_dir import StoredData
@@ -46,6 +46,17 @@ class LaterRuns(NamedTuple):
     """The URLs of the last start in its log that differ, as ``name=value``. Untrusted text."""
     other_data: tuple[StoredData, ...] = ()
     """The other data directories that were written later. They may belong to any cluster."""
+
+
+class Proposal(NamedTuple):
+    """The command of a stopped member that only a search has revealed."""
+
+    argv: tuple[str, ...]
+    source: str
+    """Its origin, such as ``the command of n2``; empty if the operator has given it. Untrusted text."""
+    warnings: tuple[str, ...]
+    host_settings: Mapping[str, Mapping[str, object]]
+    """The entry with which a profile would start it."""
 
 
 class HostAccess(Protocol):
@@ -109,6 +120,18 @@ class HostAccess(Protocol):
 
     def later_runs(self, node: str) -> LaterRuns:
         """Search the log and the disks of a node that has `Node.remembered_at`. Raises ProviderError."""
+
+    def proposal(self, node: str) -> Proposal | None:
+        """Return None if a node's command is known, or cannot be proposed. Does not contact the host."""
+
+    def locate(self, state: ClusterState, row: EndpointRow, data_dir: str, command: str) -> bool:
+        """Use this data or command for a row's next start. False if its host is unknown. Changes no host.
+
+        Raises UsageError or ProviderError; OptionNeeded if the member's data is not there, or is not named.
+        """
+
+    def plan_save_command(self, node: str) -> Operation:
+        """Write a node's command into the profile. Raises UsageError or ConfigError."""
 
     def separate_wal_dir(self, node: str) -> str:
         """Return the path of a node's ``wal-dir``; empty if the WAL is in etcd's default place."""

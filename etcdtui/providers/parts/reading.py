@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from enum import Enum, auto
 from typing import TYPE_CHECKING, NamedTuple, Protocol
 
 from etcdtui.model.location import Location
@@ -24,6 +25,28 @@ if TYPE_CHECKING:
     from etcdtui.providers.inspection import NodeAccess
     from etcdtui.providers.offline.data_dir import StoredData
     from etcdtui.providers.settings.node_config import NodeConfig
+
+
+class Search(Enum):
+    """The state of a provider's search for nodes."""
+
+    DONE = auto()
+    RUNNING = auto()
+    """The nodes have to be listed again."""
+    IF_SILENT = auto()
+    """It would begin if no endpoint listed the members."""
+
+
+class Polled(NamedTuple):
+    """The results of the polls that help a provider to find stopped members."""
+
+    members: tuple[Member, ...] = ()
+    cluster_id: int = 0
+    """0 until an endpoint has responded."""
+    answering: frozenset[int] = frozenset()
+    """The IDs of the members that respond."""
+    lacks_member_list: bool = False
+    """Whether all endpoints have been asked, and none has a leader or has listed the members."""
 
 
 class Observer:
@@ -83,6 +106,11 @@ class Observer:
 
     def discover(self, members: Sequence[Member]) -> None:
         """Include the nodes of these members in the next call of `nodes`. Must not block."""
+
+    def search(self, polled: Polled) -> Search:
+        """Look for nodes that only a search reveals. Call it after `nodes`. Must not block."""
+        del polled
+        return Search.DONE
 
     def on_change(self, callback: Callable[[], None]) -> None:
         """Register a function that is called from another thread when a node may have changed."""

@@ -15,16 +15,16 @@ from etcdtui.model.releases.versions import version_key
 from etcdtui.model.settings.setting import Changes, Setting
 from etcdtui.providers.capabilities import NewNode, Release
 from etcdtui.providers.operation import Operation
-from etcdtui.providers.parts.hosts import Installation, LaterRuns
+from etcdtui.providers.parts.hosts import Installation, LaterRuns, Proposal
 from etcdtui.providers.settings.node_files import FileEdit
 from etcdtui.providers.ssh.connection.hop import Status
 from etcdtui.tasks import parallel
 
 if TYPE_CHECKING:
-    from etcdtui.config.remote import HostTls
+    from etcdtui.config.remote import HostTls, SshProfile
     from etcdtui.etcd.api import EtcdWriter
     from etcdtui.etcd.salvage.scratch import ScratchEtcd
-    from etcdtui.model.cluster import ClusterState
+    from etcdtui.model.cluster import ClusterState, EndpointRow
     from etcdtui.model.leftovers import Leftover, Survey, Wanted
     from etcdtui.model.notes import Note
     from etcdtui.model.observed.mounts import NodeStorage
@@ -54,6 +54,7 @@ class Hosts(Protocol):
     """The provider, as its parts use it."""
 
     name: str
+    profile: SshProfile
 
     @property
     def local_host(self) -> EtcdHost | None: ...
@@ -408,6 +409,24 @@ class SshHostAccess(_Part):
         from etcdtui.providers.ssh.host.service.later_runs import read_traces
 
         return read_traces(self._host(node))
+
+    def proposal(self, node: str) -> Proposal | None:
+        host = self.hosts().get(node)
+        if host is None or host.etcd.found is None:
+            return None
+        from etcdtui.providers.ssh.stopped.saving import proposal_of
+
+        return proposal_of(host, self._provider.profile)
+
+    def locate(self, state: ClusterState, row: EndpointRow, data_dir: str, command: str) -> bool:
+        from etcdtui.providers.ssh.stopped.given import locate
+
+        return locate(self.hosts(), state, row, data_dir, command)
+
+    def plan_save_command(self, node: str) -> Operation:
+        from etcdtui.providers.ssh.stopped.saving import plan_save_command
+
+        return plan_save_command(self._host(node), self._provider.profile)
 
     def separate_wal_dir(self, node: str) -> str:
         from etcdtui.providers.offline.wal_dir import is_separate

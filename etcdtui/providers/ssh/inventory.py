@@ -62,6 +62,10 @@ class Inventory:
         """The client URLs of discovered hosts according to the member list."""
         self.discovered_at: dict[HostId, str] = {}
         """The addresses of discovered hosts according to the member list."""
+        self._hinted: set[HostId] = set()
+        """The hosts that come from a node's files, and not from a member list."""
+        self._hidden: frozenset[HostId] = frozenset()
+        """The hinted hosts that may still turn out to run another cluster."""
         self.own_tls: dict[HostId, HostTls] = {}
         """The `host_tls` of hosts that have their own."""
 
@@ -83,6 +87,11 @@ class Inventory:
             except EtcdtuiError as error:
                 raise ProviderError(error.message, error.hint) from None
         return {host.name: host for host in self.by_id.values()}
+
+    def confirmed(self) -> list[EtcdHost]:
+        """Return the hosts that may be polled."""
+        hosts = self.by_id.values()
+        return [host for host in hosts if host.id not in self._hidden]
 
     def profile_keys(self) -> Mapping[str, object]:
         """Return the hosts as profile keys, including hosts discovered from the member list."""
@@ -227,8 +236,12 @@ class Inventory:
         """Keep a member list for `discover`, unless the profile lists all hosts."""
         if members:
             self.peer_seeds = ()
-        if (self.profile.discover and self.profile.hosts) or len(self.profile.hosts) == 1:
+        if self._may_discover:
             self.members = members
+
+    @property
+    def _may_discover(self) -> bool:
+        return bool(self.profile.discover and self.profile.hosts) or len(self.profile.hosts) == 1
 
     def discover(self) -> bool:
         """Connect to the hosts of members that are not in the profile. Return whether there are new hosts."""
@@ -239,6 +252,46 @@ class Inventory:
         if members == self._discovered_from or not (probed and all(probed)):
             return False
         self._discovered_from = members
+        return bool(self._add_hosts_of(members))
+
+    def add_hinted(self, members: Sequence[Member]) -> list[tuple[EtcdHost, Member]]:
+        """Connect to the hosts of members from a node's files. Each needs a call of `settle_hinted`."""
+        return self._add_hosts_of(members, is_hint=True) if self._may_discover else []
+
+    def settle_hinted(self, host: EtcdHost, *, is_ours: bool) -> None:
+        with self._lock:
+            if not is_ours:
+                self._drop(host)
+            self._hidden -= {host.id}
+
+    def _drop(self, host: EtcdHost) -> None:
+        with self._lock:
+            self.by_id = {other.id: other for other in self.by_id.values() if other is not host}
+            hosts = self._discovered_hosts.items()
+            self._discovered_hosts = {
+                text: entry for text, entry in hosts if parse_host(text).host != host.id
+            }
+            self._hinted.discard(host.id)
+            self.member_urls = {key: urls for key, urls in self.member_urls.items() if key != host.id}
+        host.stop_probing()
+
+    def _drop_former_members(self, members: Sequence[Member]) -> None:
+        """A stopped node does not learn that a member was removed."""
+        addresses = {address for member in members for address in addresses_of(member)}
+        for host in self.confirmed():
+            if host.id in self._hinted and self.discovered_at[host.id] not in addresses:
+                self._drop(host)
+
+    def _add_hosts_of(
+        self, members: Sequence[Member], *, is_hint: bool = False
+    ) -> list[tuple[EtcdHost, Member]]:
+        """Return the new hosts, each with its member."""
+        if members:
+            self._drop_former_members(members)
+        if members and not is_hint:
+            self._hinted.clear()
+
+        hosts = self.by_id.values()
         if any(
             container.is_private(url)
             for h in hosts
@@ -246,19 +299,26 @@ class Inventory:
             for url in h.etcd.peer_urls
         ):
             # The members' names belong to a network of containers. A host with such a name is a stranger.
-            return False
+            return []
+
+        added = []
         for member in members:
             address = next(iter(addresses_of(member)), "")
             if not address or is_loopback(f"//{address}") or self._has_host(member, address):
                 continue
+            name = HostId(node_name(member, members, self.by_id.values()) or address)
+            if is_hint:
+                self._hinted.add(name)
+                self._hidden |= {name}
             try:
-                name = HostId(node_name(member, members, self.by_id.values()) or address)
                 self.member_urls[name] = tuple(url for url in member.client_urls if not is_loopback(url))
                 self.discovered_at[name] = address
                 self._add_discovered(name, address)
             except EtcdtuiError as error:
                 self._logins.add_note(f"{address}: {error.message}")
-        return len(self.by_id) > len(hosts)
+            if name in self.by_id:
+                added.append((self.by_id[name], member))
+        return added
 
     def _has_host(self, member: Member, address: str) -> bool:
         """Return whether a member's host is already connected, possibly under another of its addresses."""

@@ -51,6 +51,12 @@ class _Port(Enum):
     SILENT = auto()
 
 
+def is_peer_url(text: str) -> bool:
+    with suppress(ValueError):
+        return bool(_URL.fullmatch(text) and urlsplit(text).port)
+    return False
+
+
 def _others(host: EtcdHost, members: Iterable[Sequence[str]]) -> list[Peer]:
     """Return a peer for each list of URLs that is valid and does not belong to the host."""
     peers = []

@@ -9,7 +9,7 @@ import time
 import weakref
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from dataclasses import replace
-from functools import cached_property
+from functools import cached_property, partial
 from pathlib import Path
 from typing import TYPE_CHECKING, cast
 from urllib.parse import urlsplit
@@ -35,13 +35,14 @@ from etcdtui.model.state.events import Event, Severity
 from etcdtui.model.text import plural, sanitize
 from etcdtui.providers.base import LoggedIn, NoPrompter, Prompter, Provider
 from etcdtui.providers.capabilities import NewNode
-from etcdtui.providers.parts.reading import Inspector
+from etcdtui.providers.parts.reading import Inspector, Polled, Search
 from etcdtui.providers.ssh import capabilities as parts
 from etcdtui.providers.ssh.connection.hints import HintFile
 from etcdtui.providers.ssh.connection.hop import CONNECT_TIMEOUT, Hop, HostId, Status, parse_host
 from etcdtui.providers.ssh.connection.secrets import Secrets
 from etcdtui.providers.ssh.inventory import Inventory
 from etcdtui.providers.ssh.location import location_of
+from etcdtui.providers.ssh.stopped.background import StoppedMembers
 from etcdtui.tasks import Tasks
 
 if TYPE_CHECKING:
@@ -52,6 +53,7 @@ if TYPE_CHECKING:
     from etcdtui.providers.ssh.host.detect.detection import ServiceSettings
     from etcdtui.providers.ssh.host.etcd_host import EtcdHost
     from etcdtui.providers.ssh.host.join.provisioning import Provisioning
+    from etcdtui.providers.ssh.stopped.finder import Finder
 
 CLOSE_TIMEOUT = 0.5
 """Maximum seconds that `close` waits for ``ssh -G`` to be killed."""
@@ -106,6 +108,9 @@ class SshProvider(Provider, LoggedIn):
         self._listed_urls: frozenset[str] = frozenset()
         """The client URLs in the cluster's member list."""
         self.notes: tuple[str, ...] = ()
+        self.stopped = StoppedMembers(
+            self._inventory, self._tasks, self._make_finder, lambda: self._on_change()
+        )
 
         self.observer = self
         self.lifecycle, self.locking = parts.SshLifecycle(self), parts.SshLocking(self)
@@ -129,6 +134,13 @@ class SshProvider(Provider, LoggedIn):
             api_client=read.api_client,
             unlocked_nodes=read.unlocked_nodes,
         )
+
+    def _make_finder(self) -> Finder:
+        from etcdtui.providers.ssh.stopped.finder import Finder
+        from etcdtui.providers.ssh.stopped.other_hosts import OtherHosts
+
+        others = OtherHosts(self._inventory, self.dial, partial(self.add_note, is_warning=True))
+        return Finder(self._inventory, others)
 
     def hosts(self) -> dict[str, EtcdHost]:
         """See `Inventory.hosts`."""
@@ -244,6 +256,8 @@ class SshProvider(Provider, LoggedIn):
 
         if host.container:
             return
+        if host.is_vacant and self.profile.bootstrap is None:
+            self.stopped.examine_now(host)
         try:
             this_host.require_etcd(host, self.client_tls, may_be_free=len(self._inventory.by_id) > 1)
         except ProviderError:
@@ -302,6 +316,7 @@ class SshProvider(Provider, LoggedIn):
             self._secrets.ask_again()
         for host in hosts:
             host.shell.forget_root()
+        self.stopped.retry()
         for connection in connections:
             connection.hurry()
         if self._is_local_denied:
@@ -317,7 +332,7 @@ class SshProvider(Provider, LoggedIn):
 
     def seeds(self) -> tuple[str, ...]:
         """Return the client URLs that etcd advertises on each host, or the host's default URL."""
-        hosts = (host for host in self._inventory.by_id.values() if not host.available)
+        hosts = (host for host in self._inventory.confirmed() if not host.available)
         urls = [url for host in hosts if host.probed or not host.container for url in self._urls(host)]
         return tuple(dict.fromkeys([*urls, *self._inventory.peer_seeds]))
 
@@ -383,6 +398,11 @@ class SshProvider(Provider, LoggedIn):
     def discover(self, members: Sequence[Member]) -> None:
         self._listed_urls = frozenset(url for member in members for url in member.client_urls)
         self._inventory.learn(members)
+        self.stopped.begin_listing(has_member_list=bool(members))
+
+    def search(self, polled: Polled) -> Search:
+        # A `bootstrap` section says how each member runs.
+        return self.stopped.search(polled) if self.profile.bootstrap is None else Search.DONE
 
     def nodes(self) -> tuple[Node, ...]:
         return self.nodes_since(time.monotonic())
@@ -404,8 +424,9 @@ class SshProvider(Provider, LoggedIn):
         if self._inventory.add_containers():
             return self._probe(not_before)
         self._inventory.reconcile()
+        confirmed = self._inventory.confirmed()
         return tuple(
-            self._node(h, not_before) for h in hosts if h.id in self._inventory.by_id and not h.available
+            self._node(host, not_before) for host in hosts if host in confirmed and not host.available
         )
 
     def location(self) -> Location:
@@ -434,6 +455,8 @@ class SshProvider(Provider, LoggedIn):
         address = (("address", host.address),) if host.address else ()
         node = self._inventory.with_names(node, host)
         node = replace(node, client_urls=self._urls(host), details=(*address, *node.details))
+        if self.profile.bootstrap is None:
+            node = replace(node, unseen_members=self.stopped.unseen_members())
         hop = host.connection.hop
         node = replace(node, machine=hop.host if hop.port == 22 else f"{hop.host}:{hop.port}")
         if report.started_at >= not_before:

@@ -9,7 +9,7 @@ from functools import partial
 from typing import NoReturn
 
 from etcdtui.config.profiles import Snapshots
-from etcdtui.errors import EtcdtuiError, GuardRefused, ManagedElsewhere, NotOffered, UsageError
+from etcdtui.errors import EtcdtuiError, GuardRefused, ManagedElsewhere, NotOffered, OptionNeeded, UsageError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.findings.preconditions import PRECONDITIONS, withhold_unsafe
 from etcdtui.model.health import Finding, Instruction, Remedy, Step
@@ -26,7 +26,7 @@ from etcdtui.ops.registry import ACTIONS, actions_for
 from etcdtui.ops.shared.nodes.restart_check import without_trials
 from etcdtui.providers.base import Provider
 from etcdtui.runtime.diagnosis.failed_fixes import FailedFix
-from etcdtui.suggestions import Command
+from etcdtui.suggestions import Command, is_plain_word
 from etcdtui.tasks import run_all
 
 PLANNING_TIMEOUT = 30.0
@@ -117,14 +117,28 @@ class RemedyPlanner:
             if remedy := chosen.get(finding.remedies):
                 return finding.offering(remedy)
             refusals = (_refusal(candidate, reasons.get(candidate, late)) for candidate in finding.remedies)
-            instead = (_instead(best, reasons.get(best, late)) for best in finding.remedies[:1])
-            manual = tuple(filter(None, instead)) or finding.manual
+            manual = finding.manual
+            for best in finding.remedies[:1]:
+                error = reasons.get(best, late)
+                instead = self._with_missing_option(best, error) or (_instead(best, error),)
+                manual = tuple(filter(None, instead)) or manual
             refused = tuple(candidate.action for candidate in finding.remedies)
             return replace(finding.offering(), refusals=tuple(refusals), refused=refused, manual=manual)
 
         run_all((partial(choose, candidates) for candidates in groups), "remedies", PLANNING_TIMEOUT)
         planned = [self._without_impossible_options(result(finding)) for finding in findings]
         return self._without_refused_commands(planned)
+
+    def _with_missing_option(self, remedy: Remedy, error: Exception) -> tuple[Step, ...]:
+        """Return the missing fact and the command that takes it; empty after any other error."""
+        row = self._request.state.row_by_key(remedy.row)
+        if not isinstance(error, OptionNeeded) or error.option is None:
+            return ()
+
+        target = row.name if row is not None and is_plain_word(row.name) else remedy.row or "NODE"
+        command = Command.action(error.option.command, target)
+        command = command.with_option(error.option.name, error.option.placeholder)
+        return sanitize(error.message, 1000), Instruction("name it, and run", (command,))
 
     def _without_impossible_options(self, finding: Finding) -> Finding:
         """Drop the optional steps that would be refused, or that cannot be planned in time."""

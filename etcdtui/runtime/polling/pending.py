@@ -8,8 +8,9 @@ from dataclasses import replace
 from etcdtui.model.cluster import ClusterState, Route, State
 from etcdtui.model.state.quorum import quorum_status, voters_agree
 from etcdtui.model.text import sanitize
+from etcdtui.providers.parts.reading import Search
 from etcdtui.runtime.polling.cross_checks import needs_comparison, quorum_in_doubt
-from etcdtui.runtime.polling.readings import before_3_4, outnumbered_clusters
+from etcdtui.runtime.polling.readings import before_3_4, lacks_member_list, outnumbered_clusters
 from etcdtui.runtime.polling.state import NEVER, Observed, Pending, PollerState, Source, Topic
 
 DISCOVERY_TIMEOUT = 30.0
@@ -64,6 +65,8 @@ def _unfinished(state: ClusterState, poller: PollerState, not_before: float) -> 
     began = {source: reads.started_at for source, reads in poller.reads.items()}
     if Topic.NODES in began and (_are_nodes_late(state, known) or _may_lack_nodes(known)):
         work["the list of nodes"] = Topic.NODES
+    if known.search is Search.RUNNING or (known.search is Search.IF_SILENT and lacks_member_list(known)):
+        work["the search for stopped members"] = Topic.NODES
     if not state.provider_error:
         work |= {f"the probe of {sanitize(node.name)}": Topic.NODES for node in state.nodes if node.pending}
     for row in state.rows:

@@ -14,7 +14,7 @@ from etcdtui.etcd.api import EtcdReader
 from etcdtui.model.cluster import NO_ANSWER
 from etcdtui.providers.base import Provider
 from etcdtui.runtime.polling import cross_checks
-from etcdtui.runtime.polling.readings import NobodyToAsk, best_endpoints
+from etcdtui.runtime.polling.readings import NobodyToAsk, best_endpoints, polled
 from etcdtui.runtime.polling.refusals import Refusals
 from etcdtui.runtime.polling.state import (
     AlarmList,
@@ -103,7 +103,8 @@ class ClusterReader:
             case Topic.NODES:
                 observer = self.provider.observer
                 observer.discover(known.members)
-                return NodeList(observer.nodes_since(started_at), known.members)
+                nodes = observer.nodes_since(started_at)
+                return NodeList(nodes, known.members, observer.search(polled(known)))
             case Topic.CROSS_CHECKS:
                 compare_all = known.cross.all_compared_at < state.compare_all_after
                 return cross_checks.run(known, self.api, timeout, compare_all=compare_all)

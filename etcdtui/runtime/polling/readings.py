@@ -23,6 +23,7 @@ from etcdtui.errors import (
 )
 from etcdtui.model.cluster import Alarm, EndpointStatus, Member, Reading, State
 from etcdtui.model.text import rtt_step
+from etcdtui.providers.parts.reading import Polled
 from etcdtui.runtime.polling.state import Observed
 
 PROXY_HIDES_MEMBERS = "the endpoint is an etcd gRPC proxy, which hides the members"
@@ -148,6 +149,32 @@ def outnumbered_clusters(readings: Iterable[Reading]) -> set[int]:
     written = {status.cluster_id for status in answers if status.revision > 1}
     ranks = {cluster: (count, cluster in written) for cluster, count in counts.items()}
     return {cluster for cluster, rank in ranks.items() if rank < max(ranks.values())}
+
+
+def polled(known: Observed) -> Polled:
+    """Summarize the polls for the provider's search."""
+    readings = known.readings.values()
+    others = outnumbered_clusters(readings)
+    answers = [status for status in _answers(readings) if status.cluster_id not in others]
+    statuses = answers or [reading.status for reading in readings if reading.status is not None]
+    return Polled(
+        members=known.members,
+        cluster_id=max((status.cluster_id for status in statuses), default=0),
+        answering=frozenset(status.member_id for status in answers),
+        lacks_member_list=lacks_member_list(known),
+    )
+
+
+def lacks_member_list(known: Observed) -> bool:
+    """See `Polled.lacks_member_list`."""
+    readings = known.readings.values()
+    if known.members_known or any(reading.pending or reading.read_at is None for reading in readings):
+        return False
+
+    answers = _answers(readings)
+    has_failed = bool(known.members_error) and not (known.members_unasked or known.members_pending)
+    is_denied = any(reading.state is State.NOT_PERMITTED for reading in readings)
+    return not is_denied and (not answers or (has_failed and not any(status.leader for status in answers)))
 
 
 def applied_last(readings: Collection[Reading]) -> tuple[int, int]:

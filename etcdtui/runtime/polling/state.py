@@ -20,6 +20,7 @@ from etcdtui.model.cluster import (
     RevisionGap,
     RevisionHistory,
 )
+from etcdtui.providers.parts.reading import Search
 
 if TYPE_CHECKING:
     from etcdtui.model.monitoring.measures import Measures
@@ -96,6 +97,8 @@ class Observed(NamedTuple):
     provider_error: str = ""
     listed_for: tuple[Member, ...] | None = None
     """The member list with which the nodes were last listed. None before the first attempt."""
+    search: Search = Search.DONE
+    """The provider's search for stopped members, as of the last list of nodes."""
     probed_at: Mapping[str, float] = {}
     """By node, the time at which its first probe had finished."""
     proxies: frozenset[str] = frozenset()
@@ -195,6 +198,7 @@ class NodeList(NamedTuple):
     nodes: tuple[Node, ...] | EtcdtuiError
     members: tuple[Member, ...]
     """The member list that the provider was given."""
+    search: Search = Search.DONE
 
 
 class AlarmList(NamedTuple):

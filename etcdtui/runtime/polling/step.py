@@ -214,7 +214,8 @@ def _stays_quiet(state: PollerState, event: Event, now: float) -> bool:
         case Observation(_, MemberList(members)):
             return members == known.members
         case Observation(Topic.NODES, listed):
-            return listed == NodeList(known.nodes, known.members) and known.listed_for == known.members
+            is_same = listed == NodeList(known.nodes, known.members, known.search)
+            return is_same and known.listed_for == known.members
         case Signal.TIMER:
             return now < state.quiet_until and not any(reads.is_busy for reads in state.reads.values())
     return False
@@ -561,7 +562,7 @@ def _store_members(state: PollerState, listed: MemberList, now: float) -> Poller
 
 
 def _store_nodes(state: PollerState, listed: NodeList, now: float) -> PollerState:
-    known = state.known._replace(listed_for=listed.members)
+    known = state.known._replace(listed_for=listed.members, search=listed.search)
     if isinstance(listed.nodes, EtcdtuiError):
         known = known._replace(provider_error=listed.nodes.message)
     else:

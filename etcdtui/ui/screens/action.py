@@ -5,7 +5,7 @@ from __future__ import annotations
 import shlex
 import threading
 from collections.abc import Sequence
-from typing import TYPE_CHECKING, NamedTuple
+from typing import TYPE_CHECKING, NamedTuple, cast
 
 from textual.app import ComposeResult
 from textual.binding import Binding
@@ -70,6 +70,7 @@ class Form(Panel[dict[str, str]]):
     DEFAULT_CSS = """
     Form .field { height: 1; padding: 0 1; }
     Form .field Input { width: 1fr; margin: 0; }
+    Form LongInput { margin: 0 1 0 3; }
     """
     GUARDED = True
     BINDINGS = [  # noqa: RUF012
@@ -90,6 +91,14 @@ class Form(Panel[dict[str, str]]):
         ]
         width = max(map(len, labels), default=0) + 2
         for index, prompt in enumerate(self._prompts):
+            if prompt.is_long:
+                # A text area is slow to import, and few forms have one.
+                from etcdtui.ui.widgets.long_input import LongInput  # noqa: PLC0415
+
+                yield Label(Content(labels[index]), classes="field")
+                yield LongInput(sanitize(prompt.proposal), f"field-{index}")
+                continue
+
             with Horizontal(classes="field"):
                 yield Label(Content(labels[index].ljust(width)))
                 choices = _SWITCH if str(prompt.kind) == "bool" else prompt.choices
@@ -105,7 +114,7 @@ class Form(Panel[dict[str, str]]):
     def on_mount(self) -> None:
         for field in self.query(Input):
             field.cursor_blink = False
-        self.query(Input).first().focus()
+        self.query_one("#field-0").focus()
 
     def on_descendant_focus(self) -> None:
         """Show the help of the focused field."""
@@ -119,7 +128,10 @@ class Form(Panel[dict[str, str]]):
 
     def on_input_submitted(self) -> None:
         fields = enumerate(self._prompts)
-        self.dismiss({prompt.name: self.query_one(f"#field-{i}", Input).value for i, prompt in fields})
+        self.dismiss({prompt.name: cast(Input, self.query_one(f"#field-{i}")).value for i, prompt in fields})
+
+    def on_long_input_submitted(self) -> None:
+        self.on_input_submitted()
 
 
 class Approval(NamedTuple):

@@ -7,9 +7,21 @@ from tests.ops.worlds import simple
 BARE = HostFacts("db3", "10.0.0.3", ABSENT, (), False, False)
 
 
-def test_member_is_only_removed_if_it_is_down_and_its_host_has_no_etcd():
+def suggested(finding):
+    return [command.name for step in finding.manual for command in step.commands]
+
+
+def test_member_whose_data_was_not_found_is_replaced_only_after_a_complete_search():
+    (searched,) = drift([BARE], simple(3, down=(3,)))
+    assert (searched.row, searched.remedy, suggested(searched)) == ("3", "", ["start", "replace-member"])
+
+    (unsearched,) = drift([BARE._replace(unsearched="the time ran out")], simple(3, down=(3,)))
+    assert (unsearched.remedy, suggested(unsearched)) == ("", ["start"])
+
+
+def test_member_lacks_a_node_only_if_it_is_down_and_its_host_has_no_etcd():
     down = simple(3, down=(3,))
-    assert [(f.remedy, f.row) for f in drift([BARE], down)] == [("remove-member", "3")]
+    assert [f.code for f in drift([BARE], down)] == ["member-without-node"]
     assert not any(f.is_problem for f in drift([BARE], simple(3)))
     assert not any(f.is_problem for f in drift([BARE._replace(etcd=PRESENT)], down))
     (unknown,) = drift([BARE._replace(etcd=Unknown("docker has failed"))], down)

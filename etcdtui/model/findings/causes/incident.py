@@ -164,9 +164,7 @@ class Incident:
     def read_log(self, row: EndpointRow) -> Step:
         """Return the step that shows the end of a member's log."""
         node = self.node(row)
-        if not node.log_command and not node.unchecked and not node.is_pod:
-            return on_node(row.name, "read the end of etcd's output")
-        step = f"run `{node.log_command or 'journalctl -n 100 -u etcd'}`"
+        step = f"run `{node.log_command}`" if node.log_command else "read the end of etcd's output"
         return step if node.is_pod else on_node(row.name, step)
 
     def killing_probe(self, row: EndpointRow) -> str:

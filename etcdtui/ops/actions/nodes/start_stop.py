@@ -11,6 +11,7 @@ from etcdtui.model.notes import Note, Notes, Topic, effect, suggestion, warning
 from etcdtui.model.releases.versions import kill_defects, parse_version
 from etcdtui.model.state.quorum import after_losing, is_healthy_voter, quorum_of, quorum_status
 from etcdtui.model.text import name_list, sanitize
+from etcdtui.ops.actions.nodes import manual_start
 from etcdtui.ops.arguments.nodes import (
     KeepsData,
     KillNode,
@@ -167,7 +168,7 @@ def plan_start_node(request: Request) -> Plan:
     if node.is_restarting and not is_half_started:
         # In a restart loop, processes come and go between the review and the step.
         start = replace(start, guards=checks(NodeNotBack(node.name)))
-    steps = (with_data(start, check),)
+    steps = (with_data(start, check), *manual_start.saving_steps(request, node.name))
 
     consequences = [start_sentence(state, [node]), *check.notes()]
     if is_looping:
@@ -191,6 +192,9 @@ START_NODE = Action(
     **shortcut("start-node"),
     help="Start etcd on a node and wait until its member is healthy",
     examples=("start n2 prod",),
+    fields=manual_start.StartOptions.fields,
+    has_options_for=manual_start.is_manual,
+    locate=manual_start.locate,
     scope=Scope.NODE,
     plan=plan_start_node,
     is_for_down_node=True,

@@ -36,7 +36,8 @@ def check_remembered_commands(facts: Facts) -> Answers:
     nodes = [node for node in facts.state.nodes if node.name in started and node.remembered_at is not None]
     by_age: dict[str, list[str]] = {}
     for node in nodes:
-        by_age.setdefault(_age(node), []).append(node.name)
+        if hosts.proposal(node.name) is None:
+            by_age.setdefault(_age(node), []).append(node.name)
     for age, names in by_age.items():
         yield effect(f"remembered command of {name_list(names)}: last seen running {age}", topic=Topic.AGE)
 

@@ -89,6 +89,8 @@ class EtcdHost(Host):
     ) -> None:
         super().__init__(name, connection, shell, configured, address, hints, container)
         self.records = HostRecords(self, lambda: self.files)
+        self.unsearched = ""
+        """The reason why the search for a stopped member may have missed one. Untrusted text."""
         self._trouble = ("", 0.0)
         self._failure = ("", "")
         self._report = Report(Node(name))
@@ -116,6 +118,11 @@ class EtcdHost(Host):
     @property
     def probe_failed(self) -> bool:
         return self._report.has_failed
+
+    @property
+    def is_vacant(self) -> bool:
+        """See `Detection.is_vacant`."""
+        return not self.probe_failed and self.detection.is_vacant(self.configured)
 
     @cached_property
     def log(self) -> Log:
@@ -382,7 +389,7 @@ class EtcdHost(Host):
         """Return `Node.remembered_at`, also in an unknown state: a start would use the same command."""
         detected = known.etcd
         is_manual = detected.manager is ServiceManager.PROCESS and not self.configured.command
-        if not (is_manual and detected.argv) or state.has_process or detected.contained:
+        if not (is_manual and (detected.argv or detected.found)) or state.has_process or detected.contained:
             return None
         return max(detected.recorded_at or 0.0, self._ran_at)
 

@@ -167,6 +167,19 @@ class Detection:
         """Whether the data directory has been probed too. Without a hint, the first probe only finds it."""
         return self.probe is not None and bool(self.probe.data or not self.etcd.data_dir)
 
+    def is_vacant(self, configured: ServiceSettings) -> bool:
+        """Return whether a member's data may be on the host, although nothing is known to run it."""
+        etcd, probe = self.etcd, self.probe
+        if not self.probed or probe is None or probe.processes or probe.strangers or self.unlisted:
+            return False
+        if configured.unit or configured.container or etcd.found or etcd.has_image or etcd.server:
+            return False
+        if etcd.unit:
+            # Debian's package has a unit without settings.
+            is_idle = probe.unit.get("ActiveState") == "inactive" and self.hidden_settings is None
+            return is_idle and not (etcd.peer_urls or etcd.config_file)
+        return not etcd.argv
+
     def pid(self, configured: ServiceSettings) -> int | None:
         """Return the PID of the member's etcd, if the last probe has found one."""
         if self.probe is None:
@@ -452,6 +465,9 @@ class Host:
             more: additional `DetectedService` fields to save.
         """
         self.last_process.forget()
+        with self._cv:
+            if self.etcd.found is not None:
+                self._detection = replace(self._detection, etcd=replace(self.etcd, found=None))
         command = {"argv": list(argv), "log": log_file, "uid": uid, "cwd": self.etcd.cwd, **more}
         self.keep("", {**command, "saved_at": time.time()})
 
@@ -722,7 +738,10 @@ class _Detector:
                 # etcd exited between the probes, and the unit was only the login session that had started it.
                 detected = self.etcd
         configured = self.configured.unit or self.configured.manifest or self.configured.command
-        if not self._runs(probe) and not configured and detected.manager is not ServiceManager.STATIC_POD:
+        is_settled = (
+            configured or detected.is_pod or (detected.found is not None and detected.found.is_chosen)
+        )
+        if not self._runs(probe) and not is_settled:
             # Prefer the saved command of a process that etcdtui stopped over a unit that never ran.
             detected = self._stopped_process(probe, detected)
         elif self._runs(probe) and not configured:
@@ -765,7 +784,7 @@ class _Detector:
         if detected.manager is not ServiceManager.SYSTEMD and (starts or probe.manifest in _MANIFEST_EXISTS):
             return False
         # A distribution's server that has lost its data is not free for a plain etcd.
-        if detected.contained or detected.server is not None:
+        if detected.contained or detected.server is not None or detected.found is not None:
             return False
         return not detected.data_dir or self._without_member(detected.data_dir)
 

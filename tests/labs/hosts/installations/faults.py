@@ -110,7 +110,7 @@ def _stage_and_repair(site: Site, fault: Fault) -> None:
     assert not site.serves(TARGET), "the fault does no harm"
 
     output = site.shell.run("etcdtui diagnose prod", (FAILED, NO_QUORUM, WARNINGS))
-    commands, steps = _next_step(output)
+    commands, steps = next_step(output)
     assert commands or steps, "there is no next step"
     for command in commands:
         site.shell.run(command, (DONE, WARNINGS))
@@ -132,7 +132,7 @@ def _has_settled(site: Site) -> bool:
     return machine.run("systemctl", "is-active", "etcd", check=False).strip() in ("failed", "inactive")
 
 
-def _next_step(output: str) -> tuple[list[str], list[str]]:
+def next_step(output: str) -> tuple[list[str], list[str]]:
     """Return the commands and the manual steps at the end of a diagnosis."""
     section = output.partition("\nNext step")[2]
     commands = re.findall(r"(?m)^  (etcdtui .*)", section)

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import tempfile
 from pathlib import Path
 
 from tests.examples.judge import Judge
@@ -29,15 +30,21 @@ class Site:
         self.cluster.up()
         self.judge.etcdctl("put", "/kept", "yes")
 
-        self.shell = Shell(root)
-        environ = lab.home(self.shell.home)
-        self.shell.cli.env |= {name: environ[name] for name in ("PYTHONPATH", "PATH", "SSH_AUTH_SOCK")}
-        self.shell.answers |= {r"sudo password of .*:": "pat-secret"}
-        self.shell.configure(prod=self._profile())
+        self._lab, self._root = lab, root
+        self.shell = self.new_operator(list(self.machines))
 
-    def _profile(self) -> dict:
-        installation, home = self.installation, self.shell.home
-        profile = {"kind": "ssh", "hosts": list(self.machines), "user": _USERS[installation.login]}
+    def new_operator(self, hosts: list[str]) -> Shell:
+        """Return the shell of an account that has never run etcdtui. Its profile names these hosts."""
+        shell = Shell(Path(tempfile.mkdtemp(dir=self._root)))
+        environ = self._lab.home(shell.home)
+        shell.cli.env |= {name: environ[name] for name in ("PYTHONPATH", "PATH", "SSH_AUTH_SOCK")}
+        shell.answers |= {r"sudo password of .*:": "pat-secret"}
+        shell.configure(prod=self._profile(hosts, shell.home))
+        return shell
+
+    def _profile(self, hosts: list[str], home: Path) -> dict:
+        installation = self.installation
+        profile = {"kind": "ssh", "hosts": hosts, "user": _USERS[installation.login]}
 
         if installation.security == "password":
             (home / "password").write_text(PASSWORD)

@@ -10,6 +10,7 @@ import pytest
 from tests.labs.hosts.installations import actions
 from tests.labs.hosts.installations.cluster import without_package
 from tests.labs.hosts.installations.faults import FAULTS
+from tests.labs.hosts.installations.first_look import FIRST_LOOKS
 from tests.labs.hosts.installations.matrix import INSTALLATIONS, Installation
 from tests.labs.hosts.installations.site import TARGET, Site
 from tests.labs.hosts.lab import Lab
@@ -17,7 +18,11 @@ from tests.labs.hosts.lab import Lab
 pytestmark = [pytest.mark.discovery, pytest.mark.timeout(900)]
 
 Cell = Callable[[Site], None]
-IN_CI = {"c07": ("health", "replace", "rejected_value"), "c10": ("restore", "permissions")}
+IN_CI = {
+    "c07": ("health", "replace", "rejected_value"),
+    "c10": ("restore", "permissions"),
+    "c12": ("killed_unseen",),
+}
 """The other cells are `long`."""
 
 
@@ -33,7 +38,7 @@ class Sites:
         site, self._kept = self._kept, None
         if site is None or site.installation != installation:
             site = Site(self._lab, installation, self._folders.mktemp(installation.name))
-            # etcdtui can restart a manually started process only if it has seen it run.
+            # The faults are repaired with the command that etcdtui has seen running.
             site.shell.run("etcdtui status prod", tuple(range(7)))
 
         yield site
@@ -49,7 +54,7 @@ def sites(lab: Lab, standing, tmp_path_factory: pytest.TempPathFactory) -> Itera
 
 def _cells() -> Iterator:
     for installation in INSTALLATIONS:
-        for cell in (*actions.ACTIONS, *FAULTS):
+        for cell in (*actions.ACTIONS, *FAULTS, *FIRST_LOOKS):
             marks = () if cell.__name__ in IN_CI.get(installation.name, ()) else pytest.mark.long
             yield pytest.param(installation, cell, id=f"{installation.name}-{cell.__name__}", marks=marks)
 

@@ -37,7 +37,7 @@ def reviewed(found, own=OWN, age=3 * 3600):
         return found
 
     provider = SimpleNamespace(
-        host_access=SimpleNamespace(later_runs=later_runs),
+        host_access=SimpleNamespace(later_runs=later_runs, proposal=lambda _node: None),
         inspector=SimpleNamespace(inspect_data=lambda _node: own),
     )
     state = with_node(seen(3, down=(3,)), 3, remembered_at=age and time.time() - age, peer_urls=(peer(3),))

@@ -1,13 +1,13 @@
-me=$(id -u)
+me=$(id -u) also=0 # "also" is one more account whose files count as ours
 ours() {
     local path mode group bits sticky=0
     path=$(readlink -f -- "$1") && [ -n "$path" ] || return 1
     while :; do
         mode=$(stat -c '%u %g %f' -- "$path") || return 1
         group=${mode#* }; bits=$((0x${mode##* } & 18)) # writable by the group (16) or by others (2)
-        case ${group%% *} in 0|"$me") bits=$((bits & 2));; esac # our private group has no other members
+        case ${group%% *} in 0|"$me"|"$also") bits=$((bits & 2));; esac # our private group has no other members
         [ $((0x${mode##* } & sticky)) = 0 ] || bits=0 # sticky, like /tmp: others cannot replace our files
-        case ${mode%% *}-$bits in 0-0|"$me"-0) ;; *) return 1;; esac
+        case ${mode%% *}-$bits in 0-0|"$me"-0|"$also"-0) ;; *) return 1;; esac
         [ "$path" != / ] || return 0
         path=${path%/*} sticky=512
         path=${path:-/}

@@ -62,6 +62,7 @@ from etcdtui.providers.ssh.host.detect.tools import FIND_TOOL, find_tools, tool_
 from etcdtui.providers.ssh.host.files import Files
 from etcdtui.providers.ssh.host.host import RECORDS
 from etcdtui.providers.ssh.host.service.managers import manager_type
+from etcdtui.providers.ssh.host.service.process import unknown_command
 from etcdtui.providers.ssh.host.settings.changes import change_settings
 from etcdtui.providers.ssh.host.settings.node_config import read_config
 from etcdtui.providers.ssh.host.settings.sources import SettingsSource, owner, read
@@ -495,6 +496,8 @@ class DataDir:
         """Return the absolute path of the data directory. Raises NodeError if it is unknown."""
         name = self.host.name
         path = self.host.etcd.data_dir
+        if not path and self.host.etcd.found is not None:
+            raise unknown_command(self.host)
         if not path.startswith("/"):
             raise NodeError(f"{name}: the full path of its data directory is unknown ({path or 'none'})")
         return posixpath.normpath(path)

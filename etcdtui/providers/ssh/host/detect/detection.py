@@ -8,6 +8,7 @@ from dataclasses import dataclass, field, replace
 from enum import StrEnum
 
 from etcdtui.config.remote import SshHost, SshProfile
+from etcdtui.model.cluster import Member
 from etcdtui.model.distributions import Distribution, Server
 from etcdtui.model.settings.arguments import parse_flags, without_force_new
 from etcdtui.model.settings.effective import ReadFile, read_settings, split_urls
@@ -84,6 +85,25 @@ _BITNAMI = {"ETCD_DATA_DIR": "/bitnami/etcd/data"}
 
 
 @dataclass(frozen=True, slots=True)
+class Found:
+    """A stopped member that is known only from its data. Its command is a proposal, or the operator's."""
+
+    member: Member
+    cluster_id: int
+    directories: tuple[str, ...]
+    """All data directories of this member on the host, the last written first."""
+    source: str = ""
+    """The origin of the proposed command; empty if the operator has given the command, or there is none."""
+    warnings: tuple[str, ...] = ()
+    missing: str = ""
+    """The reason why no command can be proposed. Untrusted text."""
+    has_log: bool = False
+    """Whether its log was found. Otherwise `log_file` is only where the next start will write."""
+    is_chosen: bool = False
+    """Whether the operator has named the data or the command, so that no record overrules it."""
+
+
+@dataclass(frozen=True, slots=True)
 class DetectedService:
     """The detected etcd service of a host.
 
@@ -139,6 +159,8 @@ class DetectedService:
     """Whether etcd runs in a container with its own network, which could not be inspected."""
     recorded_at: float | None = None
     """If a record is the source of this value: its Unix time, or 0 if it has none."""
+    found: Found | None = None
+    """Set if a search is the source of this value. It ends when etcd is seen running."""
 
     def refusal(self, action: Action) -> tuple[str, str]:
         """Return the reason why an action is unavailable and an alternative. Both are empty if available."""
@@ -722,10 +744,12 @@ def _process(
     if process is not None:
         settings = process.on_host(settings)
     out = process.out if process and process.out.startswith("/") and process.out != "/dev/null" else ""
+    uid = known.uid if configured.command_uid is None else configured.command_uid
     return DetectedService(
         manager=ServiceManager.PROCESS, pid_file=configured.pid_file, argv=configured.command or argv,
         log_file=configured.log_file or out or known.log_file,
         binary=process.exe if process else known.binary,
-        settings=settings, uid=process.uid if process else known.uid,
+        settings=settings, uid=process.uid if process else uid,
         cwd=cwd, env=env, contained=process.contained if process else known.contained,
+        found=None if process else known.found,
     )  # fmt: skip

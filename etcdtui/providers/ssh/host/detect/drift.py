@@ -29,7 +29,7 @@ def host_facts(host: EtcdHost, *, is_suspect: bool = False) -> HostFacts:
     report = host.report
     return HostFacts(
         host.name, address, etcd, report.mismatches, starts_empty, needs_password, lost_file, unmounted,
-        report.silence,
+        report.silence, host.unsearched,
     )  # fmt: skip
 
 

@@ -320,6 +320,9 @@ def _process(
         return RunState.STARTING, [f"{supervised} is started, but etcd is not running"], None
     if supervised:
         return RunState.STOPPED, [f"{supervised} is stopped"], None
+    if detected.found is not None:
+        directories = detected.data_dir or ", ".join(detected.found.directories)
+        return RunState.STOPPED, [f"no unit; data in {directories}"], None
     unknown = "" if detected.argv else ", and its command line is unknown"
     return RunState.STOPPED, [f"etcd is not running{unknown}"], None
 

@@ -264,18 +264,7 @@ class Provisioning:
         ):
             # Debian's unit names the member after its host.
             name = adapted if (adapted := hostname(host)) not in ("", "localhost", *others) else name
-        swaps = substitutions(host, sibling, name, node)
-        swaps |= _other_addresses(host, sibling, swaps)
-        changes = {
-            key: adapted
-            for key, value in pattern.settings.items()
-            if not key.startswith("initial-cluster") and (adapted := adapt_to_host(value, swaps)) != value
-        }
-        changes |= {
-            key: adapted
-            for key, path in tls_settings(pattern.settings).items()
-            if (adapted := adapt_path(path, swaps)) != path
-        }
+        changes = adapted_settings(host, sibling, pattern.settings, substitutions(host, sibling, name, node))
         joining = _join_settings(node, name, initial_cluster, {**pattern.settings, **changes})
         changes |= {key: value for key, value in joining.items() if value}
         if not (changes.get("data-dir") or pattern.settings.get("data-dir", "")).startswith("/"):
@@ -375,6 +364,20 @@ def substitutions(host: EtcdHost, sibling: EtcdHost, name: str, node: NewNode) -
         swaps |= {urlsplit(url).hostname or "": urlsplit(new_url).hostname or "" for url in urls[:1]}
     # A host or member named "etcd" must not rename /etc/etcd.
     return {old: new for old, new in swaps.items() if old not in ("", "etcd", "default", *_THIS_MACHINE)}
+
+
+def adapted_settings(
+    host: EtcdHost, sibling: EtcdHost, settings: Mapping[str, str], names: Mapping[str, str]
+) -> dict[str, str]:
+    """Return those of a sibling's settings that differ on the host. `names` are its `substitutions`."""
+    swaps = {**names, **_other_addresses(host, sibling, names)}
+    changes = {
+        key: adapted
+        for key, value in settings.items()
+        if not key.startswith("initial-cluster") and (adapted := adapt_to_host(value, swaps)) != value
+    }
+    paths = tls_settings(settings).items()
+    return changes | {key: adapted for key, path in paths if (adapted := adapt_path(path, swaps)) != path}
 
 
 def _other_addresses(host: EtcdHost, sibling: EtcdHost, known: Mapping[str, str]) -> dict[str, str]:

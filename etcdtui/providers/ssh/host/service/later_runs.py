@@ -29,8 +29,10 @@ def read_traces(host: EtcdHost) -> LaterRuns:
     logged = start.settings.get("data-dir", "")
     argv = script(_NEWER, detected.data_dir, logged and posixpath.join(detected.cwd or "/", logged))
     directories = dict.fromkeys(host.files.run(argv, timeout=_TIMEOUT).text.splitlines())
+    if detected.found is not None:
+        directories |= dict.fromkeys(path for path in detected.found.directories if path != detected.data_dir)
 
-    others = (_inspect(host, path) for path in directories if not _is_ours(path))
+    others = (_inspect(host, path) for path in directories if not is_ours(path))
     return LaterRuns(_changed_urls(host, start), tuple(data for data in others if not data.empty))
 
 
@@ -51,7 +53,7 @@ def _changed_urls(host: EtcdHost, start: Start) -> tuple[str, ...]:
     return tuple(f"{name}={logged}" for name, logged, remembered in given if logged not in (None, remembered))
 
 
-def _is_ours(path: str) -> bool:
+def is_ours(path: str) -> bool:
     """Return whether a directory is an archive or a work directory of etcdtui."""
     name = posixpath.basename(path)
     endings = (name.split(".", dots)[-1] for dots in range(name.count(".") + 1))

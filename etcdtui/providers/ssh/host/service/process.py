@@ -8,11 +8,12 @@ import time
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from etcdtui.errors import NodeError
+from etcdtui.errors import NodeError, OptionNeeded
 from etcdtui.model.cluster import RunState
 from etcdtui.model.settings.effective import ReadFile
 from etcdtui.model.settings.environment import of_environment
 from etcdtui.model.settings.setting import Changes
+from etcdtui.model.text import sanitize
 from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.settings.node_files import FileEdit
 from etcdtui.providers.ssh.connection.commands.shell import HostCommand
@@ -33,6 +34,7 @@ from etcdtui.providers.ssh.host.service.manager import (
     ServiceState,
 )
 from etcdtui.providers.ssh.host.settings.source import COMMAND_LINE, SettingsSource, command_of
+from etcdtui.suggestions import Option
 
 _SPAWN = Script(script_file(__name__, "process_spawn.sh"), needs="cat nohup tr")
 # etcd logs to stderr, which docker and podman output separately from stdout.
@@ -75,6 +77,10 @@ class PlainProcess(Manager):
     def _needs_record(self) -> bool:
         return True
 
+    def log_advice(self) -> str:
+        found = self.host.etcd.found
+        return super().log_advice() if found is None or found.has_log else ""
+
     def definition(self, probe: ProbeResult) -> Definition:
         """Only root's name is known without a process. The owner of the data names any other account."""
         definition, detected = super().definition(probe), self.host.etcd
@@ -85,7 +91,7 @@ class PlainProcess(Manager):
         start = super().next_start(probe, read)
         argv, added, _ = unwrap_command(start.argv, {}, lambda _: "")
         variables = start.variables + of_environment(added, "start command")
-        return NextStart(argv, start.where, variables, is_exact=not self.host.etcd.contained)
+        return NextStart(argv, start.where, variables, is_exact=bool(argv) and not self.host.etcd.contained)
 
     def read_source(self, probe: ProbeResult) -> SettingsSource:
         return SettingsSource(ServiceManager.PROCESS, self.host.etcd.argv)
@@ -157,12 +163,27 @@ class Supervised(Manager):
         return SettingsSource(ServiceManager.SUPERVISED, self.host.etcd.argv)
 
 
+def unknown_command(host: Host) -> NodeError:
+    """Return the error that names the fact without which a host's etcd cannot be started."""
+    found = host.etcd.found
+    if found is None:
+        return NodeError(
+            f"{host.name}: the command that starts etcd is unknown", "set `command` in the profile"
+        )
+
+    reason = sanitize(found.missing, 900)
+    if not host.etcd.data_dir:
+        option = Option("data_dir", placeholder="DIR", command="start")
+        return OptionNeeded(f"{host.name}: {reason}", f"choose one with {option}").with_option(option)
+    option = Option("command", placeholder="LINE", command="start")
+    problem = f"{host.name}: no command can be proposed: {reason}"
+    return OptionNeeded(problem, f"give it with {option}").with_option(option)
+
+
 def _start_process(host: Host) -> Control:
     detected = host.etcd
     if not detected.argv:
-        raise NodeError(
-            f"{host.name}: the command that starts etcd is unknown", "set `command` in the profile"
-        )
+        raise unknown_command(host)
     etcd_argv = _full_argv(detected)
     variables = [f"{key}={value}" for key, value in detected.env.items()]
     argv = script(_SPAWN, detected.log_file, detected.pid_file, detected.cwd, *variables, "--", *etcd_argv)

@@ -1,0 +1,86 @@
+"""Runs the `Finder` beside the polls. A cluster whose members all respond never imports it."""
+
+from __future__ import annotations
+
+import time
+from collections.abc import Callable
+from concurrent.futures import Future
+from typing import TYPE_CHECKING
+
+from etcdtui.debug_log import suppress
+from etcdtui.errors import EtcdtuiError
+from etcdtui.providers.parts.reading import Polled, Search
+from etcdtui.providers.ssh.connection.hop import CONNECT_TIMEOUT
+from etcdtui.providers.ssh.inventory import Inventory
+from etcdtui.tasks import Tasks
+
+if TYPE_CHECKING:
+    from etcdtui.providers.ssh.host.etcd_host import EtcdHost
+    from etcdtui.providers.ssh.stopped.finder import Finder
+
+
+class StoppedMembers:
+    """The poller calls `begin_listing`, lists the nodes, and calls `search`."""
+
+    def __init__(
+        self,
+        inventory: Inventory,
+        tasks: Tasks,
+        make_finder: Callable[[], Finder],
+        on_change: Callable[[], None],
+    ) -> None:
+        self._inventory = inventory
+        self._tasks = tasks
+        self._make_finder = make_finder
+        self._on_change = on_change
+        self._finder: Finder | None = None
+        self._run: Future[None] | None = None
+        """Stays until a list of nodes has begun after its end. An earlier list may lack its result."""
+        self._has_member_list = False
+
+    def begin_listing(self, *, has_member_list: bool) -> None:
+        self._has_member_list = has_member_list
+        if self._run is not None and self._run.done():
+            self._run = None
+
+    def search(self, polled: Polled) -> Search:
+        if self._run is None and self._may_have_work(polled) and self._load().has_work(polled):
+            self._run = self._tasks.spawn("search", lambda: self._work(polled))
+
+        if self._run is not None:
+            return Search.RUNNING
+        return Search.DONE if polled.members or polled.lacks_member_list else Search.IF_SILENT
+
+    def examine_now(self, host: EtcdHost) -> None:
+        """Search one host without a member list, and wait for the result."""
+        self._load().examine(host)
+        host.wait(CONNECT_TIMEOUT, time.monotonic())
+
+    def retry(self) -> None:
+        """Repeat the searches that have found nothing, for example after a declined password."""
+        if self._finder is not None:
+            self._finder.forget_failures()
+
+    def unseen_members(self) -> int | None:
+        """See `Node.unseen_members`."""
+        if self._has_member_list:
+            return 0
+        return self._finder.others.unseen_members() if self._finder is not None else None
+
+    def _may_have_work(self, polled: Polled) -> bool:
+        if not polled.members:
+            return polled.lacks_member_list
+
+        hosts = self._inventory.confirmed()
+        is_missing = any(member.id not in polled.answering for member in polled.members)
+        return any(host.etcd.found or (is_missing and host.is_vacant) for host in hosts)
+
+    def _load(self) -> Finder:
+        self._finder = self._finder or self._make_finder()
+        return self._finder
+
+    def _work(self, polled: Polled) -> None:
+        # The provider may be closed meanwhile.
+        with suppress(EtcdtuiError):
+            self._load().run(polled)
+        self._on_change()

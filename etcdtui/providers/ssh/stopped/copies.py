@@ -1,0 +1,104 @@
+"""Picks a member's data directories from the traces on a host. Only the IDs in a WAL show whose they are."""
+
+from __future__ import annotations
+
+import posixpath
+from collections.abc import Collection, Iterator, Sequence
+from typing import NamedTuple
+
+from etcdtui.model.cluster import Member
+from etcdtui.providers.offline.data_dir import DataDamaged, ShellFiles, StoredData
+from etcdtui.providers.offline.members import StoredCluster, read_cluster
+from etcdtui.providers.ssh.connection.commands.shell import checked
+from etcdtui.providers.ssh.host.host import Host
+from etcdtui.providers.ssh.host.service.later_runs import is_ours
+from etcdtui.providers.ssh.stopped.traces import Traces, Wal
+from etcdtui.tasks import parallel
+
+MAX_COPIES = 12
+"""Each costs several round trips."""
+_DEFAULT_WAL = "/member/wal"
+
+
+class Wanted(NamedTuple):
+    """The members to look for. Without any, the data of every cluster counts."""
+
+    members: Sequence[Member] = ()
+    cluster_id: int = 0
+
+    def includes(self, wal: Wal) -> bool:
+        is_listed = any(member.id == wal.member_id for member in self.members)
+        return not self.members or (is_listed and wal.cluster_id == self.cluster_id)
+
+
+class DataCopy(NamedTuple):
+    """A data directory with a member's WAL."""
+
+    path: str
+    wal: Wal
+    stored: StoredCluster
+    member: Member
+
+    @property
+    def wal_dir(self) -> str:
+        """The value for ``--wal-dir``; empty for etcd's default."""
+        return "" if self.wal.path == self.path + _DEFAULT_WAL else self.wal.path
+
+    def sentence(self) -> str:
+        data = self.stored.data
+        return f"{self.path} ({'damaged' if data.empty else data.sentence()})"
+
+
+def find_copies(host: Host, traces: Traces, wanted: Wanted, only: Collection[str] = ()) -> list[DataCopy]:
+    """Return the copies of the wanted members, the last written first. Raises ProviderError.
+
+    Args:
+        only: the real paths of the data directories to consider. Empty for all.
+    """
+    wals = [wal for wal in traces.wals.values() if wanted.includes(wal)]
+    pairs = [
+        (path, wal)
+        for wal in wals
+        for path in _data_directories(wal, traces)
+        if (path in only if only else not is_ours(path))
+    ]
+    copies = parallel("copies", lambda pair: _read(host, *pair, wanted), pairs[:MAX_COPIES], limit=3)
+    return sorted(filter(None, copies), key=lambda copy: copy.stored.data.modified, reverse=True)
+
+
+def _data_directories(wal: Wal, traces: Traces) -> list[str]:
+    """Return the directories whose database may belong to a WAL."""
+    if wal.path.endswith(_DEFAULT_WAL):
+        return [wal.path.removesuffix(_DEFAULT_WAL)]
+    if is_ours(wal.path) or is_ours(posixpath.dirname(wal.path)):
+        return []
+
+    with_own_wal = {other.path.removesuffix(_DEFAULT_WAL) for other in traces.wals.values()} - {wal.path}
+    without_wal = [path for path in traces.databases if path not in with_own_wal]
+    named = set(_named_with(wal, traces))
+    return [path for path in without_wal if path in named] or without_wal
+
+
+def _named_with(wal: Wal, traces: Traces) -> Iterator[str]:
+    for launch in traces.launches:
+        settings = traces.settings(launch, posixpath.dirname(launch.path))
+        if traces.real(settings.get("wal-dir", "")) == wal.path:
+            yield traces.real(settings.get("data-dir", ""))
+
+
+def _read(host: Host, path: str, wal: Wal, wanted: Wanted) -> DataCopy | None:
+    files = ShellFiles(path, lambda argv: checked(host.shell.run_privileged(argv), host.name).out, wal.path)
+    try:
+        stored = read_cluster(host.name, files)
+    except DataDamaged:
+        # The member is still this host's node, so that the diagnosis can name the damage.
+        stored = StoredCluster(StoredData(path))
+
+    is_separate = wal.path != path + _DEFAULT_WAL
+    if is_separate and stored.own_member is None:
+        # A database has no ID of its own, and this one does not know the WAL's member.
+        return None
+
+    listed = (member for member in wanted.members if member.id == wal.member_id)
+    member = next(listed, stored.own_member)
+    return DataCopy(path, wal, stored, member) if member is not None else None

@@ -1,0 +1,225 @@
+"""Examines a host on which nothing is known to run a member."""
+
+from __future__ import annotations
+
+import posixpath
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from dataclasses import replace
+from functools import cached_property
+from typing import NamedTuple
+
+from etcdtui.debug_log import suppress
+from etcdtui.errors import ProviderError
+from etcdtui.model.cluster import Member
+from etcdtui.model.state.advertised import is_loopback, parse_ip
+from etcdtui.providers.capabilities import NewNode
+from etcdtui.providers.ssh.host.detect.detection import DetectedService, Found, ServiceManager
+from etcdtui.providers.ssh.host.etcd_host import EtcdHost
+from etcdtui.providers.ssh.host.join.new_host_files import adapt_path
+from etcdtui.providers.ssh.host.join.provisioning import adapted_settings, substitutions
+from etcdtui.providers.ssh.host.settings.addresses import host_addresses
+from etcdtui.providers.ssh.host.tls.neighbors import neighbor_host
+from etcdtui.providers.ssh.naming import addresses_of
+from etcdtui.providers.ssh.stopped.copies import DataCopy, Wanted, find_copies
+from etcdtui.providers.ssh.stopped.drafts import Draft, sibling_draft
+from etcdtui.providers.ssh.stopped.proposal import Surroundings, propose, without_command
+from etcdtui.providers.ssh.stopped.traces import Traces, search
+
+_USUAL_FILES = ("/etc/default/etcd", "/etc/sysconfig/etcd")
+"""These have no suffix by which the search would know them."""
+_FIRST_USER = 1000
+"""Lower user IDs belong to services."""
+
+
+class Result(NamedTuple):
+    service: DetectedService | None = None
+    """None if the host has no member."""
+    unsearched: str = ""
+    """Without a service: the reason why the host may still have one. Untrusted text."""
+
+
+class _Model(NamedTuple):
+    """Another member's host, with its names and addresses replaced by those of the examined host."""
+
+    host: EtcdHost
+    swaps: Mapping[str, str]
+
+    def paths(self) -> Iterator[str]:
+        etcd = self.host.etcd
+        for path in (etcd.data_dir, etcd.wal_dir, etcd.config_file, etcd.log_file, etcd.binary, etcd.cwd):
+            if path.startswith("/") and path != "/":
+                yield from (adapt_path(path, self.swaps), path)
+
+
+def siblings_among(hosts: Collection[EtcdHost]) -> list[EtcdHost]:
+    """Return the hosts whose way to run a member is known, and not just proposed."""
+    return [host for host in hosts if host.etcd.peer_urls and host.etcd.found is None]
+
+
+class Examination:
+    """One search of one host. Methods raise ProviderError, and may ask for the sudo password.
+
+    Args:
+        others: the other hosts of the profile.
+    """
+
+    def __init__(self, host: EtcdHost, others: Collection[EtcdHost], wanted: Wanted) -> None:
+        self._host = host
+        self._wanted = wanted
+        self._siblings = siblings_among(others)
+        self._resolved: dict[str, str] = {}
+
+    def run(self) -> Result:
+        """Search the usual places."""
+        if self._wanted.members:
+            self._wanted = self._wanted._replace(members=list(filter(self.is_here, self._wanted.members)))
+            if not self._wanted.members:
+                return Result()
+
+        traces = self._search()
+        copies = [copy for copy in find_copies(self._host, traces, self._wanted) if self.is_here(copy.member)]
+        if copies:
+            return Result(self._service(self._likeliest(copies), traces))
+        return Result(unsearched=self._gap(traces))
+
+    def of_directory(self, path: str) -> DetectedService | None:
+        """Return the service of the data that the operator has named; None if it is not a wanted member's."""
+        traces = self._search(path)
+        copies = find_copies(self._host, traces, self._wanted)
+        copies += find_copies(self._host, traces, self._wanted, only=[traces.real(path)])
+        chosen = [copy for copy in copies if copy.path == traces.real(path)]
+        if not chosen:
+            return None
+
+        service = self._service(chosen[:1], traces)
+        if service.found is None:
+            return service
+        directories = tuple(dict.fromkeys(copy.path for copy in copies if copy.member == chosen[0].member))
+        return replace(service, found=replace(service.found, directories=directories))
+
+    # -- the search ----------------------------------------------------------------------------------
+
+    def _search(self, *named: str) -> Traces:
+        host = self._host
+        if (self._wanted.members or named) and self._unlock():
+            self._check_still_vacant()
+
+        likely = [*named, *_USUAL_FILES, *(path for model in self._models for path in model.paths())]
+        likely += (path for unit in self._units for path in (unit.data_dir, unit.wal_dir))
+        traces = search(host, likely)
+
+        # On a host without a trace of etcd, a password would reveal nothing.
+        if any("etcd" in error for error in traces.unread) and self._unlock():  # text of find
+            self._check_still_vacant()
+            del self._units
+            return self._search(*named)
+        return traces
+
+    def _unlock(self) -> bool:
+        return not self._host.shell.has_passwordless_root() and self._host.shell.unlock()
+
+    def _check_still_vacant(self) -> None:
+        if self._host.probe(full=True).processes:
+            raise ProviderError(f"{self._host.name}: etcd is running")
+
+    def _gap(self, traces: Traces) -> str:
+        if not self._host.shell.has_passwordless_root():
+            return "other accounts' files can be searched only with root"
+        return traces.incomplete or "".join(traces.unread[:1])
+
+    @cached_property
+    def _units(self) -> list[DetectedService]:
+        host = self._host
+        names = host.probe(full=True).candidates
+        if list(names) == [host.etcd.unit]:
+            return [host.etcd]
+        return [neighbor_host(host, name).etcd for name in names]
+
+    @cached_property
+    def _models(self) -> list[_Model]:
+        return [model for member in self._wanted.members[:1] for model in self._models_for(member)]
+
+    def _models_for(self, member: Member) -> Iterator[_Model]:
+        for sibling in self._siblings[:2]:
+            with suppress(ProviderError):
+                yield _Model(sibling, substitutions(self._host, sibling, member.name, self._node(member)))
+
+    def _node(self, member: Member) -> NewNode:
+        return NewNode(self._host.name, member.peer_urls[0], "".join(member.client_urls[:1]), member.name)
+
+    # -- whose host it is ----------------------------------------------------------------------------
+
+    def is_here(self, member: Member) -> bool:
+        """Return whether the member's peers look for it on this host. A copy elsewhere is only a backup."""
+        host = self._host
+        names = (host.given_name, host.address, host.connection.hop.host.lower())
+        peer_hosts = addresses_of(replace(member, client_urls=()))
+        return bool(peer_hosts) and (
+            member.name == host.name or any(name in names or self._address(name) for name in peer_hosts)
+        )
+
+    def _address(self, name: str) -> str:
+        """Return the IP address of this host that a name stands for; empty if it stands for another host."""
+        if is_loopback(f"//[{name}]" if ":" in name else f"//{name}"):
+            return name
+
+        if name not in self._resolved:
+            addresses = (name,) if parse_ip(name) else self._host.reconfiguration.resolve(name)
+            self._resolved[name] = next((own for own in addresses if own in self._own_addresses), "")
+        return self._resolved[name]
+
+    @cached_property
+    def _own_addresses(self) -> tuple[str, ...]:
+        return host_addresses(self._host)
+
+    # -- the result ----------------------------------------------------------------------------------
+
+    def _likeliest(self, copies: Sequence[DataCopy]) -> Sequence[DataCopy]:
+        """Without a member list, leave out a package's unused etcd, and the experiments of other users."""
+        if self._wanted.members:
+            return copies
+
+        uid = self._host.shell.uid
+        copies = [copy for copy in copies if copy.wal.owner < _FIRST_USER or copy.wal.owner == uid] or copies
+        return [copy for copy in copies if copy.stored.data.has_writes] or copies
+
+    def _service(self, copies: Sequence[DataCopy], traces: Traces) -> DetectedService:
+        copy = copies[0]
+        found = Found(copy.member, copy.wal.cluster_id, tuple(other.path for other in copies))
+
+        paths = {traces.real(posixpath.normpath(unit.data_dir)): unit for unit in self._units}
+        in_use = [paths[other.path] for other in copies if other.path in paths]
+        if len(in_use) == 1:
+            # Somebody has set up that unit for its data, so the other copies are backups.
+            return DetectedService(ServiceManager.SYSTEMD, in_use[0].unit)
+
+        if len(copies) > 1:
+            return _undecided(copies, found)
+
+        if traces.incomplete:
+            found = replace(found, warnings=(f"other copies may exist: {traces.incomplete}",))
+        return propose(self._host, copy, found, self._surroundings(copy, traces))
+
+    def _surroundings(self, copy: DataCopy, traces: Traces) -> Surroundings:
+        addresses = {name: address for name in addresses_of(copy.member) if (address := self._address(name))}
+        settings = [sibling.etcd.settings for sibling in self._siblings]
+        return Surroundings(traces, addresses, list(self._sibling_drafts(copy)), settings)
+
+    def _sibling_drafts(self, copy: DataCopy) -> Iterator[Draft]:
+        for sibling, swaps in self._models or self._models_for(copy.member):
+            if sibling.etcd.has_image or sibling.etcd.server is not None:
+                continue
+
+            with suppress(ProviderError):
+                settings = adapted_settings(self._host, sibling, sibling.etcd.settings, swaps)
+                binary = sibling.etcd.binary.removesuffix(" (deleted)")
+                program = binary and posixpath.join(adapt_path(posixpath.dirname(binary), swaps), "etcd")
+                yield sibling_draft(sibling.name, {**sibling.etcd.settings, **settings}, program, copy)
+
+
+def _undecided(copies: Sequence[DataCopy], found: Found) -> DetectedService:
+    """Return a service without a data directory. Only the operator knows which copy is a backup."""
+    listed = "; ".join(copy.sentence() for copy in copies)
+    service = without_command(copies[0], replace(found, missing=f"its data is in several places: {listed}"))
+    settings = {name: value for name, value in service.settings.items() if not name.endswith("-dir")}
+    return replace(service, settings=settings)

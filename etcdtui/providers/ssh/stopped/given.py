@@ -1,0 +1,140 @@
+"""Takes the data directory or the command that the operator gives for a manually started member."""
+
+from __future__ import annotations
+
+import posixpath
+import shlex
+from collections.abc import Collection, Mapping
+from dataclasses import replace
+
+from etcdtui.errors import OptionNeeded, UsageError
+from etcdtui.model.cluster import ClusterState, EndpointRow, Member
+from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER, parse_flags
+from etcdtui.model.settings.effective import read_settings
+from etcdtui.model.text import sanitize
+from etcdtui.providers.offline.data_dir import stored_ids
+from etcdtui.providers.ssh.host.detect.detection import DetectedService, ServiceManager
+from etcdtui.providers.ssh.host.detect.shell_command import is_server
+from etcdtui.providers.ssh.host.etcd_host import EtcdHost
+from etcdtui.providers.ssh.stopped.copies import Wanted
+from etcdtui.providers.ssh.stopped.examination import Examination
+from etcdtui.suggestions import Option
+
+
+def locate(
+    hosts: Mapping[str, EtcdHost], state: ClusterState, row: EndpointRow, data_dir: str, line: str
+) -> bool:
+    """See `HostAccess.locate`."""
+    member = row.member
+    host = hosts.get(row.node.name) if row.node is not None else None
+    if host is None and member is not None:
+        host = _host_of(member, hosts.values())
+    if host is None:
+        return False
+
+    if member is not None and not (data_dir or line):
+        raise _no_data_found(host, member)
+
+    wanted = Wanted((member,), state.cluster_id) if member and state.cluster_id else Wanted()
+    _use_given(host, hosts.values(), wanted, data_dir, line)
+    return True
+
+
+def _host_of(member: Member, hosts: Collection[EtcdHost]) -> EtcdHost | None:
+    """Return the host at a member's address on which nothing is set up to run it."""
+    for host in hosts:
+        if host.is_vacant and Examination(host, (), Wanted()).is_here(member):
+            return host
+    return None
+
+
+def _no_data_found(host: EtcdHost, member: Member) -> OptionNeeded:
+    reason = f" ({sanitize(host.unsearched, 200)})" if host.unsearched else ""
+    return OptionNeeded(
+        f"{host.name}: no unit, process or data of {sanitize(member.label)} was found{reason}",
+        f"name its data with {Option('data_dir', placeholder='DIR')}; if that is lost, replace the member",
+    )
+
+
+def _use_given(host: EtcdHost, hosts: Collection[EtcdHost], wanted: Wanted, data_dir: str, line: str) -> None:
+    before = host.etcd
+    _require_manual(host)
+    argv = _parse(line) if line else ()
+    settings = read_settings(argv, {}, host.text, before.cwd)
+    path = posixpath.normpath(_directory(host, data_dir, settings.get("data-dir", "") if argv else data_dir))
+
+    if not wanted.members:
+        wanted = _own_member(host)
+    service = Examination(host, [other for other in hosts if other is not host], wanted).of_directory(path)
+    if service is None:
+        whose = f"member {sanitize(wanted.members[0].label)}" if wanted.members else "a member"
+        raise OptionNeeded(
+            f"{host.name}: {sanitize(path)} holds no data of {whose}",
+            f"name its directory with {Option('command' if argv else 'data_dir')}",
+        )
+
+    if service.found is not None:
+        service = replace(service, found=replace(service.found, is_chosen=True))
+    elif argv:
+        raise UsageError(
+            f"{host.name}: {sanitize(service.unit)} runs etcd on this data", "start it without a command"
+        )
+    host.refresh(_with_command(service, argv, settings, before.cwd) if argv else service)
+
+
+def _require_manual(host: EtcdHost) -> None:
+    etcd = host.etcd
+    if host.configured.command:
+        raise UsageError(f"{host.name}: its command is set in the profile", "change it there")
+    if not host.is_vacant and (etcd.manager is not ServiceManager.PROCESS or etcd.contained or etcd.server):
+        raise UsageError(f"{host.name}: its etcd is not started manually, but is a {etcd.manager}")
+    host.require_stopped("started")
+
+
+def _parse(line: str) -> tuple[str, ...]:
+    option = Option("command")
+    try:
+        argv = tuple(shlex.split(line))
+    except ValueError as error:
+        raise UsageError(f"{option}: {error}") from None
+
+    if not (argv and argv[0].startswith("/") and is_server(argv[0])):
+        raise UsageError(f"{option} must begin with the full path of etcd")
+    if FORCE_NEW_CLUSTER in parse_flags(argv):
+        raise UsageError(
+            f"{option}: {FORCE_NEW_CLUSTER} would split the cluster", "recover the quorum instead"
+        )
+    return argv
+
+
+def _directory(host: EtcdHost, named: str, used: str) -> str:
+    if not used.startswith("/"):
+        raise UsageError(f"{host.name}: the full path of the data directory is needed")
+    if named and posixpath.normpath(named) != posixpath.normpath(used):
+        raise UsageError(
+            f"{Option('command')} uses {sanitize(used)}, not {sanitize(named)}", "leave one of them out"
+        )
+    return used
+
+
+def _own_member(host: EtcdHost) -> Wanted:
+    """Without a member list, only the host's earlier data shows which member it has."""
+    found = host.etcd.found
+    if not host.etcd.data_dir:
+        return Wanted()
+    if found is not None:
+        return Wanted((found.member,), found.cluster_id)
+
+    cluster_id, member_id = stored_ids(host.data_dir.data_files())
+    etcd = host.etcd
+    member = Member(
+        member_id, etcd.member_name, etcd.peer_urls or ("http://localhost:2380",), etcd.client_urls
+    )
+    return Wanted((member,), cluster_id) if member_id else Wanted()
+
+
+def _with_command(
+    service: DetectedService, argv: tuple[str, ...], settings: dict[str, str], cwd: str
+) -> DetectedService:
+    found = service.found and replace(service.found, source="", warnings=(), missing="")
+    return replace(service, argv=argv, binary=argv[0], settings=settings, cwd=cwd, found=found)

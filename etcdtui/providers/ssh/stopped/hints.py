@@ -1,0 +1,91 @@
+"""Reads the other members from a node's data or settings, for when no member list can be requested."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+from typing import NamedTuple
+
+from etcdtui.debug_log import suppress
+from etcdtui.errors import ProviderError
+from etcdtui.model.cluster import Member
+from etcdtui.model.settings.effective import split_urls
+from etcdtui.providers.offline.data_dir import ShellFiles
+from etcdtui.providers.offline.members import read_cluster
+from etcdtui.providers.ssh.connection.commands.shell import checked
+from etcdtui.providers.ssh.host.etcd_host import EtcdHost
+from etcdtui.providers.ssh.host.settings.addresses import with_host
+from etcdtui.providers.ssh.naming import addresses_of
+from etcdtui.providers.ssh.peers import MAX_PEERS, is_peer_url
+
+
+class Hint(NamedTuple):
+    """A member list that may be outdated."""
+
+    members: tuple[Member, ...] = ()
+    """Empty if it is unknown. Members from the settings have no ID."""
+    cluster_id: int = 0
+    progress: tuple[int, int] = (0, 0)
+    """The last raft term and index of the data."""
+
+
+def read_hint(host: EtcdHost, *, may_ask: bool) -> Hint:
+    """Return the members in a host's data, or else in its settings.
+
+    Args:
+        may_ask: whether to ask for the sudo password if nothing is known without it.
+    """
+    hint = _from_data(host) or _from_settings(host)
+    shell = host.shell
+    if not hint.members and may_ask and not shell.has_passwordless_root() and shell.unlock():
+        with suppress(ProviderError):
+            host.probe(full=True)
+            return read_hint(host, may_ask=False)
+
+    valid = (
+        member for member in hint.members if member.peer_urls and all(map(is_peer_url, member.peer_urls))
+    )
+    return hint._replace(members=tuple(valid)[:MAX_PEERS])
+
+
+def _from_data(host: EtcdHost) -> Hint | None:
+    etcd = host.etcd
+    if not etcd.data_dir.startswith("/"):
+        return None
+
+    def run(argv: Sequence[str]) -> bytes:
+        return checked(host.shell.run_privileged(argv), host.name).out
+
+    with suppress(ProviderError):
+        stored = read_cluster(host.name, ShellFiles(etcd.data_dir, run, etcd.wal_dir))
+        if stored.members:
+            return Hint(stored.members, stored.data.cluster_id, stored.data.progress)
+    return None
+
+
+def _from_settings(host: EtcdHost) -> Hint:
+    etcd = host.etcd
+    urls: dict[str, tuple[str, ...]] = {}
+    for entry in split_urls(etcd.settings.get("initial-cluster", "")):
+        name, _, url = entry.partition("=")
+        urls[name] = (*urls.get(name, ()), url)
+
+    if len(urls) > 1:
+        return Hint(tuple(_guessed(host, name, peer_urls) for name, peer_urls in urls.items()))
+
+    # kubeadm's first control plane and a hardened member list only themselves, whatever their cluster's size.
+    has_joined = etcd.settings.get("initial-cluster-state") == "existing"
+    uses_discovery = any(name.startswith("discovery") and value for name, value in etcd.settings.items())
+    if not etcd.data_dir or has_joined or uses_discovery or etcd.is_pod or etcd.server:
+        return Hint()
+    return Hint((Member(0, etcd.member_name, etcd.peer_urls or ("http://localhost:2380",)),))
+
+
+def _guessed(host: EtcdHost, name: str, peer_urls: tuple[str, ...]) -> Member:
+    """The other members probably have this one's client port."""
+    member = Member(0, name, peer_urls)
+    with suppress(ValueError):
+        urls = (
+            with_host(url, address) for url in host.etcd.client_urls[:1] for address in addresses_of(member)
+        )
+        return Member(0, name, peer_urls, tuple(urls)[:1])
+    return Member(0, name)

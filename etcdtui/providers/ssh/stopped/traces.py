@@ -1,0 +1,192 @@
+"""Searches a host for etcd's data, and for the logs and files that say how etcd was started.
+
+Any account can write to some of these places, so a trace proves nothing. Shell history is never read.
+"""
+
+from __future__ import annotations
+
+import base64
+import posixpath
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import dataclass, field
+from typing import NamedTuple
+
+from etcdtui.debug_log import suppress
+from etcdtui.etcd.starts import RELEVANT_LINES, read_starts
+from etcdtui.etcd.storage.database import BLOCK, DAMAGED, File
+from etcdtui.etcd.storage.wal import read_ids
+from etcdtui.model.observed.evidence import Start
+from etcdtui.model.settings.arguments import changed_flags, parse_flags
+from etcdtui.model.settings.effective import read_settings
+from etcdtui.model.settings.environment import parse_environment_file, parse_variables
+from etcdtui.providers.script import Script, script, script_file
+from etcdtui.providers.ssh.connection.commands.shell import checked
+from etcdtui.providers.ssh.host.detect.shell_command import is_server, unwrap_command
+from etcdtui.providers.ssh.host.host import Host
+
+TIME_LIMIT = 8
+"""Seconds for the search of the usual places."""
+MAX_FILES = 40
+"""The number of logs and configuration files that one round reads."""
+_ROUNDS = 3
+"""A log names a configuration file, and that file names the data directory."""
+_TIMEOUT = 20.0
+_SEARCH = Script(
+    script_file(__name__, "traces_search.sh"),
+    needs="base64 date head readlink stat tr",
+    optional="find timeout",
+)
+_READ = Script(script_file(__name__, "traces_read.sh"), needs="grep head tail tr")
+_LOGS = (".log", ".out")
+
+
+class Wal(NamedTuple):
+    """A directory with WAL files."""
+
+    path: str
+    owner: int
+    cluster_id: int
+    member_id: int
+
+
+class Launch(NamedTuple):
+    """A way to start etcd, according to one file."""
+
+    path: str
+    argv: tuple[str, ...]
+    env: Mapping[str, str]
+    start: Start | None = None
+    """The run that a log describes. Before 3.5, etcd logs only some of its settings."""
+
+    @property
+    def config_file(self) -> str:
+        return (parse_variables(self.env) | parse_flags(self.argv)).get("config-file", "")
+
+
+@dataclass(slots=True)
+class Traces:
+    wals: dict[str, Wal] = field(default_factory=dict)
+    """By inode, because a bind mount shows the same files twice."""
+    databases: list[str] = field(default_factory=list)
+    """The data directories that have a database."""
+    binaries: list[str] = field(default_factory=list)
+    texts: dict[str, str] = field(default_factory=dict, repr=False)
+    launches: list[Launch] = field(default_factory=list, repr=False)
+    real_paths: dict[str, str] = field(default_factory=dict)
+    unread: list[str] = field(default_factory=list)
+    """The errors of the places that could not be read. Untrusted text."""
+    incomplete: str = ""
+    """The reason why some of the usual places were left out."""
+
+    def real(self, path: str) -> str:
+        return self.real_paths.get(path, path)
+
+    def settings(self, launch: Launch, cwd: str) -> dict[str, str]:
+        """Return the settings that etcd gets if it is started in this directory."""
+        return read_settings(launch.argv, launch.env, lambda path: self.texts.get(path, ""), cwd)
+
+
+def search(host: Host, likely: Iterable[str], *, is_wide: bool = True) -> Traces:
+    """Search these paths, and the usual places if `is_wide`. Never prompts. Raises ProviderError."""
+    traces = Traces()
+    asked: set[str] = set()
+    limit = TIME_LIMIT if is_wide else 0
+
+    for _ in range(_ROUNDS):
+        paths = [path for path in dict.fromkeys(likely) if path.startswith("/") and path not in asked]
+        if not paths and not limit:
+            break
+
+        result = host.shell.run_privileged(script(_SEARCH, str(limit), *paths), timeout=_TIMEOUT)
+        files = parse_listing(checked(result, host.name).text, traces)
+        _read_files(host, files, traces)
+
+        asked.update(paths)
+        likely = list(_leads(traces))
+        limit = 0
+    return traces
+
+
+def parse_listing(text: str, traces: Traces) -> list[str]:
+    """Add the output of the search to `traces`, and return the files that are still to be read."""
+    files = []
+    for line in text.split("\n"):
+        kind, _, rest = line.partition(" ")
+        if kind == "wal":
+            _add_wal(rest, traces)
+        elif kind == "db" and rest not in traces.databases:
+            traces.databases.append(rest)
+        elif kind == "file" and posixpath.basename(rest) == "etcd" and not rest.startswith("/etc/"):
+            traces.binaries.append(rest)
+        elif kind == "file" and rest not in traces.texts:
+            files.append(rest)
+        elif kind == "real":
+            named, _, real = rest.partition("\t")
+            traces.real_paths[named] = real
+        elif kind == "unread":
+            traces.unread.append(rest)
+        elif kind == "incomplete":
+            traces.incomplete = rest
+    return list(dict.fromkeys(files))[:MAX_FILES]
+
+
+def _add_wal(line: str, traces: Traces) -> None:
+    with suppress(TypeError, *DAMAGED):
+        owner, inode, start, path = line.split(" ", 3)
+        if start == "-":
+            traces.unread.append(f"{path} cannot be read")
+            return
+
+        content = base64.b64decode(start).ljust(BLOCK, b"\0")
+        cluster_id, member_id = read_ids(File(lambda parts: [content for _ in parts], path, BLOCK))
+        if member_id and all(wal.path != path for wal in traces.wals.values()):
+            traces.wals.setdefault(inode, Wal(path, int(owner), cluster_id, member_id))
+
+
+def _read_files(host: Host, paths: Sequence[str], traces: Traces) -> None:
+    if not paths:
+        return
+
+    result = host.shell.run_privileged(script(_READ, RELEVANT_LINES, *paths), timeout=_TIMEOUT)
+    texts = dict(zip(paths, checked(result, host.name).text.split("\0"), strict=False))
+    traces.texts |= texts
+    for path, text in texts.items():
+        traces.launches += launches_in(path, traces.texts) if text else ()
+
+
+def launches_in(path: str, texts: Mapping[str, str]) -> Iterator[Launch]:
+    """Yield the starts of etcd that a log, a script, an environment file or a configuration file has."""
+    text = texts[path]
+    if path.endswith(_LOGS):
+        # The newest comes first, but a start that has failed is a poor model.
+        starts = sorted(read_starts(text.splitlines()), key=lambda start: start.ready_at is not None)
+        yield from (_logged(path, start) for start in reversed(starts))
+    elif path.endswith(".sh"):
+        argv, env, is_contained = unwrap_command(("sh", path), {}, lambda name: texts.get(name, ""))
+        if is_server(argv[0]) and not is_contained:
+            yield Launch(path, argv, env)
+    elif variables := parse_environment_file(text):
+        yield Launch(path, ("etcd",), variables)
+    else:
+        yield Launch(path, ("etcd", f"--config-file={path}"), {})
+
+
+def _logged(path: str, start: Start) -> Launch:
+    flags = dict(start.given)
+    if not start.logs_flags:
+        kept = ("name", "-dir", "-file", "cert-auth", "-urls", "quota-backend-bytes")
+        flags = {name: value for name, value in start.logged.items() if value and name.endswith(kept)} | flags
+    return Launch(path, tuple(changed_flags([start.program or "etcd"], flags)), {}, start)
+
+
+def _leads(traces: Traces) -> Iterator[str]:
+    """Yield the paths that the traces point to."""
+    for wal in traces.wals.values():
+        yield posixpath.dirname(wal.path.removesuffix("/member/wal"))
+
+    for launch in traces.launches:
+        cwd = posixpath.dirname(launch.path)
+        settings = traces.settings(launch, cwd)
+        yield from (settings.get(name, "") for name in ("data-dir", "wal-dir"))
+        if launch.config_file:
+            yield posixpath.join(cwd, launch.config_file)
