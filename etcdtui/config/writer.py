@@ -153,6 +153,8 @@ def _with_value(text: str, node: Any, path: Sequence[str], value: Value) -> str:
             return f"{text[: node.start_mark.index]}{{{entry}}}{text[node.end_mark.index :]}"
         first = node.value[0][0].start_mark
         separator = ", " if node.flow_style else "\n" + " " * first.column
+        if isinstance(value, Mapping) and not node.flow_style:
+            entry = separator.join(_lines({name: value}))
         return text[: first.index] + entry + separator + text[first.index :]
     head = text[: key.start_mark.index]
     tail = text[old.end_mark.index :]

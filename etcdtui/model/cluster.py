@@ -352,8 +352,8 @@ class Node:
     """If a start would use a remembered command: the Unix time when it last ran, or 0 if that is unknown."""
     is_stopping: bool = False
     """Whether its service manager is ending etcd, which may respond until its last moment."""
-    unseen_members: int | None = 0
-    """Without a member list: the number of its cluster's voters that have no node. None if it is unknown."""
+    unseen_members: tuple[str, ...] | None = ()
+    """Without a member list: the addresses of its cluster's voters that have no node. None if unknown."""
 
     @property
     def host(self) -> str:

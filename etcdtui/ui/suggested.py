@@ -129,7 +129,7 @@ class Offers(NamedTuple):
     def owner_of(self, option: Option, current: Action | None) -> tuple[Action, Field] | None:
         """Return the action and the field that define an option. The current action goes first."""
         actions = (*([current] if current else ()), *self.actions)
-        for action in (action for action in actions if option.command in ("", action.id)):
+        for action in (action for action in actions if option.command in ("", action.id, action.name)):
             for field in action.fields:
                 if field.name == option.name:
                     return action, field

@@ -9,7 +9,7 @@ import pytest
 
 from etcdtui.config.load import load
 from etcdtui.config.remote import SshProfile
-from etcdtui.config.writer import check_writable, save, with_profile
+from etcdtui.config.writer import check_writable, save, with_profile, with_values
 from etcdtui.errors import ConfigError
 
 NEW = {
@@ -123,3 +123,17 @@ def test_new_file_is_created_and_symlink_is_kept(tmp_path: Path) -> None:
     link.symlink_to(file)
     save(with_profile(link, "more", NEW))
     assert link.is_symlink() and set(load(file).profiles) == {"new", "more"}
+
+
+@pytest.mark.parametrize("more", ["", "    host_settings:\n      10.0.0.1: {port: 2}\n"])
+def test_command_is_saved_for_a_host_whose_name_has_dots(tmp_path, more):
+    file = tmp_path / "config.yaml"
+    file.write_text(f"profiles:\n  prod:\n    kind: ssh # ours\n    hosts: [10.0.0.1]\n{more}")
+    entry = ("host_settings", "10.0.0.1")
+
+    written, _ = with_values(
+        file, "prod", {(*entry, "command"): ["/etcd", "--x=a,b"], (*entry, "command_uid"): 0}
+    )
+    host = written.profile.host_settings["10.0.0.1"]
+    assert (host.command, host.command_uid, host.port) == (("/etcd", "--x=a,b"), 0, 2 if more else None)
+    assert "kind: ssh # ours" in written.after

@@ -13,7 +13,7 @@ from etcdtui.model.findings.rules import Trait, has_trait, ranked
 from etcdtui.model.health import Finding, HealthReport, Remedy
 from etcdtui.model.next_step import Missing, to_regain_member, to_use_nodes
 from etcdtui.model.state.advertised import advertises_loopback, peer_hosts
-from etcdtui.model.state.availability import Absence, Service, presumed_voters
+from etcdtui.model.state.availability import Absence, Service, presumed_voters, unseen_members
 from etcdtui.model.state.events import Severity
 from etcdtui.model.state.membership import predict_promote
 from etcdtui.model.state.quorum import quorum_status, runs, views
@@ -114,13 +114,16 @@ def outage(state: ClusterState, verdict: Verdict) -> Finding:
     # Without a member list, the finding of each silent endpoint is critical itself, and has its repair.
     is_explained = not (state.members_known or state.answers) and any(row.endpoint for row in state.rows)
     needs_others = verdict.rows(Absence.UNREACHABLE) or (step.last_resort and verdict.rows(*_HAVE_DATA))
-    return finding.caused_by("members") if is_explained and not needs_others else finding
+    lacks_hosts = verdict.service is Service.NO_ACCESS and runs_nowhere(state)
+    return finding.caused_by("members") if is_explained and not (needs_others or lacks_hosts) else finding
 
 
 def _cause_of_outage(state: ClusterState, verdict: Verdict) -> str:
     if verdict.service is Service.NO_ACCESS and runs_nowhere(state):
+        if unseen := unseen_members(state):
+            return f"Its files name other members. Add their hosts: {sanitize(', '.join(unseen), 300)}."
         if state.rows:
-            return "Its other members, if it has any, were not found. Name their hosts too."
+            return "Its files do not show whether it has other members. If so, add their hosts."
         return "No stopped member was found either."
     if verdict.service is Service.NO_ACCESS:
         reasons = (state.provider_error, *(row.reading.reason for row in state.rows), "no etcd was found")

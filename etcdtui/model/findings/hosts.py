@@ -100,14 +100,14 @@ def _without_etcd(hosts: Sequence[HostFacts], state: ClusterState) -> Iterator[F
 def _not_found(row: EndpointRow, member: Member, host: HostFacts) -> Finding:
     """The search covers only the usual places, so the start comes first."""
     text = (
-        f"member {sanitize(member.label)} ({member.hex_id}) is down, and {sanitize(host.name)} has no unit, "
-        "static pod or process for it"
+        f"member {sanitize(member.label)} ({member.hex_id}) is down, and nothing on {sanitize(host.name)} is "
+        "set up to run it"
     )
     name = member.label if is_plain_word(member.label) else member.hex_id
     start = Command.action("start", name).with_option("data_dir", "DIR")
     steps = [run("if its data is on the host, run", start)]
     if host.unsearched:
-        cause = f"Its data was not found, but the search was incomplete: {sanitize(host.unsearched, 200)}."
+        cause = f"It may still have its data: {sanitize(host.unsearched, 200)}."
     else:
         cause = "Its data is not in the usual places."
         steps.append(run("if its data is lost, run", Command.action("replace-member", name)))

@@ -109,15 +109,20 @@ def _is_quorum_lost(state: ClusterState) -> bool:
     return not state.answers and _costs_quorum(state, _cannot_answer) and not has_unseen_quorum(state)
 
 
+def unseen_members(state: ClusterState) -> tuple[str, ...]:
+    """Return the addresses of the voters that the nodes' files name, and that have no node."""
+    return max((node.unseen_members or () for node in state.nodes), key=len, default=())
+
+
 def has_unseen_quorum(state: ClusterState) -> bool:
     """Return whether members without a node could form a quorum, for all that is known without their list."""
-    counts = [node.unseen_members for node in state.nodes]
-    if state.members_known or not any(count != 0 for count in counts):
+    if state.members_known:
         return False
-    if None in counts:
+    if any(node.unseen_members is None for node in state.nodes):
         return True
+    if not (unseen := len(unseen_members(state))):
+        return False
 
-    unseen = max(filter(None, counts))
     voters = presumed_voters(state)
     return unseen + sum(not _cannot_answer(row) for row in voters) >= quorum_of(unseen + len(voters))
 

@@ -78,7 +78,7 @@ def _nothing_runs(state: ClusterState, service: Service) -> str:
     stopped = f"etcd is not running on {name_list(node.name for node in state.nodes)}"
     if service is Service.NO_QUORUM:
         return f"All requests fail: {stopped}."
-    return f"The quorum is unknown: {stopped}, and no other member was found."
+    return f"The quorum is unknown: {stopped}, and no other host is known."
 
 
 def client_impact(state: ClusterState, findings: Sequence[Finding]) -> ClientImpact:

@@ -124,8 +124,13 @@ class HostAccess(Protocol):
     def proposal(self, node: str) -> Proposal | None:
         """Return None if a node's command is known, or cannot be proposed. Does not contact the host."""
 
+    def found_directories(self, node: str) -> tuple[str, ...]:
+        """Return the data directories among which the operator has to choose. Does not contact the host."""
+
     def locate(self, state: ClusterState, row: EndpointRow, data_dir: str, command: str) -> bool:
-        """Use this data or command for a row's next start. False if its host is unknown. Changes no host.
+        """Use this data or command for a row's next start, or search again if it has no command yet.
+
+        Returns whether its node has changed. Nothing on the host does.
 
         Raises UsageError or ProviderError; OptionNeeded if the member's data is not there, or is not named.
         """

@@ -33,6 +33,8 @@ class Search(Enum):
     DONE = auto()
     RUNNING = auto()
     """The nodes have to be listed again."""
+    ASKING = auto()
+    """Like `RUNNING`, but a prompt is open, so that no timeout applies."""
     IF_SILENT = auto()
     """It would begin if no endpoint listed the members."""
 

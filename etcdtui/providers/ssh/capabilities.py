@@ -418,7 +418,15 @@ class SshHostAccess(_Part):
 
         return proposal_of(host, self._provider.profile)
 
+    def found_directories(self, node: str) -> tuple[str, ...]:
+        found = self._host(node).etcd.found
+        return found.directories if found is not None and len(found.directories) > 1 else ()
+
     def locate(self, state: ClusterState, row: EndpointRow, data_dir: str, command: str) -> bool:
+        if row.node is not None and not (data_dir or command):
+            etcd = self._host(row.node.name).etcd
+            if etcd.argv and not (etcd.found and etcd.found.is_chosen):
+                return False
         from etcdtui.providers.ssh.stopped.given import locate
 
         return locate(self.hosts(), state, row, data_dir, command)

@@ -402,7 +402,8 @@ class SshProvider(Provider, LoggedIn):
 
     def search(self, polled: Polled) -> Search:
         # A `bootstrap` section says how each member runs.
-        return self.stopped.search(polled) if self.profile.bootstrap is None else Search.DONE
+        search = self.stopped.search(polled) if self.profile.bootstrap is None else Search.DONE
+        return Search.ASKING if search is Search.RUNNING and self._secrets.open else search
 
     def nodes(self) -> tuple[Node, ...]:
         return self.nodes_since(time.monotonic())

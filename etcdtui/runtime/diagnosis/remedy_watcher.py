@@ -6,6 +6,7 @@ import time
 from collections.abc import Callable, Hashable, Iterator
 from typing import TYPE_CHECKING
 
+from etcdtui.errors import OptionNeeded
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.findings import findings as polled_findings
 from etcdtui.model.health import Remedy
@@ -61,7 +62,8 @@ class RemedyWatcher:
             for candidates in _candidates(state):
                 planner.first_possible(candidates, reasons)
 
-        refused = {remedy.key for remedy in reasons}
+        # The console asks for a missing option.
+        refused = {remedy.key for remedy, error in reasons.items() if not isinstance(error, OptionNeeded)}
         if refused != state.refused_remedies or state is not self._state:
             self._publish(frozenset(refused))
 

@@ -27,6 +27,8 @@ def mark_pending(poller: PollerState, state: ClusterState, not_before: float) ->
     known = poller.known
     now = state.taken_at
     discovery_since = min(poller.pending.discovery_since, now) if work else math.inf
+    if known.search is Search.ASKING:
+        discovery_since = now
     election_since = math.inf if voters_agree(state) else min(poller.pending.election_since, now)
     limit = FOLLOW_TIMEOUT if quorum_status(state).has_quorum else ELECTION_TIMEOUT
     is_electing = 0 <= now - election_since < limit
@@ -65,7 +67,8 @@ def _unfinished(state: ClusterState, poller: PollerState, not_before: float) -> 
     began = {source: reads.started_at for source, reads in poller.reads.items()}
     if Topic.NODES in began and (_are_nodes_late(state, known) or _may_lack_nodes(known)):
         work["the list of nodes"] = Topic.NODES
-    if known.search is Search.RUNNING or (known.search is Search.IF_SILENT and lacks_member_list(known)):
+    is_due = known.search is Search.IF_SILENT and lacks_member_list(known)
+    if is_due or known.search in (Search.RUNNING, Search.ASKING):
         work["the search for stopped members"] = Topic.NODES
     if not state.provider_error:
         work |= {f"the probe of {sanitize(node.name)}": Topic.NODES for node in state.nodes if node.pending}

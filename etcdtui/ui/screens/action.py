@@ -82,6 +82,7 @@ class Form(Panel[dict[str, str]]):
         lines = [(Span(sanitize(problem), "bad"),)] if problem else []
         super().__init__(sanitize(title), "Enter: review · Tab: next field · Esc: cancel", lines)
         self._prompts = tuple(prompts)
+        self._problem = problem
 
     def extra(self) -> ComposeResult:
         """Return one line per field."""
@@ -114,7 +115,12 @@ class Form(Panel[dict[str, str]]):
     def on_mount(self) -> None:
         for field in self.query(Input):
             field.cursor_blink = False
-        self.query_one("#field-0").focus()
+        # An empty choice is the question for which the form has opened.
+        is_asked = (
+            bool(self._problem and prompt.choices and not prompt.proposal) for prompt in self._prompts
+        )
+        first = next((index for index, asked in enumerate(is_asked) if asked), 0)
+        self.query_one(f"#field-{first}").focus()
 
     def on_descendant_focus(self) -> None:
         """Show the help of the focused field."""

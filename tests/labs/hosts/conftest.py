@@ -16,6 +16,7 @@ DISCOVERING = {
     "test_attacks",
     "test_backups",
     "test_examples",
+    "test_first_look",
     "test_large_store",
     "test_outages",
     "test_purge",

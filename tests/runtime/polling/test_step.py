@@ -10,6 +10,7 @@ import pytest
 
 from etcdtui.errors import DeadlineExceeded, ProviderError, Unreachable
 from etcdtui.model.cluster import Alarm, ClusterState, EndpointStatus, Member, Node, RunState, State
+from etcdtui.providers.parts.reading import Search
 from etcdtui.runtime.polling.state import (
     NEVER,
     AlarmList,
@@ -183,6 +184,32 @@ def test_late_answer_of_a_dropped_endpoint_does_not_replace_a_newer_one(world):
     while world.queue:
         world.advance(world.now + 1)
         assert world.view().find("n3").state is State.DOWN
+
+
+@pytest.mark.parametrize(
+    ("search", "is_silent", "after_a_minute"),
+    [
+        (Search.DONE, True, "settled"),
+        (Search.IF_SILENT, False, "settled"),
+        (Search.IF_SILENT, True, "timed out"),
+        (Search.RUNNING, False, "timed out"),
+        (Search.ASKING, False, "pending"),
+    ],
+)
+def test_state_waits_for_the_search_and_without_a_limit_for_its_prompt(search, is_silent, after_a_minute):
+    class Searching(Simulation):
+        def read(self, source):
+            if source is Topic.NODES:
+                return NodeList((), self.state.known.members, search)
+            return Unreachable("refused") if is_silent else super().read(source)
+
+    world = Searching()
+    for _ in range(6):
+        world.run(10)
+        cluster = world.view()
+    assert (
+        "pending" if cluster.pending else "timed out" if cluster.timed_out else "settled"
+    ) == after_a_minute
 
 
 def test_source_that_hangs_becomes_unknown_and_is_not_read_twice(world):

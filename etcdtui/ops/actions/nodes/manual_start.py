@@ -24,6 +24,11 @@ def _proposed_line(request: Request) -> str:
     return shlex.join(proposal.argv) if proposal is not None else ""
 
 
+def _found_directories(request: Request) -> tuple[str, ...]:
+    node = request.row.node if request.row is not None else None
+    return _hosts(request.provider).found_directories(node.name) if node is not None else ()
+
+
 class StartOptions(Options):
     command = option(
         "Command",
@@ -39,6 +44,7 @@ class StartOptions(Options):
         Kind.TEXT,
         "its full path on the host; not needed with a command",
         offered=has_hosts,
+        choices=_found_directories,
         flag_help="for a manually started member: its data directory, if none or several were found",
     )
     save_command = option(
@@ -63,8 +69,7 @@ def locate(request: Request) -> bool:
         return False
 
     is_given = bool(options.command or options.data_dir)
-    is_missing = has_hosts(request.provider) and row.node is None and not row.reading.answered
-    if not (is_given or is_missing):
+    if not is_given and (row.reading.answered or not is_manual(request.provider, row)):
         return False
     return _hosts(request.provider).locate(request.state, row, options.data_dir, options.command)
 

@@ -17,8 +17,10 @@ from etcdtui.ops.engine.answers import Answer, refuse
 from etcdtui.ops.engine.node_data import stored_data
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.shared.copies.logs import has_same_log
+from etcdtui.ops.shared.nodes.proposed import proposals
 from etcdtui.providers.offline.data_dir import StoredData
 from etcdtui.providers.parts.hosts import LaterRuns
+from etcdtui.suggestions import Option
 from etcdtui.tasks import parallel
 
 _ADVICE = "set its last `command` in the profile, or run that by hand and let etcdtui see it"
@@ -63,17 +65,21 @@ def _unsearched(node: Node, why: Unknown) -> Answer | Unknown:
 
 
 def _contradictions(facts: Facts, node: Node, found: LaterRuns) -> Iterator[Answer | Unknown]:
+    command, advice = "remembered command", _ADVICE
+    if proposals(facts.provider, facts.steps).get(node.name):
+        command, advice = "command", f"correct it with {Option('command', command='start')}"
+
     own = stored_data(facts.provider, node.name) if found.other_data else StoredData(node.data_dir)
     if isinstance(own, Unknown):
         yield _unsearched(node, own)
     elif newer := [other for other in found.other_data if _is_newer(other, own, node)]:
-        text = f"{node.name} has newer data in {newer[0].path} than its remembered command uses ({own.path})"
-        yield refuse(f"{text}: {_ADVICE}", loses_data=True)
+        text = f"{node.name} has newer data in {newer[0].path} than its {command} uses ({own.path})"
+        yield refuse(f"{text}: {advice}", loses_data=True)
         return
 
     if found.changed_settings:
-        text = f"{node.name} last ran with {found.changed_settings[0]}, unlike its remembered command"
-        yield refuse(f"{text}: {_ADVICE}", overridable=True)
+        text = f"{node.name} last ran with {found.changed_settings[0]}, unlike its {command}"
+        yield refuse(f"{text}: {advice}", overridable=True)
 
 
 def _is_newer(other: StoredData, own: StoredData, node: Node) -> bool:

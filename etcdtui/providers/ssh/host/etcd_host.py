@@ -89,7 +89,7 @@ class EtcdHost(Host):
     ) -> None:
         super().__init__(name, connection, shell, configured, address, hints, container)
         self.records = HostRecords(self, lambda: self.files)
-        self.unsearched = ""
+        self.unsearched = "the host was not searched"
         """The reason why the search for a stopped member may have missed one. Untrusted text."""
         self._trouble = ("", 0.0)
         self._failure = ("", "")

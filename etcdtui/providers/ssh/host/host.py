@@ -393,6 +393,12 @@ class Host:
         self.forget(detected)
         return self.probe(full=True)
 
+    def take_found(self, detected: DetectedService) -> None:
+        """Use the result of a search. The host was never free, so it may still be named after its member."""
+        self.refresh(detected)
+        with self._cv:
+            self._keeps_name = bool(self.address or self.container) or self._name != self.given_name
+
     def text(self, path: str) -> str:
         """Return a file's text, or an empty string if it does not exist. May prompt for the sudo password.
 
@@ -746,11 +752,28 @@ class _Detector:
             detected = self._stopped_process(probe, detected)
         elif self._runs(probe) and not configured:
             self._host.last_process.note(detected, probe.machine_id, probe.pids)
+        if detected.found is not None and not detected.found.is_chosen:
+            probe, detected = self._unless_set_up(probe, detected, timeout)
         if detected.manifest not in ("", self.configured.manifest or MANIFEST, self.etcd.manifest):
             # The manifest is not at the path that was probed, so probe again.
             probe = self._run_probe(detected, timeout, full=True)
         self.etcd = DetectedService() if self._was_decommissioned(probe, detected) else detected
         return probe
+
+    def _unless_set_up(
+        self, probe: ProbeResult, found: DetectedService, timeout: float
+    ) -> tuple[ProbeResult, DetectedService]:
+        """Give up a found member once its data has moved, or once a unit has its settings again."""
+        if probe.data != "absent" and not probe.candidates:
+            return probe, found
+
+        unit_probe, detected = probe, detect.detect(probe, self.configured, DetectedService(), self._read)
+        if detected.manager is ServiceManager.SYSTEMD:
+            unit_probe = self._run_probe(detected, timeout, full=True)
+            detected = detect.with_unit(detected, unit_probe, self._read)
+
+        is_set_up = not set(detected.peer_urls).isdisjoint(found.peer_urls)
+        return (unit_probe, detected) if is_set_up or probe.data == "absent" else (probe, found)
 
     def _will_need_saved_command(self) -> bool:
         """Return whether only its saved command describes etcd, as of the last probe."""

@@ -61,10 +61,10 @@ class StoppedMembers:
         if self._finder is not None:
             self._finder.forget_failures()
 
-    def unseen_members(self) -> int | None:
+    def unseen_members(self) -> tuple[str, ...] | None:
         """See `Node.unseen_members`."""
         if self._has_member_list:
-            return 0
+            return ()
         return self._finder.others.unseen_members() if self._finder is not None else None
 
     def _may_have_work(self, polled: Polled) -> bool:

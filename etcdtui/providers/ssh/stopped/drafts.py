@@ -90,9 +90,8 @@ def _from_launch(
     launch: Launch, settings: Mapping[str, str], cwd: str, copy: DataCopy, addresses: Mapping[str, str]
 ) -> Draft:
     start = launch.start
-    is_complete = start is None or start.logs_flags
     flags = _as_flags(settings, cwd)
-    if not is_complete:
+    if not launch.is_complete:
         flags = _required(copy, addresses) | flags
 
     config_file = launch.config_file and posixpath.join(cwd, launch.config_file)
@@ -103,15 +102,15 @@ def _from_launch(
         program=_absolute(program, cwd) if "/" in program else "",
         files=tuple(filter(None, (launch.path, config_file))),
         config_file=config_file,
-        is_complete=is_complete,
+        is_complete=launch.is_complete,
         has_served=start is not None and start.logs_flags and start.ready_at is not None,
     )
 
 
-def sibling_draft(name: str, settings: Mapping[str, str], program: str, copy: DataCopy) -> Draft:
+def sibling_draft(name: str, settings: Mapping[str, str], program: str, cwd: str, copy: DataCopy) -> Draft:
     """Return the draft from another member's settings, which are already adapted to this host."""
     shared = {key: value for key, value in settings.items() if key not in ("wal-dir", "log-outputs")}
-    return Draft(f"the command of {name}", _as_flags(shared, "/") | _identity(copy), program)
+    return Draft(f"the command of {name}", _as_flags(shared, cwd or "/") | _identity(copy), program)
 
 
 def default_draft(copy: DataCopy, addresses: Mapping[str, str]) -> Draft:
@@ -212,6 +211,9 @@ def _tls_problem(draft: Draft, side: str, urls: Sequence[str], siblings: Sequenc
     has_files = settings.get(f"{prefix}cert-file") and settings.get(f"{prefix}key-file")
     if not has_files and settings.get(f"{prefix}auto-tls", "").lower() not in _TRUE:
         return f"it serves its {side}s with TLS, and its certificate and key are unknown"
+
+    if not draft.is_complete and f"{prefix}client-cert-auth" not in settings:
+        return f"whether it requires {side} certificates is unknown"
 
     is_usual = siblings and all(_checks_certificates(other, prefix) for other in siblings)
     if is_usual and not draft.has_served and not _checks_certificates(settings, prefix):

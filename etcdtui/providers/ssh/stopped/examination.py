@@ -196,9 +196,16 @@ class Examination:
         if len(copies) > 1:
             return _undecided(copies, found)
 
-        if traces.incomplete:
-            found = replace(found, warnings=(f"other copies may exist: {traces.incomplete}",))
+        found = replace(found, warnings=tuple(self._warnings(traces)))
         return propose(self._host, copy, found, self._surroundings(copy, traces))
+
+    def _warnings(self, traces: Traces) -> Iterator[str]:
+        if traces.incomplete:
+            yield f"other copies of its data may exist: {traces.incomplete}"
+        for sibling in self._siblings:
+            if unit := sibling.etcd.unit:
+                yield f"unlike {unit} on {sibling.name}, this process will not return after a crash or reboot"
+                return
 
     def _surroundings(self, copy: DataCopy, traces: Traces) -> Surroundings:
         addresses = {name: address for name in addresses_of(copy.member) if (address := self._address(name))}
@@ -212,9 +219,12 @@ class Examination:
 
             with suppress(ProviderError):
                 settings = adapted_settings(self._host, sibling, sibling.etcd.settings, swaps)
-                binary = sibling.etcd.binary.removesuffix(" (deleted)")
-                program = binary and posixpath.join(adapt_path(posixpath.dirname(binary), swaps), "etcd")
-                yield sibling_draft(sibling.name, {**sibling.etcd.settings, **settings}, program, copy)
+                # Without root, the binary of another account's process is hidden.
+                binary = sibling.etcd.binary or "".join(sibling.etcd.argv[:1])
+                folder = adapt_path(posixpath.dirname(binary), swaps)
+                program = posixpath.join(folder, "etcd") if folder.startswith("/") else ""
+                cwd = adapt_path(sibling.etcd.cwd, swaps)
+                yield sibling_draft(sibling.name, {**sibling.etcd.settings, **settings}, program, cwd, copy)
 
 
 def _undecided(copies: Sequence[DataCopy], found: Found) -> DetectedService:

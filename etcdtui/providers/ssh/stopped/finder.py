@@ -60,7 +60,7 @@ class Finder:
             service, host.unsearched = Examination(host, others, wanted).run()
             is_unchanged = host.is_vacant or (before.found is not None and host.etcd.found is before.found)
             if service is not None and is_unchanged and (service.found or service.unit != before.unit):
-                host.refresh(service)
+                host.take_found(service)
         except (ProviderError, OutcomeUnknown) as error:
             host.unsearched = error.message
             return
@@ -115,9 +115,7 @@ class Finder:
         return self._searches(hosts, Wanted(wanted, cluster_id)) if wanted and cluster_id else []
 
     def _searches(self, hosts: Sequence[EtcdHost], wanted: Wanted) -> list[Job]:
-        # A host that has the others' unit is meant to use it, even if its settings are lost.
-        units = {host.etcd.unit for host in hosts if host.etcd.unit and host.etcd.peer_urls}
-        vacant = [host for host in hosts if host.is_vacant and host.etcd.unit not in units]
+        vacant = [host for host in hosts if host.is_vacant]
         return [partial(self.examine, host, wanted) for host in vacant if self._is_new(host, wanted)]
 
     def _is_new(self, host: EtcdHost, wanted: Wanted) -> bool:

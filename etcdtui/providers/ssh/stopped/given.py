@@ -32,12 +32,25 @@ def locate(
     if host is None:
         return False
 
-    if member is not None and not (data_dir or line):
-        raise _no_data_found(host, member)
-
     wanted = Wanted((member,), state.cluster_id) if member and state.cluster_id else Wanted()
-    _use_given(host, hosts.values(), wanted, data_dir, line)
-    return True
+    others = [other for other in hosts.values() if other is not host]
+    if data_dir or line:
+        _use_given(host, others, wanted, data_dir, line)
+        return True
+
+    if host.etcd.found is not None and host.etcd.found.is_chosen:
+        # The choice was for a review that has been cancelled.
+        host.refresh()
+        if host.etcd.argv and not host.is_vacant:
+            return True
+
+    # The operator may have supplied what the last search lacked, such as a mount or a file's owner.
+    service, host.unsearched = Examination(host, others, wanted).run()
+    if service is not None:
+        host.refresh(service)
+    elif member is not None and row.node is None:
+        raise _no_data_found(host, member)
+    return service is not None
 
 
 def _host_of(member: Member, hosts: Collection[EtcdHost]) -> EtcdHost | None:
@@ -56,7 +69,9 @@ def _no_data_found(host: EtcdHost, member: Member) -> OptionNeeded:
     )
 
 
-def _use_given(host: EtcdHost, hosts: Collection[EtcdHost], wanted: Wanted, data_dir: str, line: str) -> None:
+def _use_given(
+    host: EtcdHost, others: Collection[EtcdHost], wanted: Wanted, data_dir: str, line: str
+) -> None:
     before = host.etcd
     _require_manual(host)
     argv = _parse(line) if line else ()
@@ -65,7 +80,7 @@ def _use_given(host: EtcdHost, hosts: Collection[EtcdHost], wanted: Wanted, data
 
     if not wanted.members:
         wanted = _own_member(host)
-    service = Examination(host, [other for other in hosts if other is not host], wanted).of_directory(path)
+    service = Examination(host, others, wanted).of_directory(path)
     if service is None:
         whose = f"member {sanitize(wanted.members[0].label)}" if wanted.members else "a member"
         raise OptionNeeded(

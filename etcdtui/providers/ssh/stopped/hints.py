@@ -75,9 +75,9 @@ def _from_settings(host: EtcdHost) -> Hint:
     # kubeadm's first control plane and a hardened member list only themselves, whatever their cluster's size.
     has_joined = etcd.settings.get("initial-cluster-state") == "existing"
     uses_discovery = any(name.startswith("discovery") and value for name, value in etcd.settings.items())
-    if not etcd.data_dir or has_joined or uses_discovery or etcd.is_pod or etcd.server:
+    if not etcd.peer_urls or has_joined or uses_discovery or etcd.is_pod or etcd.server:
         return Hint()
-    return Hint((Member(0, etcd.member_name, etcd.peer_urls or ("http://localhost:2380",)),))
+    return Hint((Member(0, etcd.member_name, etcd.peer_urls),))
 
 
 def _guessed(host: EtcdHost, name: str, peer_urls: tuple[str, ...]) -> Member:

@@ -16,6 +16,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.providers.ssh.connection.hop import CONNECT_TIMEOUT, HostId
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.inventory import Inventory
+from etcdtui.providers.ssh.naming import addresses_of
 from etcdtui.providers.ssh.stopped.hints import Hint, read_hint
 from etcdtui.tasks import parallel
 
@@ -43,15 +44,22 @@ class OtherHosts:
     def forget_failures(self) -> None:
         self._hints = {host: hint for host, hint in list(self._hints.items()) if hint.members}
 
-    def unseen_members(self) -> int | None:
+    def unseen_members(self) -> tuple[str, ...] | None:
         """Return `Node.unseen_members`, while there is no member list."""
         hosts = self._inventory.confirmed()
         if members := self.newest.members:
-            voters = sum(not member.is_learner for member in members)
-            return max(0, voters - sum(not host.available for host in hosts))
+            nodes = [host for host in hosts if not host.available]
+            placed = {url for host in nodes for url in host.etcd.peer_urls}
+            unseen = [
+                member for member in members if placed.isdisjoint(member.peer_urls) and not member.is_learner
+            ]
+            # A node whose settings are unknown probably has one of them.
+            if len(unseen) <= sum(not host.etcd.peer_urls for host in nodes):
+                return ()
+            return tuple(addresses_of(member)[0] for member in unseen)
 
         # An operator who lists hosts has listed all of them, unless a node's files show otherwise.
-        return 0 if self._hints and len(hosts) > 1 else None
+        return () if self._hints and len(hosts) > 1 else None
 
     def next_jobs(self, hosts: Sequence[EtcdHost]) -> list[Callable[[], None]]:
         """Return the work that is left: to read the files of these hosts, and to follow what they say."""

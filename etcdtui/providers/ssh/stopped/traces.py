@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import base64
 import posixpath
+import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple
@@ -38,6 +39,7 @@ _SEARCH = Script(
 )
 _READ = Script(script_file(__name__, "traces_read.sh"), needs="grep head tail tr")
 _LOGS = (".log", ".out")
+_COMPUTES = re.compile(r"[$`]|(^|;)\s*(\.|source)\s", re.MULTILINE)
 
 
 class Wal(NamedTuple):
@@ -56,7 +58,9 @@ class Launch(NamedTuple):
     argv: tuple[str, ...]
     env: Mapping[str, str]
     start: Start | None = None
-    """The run that a log describes. Before 3.5, etcd logs only some of its settings."""
+    """The run that a log describes."""
+    is_complete: bool = True
+    """Before 3.5, etcd logs only some of its settings. A script may compute some."""
 
     @property
     def config_file(self) -> str:
@@ -151,20 +155,19 @@ def _read_files(host: Host, paths: Sequence[str], traces: Traces) -> None:
     texts = dict(zip(paths, checked(result, host.name).text.split("\0"), strict=False))
     traces.texts |= texts
     for path, text in texts.items():
-        traces.launches += launches_in(path, traces.texts) if text else ()
+        traces.launches += launches_in(path, text) if text else ()
 
 
-def launches_in(path: str, texts: Mapping[str, str]) -> Iterator[Launch]:
+def launches_in(path: str, text: str) -> Iterator[Launch]:
     """Yield the starts of etcd that a log, a script, an environment file or a configuration file has."""
-    text = texts[path]
     if path.endswith(_LOGS):
         # The newest comes first, but a start that has failed is a poor model.
         starts = sorted(read_starts(text.splitlines()), key=lambda start: start.ready_at is not None)
         yield from (_logged(path, start) for start in reversed(starts))
     elif path.endswith(".sh"):
-        argv, env, is_contained = unwrap_command(("sh", path), {}, lambda name: texts.get(name, ""))
+        argv, env, is_contained = unwrap_command(("sh", "-c", text), {}, lambda _: "")
         if is_server(argv[0]) and not is_contained:
-            yield Launch(path, argv, env)
+            yield Launch(path, argv, env, is_complete=not _COMPUTES.search(text))
     elif variables := parse_environment_file(text):
         yield Launch(path, ("etcd",), variables)
     else:
@@ -176,7 +179,7 @@ def _logged(path: str, start: Start) -> Launch:
     if not start.logs_flags:
         kept = ("name", "-dir", "-file", "cert-auth", "-urls", "quota-backend-bytes")
         flags = {name: value for name, value in start.logged.items() if value and name.endswith(kept)} | flags
-    return Launch(path, tuple(changed_flags([start.program or "etcd"], flags)), {}, start)
+    return Launch(path, tuple(changed_flags([start.program or "etcd"], flags)), {}, start, start.logs_flags)
 
 
 def _leads(traces: Traces) -> Iterator[str]:

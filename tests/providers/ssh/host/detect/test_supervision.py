@@ -358,6 +358,16 @@ def test_stopped_unit_data_dir_is_based_on_its_working_directory(folder: str, da
     assert with_unit(DetectedService(unit="kv.service"), parse_probe(text), lambda _: "").data_dir == data
 
 
+@pytest.mark.parametrize("directory", ["WorkingDirectory=/opt/kv", "WorkingDirectory=~\nunit home=/opt/kv"])
+def test_stopped_unit_reads_a_relative_configuration_file_in_its_working_directory(directory: str) -> None:
+    text = f"{STOPPED}unit {directory}\nunit Environment=MORE=--config-file=conf.yml\n"
+    files = {"/opt/kv/conf.yml": "name: a\n"}
+    detected = with_unit(
+        DetectedService(unit="kv.service"), parse_probe(text), lambda path: files.get(path, "")
+    )
+    assert (detected.config_file, detected.data_dir) == ("/opt/kv/conf.yml", "/opt/kv/a.etcd")
+
+
 def test_environment_files_can_be_glob_patterns() -> None:
     """Matching files are read in order, and the pattern itself is not treated as a file."""
     files = {"/etc/kv/1.env": "ETCD_NAME=a\nMORE='--x=b --y'\n", "/etc/kv/2.env": "ETCD_NAME=b\n"}

@@ -1,0 +1,304 @@
+"""etcdtui first sees a cluster after a member has stopped. The members were started by hand in /tmp/etcd."""
+
+import contextlib
+import json
+import shutil
+from concurrent.futures import ThreadPoolExecutor
+
+import pytest
+import yaml
+
+from etcdtui.errors import OptionNeeded
+from etcdtui.exit_codes import FAILED, NO_QUORUM, REFUSED
+from tests.cli.command import Cli
+from tests.labs.hosts.bare import inner
+from tests.labs.hosts.clusters import LabCluster
+from tests.labs.hosts.opened import Answers, opened
+from tests.labs.hosts.variants import Variant, varied
+from tests.support.authority import Authority
+from tests.support.tmux import Console
+from tests.support.tools import etcd
+from tests.support.waiting import wait_until
+
+pytestmark = pytest.mark.timeout(300)
+
+FOLDER = "/tmp/etcd"
+CLIENT_TLS = f"--cacert={FOLDER}/ca.crt --cert={FOLDER}/member.crt --key={FOLDER}/member.key"
+_REMOVE = f"""
+rm -rf {FOLDER} /srv/copy* /tmp/planted* /root/.local /etc/systemd/system/kv*.service /opt/kv
+systemctl daemon-reload
+"""
+
+
+class ByHand:
+    """Runs etcd as `op`, with relative paths, and without a log."""
+
+    def __init__(self, lab):
+        self.lab = lab
+        self.scheme = "http"
+        self.authority = Authority("etcd-ca")
+
+    def clear(self):
+        def clear(machine):
+            LabCluster.clear(machine)
+            machine.run("sh", "-c", _REMOVE)
+
+        with ThreadPoolExecutor() as pool:
+            list(pool.map(clear, (*self.lab.nodes, self.lab.spare)))
+
+    def up(self, *, tls=False):
+        self.scheme = "https" if tls else "http"
+        for machine in self.lab.nodes:
+            machine.run("mkdir", FOLDER)
+            for tool in ("etcd", "etcdctl"):
+                shutil.copy(etcd("", tool), f"/proc/{machine.init()}/root{FOLDER}/{tool}")
+            certificate, key = self.authority.issue(names=(inner(machine),))
+            for name, text in (
+                ("ca.crt", self.authority.pem),
+                ("member.crt", certificate),
+                ("member.key", key),
+            ):
+                machine.run("sh", "-c", f"cat > {FOLDER}/{name}", stdin=text.decode())
+            machine.run("chown", "-R", "op:", FOLDER)
+
+        self.start("n1", "n2", "n3")
+        self.until_ctl("n1", "put", "/kept", "yes")
+        self.assert_whole()
+        # A new cluster needs a few seconds to store its version, by which a binary is chosen.
+        for machine in self.lab.nodes:
+            grep = ("grep", "-ac", r"clusterVersion3\.[1-9]", f"{FOLDER}/{machine.name}.etcd/member/snap/db")
+            wait_until(
+                lambda m=machine, grep=grep: m.run(*grep, check=False).strip() != "0", "a version", 30, 0.2
+            )
+
+    def flags(self, name, members=("n1", "n2", "n3"), token="shop"):
+        url = f"{self.scheme}://{inner(self.lab[name])}"
+        peers = ",".join(f"{other}={self.scheme}://{inner(self.lab[other])}:2380" for other in members)
+        flags = [
+            f"--name {name} --data-dir {name}.etcd --quota-backend-bytes 4000000000",
+            f"--listen-client-urls {url}:2379 --advertise-client-urls {url}:2379",
+            f"--listen-peer-urls {url}:2380 --initial-advertise-peer-urls {url}:2380",
+            f"--initial-cluster {peers} --initial-cluster-token {token}",
+        ]
+        for side in ("", "peer-") if self.scheme == "https" else ():
+            flags.append(f"--{side}cert-file {FOLDER}/member.crt --{side}key-file {FOLDER}/member.key")
+            flags.append(f"--{side}trusted-ca-file {FOLDER}/ca.crt --{side}client-cert-auth")
+        return " ".join(flags)
+
+    def start(self, *names, **cluster):
+        for name in names:
+            line = f"cd {FOLDER}; setsid ./etcd {self.flags(name, **cluster)} >/dev/null 2>&1 </dev/null &"
+            self.lab[name].run("runuser", "-u", "op", "--", "sh", "-c", line)
+
+    def kill(self, *names):
+        for name in names:
+            self.lab[name].run("pkill", "-9", "-x", "etcd")
+            wait_until(lambda name=name: not self.command(name), f"etcd on {name} exits", 30, 0.1)
+
+    def command(self, name):
+        """Return the command line of a host's etcd; empty if it does not run."""
+        return self.lab[name].run("pgrep", "-a", "-x", "-r", "R,S,D", "etcd", check=False)
+
+    def sh(self, name, line):
+        return self.lab[name].run("sh", "-ec", line)
+
+    def until_ctl(self, name, *words):
+        machine = self.lab[name]
+        tls = CLIENT_TLS.split() if self.scheme == "https" else []
+        argv = (f"{FOLDER}/etcdctl", f"--endpoints={self.scheme}://{inner(machine)}:2379", *tls, *words)
+        return wait_until(lambda: machine.run(*argv, check=False), f"{name} serves {words}", 60, 0.2)
+
+    def assert_whole(self):
+        for machine in self.lab.nodes:
+            assert self.until_ctl(machine.name, "get", "/kept").split() == ["/kept", "yes"]
+
+
+@pytest.fixture
+def by_hand(hosts):
+    cluster = ByHand(hosts)
+    cluster.clear()
+    yield cluster
+    cluster.clear()
+
+
+@pytest.fixture
+def cli(lab, tmp_path):
+    home = lab.home(tmp_path / "home")
+    return Cli(tmp_path, {name: home[name] for name in ("HOME", "PATH", "PYTHONPATH", "SSH_AUTH_SOCK")})
+
+
+def proposed(result, node):
+    """Return the entry that a refused script has got for its profile."""
+    assert result.returncode == REFUSED, result.stderr
+    return yaml.safe_load(result.stdout)["host_settings"][node]
+
+
+def test_console_on_the_host_of_a_killed_member_starts_it_with_an_edited_command(lab, by_hand, tmp_path):
+    by_hand.up()
+    by_hand.kill("n2")
+
+    home = lab.home(tmp_path / "home")
+    with contextlib.closing(Console(tmp_path, "first", ["launch", "--ssh", "n2"], home, (80, 24))) as console:
+        console.wait_for("n2 is down · s: start · 2 of 3 voters healthy", 60)
+        console.press("s")
+        console.wait_for("proposed command of n2, from the command of n", 60)
+        console.wait_for("o: options")
+        console.press("o")
+        console.wait_for("Enter: review")
+        console.press(" --snapshot-count=5000", "Enter")
+        console.wait_for("your command", 60)
+        console.wait_for("y: run")
+        console.press("y")
+        console.wait_for("3 of 3 voters healthy", 60)
+
+    by_hand.assert_whole()
+    assert "--quota-backend-bytes=4000000000" in by_hand.command("n2")
+    assert "--snapshot-count=5000" in by_hand.command("n2")
+
+
+def test_only_the_members_newest_data_is_started_and_a_script_needs_a_profile(lab, by_hand, cli):
+    by_hand.up()
+    by_hand.sh("n2", f"cp -a {FOLDER}/n2.etcd /srv/copy")
+    by_hand.until_ctl("n2", "put", "/later", "yes")
+    by_hand.kill("n2")
+    # A backup on a spare host, and another member's data, are not n2's node and data.
+    shutil.copytree(f"/proc/{lab['n2'].init()}/root/srv/copy", lab.spare.root / "srv/copy")
+    shutil.copytree(f"/proc/{lab['n1'].init()}/root{FOLDER}/n1.etcd", lab["n2"].root / "srv/copy-n1")
+
+    def start(*flags):
+        return cli("start", "n2", "--ssh", "n4,n1,n2,n3", "--yes", *flags)
+
+    several = start()
+    assert several.returncode == FAILED
+    assert several.stderr.count("written 20") == 2
+    assert several.stderr.index(f"{FOLDER}/n2.etcd") < several.stderr.index("/srv/copy ")
+
+    by_hand.sh("n2", "mkdir /srv/copy-empty")
+    for directory in ("/srv/copy-empty", "/srv/copy-n1"):
+        result = start("--command", f"{FOLDER}/etcd --name n2 --data-dir {directory}")
+        assert "holds no data of member n2" in result.stderr
+    older = start("--command", f"{FOLDER}/etcd {by_hand.flags('n2').replace('n2.etcd', '/srv/copy')}")
+    assert (older.returncode, "--accept-data-loss" in older.stderr) == (REFUSED, True)
+
+    entry = proposed(start("--data-dir", f"{FOLDER}/n2.etcd"), "n2")
+    assert not by_hand.command("n2")
+    assert not by_hand.command("n4")
+
+    profile = {"kind": "ssh", "hosts": ["n1"], "user": "root", "host_settings": {"n2": entry}}
+    cli.config(json.dumps({"profiles": {"prod": profile}}))
+    assert cli("start", "n2", "prod", "--yes").returncode == 0
+    assert by_hand.until_ctl("n2", "get", "/later").split() == ["/later", "yes"]
+    assert by_hand.sh("n2", "stat -c %U /proc/$(pidof etcd)").strip() == "op"
+
+
+def test_proposal_keeps_tls_and_uses_no_file_of_another_account(lab, by_hand, cli):
+    by_hand.up(tls=True)
+    by_hand.kill("n2")
+    files = {"ca": f"{FOLDER}/ca.crt", "cert": f"{FOLDER}/member.crt", "key": f"{FOLDER}/member.key"}
+    cli.config(json.dumps({"profiles": {"prod": {"kind": "ssh", "hosts": ["n1"], "host_tls": files}}}))
+
+    def start():
+        return cli("start", "n2", "prod", "--yes")
+
+    command = proposed(start(), "n2")["command"]
+    assert command[0] == f"{FOLDER}/etcd"
+    assert {"--client-cert-auth=true", "--peer-client-cert-auth=true", f"--key-file={files['key']}"} < {
+        *command
+    }
+
+    # Another account plants a better model, and replaces the binary.
+    planted = f"cd {FOLDER}; ./etcd {by_hand.flags('n2')} --log-outputs /etc/passwd"
+    by_hand.sh("n2", f"mkdir /tmp/planted-etcd; echo '{planted}' > /tmp/planted-etcd/start.sh")
+    by_hand.sh("n2", f"printf '#!/bin/sh\\ntouch /tmp/planted-ran\\n' > {FOLDER}/etcd")
+    by_hand.sh("n2", f"chown -R nosudo /tmp/planted-etcd {FOLDER}/etcd")
+    other = proposed(start(), "n2")["command"]
+    assert other[0].startswith(("/opt/etcd", "/usr/bin/")) and other[1:] == command[1:]
+    by_hand.sh("n2", "test ! -e /tmp/planted-ran")
+
+    by_hand.sh("n2", f"rm -r /tmp/planted-etcd {FOLDER}/member.key")
+    assert f"{FOLDER}/member.key does not exist (give it with --command" in start().stderr
+
+    by_hand.kill("n1", "n3")
+    unknown = cli("start", "n1", "prod", "--yes", XDG_STATE_HOME=str(cli.root / "empty"))
+    assert "with TLS, and its certificate and key are unknown" in unknown.stderr
+
+
+def test_hosts_in_old_data_are_left_alone_if_they_have_another_cluster_now(by_hand, cli):
+    by_hand.up()
+    by_hand.kill("n1", "n2", "n3")
+    stopped = cli("status", "--ssh", "n1")
+    assert (stopped.returncode, stopped.stdout.count("✖ down")) == (NO_QUORUM, 3)
+
+    for name in ("n2", "n3"):
+        by_hand.sh(name, f"rm -r {FOLDER}/{name}.etcd")
+    by_hand.start("n2", "n3", members=("n2", "n3"), token="other")
+    by_hand.until_ctl("n2", "put", "/theirs", "1")
+
+    status = cli("status", "--ssh", "n1")
+    assert (status.returncode, "leader" in status.stdout) == (FAILED, False)
+    assert "quorum unknown" in status.stdout
+    assert cli("ctl", "--ssh", "n1", "put", "/ours", "1").returncode
+    assert by_hand.until_ctl("n2", "get", "--prefix", "/", "--keys-only").split() == ["/theirs"]
+
+
+def test_right_one_of_several_disabled_units_is_started(lab, by_hand, tmp_path):
+    """Debian's unit is installed too. The member's unit names its file relative to its directory."""
+    by_hand.up()
+    by_hand.kill("n2")
+    words = by_hand.flags("n2").replace("n2.etcd", f"{FOLDER}/n2.etcd").split()
+    config = "".join(f"{flag[2:]}: {value}\n" for flag, value in zip(words[::2], words[1::2], strict=True))
+    lab["n2"].write("/opt/kv/conf.yml", config)
+    unit = f"[Service]\nUser=op\nWorkingDirectory=/opt/kv\nExecStart={FOLDER}/etcd --config-file conf.yml\n"
+    lab["n2"].write("/etc/systemd/system/kv.service", unit)
+    by_hand.sh("n2", "systemctl daemon-reload")
+
+    with opened(lab, tmp_path, hosts=("n2",)) as seen:
+        seen.session.settled()
+        for action in ("start-node", "stop-node", "start-node"):
+            seen.done(action, "n2")
+    assert by_hand.sh("n2", "systemctl is-active kv").strip() == "active"
+    by_hand.assert_whole()
+    by_hand.sh("n2", "systemctl stop kv")
+
+
+@pytest.mark.long
+def test_member_that_waits_for_its_peers_names_their_hosts(lab, by_hand, tmp_path):
+    by_hand.up()
+    by_hand.kill("n1", "n2", "n3")
+    by_hand.start("n1")
+
+    with opened(lab, tmp_path, hosts=("pat@n1",), prompter=Answers(sudo="pat-secret")) as seen:
+        assert len(seen.session.settled().nodes) == 3
+        seen.done("start-all")
+    by_hand.assert_whole()
+    assert "--quota-backend-bytes=4000000000" in by_hand.command("n3")
+
+
+@pytest.mark.long
+def test_quorum_is_recovered_from_the_only_data_that_is_found(lab, by_hand, tmp_path):
+    by_hand.up()
+    by_hand.kill("n1", "n2", "n3")
+    for name in ("n2", "n3"):
+        by_hand.sh(name, f"rm -r {FOLDER}/{name}.etcd")
+
+    with opened(lab, tmp_path, hosts=("n1",)) as seen:
+        seen.session.settled()
+        seen.done("recover-quorum", override="lab")
+    assert by_hand.until_ctl("n1", "get", "/kept").split() == ["/kept", "yes"]
+
+
+@pytest.mark.long
+def test_data_in_an_unusual_place_is_named_on_a_host_with_busybox(lab, by_hand, tmp_path):
+    by_hand.up()
+    by_hand.kill("n2")
+    deep = "/srv/copy/a/b/c/d/data"
+    by_hand.sh("n2", f"mkdir -p {deep}; mv -T {FOLDER}/n2.etcd {deep}")
+
+    with varied(lab, {"n2": Variant("ash", "022", noexec="")}), opened(lab, tmp_path) as seen:
+        seen.session.settled()
+        with pytest.raises(OptionNeeded, match="no unit, process or data of n2 was found"):
+            seen.act("start-node", "n2")
+        assert not seen.provider.host("n2").unsearched
+
+        seen.done("start-node", "n2", data_dir=deep)
+    by_hand.assert_whole()
