@@ -120,8 +120,8 @@ def outage(state: ClusterState, verdict: Verdict) -> Finding:
 
 def _cause_of_outage(state: ClusterState, verdict: Verdict) -> str:
     if verdict.service is Service.NO_ACCESS and runs_nowhere(state):
-        if unseen := unseen_members(state):
-            return f"Its files name other members. Add their hosts: {sanitize(', '.join(unseen), 300)}."
+        if addresses := unseen_members(state):
+            return f"Its files name other members. Add their hosts: {sanitize(', '.join(addresses), 300)}."
         if state.rows:
             return "Its files do not show whether it has other members. If so, add their hosts."
         return "No stopped member was found either."

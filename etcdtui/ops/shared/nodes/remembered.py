@@ -23,8 +23,6 @@ from etcdtui.providers.parts.hosts import LaterRuns
 from etcdtui.suggestions import Option
 from etcdtui.tasks import parallel
 
-_ADVICE = "set its last `command` in the profile, or run that by hand and let etcdtui see it"
-
 
 def check_remembered_commands(facts: Facts) -> Answers:
     """Give the age of each remembered command, and refuse if its host shows a later run that differs."""
@@ -65,9 +63,10 @@ def _unsearched(node: Node, why: Unknown) -> Answer | Unknown:
 
 
 def _contradictions(facts: Facts, node: Node, found: LaterRuns) -> Iterator[Answer | Unknown]:
-    command, advice = "remembered command", _ADVICE
-    if proposals(facts.provider, facts.steps).get(node.name):
-        command, advice = "command", f"correct it with {Option('command', command='start')}"
+    command = "command" if node.name in proposals(facts.provider, facts.steps) else "remembered command"
+    advice = (
+        f"give its last command with {Option('command', command='start')}, or set `command` in the profile"
+    )
 
     own = stored_data(facts.provider, node.name) if found.other_data else StoredData(node.data_dir)
     if isinstance(own, Unknown):
