@@ -211,6 +211,9 @@ def _not_responding(state: ClusterState, row: EndpointRow) -> Finding:
     reason = sanitize(row.reading.reason, 200)
     verdict = judge(state)
     absence = verdict.absence(row)
+    if absence is Absence.SILENT and verdict.service.is_outage and verdict.next_step.remedies:
+        # The start of the others brings the quorum back, so it goes first.
+        severity = Severity.WARNING
     if absence in (Absence.UNREACHABLE, Absence.NO_DATA) and absence is not None:
         return _cannot_be_started(state, verdict, Missing(row, absence), severity)
     if node is not None and absence is Absence.FROZEN:
@@ -240,6 +243,8 @@ def _not_responding(state: ClusterState, row: EndpointRow) -> Finding:
     cause = causes.get(node.run_state if node else RunState.UNKNOWN) or as_sentence(row.reading.hint)
     if node and node.describe_command and node.run_state in (RunState.STARTING, RunState.FAILED):
         cause = f"Kubernetes reports: {detail}."
+    if node and node.discovered_at and node.run_state is RunState.UNKNOWN and detail:
+        cause = as_sentence(f"its host could not be read: {detail}")
     if row.state is State.NOT_PERMITTED:
         cause = cause or "The member runs, but rejects the user or the certificate of this profile."
     candidates = _start(row)

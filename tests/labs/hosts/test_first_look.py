@@ -177,6 +177,10 @@ def test_only_the_members_newest_data_is_started_and_a_script_needs_a_profile(la
     for directory in ("/srv/copy-empty", "/srv/copy-n1"):
         result = start("--command", f"{FOLDER}/etcd --name n2 --data-dir {directory}")
         assert "holds no data of member n2" in result.stderr
+    no_wal = start(
+        "--command", f"{FOLDER}/etcd --name n2 --data-dir {FOLDER}/n2.etcd --wal-dir /srv/copy-empty"
+    )
+    assert "does not lead to the member's WAL" in no_wal.stderr
     older = start("--command", f"{FOLDER}/etcd {by_hand.flags('n2').replace('n2.etcd', '/srv/copy')}")
     assert (older.returncode, "--accept-data-loss" in older.stderr) == (REFUSED, True)
 
@@ -210,12 +214,17 @@ def test_proposal_keeps_tls_and_uses_no_file_of_another_account(lab, by_hand, cl
     planted = f"cd {FOLDER}; ./etcd {by_hand.flags('n2')} --log-outputs /etc/passwd"
     by_hand.sh("n2", f"mkdir /tmp/planted-etcd; echo '{planted}' > /tmp/planted-etcd/start.sh")
     by_hand.sh("n2", f"printf '#!/bin/sh\\ntouch /tmp/planted-ran\\n' > {FOLDER}/etcd")
-    by_hand.sh("n2", f"chown -R nosudo /tmp/planted-etcd {FOLDER}/etcd")
+    by_hand.sh("n2", f"chown -hR nosudo /tmp/planted-etcd {FOLDER}/etcd")
     other = proposed(start(), "n2")["command"]
     assert other[0].startswith(("/opt/etcd", "/usr/bin/")) and other[1:] == command[1:]
     by_hand.sh("n2", "test ! -e /tmp/planted-ran")
 
-    by_hand.sh("n2", f"rm -r /tmp/planted-etcd {FOLDER}/member.key")
+    by_hand.sh("n2", f"rm -r /tmp/planted-etcd; ln -sf /usr/bin/etcd {FOLDER}/etcd")
+    assert proposed(start(), "n2")["command"] == command
+    by_hand.sh("n2", f"chown -h nosudo {FOLDER}/etcd")
+    assert proposed(start(), "n2")["command"] == other
+
+    by_hand.sh("n2", f"rm {FOLDER}/member.key")
     assert f"{FOLDER}/member.key does not exist (give it with --command" in start().stderr
 
     by_hand.kill("n1", "n3")
@@ -272,6 +281,24 @@ def test_member_that_waits_for_its_peers_names_their_hosts(lab, by_hand, tmp_pat
         seen.done("start-all")
     by_hand.assert_whole()
     assert "--quota-backend-bytes=4000000000" in by_hand.command("n3")
+
+
+@pytest.mark.long
+def test_host_that_refuses_the_login_does_not_keep_the_others_from_starting(lab, by_hand, cli, tmp_path):
+    by_hand.up()
+    by_hand.kill("n1", "n2", "n3")
+    config = tmp_path / "home/.ssh/config"
+    config.write_text(f"Host n2\n    User ghost\n{config.read_text()}")
+
+    report = cli("diagnose", "--ssh", "n3").stdout
+    first, later = report.split("n2 is down", 1)
+    assert "fix: etcdtui start-all" in first
+    assert "ghost@n2" in later
+
+    with opened(lab, tmp_path, hosts=("n3",), ssh_config=config) as seen:
+        seen.session.settled()
+        seen.act("start-all")
+    assert by_hand.until_ctl("n1", "get", "/kept").split() == ["/kept", "yes"]
 
 
 @pytest.mark.long

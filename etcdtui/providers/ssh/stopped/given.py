@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import posixpath
 import shlex
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 
 from etcdtui.errors import OptionNeeded, UsageError
@@ -12,8 +12,9 @@ from etcdtui.model.cluster import ClusterState, EndpointRow, Member
 from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER, parse_flags
 from etcdtui.model.settings.effective import read_settings
 from etcdtui.model.text import sanitize
-from etcdtui.providers.offline.data_dir import stored_ids
-from etcdtui.providers.ssh.host.detect.detection import DetectedService, ServiceManager
+from etcdtui.providers.offline.data_dir import ShellFiles, stored_ids
+from etcdtui.providers.ssh.connection.commands.shell import checked
+from etcdtui.providers.ssh.host.detect.detection import DetectedService, Found, ServiceManager
 from etcdtui.providers.ssh.host.detect.shell_command import is_server
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.stopped.copies import Wanted
@@ -88,6 +89,9 @@ def _use_given(
             f"name its directory with {Option('command' if argv else 'data_dir')}",
         )
 
+    if argv and service.found is not None:
+        _require_wal(host, settings, service.found)
+
     if service.found is not None:
         service = replace(service, found=replace(service.found, is_chosen=True))
     elif argv:
@@ -95,6 +99,17 @@ def _use_given(
             f"{host.name}: {sanitize(service.unit)} runs etcd on this data", "start it without a command"
         )
     host.refresh(_with_command(service, argv, settings, before.cwd) if argv else service)
+
+
+def _require_wal(host: EtcdHost, settings: Mapping[str, str], found: Found) -> None:
+    """Without its WAL, etcd would start as a new member beside its old database."""
+
+    def run(argv: Sequence[str]) -> bytes:
+        return checked(host.shell.run_privileged(argv), host.name).out
+
+    files = ShellFiles(settings["data-dir"], run, settings.get("wal-dir", ""))
+    if stored_ids(files) != (found.cluster_id, found.member.id):
+        raise UsageError(f"{Option('command')} does not lead to the member's WAL", "check its wal-dir")
 
 
 def _require_manual(host: EtcdHost) -> None:

@@ -99,16 +99,16 @@ def _is_in(path: str, drafts: Iterable[Draft]) -> bool:
 
 
 def _problem(draft: Draft, copy: DataCopy, around: Surroundings, files: Mapping[str, Checked]) -> str:
-    for path in draft.files:
-        if not files[path].is_trusted:
+    for path in (*draft.files, *draft.tls_files):
+        if files[path].exists and not files[path].is_trusted:
             return f"another account could have written {path}"
 
     real_wal = around.traces.real(draft.settings.get("wal-dir", ""))
     if problem := missing_fact(draft, copy, around.sibling_settings, real_wal):
         return problem
 
-    lacking = [path for path in draft.tls_files if not files[path].exists]
-    return f"it uses TLS, and {lacking[0]} does not exist" if lacking else ""
+    lacking = [path for path in (*draft.files, *draft.tls_files) if not files[path].exists]
+    return f"{lacking[0]} does not exist" if lacking else ""
 
 
 def _check(

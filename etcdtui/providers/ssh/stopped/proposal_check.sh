@@ -9,17 +9,29 @@ runner=$me
 version_of() {
     as=''
     if [ "$runner" = 0 ] && ! trusted "$1"; then
-        [ "$account" != 0 ] && become "$account" "$account" || become "$login" "$login" || return
+        if [ "$account" != 0 ]; then become "$account" 65534; else become "$login" 65534; fi || return
     fi
     $as "$1" --version 2>/dev/null </dev/null | sed -n 's/^etcd Version: *\([0-9A-Za-z.+-]*\)$/\1/p' | head -n 1
+}
+
+# Another account's link could lead somewhere else by the time of the start.
+has_our_links() {
+    step=$1
+    while [ -n "$step" ]; do
+        if [ -L "$step" ]; then
+            case $(stat -c %u -- "$step") in 0 | "$me" | "$also") ;; *) return 1;; esac
+            [ -k "${step%/*}/" ] || ours "${step%/*}/" || return 1
+        fi
+        step=${step%/*}
+    done
 }
 
 while [ $# -gt 1 ]; do
     kind=$1 path=$2 version=''; shift 2
     [ "$kind" = file ] || path=$(command -v -- "$path")
 
-    if [ ! -f "$path" ]; then state=missing
-    elif (me=$account also=$login; ours "$path"); then state=trusted
+    if [ ! -f "$path" ] || [ "${path#/}" = "$path" ]; then state=missing
+    elif (me=$account also=$login; ours "$path" && has_our_links "$path"); then state=trusted
     else state=untrusted; fi
 
     [ "$kind $state" != 'binary trusted' ] || version=$(version_of "$path")

@@ -38,6 +38,8 @@ _SEARCH = Script(
     optional="find timeout",
 )
 _READ = Script(script_file(__name__, "traces_read.sh"), needs="grep head tail tr")
+_SHELL = ("/bin/sh", "-c")
+"""Only for the parser. No script that is found is ever run."""
 _LOGS = (".log", ".out")
 _COMPUTES = re.compile(r"[$`]|(^|;)\s*(\.|source)\s", re.MULTILINE)
 
@@ -165,7 +167,7 @@ def launches_in(path: str, text: str) -> Iterator[Launch]:
         starts = sorted(read_starts(text.splitlines()), key=lambda start: start.ready_at is not None)
         yield from (_logged(path, start) for start in reversed(starts))
     elif path.endswith(".sh"):
-        argv, env, is_contained = unwrap_command(("sh", "-c", text), {}, lambda _: "")
+        argv, env, is_contained = unwrap_command((*_SHELL, text), {}, lambda _: "")
         if is_server(argv[0]) and not is_contained:
             yield Launch(path, argv, env, is_complete=not _COMPUTES.search(text))
     elif variables := parse_environment_file(text):

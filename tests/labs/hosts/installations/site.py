@@ -8,6 +8,7 @@ from pathlib import Path
 from tests.examples.judge import Judge
 from tests.examples.shell import Shell
 from tests.faults.layout import PKI
+from tests.labs.hosts.bare import inner
 from tests.labs.hosts.installations.cluster import PASSWORD, InstalledCluster
 from tests.labs.hosts.installations.matrix import Installation
 from tests.labs.hosts.lab import Lab
@@ -37,10 +38,19 @@ class Site:
         """Return the shell of an account that has never run etcdtui. Its profile names these hosts."""
         shell = Shell(Path(tempfile.mkdtemp(dir=self._root)))
         environ = self._lab.home(shell.home)
+        self._trust_inner_address_of_jump(shell.home)
         shell.cli.env |= {name: environ[name] for name in ("PYTHONPATH", "PATH", "SSH_AUTH_SOCK")}
         shell.answers |= {r"sudo password of .*:": "pat-secret"}
         shell.configure(prod=self._profile(hosts, shell.home))
         return shell
+
+    def _trust_inner_address_of_jump(self, home: Path) -> None:
+        """The jump host is a member of the large clusters, and is discovered under its other address."""
+        jump = self._lab.jump
+        config = home / ".ssh/config"
+        config.write_text(
+            f"Host {inner(jump)}\n    HostKeyAlias {jump.address}\n    ProxyJump jump\n{config.read_text()}"
+        )
 
     def _profile(self, hosts: list[str], home: Path) -> dict:
         installation = self.installation
