@@ -15,6 +15,7 @@ from typing import Any, overload
 from msgspec import UNSET
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState, State
+from etcdtui.model.state.availability import unseen_members
 from etcdtui.model.state.quorum import is_healthy_voter, quorum_of, quorum_status
 from etcdtui.model.text import count_are, name_list, sanitize
 from etcdtui.ops.arguments.base import CheckArgs
@@ -109,7 +110,8 @@ def running_voters(state: ClusterState) -> tuple[int, int]:
     Without a member list, for example while all nodes are down, every node is treated as a voter.
     """
     if not state.members_known:
-        return sum(n.run_state.may_serve for n in state.nodes), quorum_of(len(state.nodes))
+        voters = len(state.nodes) + len(unseen_members(state))
+        return sum(n.run_state.may_serve for n in state.nodes), quorum_of(voters)
     up = sum(
         row.reading.answered or (row.node is not None and row.node.run_state.may_serve)
         for row in state.voters

@@ -55,6 +55,10 @@ class Proposal(NamedTuple):
     source: str
     """Its origin, such as ``the command of n2``; empty if the operator has given it. Untrusted text."""
     warnings: tuple[str, ...]
+    account: str
+    """The account that runs it, for display; empty if that is the login."""
+    may_be_backup: str
+    """Its data directory, if nothing shows that etcd has last used it."""
     host_settings: Mapping[str, Mapping[str, object]]
     """The entry with which a profile would start it."""
 
@@ -134,6 +138,9 @@ class HostAccess(Protocol):
 
         Raises UsageError or ProviderError; OptionNeeded if the member's data is not there, or is not named.
         """
+
+    def has_profile(self) -> bool:
+        """Return whether a configuration file has this cluster, so that a command can be saved."""
 
     def plan_save_command(self, node: str) -> Operation:
         """Write a node's command into the profile. Raises UsageError or ConfigError."""

@@ -431,6 +431,9 @@ class SshHostAccess(_Part):
 
         return locate(self.hosts(), state, row, data_dir, command)
 
+    def has_profile(self) -> bool:
+        return self._provider.profile.config_file is not None
+
     def plan_save_command(self, node: str) -> Operation:
         from etcdtui.providers.ssh.stopped.saving import plan_save_command
 

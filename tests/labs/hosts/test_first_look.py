@@ -16,6 +16,7 @@ from tests.labs.hosts.clusters import LabCluster
 from tests.labs.hosts.opened import Answers, opened
 from tests.labs.hosts.variants import Variant, varied
 from tests.support.authority import Authority
+from tests.support.releases import DEBIAN
 from tests.support.tmux import Console
 from tests.support.tools import etcd
 from tests.support.waiting import wait_until
@@ -270,6 +271,55 @@ def test_right_one_of_several_disabled_units_is_started(lab, by_hand, tmp_path):
     by_hand.sh("n2", "systemctl stop kv")
 
 
+def test_backup_in_a_usual_place_is_not_started_as_if_it_were_the_data(by_hand, cli):
+    by_hand.up()
+    by_hand.kill("n1", "n2", "n3")
+    live = "/srv/copy/.work/a/b/c/d/live"
+    by_hand.sh("n1", f"mkdir -p {live}; cp -aT {FOLDER}/n1.etcd {live}")
+
+    def start_all():
+        # On a busy machine, the deeper search needs more than its usual time.
+        return cli("start-all", "--ssh", "n1", "--dry-run", "--timeout", "15").stdout
+
+    review = start_all()
+    assert review.startswith("start n")
+    assert "n1: its data is in several places" in review
+    assert live in review
+
+    # The disk with its data is not mounted, and only a log knows about it.
+    started = {"msg": "Running: ", "args": ["etcd", *by_hand.flags("n1").replace("n1.etcd", live).split()]}
+    by_hand.sh("n1", f"rm -r {live}; echo '{json.dumps(started, separators=(',', ':'))}' > {FOLDER}/etcd.log")
+    assert f"etcd.log names {live}, but its only data is in {FOLDER}/n1.etcd" in start_all()
+
+    by_hand.sh("n1", f"sed -i 's|{live}|n1.etcd|' {FOLDER}/etcd.log")
+    loss = next(line for line in start_all().splitlines() if line.startswith("Data loss:"))
+    assert [name for name in ("n1", "n2", "n3") if f"{name}.etcd" in loss] == ["n2", "n3"]
+
+
+@pytest.mark.long
+def test_given_command_is_checked_and_one_that_fails_is_not_remembered(by_hand, cli):
+    by_hand.up()
+    by_hand.kill("n2")
+    flags = by_hand.flags("n2").replace("n2.etcd", f"{FOLDER}/n2.etcd")
+
+    def start(line, *more):
+        result = cli("start", "n2", "--ssh", "n1", "--command", line, *(more or ["--yes"]))
+        return result.stdout + result.stderr
+
+    assert f"is etcd {DEBIAN}" in start(f"/opt/etcd-v{DEBIAN}/etcd {flags}")
+    assert "/no/etcd does not exist" in start(f"/no/etcd {flags}")
+    assert "/no.yml is missing" in start(f"{FOLDER}/etcd --config-file /no.yml")
+    assert "not run by a shell" in start(f"{FOLDER}/etcd {flags} > log 2>&1 &")
+    assert "does not listen for" in start(f"{FOLDER}/etcd --data-dir {FOLDER}/n2.etcd", "--dry-run")
+
+    failed = start(f"{FOLDER}/etcd {flags} --bogus")
+    assert ("correct it with --command" in failed, "resume" in failed) == (True, False)
+    assert "--bogus" not in proposed(cli("start", "n2", "--ssh", "n1", "--yes"), "n2")["command"]
+
+    assert "Started n2" in start(f"{FOLDER}/etcd {flags}")
+    by_hand.assert_whole()
+
+
 @pytest.mark.long
 def test_member_that_waits_for_its_peers_names_their_hosts(lab, by_hand, tmp_path):
     by_hand.up()
@@ -318,7 +368,7 @@ def test_quorum_is_recovered_from_the_only_data_that_is_found(lab, by_hand, tmp_
 def test_data_in_an_unusual_place_is_named_on_a_host_with_busybox(lab, by_hand, tmp_path):
     by_hand.up()
     by_hand.kill("n2")
-    deep = "/srv/copy/a/b/c/d/data"
+    deep = "/srv/copy/.cache/data"
     by_hand.sh("n2", f"mkdir -p {deep}; mv -T {FOLDER}/n2.etcd {deep}")
 
     with varied(lab, {"n2": Variant("ash", "022", noexec="")}), opened(lab, tmp_path) as seen:

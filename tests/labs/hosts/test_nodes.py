@@ -306,13 +306,13 @@ def test_drift_between_unit_process_and_data_is_reported(
         lab["n1"].run("mv", "/etc/default/etcd", "/etc/default/etcd.away")
         seen.provider.hosts()["n1"].probe(full=True)
         seen.until(lambda s: "data in /var/lib/etcd/kept" in "".join(node.detail for node in s.nodes))
-        # The search skips hidden directories.
-        lab["n1"].run("mv", "/var/lib/etcd/kept", "/var/lib/etcd/.kept")
+        # The search skips caches.
+        lab["n1"].run("mv", "/var/lib/etcd/kept", "/var/lib/etcd/.cache")
         seen.provider.hosts()["n1"].probe(full=True)
         seen.until(lambda s: "n1" not in {node.name for node in s.nodes} and not s.pending)
         assert "is down, and nothing on n1 is set up to run it" in drift_of(seen)
         lab["n1"].run("mv", "/etc/default/etcd.away", "/etc/default/etcd")
-        lab["n1"].run("mv", "/var/lib/etcd/.kept", "/var/lib/etcd/default")
+        lab["n1"].run("mv", "/var/lib/etcd/.cache", "/var/lib/etcd/default")
         lab["n1"].run("systemctl", "enable", "-q", "etcd")
         seen.provider.hosts()["n1"].probe(full=True)
         seen.until(lambda s: "n1" in {node.name for node in s.nodes})

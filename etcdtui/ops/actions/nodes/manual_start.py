@@ -50,7 +50,7 @@ class StartOptions(Options):
     save_command = option(
         "Save in the profile",
         Kind.BOOL,
-        offered=has_hosts,
+        offered=lambda provider: provider.host_access is not None and provider.host_access.has_profile(),
         flag_help="save the proposed or given command in the profile, once the member is healthy",
     )
 
@@ -65,7 +65,11 @@ def is_manual(provider: Provider, row: EndpointRow | None) -> bool:
 def locate(request: Request) -> bool:
     """See `Action.locate`."""
     options, row = StartOptions.of(request), request.row
-    if row is None or (row.node is not None and row.node.run_state.has_process):
+    if row is None:
+        return False
+    if row.node is not None and row.node.run_state.has_process:
+        if options.save_command:
+            raise UsageError(f"{sanitize(row.name)} is running, and only a start saves a command")
         return False
 
     is_given = bool(options.command or options.data_dir)

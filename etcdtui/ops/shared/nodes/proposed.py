@@ -7,9 +7,10 @@ from collections.abc import Iterable
 
 from etcdtui.config.writer import as_yaml
 from etcdtui.errors import GuardRefused
-from etcdtui.model.notes import effect, warning
+from etcdtui.model.notes import Topic, effect, warning
 from etcdtui.model.redaction import without_secrets
 from etcdtui.model.text import name_list, sanitize
+from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.nodes import StartNode
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.preconditions import Answers, Facts
@@ -31,10 +32,18 @@ def show_proposals(facts: Facts) -> Answers:
     by_node = proposals(facts.provider, facts.steps)
     for node, proposal in by_node.items():
         title = f"proposed command of {node}, from {proposal.source}" if proposal.source else "your command"
+        if proposal.account:
+            title += f", to run as {proposal.account}"
         if proposal.source and len(by_node) == 1:
             title += f"; edit it with {Option('command', command='start')}"
         yield effect(f"{title}:", lines=[without_secrets(shlex.join(proposal.argv))])
         yield from (warning(f"{node}: {text}") for text in proposal.warnings)
+
+    doubtful = {node: proposal.may_be_backup for node, proposal in by_node.items() if proposal.may_be_backup}
+    # A leader has all writes, and a restore gives them up anyway.
+    if doubtful and facts.state.leader_id is None and not facts.plan.has(Trait.REPLACES_DATA):
+        paths = name_list(dict.fromkeys(doubtful.values()))
+        yield warning(f"possible, if the data that was found is only a backup: {paths}", topic=Topic.LOSS)
 
 
 def refuse_unreviewed(provider: Provider, plan: Plan) -> None:
@@ -46,7 +55,7 @@ def refuse_unreviewed(provider: Provider, plan: Plan) -> None:
     entries = {name: keys for proposal in proposed.values() for name, keys in proposal.host_settings.items()}
     error = GuardRefused(
         f"{name_list(proposed)}: the command is only a proposal, so nothing was started",
-        "check these lines and add them to the profile, or confirm the plan in a terminal without --yes",
+        f"confirm it at a prompt, pass it with {Option('command')}, or add these lines to a profile",
     )
     warnings = [f"# {node}: {text}" for node, proposal in proposed.items() for text in proposal.warnings]
     error.steps = [*map(sanitize, (*warnings, *as_yaml({"host_settings": entries}).splitlines()))]

@@ -63,7 +63,8 @@ def _unsearched(node: Node, why: Unknown) -> Answer | Unknown:
 
 
 def _contradictions(facts: Facts, node: Node, found: LaterRuns) -> Iterator[Answer | Unknown]:
-    command = "command" if node.name in proposals(facts.provider, facts.steps) else "remembered command"
+    is_found = node.name in proposals(facts.provider, facts.steps)
+    command = "command" if is_found else "remembered command"
     advice = (
         f"give its last command with {Option('command', command='start')}, or set `command` in the profile"
     )
@@ -73,7 +74,8 @@ def _contradictions(facts: Facts, node: Node, found: LaterRuns) -> Iterator[Answ
         yield _unsearched(node, own)
     elif newer := [other for other in found.other_data if _is_newer(other, own, node)]:
         text = f"{node.name} has newer data in {newer[0].path} than its {command} uses ({own.path})"
-        yield refuse(f"{text}: {advice}", loses_data=True)
+        other = Option("data_dir", command="start")
+        yield refuse(f"{text}: {f'choose it with {other}' if is_found else advice}", loses_data=True)
         return
 
     if found.changed_settings:

@@ -62,8 +62,21 @@ def find_copies(host: Host, traces: Traces, wanted: Wanted, only: Collection[str
         for path in _data_directories(wal, traces)
         if (path in only if only else not is_ours(path))
     ]
-    copies = parallel("copies", lambda pair: _read(host, *pair, wanted), pairs[:MAX_COPIES], limit=3)
-    return sorted(filter(None, copies), key=lambda copy: copy.stored.data.modified, reverse=True)
+    pairs = pairs[:MAX_COPIES]
+    contents = parallel("copies", lambda pair: _read(host, *pair), pairs, limit=3)
+
+    # A damaged copy has no member list, but must not be overlooked beside an intact backup.
+    members = {member.id: member for stored in contents for member in stored.members}
+    members |= {member.id: member for member in wanted.members}
+
+    copies = []
+    for (path, wal), stored in zip(pairs, contents, strict=True):
+        # A database has no ID. With a separate WAL, only its member list shows that they belong together.
+        is_pair = wal.path == path + _DEFAULT_WAL or stored.own_member is not None
+        if is_pair and wal.member_id in members:
+            own = members[wal.member_id] if wanted.members else stored.own_member
+            copies.append(DataCopy(path, wal, stored, own or members[wal.member_id]))
+    return sorted(copies, key=lambda copy: copy.stored.data.modified, reverse=True)
 
 
 def _data_directories(wal: Wal, traces: Traces) -> list[str]:
@@ -86,19 +99,14 @@ def _named_with(wal: Wal, traces: Traces) -> Iterator[str]:
             yield traces.real(settings.get("data-dir", ""))
 
 
-def _read(host: Host, path: str, wal: Wal, wanted: Wanted) -> DataCopy | None:
-    files = ShellFiles(path, lambda argv: checked(host.shell.run_privileged(argv), host.name).out, wal.path)
+def _read(host: Host, path: str, wal: Wal) -> StoredCluster:
     try:
-        stored = read_cluster(host.name, files)
+        return read_cluster(host.name, files_at(host, path, wal.path))
     except DataDamaged:
         # The member is still this host's node, so that the diagnosis can name the damage.
-        stored = StoredCluster(StoredData(path))
+        return StoredCluster(StoredData(path))
 
-    is_separate = wal.path != path + _DEFAULT_WAL
-    if is_separate and stored.own_member is None:
-        # A database has no ID of its own, and this one does not know the WAL's member.
-        return None
 
-    listed = (member for member in wanted.members if member.id == wal.member_id)
-    member = next(listed, stored.own_member)
-    return DataCopy(path, wal, stored, member) if member is not None else None
+def files_at(host: Host, data_dir: str, wal_dir: str) -> ShellFiles:
+    """Return the files of any data directory on a host. Reading them never prompts."""
+    return ShellFiles(data_dir, lambda argv: checked(host.shell.run_privileged(argv), host.name).out, wal_dir)

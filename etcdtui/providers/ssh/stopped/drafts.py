@@ -13,6 +13,7 @@ from etcdtui.model.redaction import MASK, is_harmless
 from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER, changed_flags
 from etcdtui.model.settings.effective import split_urls
 from etcdtui.model.settings.tls import FILE_KINDS
+from etcdtui.model.state.advertised import is_loopback
 from etcdtui.model.state.membership import hardening_changes
 from etcdtui.model.text import si_bytes
 from etcdtui.providers.ssh.host.settings.addresses import with_host
@@ -74,6 +75,22 @@ def own_drafts(copy: DataCopy, traces: Traces, addresses: Mapping[str, str]) -> 
                 is_portable = _as_flags(traces.settings(moved, "/"), "/") == draft.settings
                 yield draft if is_portable else draft._replace(config_file="")
                 break
+
+
+def other_directory(copy: DataCopy, traces: Traces) -> str:
+    """Describe a file in which this member has another data directory, unless one names this copy.
+
+    Its disk may not be mounted, and the copy is then only a backup.
+    """
+    if any(own_drafts(copy, traces, {})):
+        return ""
+
+    for launch in traces.launches:
+        settings = traces.settings(launch, posixpath.dirname(launch.path))
+        urls = split_urls(settings.get("initial-advertise-peer-urls", ""))
+        if settings.get("data-dir") and not set(urls).isdisjoint(copy.member.peer_urls):
+            return f"{launch.path} names {settings['data-dir']}"
+    return ""
 
 
 def _working_directories(launch: Launch, copy: DataCopy) -> Iterator[str]:
@@ -180,8 +197,10 @@ def missing_fact(draft: Draft, copy: DataCopy, siblings: Sequence[Mapping[str, s
     if not copy.member.client_urls and not draft.is_complete:
         return "its client URLs are unknown"
 
+    if unserved := unserved_urls(settings, copy.member):
+        return f"the address at which it listens for {unserved[0]} is unknown"
     for side, urls in _sides(copy.member):
-        if problem := _listener_problem(draft, side, urls) or _tls_problem(draft, side, urls, siblings):
+        if problem := _tls_problem(draft, side, urls, siblings):
             return problem
 
     size = copy.stored.data.size
@@ -190,12 +209,18 @@ def missing_fact(draft: Draft, copy: DataCopy, siblings: Sequence[Mapping[str, s
     return ""
 
 
-def _listener_problem(draft: Draft, side: str, urls: Sequence[str]) -> str:
-    default = "http://localhost:2380" if side == "peer" else "http://localhost:2379"
-    listeners = split_urls(draft.settings.get(f"listen-{side}-urls", default if draft.is_complete else ""))
-    offered = {_scheme_and_port(url) for url in listeners}
-    unserved = [url for url in urls if _scheme_and_port(url) not in offered]
-    return f"the address at which it listens for {unserved[0]} is unknown" if unserved else ""
+def unserved_urls(settings: Mapping[str, str], member: Member) -> list[str]:
+    """Return the member's URLs for whose scheme and port these settings have no listener."""
+    unserved = []
+    for side, urls in _sides(member):
+        default = "http://localhost:2380" if side == "peer" else "http://localhost:2379"
+        listeners = split_urls(settings.get(f"listen-{side}-urls", default))
+        for url in urls:
+            # A listener on loopback serves no other host.
+            reachable = (own for own in listeners if is_loopback(url) or not is_loopback(own))
+            if _scheme_and_port(url) not in map(_scheme_and_port, reachable):
+                unserved.append(url)
+    return unserved
 
 
 def _scheme_and_port(url: str) -> tuple[str, str]:

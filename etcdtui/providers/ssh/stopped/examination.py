@@ -21,9 +21,9 @@ from etcdtui.providers.ssh.host.settings.addresses import host_addresses
 from etcdtui.providers.ssh.host.tls.neighbors import neighbor_host
 from etcdtui.providers.ssh.naming import addresses_of
 from etcdtui.providers.ssh.stopped.copies import DataCopy, Wanted, find_copies
-from etcdtui.providers.ssh.stopped.drafts import Draft, sibling_draft
+from etcdtui.providers.ssh.stopped.drafts import Draft, other_directory, sibling_draft
 from etcdtui.providers.ssh.stopped.proposal import Surroundings, propose, without_command
-from etcdtui.providers.ssh.stopped.traces import Traces, search
+from etcdtui.providers.ssh.stopped.traces import Traces, search, search_deeper
 
 _USUAL_FILES = ("/etc/default/etcd", "/etc/sysconfig/etcd")
 """These have no suffix by which the search would know them."""
@@ -77,21 +77,30 @@ class Examination:
                 return Result()
 
         traces = self._search()
-        copies = [copy for copy in find_copies(self._host, traces, self._wanted) if self.is_here(copy.member)]
+        copies = self._own_copies(traces)
+        if copies or self._wanted.members:
+            known = set(traces.wals)
+            search_deeper(self._host, traces)
+            copies = copies if set(traces.wals) == known else self._own_copies(traces)
+
         if copies:
             return Result(self._service(self._likeliest(copies), traces))
         return Result(unsearched=self._gap(traces))
 
+    def _own_copies(self, traces: Traces) -> list[DataCopy]:
+        return [copy for copy in find_copies(self._host, traces, self._wanted) if self.is_here(copy.member)]
+
     def of_directory(self, path: str) -> DetectedService | None:
         """Return the service of the data that the operator has named; None if it is not a wanted member's."""
         traces = self._search(path)
+        search_deeper(self._host, traces)
         copies = find_copies(self._host, traces, self._wanted)
         copies += find_copies(self._host, traces, self._wanted, only=[traces.real(path)])
         chosen = [copy for copy in copies if copy.path == traces.real(path)]
         if not chosen:
             return None
 
-        service = self._service(chosen[:1], traces)
+        service = self._service(chosen[:1], traces, is_chosen=True)
         if service.found is None:
             return service
         directories = tuple(dict.fromkeys(copy.path for copy in copies if copy.member == chosen[0].member))
@@ -181,11 +190,19 @@ class Examination:
 
         uid = self._host.shell.uid
         copies = [copy for copy in copies if copy.wal.owner < _FIRST_USER or copy.wal.owner == uid] or copies
-        return [copy for copy in copies if copy.stored.data.has_writes] or copies
+        return [copy for copy in copies if copy.stored.data.has_writes or copy.stored.data.empty] or copies
 
-    def _service(self, copies: Sequence[DataCopy], traces: Traces) -> DetectedService:
+    def _service(
+        self, copies: Sequence[DataCopy], traces: Traces, *, is_chosen: bool = False
+    ) -> DetectedService:
         copy = copies[0]
-        found = Found(copy.member, copy.wal.cluster_id, tuple(other.path for other in copies))
+        found = Found(
+            copy.member,
+            copy.wal.cluster_id,
+            tuple(other.path for other in copies),
+            copy.stored,
+            is_chosen=is_chosen,
+        )
 
         paths = {traces.real(posixpath.normpath(unit.data_dir)): unit for unit in self._units}
         in_use = [paths[other.path] for other in copies if other.path in paths]
@@ -194,7 +211,10 @@ class Examination:
             return DetectedService(ServiceManager.SYSTEMD, in_use[0].unit)
 
         if len(copies) > 1:
-            return _undecided(copies, found)
+            listed = "; ".join(other.sentence() for other in copies)
+            return _undecided(copy, found, f"its data is in several places: {listed}")
+        if not is_chosen and (other := other_directory(copy, traces)):
+            return _undecided(copy, found, f"{other}, but its only data is in {copy.sentence()}")
 
         found = replace(found, warnings=tuple(self._warnings(traces)))
         return propose(self._host, copy, found, self._surroundings(copy, traces))
@@ -227,9 +247,8 @@ class Examination:
                 yield sibling_draft(sibling.name, {**sibling.etcd.settings, **settings}, program, cwd, copy)
 
 
-def _undecided(copies: Sequence[DataCopy], found: Found) -> DetectedService:
+def _undecided(copy: DataCopy, found: Found, reason: str) -> DetectedService:
     """Return a service without a data directory. Only the operator knows which copy is a backup."""
-    listed = "; ".join(copy.sentence() for copy in copies)
-    service = without_command(copies[0], replace(found, missing=f"its data is in several places: {listed}"))
+    service = without_command(copy, replace(found, missing=reason))
     settings = {name: value for name, value in service.settings.items() if not name.endswith("-dir")}
     return replace(service, settings=settings)

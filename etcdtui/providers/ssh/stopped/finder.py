@@ -87,14 +87,12 @@ class Finder:
         if jobs := self.others.next_jobs(sources):
             return jobs
 
-        if jobs := self._second_proposals(hosts):
-            return jobs
-
+        jobs = self._second_proposals(hosts)
         hint = self.others.newest
         hosts = [host for host in hosts if not (host.is_vacant and self.others.has_read(host))]
         if hint.cluster_id:
-            return self._search_for(hosts, hint.members, hint.cluster_id)
-        return self._searches(hosts, ANY_CLUSTER)
+            return jobs + self._search_for(hosts, hint.members, hint.cluster_id)
+        return jobs + self._searches(hosts, ANY_CLUSTER)
 
     def _second_proposals(self, hosts: Sequence[EtcdHost]) -> list[Job]:
         """The named host is examined first, and only its data leads to the members that it can imitate."""

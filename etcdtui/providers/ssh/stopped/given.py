@@ -3,23 +3,28 @@
 from __future__ import annotations
 
 import posixpath
+import re
 import shlex
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import replace
 
 from etcdtui.errors import OptionNeeded, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member
+from etcdtui.model.releases.versions import minor_version
 from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER, parse_flags
 from etcdtui.model.settings.effective import read_settings
 from etcdtui.model.text import sanitize
-from etcdtui.providers.offline.data_dir import ShellFiles, stored_ids
-from etcdtui.providers.ssh.connection.commands.shell import checked
-from etcdtui.providers.ssh.host.detect.detection import DetectedService, Found, ServiceManager
+from etcdtui.providers.offline.data_dir import stored_ids
+from etcdtui.providers.ssh.host.detect.detection import Found, ServiceManager
 from etcdtui.providers.ssh.host.detect.shell_command import is_server
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
-from etcdtui.providers.ssh.stopped.copies import Wanted
+from etcdtui.providers.ssh.stopped.copies import Wanted, files_at
+from etcdtui.providers.ssh.stopped.drafts import unserved_urls
 from etcdtui.providers.ssh.stopped.examination import Examination
+from etcdtui.providers.ssh.stopped.proposal import check_binary, choose_binary
 from etcdtui.suggestions import Option
+
+_SHELL_OPERATOR = re.compile(r"\d?[<>]|[&|;]")
 
 
 def locate(
@@ -73,14 +78,13 @@ def _no_data_found(host: EtcdHost, member: Member) -> OptionNeeded:
 def _use_given(
     host: EtcdHost, others: Collection[EtcdHost], wanted: Wanted, data_dir: str, line: str
 ) -> None:
-    before = host.etcd
     _require_manual(host)
+    cwd = host.etcd.cwd
     argv = _parse(line) if line else ()
-    settings = read_settings(argv, {}, host.text, before.cwd)
+    settings = _read_settings(host, argv, cwd)
     path = posixpath.normpath(_directory(host, data_dir, settings.get("data-dir", "") if argv else data_dir))
 
-    if not wanted.members:
-        wanted = _own_member(host)
+    wanted = wanted if wanted.members else _own_member(host)
     service = Examination(host, others, wanted).of_directory(path)
     if service is None:
         whose = f"member {sanitize(wanted.members[0].label)}" if wanted.members else "a member"
@@ -89,27 +93,58 @@ def _use_given(
             f"name its directory with {Option('command' if argv else 'data_dir')}",
         )
 
+    if argv and service.found is None:
+        raise UsageError(f"{host.name}: {sanitize(service.unit)} runs etcd on this data", "give no command")
     if argv and service.found is not None:
         _require_wal(host, settings, service.found)
-
-    if service.found is not None:
-        service = replace(service, found=replace(service.found, is_chosen=True))
-    elif argv:
-        raise UsageError(
-            f"{host.name}: {sanitize(service.unit)} runs etcd on this data", "start it without a command"
+        warnings = (
+            *_check_binary(host, argv[0], service.uid, service.found),
+            *_unserved(settings, service.found),
         )
-    host.refresh(_with_command(service, argv, settings, before.cwd) if argv else service)
+        found = replace(service.found, source="", warnings=warnings, missing="")
+        service = replace(service, argv=argv, binary=argv[0], settings=settings, cwd=cwd, found=found)
+    host.refresh(service)
+
+
+def _read_settings(host: EtcdHost, argv: Sequence[str], cwd: str) -> dict[str, str]:
+    config_file = parse_flags(argv).get("config-file", "")
+    if config_file and not posixpath.join(cwd, config_file).startswith("/"):
+        raise UsageError(f"{Option('command')} needs the full path of {sanitize(config_file)}")
+
+    settings = read_settings(argv, {}, host.text, cwd)
+    if config_file and not settings:
+        raise UsageError(f"{host.name}: {sanitize(config_file)} is missing, empty or invalid")
+    return settings
 
 
 def _require_wal(host: EtcdHost, settings: Mapping[str, str], found: Found) -> None:
     """Without its WAL, etcd would start as a new member beside its old database."""
-
-    def run(argv: Sequence[str]) -> bytes:
-        return checked(host.shell.run_privileged(argv), host.name).out
-
-    files = ShellFiles(settings["data-dir"], run, settings.get("wal-dir", ""))
+    files = files_at(host, settings["data-dir"], settings.get("wal-dir", ""))
     if stored_ids(files) != (found.cluster_id, found.member.id):
         raise UsageError(f"{Option('command')} does not lead to the member's WAL", "check its wal-dir")
+
+
+def _check_binary(host: EtcdHost, path: str, account: int, found: Found) -> list[str]:
+    """Return the warnings about a binary. Raises UsageError if it is missing, or does not fit the data."""
+    binary = check_binary(host, account, path)
+    if not binary.exists:
+        raise UsageError(f"{host.name}: {sanitize(path)} does not exist")
+    if not binary.is_trusted:
+        return [f"another account could have written {path}, so its version was not checked"]
+
+    cluster = found.stored.version
+    if choose_binary({path: binary}, [path], cluster) is None:
+        version = f"etcd {sanitize(binary.version)}" if binary.version else "not etcd"
+        raise UsageError(
+            f"{host.name}: {sanitize(path)} is {version}", f"its data needs {minor_version(cluster)}"
+        )
+    if minor_version(cluster) not in ((), (3, 0), minor_version(binary.version)):
+        return [f"etcd {binary.version} is an upgrade from {minor_version(cluster)}"]
+    return []
+
+
+def _unserved(settings: Mapping[str, str], found: Found) -> list[str]:
+    return [f"the command does not listen for {url}" for url in unserved_urls(settings, found.member)]
 
 
 def _require_manual(host: EtcdHost) -> None:
@@ -129,7 +164,9 @@ def _parse(line: str) -> tuple[str, ...]:
         raise UsageError(f"{option}: {error}") from None
 
     if not (argv and argv[0].startswith("/") and is_server(argv[0])):
-        raise UsageError(f"{option} must begin with the full path of etcd")
+        raise UsageError(f"{option} must begin with the full path of a binary named etcd")
+    if operator := next(filter(_SHELL_OPERATOR.match, argv), ""):
+        raise UsageError(f"{option} is not run by a shell", f"remove {sanitize(operator)} and what follows")
     if FORCE_NEW_CLUSTER in parse_flags(argv):
         raise UsageError(
             f"{option}: {FORCE_NEW_CLUSTER} would split the cluster", "recover the quorum instead"
@@ -161,10 +198,3 @@ def _own_member(host: EtcdHost) -> Wanted:
         member_id, etcd.member_name, etcd.peer_urls or ("http://localhost:2380",), etcd.client_urls
     )
     return Wanted((member,), cluster_id) if member_id else Wanted()
-
-
-def _with_command(
-    service: DetectedService, argv: tuple[str, ...], settings: dict[str, str], cwd: str
-) -> DetectedService:
-    found = service.found and replace(service.found, source="", warnings=(), missing="")
-    return replace(service, argv=argv, binary=argv[0], settings=settings, cwd=cwd, found=found)

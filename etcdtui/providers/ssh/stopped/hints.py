@@ -2,20 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
 from typing import NamedTuple
 
 from etcdtui.debug_log import suppress
 from etcdtui.errors import ProviderError
 from etcdtui.model.cluster import Member
 from etcdtui.model.settings.effective import split_urls
-from etcdtui.providers.offline.data_dir import ShellFiles
-from etcdtui.providers.offline.members import read_cluster
-from etcdtui.providers.ssh.connection.commands.shell import checked
+from etcdtui.providers.offline.members import StoredCluster, read_cluster
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.settings.addresses import with_host
 from etcdtui.providers.ssh.naming import addresses_of
 from etcdtui.providers.ssh.peers import MAX_PEERS, is_peer_url
+from etcdtui.providers.ssh.stopped.copies import files_at
 
 
 class Hint(NamedTuple):
@@ -49,17 +47,21 @@ def read_hint(host: EtcdHost, *, may_ask: bool) -> Hint:
 
 def _from_data(host: EtcdHost) -> Hint | None:
     etcd = host.etcd
+    if etcd.found is not None and etcd.found.stored.members:
+        # The operator may still have to choose among its directories.
+        return _of(etcd.found.stored)
     if not etcd.data_dir.startswith("/"):
         return None
 
-    def run(argv: Sequence[str]) -> bytes:
-        return checked(host.shell.run_privileged(argv), host.name).out
-
     with suppress(ProviderError):
-        stored = read_cluster(host.name, ShellFiles(etcd.data_dir, run, etcd.wal_dir))
+        stored = read_cluster(host.name, files_at(host, etcd.data_dir, etcd.wal_dir))
         if stored.members:
-            return Hint(stored.members, stored.data.cluster_id, stored.data.progress)
+            return _of(stored)
     return None
+
+
+def _of(stored: StoredCluster) -> Hint:
+    return Hint(stored.members, stored.data.cluster_id, stored.data.progress)
 
 
 def _from_settings(host: EtcdHost) -> Hint:

@@ -60,10 +60,10 @@ def propose(host: Host, copy: DataCopy, found: Found, around: Surroundings) -> D
     named = [draft.program for draft in drafts if draft.program]
     others = sorted(traces.binaries, key=lambda path: -len(posixpath.commonpath([path, copy.path])))
     paths = (path for draft in drafts for path in (*draft.files, *draft.tls_files))
-    files, binaries = _check(host, copy.wal.owner, paths, [*named, "etcd", *others[:_MAX_BINARIES]])
+    files, binaries = _check(host, copy.wal.owner, paths, [*named, *others[:_MAX_BINARIES], "etcd"])
 
     log_file = host.configured.log_file or _writable_log([files[path] for path in logs], copy.wal.owner)
-    found = replace(found, has_log=bool(log_file))
+    found = replace(found, has_log=bool(log_file), is_last_used=bool(own))
     # etcd's account can always write to its data directory.
     service = replace(without_command(copy, found), log_file=log_file or f"{copy.path}/etcd.log")
 
@@ -79,12 +79,15 @@ def propose(host: Host, copy: DataCopy, found: Found, around: Surroundings) -> D
     warnings = found.warnings
     if not draft.is_complete:
         warnings += ("its other settings are unknown, so etcd's defaults apply",)
+    if draft.program not in ("", binary.path) and (rejected := list(_rejections([binaries[draft.program]]))):
+        warnings += (f"another binary is used, because {rejected[0]}",)
     argv = draft.argv(binary.path)
     return replace(
         service,
         argv=argv,
         binary=binary.path,
-        settings=read_settings(argv, {}, lambda path: traces.texts.get(path, "")),
+        settings={"name": copy.member.name}
+        | read_settings(argv, {}, lambda path: traces.texts.get(path, "")),
         found=replace(found, source=draft.source, warnings=warnings),
     )
 
@@ -126,6 +129,10 @@ def _check(
         exists = state in ("trusted", "untrusted")
         results[kind][name] = Checked(path, exists, state == "trusted", version, owner)
     return results["file"], results["binary"]
+
+
+def check_binary(host: Host, account: int, path: str) -> Checked:
+    return _check(host, account, (), [path])[1][path]
 
 
 def choose_binary(

@@ -15,10 +15,14 @@ from etcdtui.suggestions import Command
 def proposal_of(host: Host, profile: SshProfile) -> Proposal | None:
     """See `HostAccess.proposal`."""
     etcd = host.etcd
-    if etcd.found is None or not etcd.argv:
+    if (found := etcd.found) is None or not etcd.argv:
         return None
     entry = {_entry_name(host, profile): _keys(host)}
-    return Proposal(etcd.argv, etcd.found.source, etcd.found.warnings, entry)
+    account = {host.shell.uid: "", 0: "root"}.get(etcd.uid, f"UID {etcd.uid}")
+    is_doubtful = not (found.is_last_used or found.is_chosen)
+    return Proposal(
+        etcd.argv, found.source, found.warnings, account, etcd.data_dir if is_doubtful else "", entry
+    )
 
 
 def plan_save_command(host: Host, profile: SshProfile) -> Operation:

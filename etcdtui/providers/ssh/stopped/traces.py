@@ -25,8 +25,8 @@ from etcdtui.providers.ssh.connection.commands.shell import checked
 from etcdtui.providers.ssh.host.detect.shell_command import is_server, unwrap_command
 from etcdtui.providers.ssh.host.host import Host
 
-TIME_LIMIT = 8
-"""Seconds for the search of the usual places."""
+TIME_LIMIT = 5
+"""Seconds for the usual places, and again for the deeper search. A longer request timeout extends them."""
 MAX_FILES = 40
 """The number of logs and configuration files that one round reads."""
 _ROUNDS = 3
@@ -79,6 +79,8 @@ class Traces:
     texts: dict[str, str] = field(default_factory=dict, repr=False)
     launches: list[Launch] = field(default_factory=list, repr=False)
     real_paths: dict[str, str] = field(default_factory=dict)
+    asked: set[str] = field(default_factory=set)
+    """The paths that were looked at by name."""
     unread: list[str] = field(default_factory=list)
     """The errors of the places that could not be read. Untrusted text."""
     incomplete: str = ""
@@ -92,25 +94,32 @@ class Traces:
         return read_settings(launch.argv, launch.env, lambda path: self.texts.get(path, ""), cwd)
 
 
-def search(host: Host, likely: Iterable[str], *, is_wide: bool = True) -> Traces:
-    """Search these paths, and the usual places if `is_wide`. Never prompts. Raises ProviderError."""
+def search(host: Host, likely: Iterable[str]) -> Traces:
+    """Search these paths and the usual places. Never prompts. Raises ProviderError."""
     traces = Traces()
-    asked: set[str] = set()
-    limit = TIME_LIMIT if is_wide else 0
+    _search(host, traces, "usual", likely)
+    return traces
 
+
+def search_deeper(host: Host, traces: Traces) -> None:
+    """Add the data directories on all local file systems. The one in a usual place may only be a backup."""
+    _search(host, traces, "deep", ())
+
+
+def _search(host: Host, traces: Traces, reach: str, likely: Iterable[str]) -> None:
+    limit = str(round(TIME_LIMIT * host.connection.time_factor))
     for _ in range(_ROUNDS):
-        paths = [path for path in dict.fromkeys(likely) if path.startswith("/") and path not in asked]
-        if not paths and not limit:
-            break
+        paths = [path for path in dict.fromkeys(likely) if path.startswith("/") and path not in traces.asked]
+        if not paths and reach == "named":
+            return
 
-        result = host.shell.run_privileged(script(_SEARCH, str(limit), *paths), timeout=_TIMEOUT)
+        result = host.shell.run_privileged(script(_SEARCH, reach, limit, *paths), timeout=_TIMEOUT)
         files = parse_listing(checked(result, host.name).text, traces)
         _read_files(host, files, traces)
 
-        asked.update(paths)
+        traces.asked.update(paths)
         likely = list(_leads(traces))
-        limit = 0
-    return traces
+        reach = "named"
 
 
 def parse_listing(text: str, traces: Traces) -> list[str]:

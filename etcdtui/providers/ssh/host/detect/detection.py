@@ -6,6 +6,7 @@ import posixpath
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from enum import StrEnum
+from typing import TYPE_CHECKING
 
 from etcdtui.config.remote import SshHost, SshProfile
 from etcdtui.model.cluster import Member
@@ -52,6 +53,9 @@ from etcdtui.providers.ssh.host.detect.supervision import (
 )
 from etcdtui.providers.ssh.host.detect.unit import start_of, working_directory
 
+if TYPE_CHECKING:
+    from etcdtui.providers.offline.members import StoredCluster
+
 
 class ServiceManager(StrEnum):
     """The mechanism that runs etcd on a node."""
@@ -92,11 +96,15 @@ class Found:
     cluster_id: int
     directories: tuple[str, ...]
     """All data directories of this member on the host, the last written first."""
+    stored: StoredCluster
+    """The content of the chosen directory, or else of the last written one."""
     source: str = ""
     """The origin of the proposed command; empty if the operator has given the command, or there is none."""
     warnings: tuple[str, ...] = ()
     missing: str = ""
     """The reason why no command can be proposed. Untrusted text."""
+    is_last_used: bool = False
+    """Whether a log or a configuration on the host names the directory. Otherwise it may be a backup."""
     has_log: bool = False
     """Whether its log was found. Otherwise `log_file` is only where the next start will write."""
     is_chosen: bool = False

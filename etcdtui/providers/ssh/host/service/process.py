@@ -56,7 +56,17 @@ class PlainProcess(Manager):
 
     def start(self, log: ExitLog, planned: str) -> str:
         control = self.command(Action.START)
-        result = self._launch(control, log, self._await_start)
+        before = self.host.etcd
+        try:
+            result = self._launch(control, log, self._await_start)
+        except NodeError as error:
+            if before.found is None:
+                raise
+            # A command that has never worked must not become the remembered one.
+            self.host.last_process.forget()
+            self.host.forget(before)
+            hint = f"correct it with {Option('command', command='start')}"
+            raise NodeError(error.message, hint, final=True) from None
 
         # The review lists no command for a plain process, so the runner cannot notice an edited one.
         if planned and planned != control.summary:
@@ -174,7 +184,9 @@ def unknown_command(host: Host) -> NodeError:
     reason = sanitize(found.missing, 900)
     if not host.etcd.data_dir:
         option = Option("data_dir", placeholder="DIR", command="start")
-        return OptionNeeded(f"{host.name}: {reason}", f"choose one with {option}").with_option(option)
+        return OptionNeeded(
+            f"{host.name}: {reason}", f"start {host.name} alone, and name its directory with {option}"
+        ).with_option(option)
     option = Option("command", placeholder="LINE", command="start")
     problem = f"{host.name}: no command can be proposed: {reason}"
     return OptionNeeded(problem, f"give it with {option}").with_option(option)
