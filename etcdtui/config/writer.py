@@ -160,6 +160,9 @@ def _with_value(text: str, node: Any, path: Sequence[str], value: Value) -> str:
     tail = text[old.end_mark.index :]
     if value is not None:
         return head + entry + tail
+    if len(node.value) == 1 and not node.flow_style:
+        # Without any key, the mapping would be read as null.
+        return head + "{}" + tail
     return (
         head + re.sub(r"^\s*,\s*", "", tail)
         if node.flow_style

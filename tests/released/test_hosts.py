@@ -95,6 +95,8 @@ class Replay:
         self.records = records
         self.state = session.settled()
         self.results = {}
+        self.saw_one_host = len(PROFILES.get(profile, ())) == 1 and situation != "up"
+        """If the only named host was stopped, the releases took it for the whole cluster, which was wrong."""
 
     def values(self):
         if self.profile == "swapped":
@@ -112,6 +114,8 @@ class Replay:
                     # If releases disagree, the latest one applies.
                     rows_then = by_address(record["output"])
                     released = {key: released.get(key, {}) | row for key, row in rows_then.items()}
+            if self.saw_one_host:
+                released = self.corrected(command, released)
             if today.keys() != released.keys():
                 yield f"{command}: had rows for {list(released)}, now for {list(today)}"
             for address in today.keys() & released.keys():
@@ -124,6 +128,18 @@ class Replay:
                         yield f"{expected['host']} is not accepted as an argument"
                 for key in (key for key, value in expected.items() if row.get(key, "gone") != value):
                     yield f"{command} {address} .{key}: was {expected[key]!r}, is {row.get(key, 'gone')!r}"
+
+    def corrected(self, command, released):
+        """Expect all three hosts, and the names that they have while they run."""
+        if command == "members" and self.situation == "down":
+            return released
+
+        up = [r for r in self.own("output") if (r["situation"], r["command"]) == ("up", command)]
+        names = ("name", "node") if self.situation == "down" else ("name", "node", "id")
+        return {
+            address: released.get(address, {}) | {key: row[key] for key in names if key in row}
+            for address, row in by_address(up[-1]["output"]).items()
+        }
 
     def saved(self):
         for record in (record for record in self.records if "saved" in record):
@@ -141,6 +157,8 @@ class Replay:
                 continue
             # An alias is unknown to a profile that does not list it, and means another host in "swapped".
             is_valid = nodes & set(ALIASES) <= set(PROFILES.get(self.profile, ()))
+            # Such a plan for all nodes has only one, so it must be reviewed again.
+            is_valid &= not (self.saw_one_host and action in ("start-all", "recover-quorum"))
             result = self.replan(record["saved"])
             if (
                 result != {ADDRESS_OF[node] for node in nodes}
