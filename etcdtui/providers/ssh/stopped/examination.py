@@ -212,7 +212,9 @@ class Examination:
 
         if len(copies) > 1:
             listed = "; ".join(other.sentence() for other in copies)
-            return _undecided(copy, found, f"its data is in several places: {listed}")
+            is_one_cluster = len({other.wal.cluster_id for other in copies}) == 1
+            problem = "its data is in several places" if is_one_cluster else "it has data of several clusters"
+            return _undecided(copy, found, f"{problem}: {listed}")
         if not is_chosen and (other := other_directory(copy, traces)):
             return _undecided(copy, found, f"{other}, but its only data is in {copy.sentence()}")
 
