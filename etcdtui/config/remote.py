@@ -49,7 +49,7 @@ class SshHost:
     command: tuple[str, ...] = ()
     """The command line of a manually started etcd."""
     command_uid: int | None = None
-    """The account that runs `command`; None for the one that last ran it, or else the login account."""
+    """The account that runs `command`; None for the account that last ran it, or else the login account."""
     log_file: str = ""
     host_tls: HostTls | None = None
 

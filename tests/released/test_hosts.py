@@ -157,7 +157,7 @@ class Replay:
                 continue
             # An alias is unknown to a profile that does not list it, and means another host in "swapped".
             is_valid = nodes & set(ALIASES) <= set(PROFILES.get(self.profile, ()))
-            # Such a plan for all nodes has only one, so it must be reviewed again.
+            # A plan for all nodes that was saved from one host has one node, so it needs a new review.
             is_valid &= not (self.saw_one_host and action in ("start-all", "recover-quorum"))
             result = self.replan(record["saved"])
             if (

@@ -248,7 +248,7 @@ class Action:
     # -- planning
     reach: Reach = Reach.NONE
     locate: Callable[[Request], bool] | None = None
-    """Tells the provider what the options say about the node. Returns whether that needs a new poll."""
+    """Passes the options that describe the node to the provider. Returns whether a new poll is needed."""
     read_ahead: Callable[[Provider, ClusterState, Node | None], Reads | None] | None = None
     """Returns the reads that its checks will ask hosts for, so that they start together; None for none."""
     reads_pod_ahead: bool = False

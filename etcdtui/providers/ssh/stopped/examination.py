@@ -39,7 +39,7 @@ class Result(NamedTuple):
 
 
 class _Model(NamedTuple):
-    """Another member's host, with its names and addresses replaced by those of the examined host."""
+    """Another member's host, with the examined host's names and addresses substituted."""
 
     host: EtcdHost
     swaps: Mapping[str, str]

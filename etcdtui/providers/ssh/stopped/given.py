@@ -50,7 +50,7 @@ def locate(
         if host.etcd.argv and not host.is_vacant:
             return True
 
-    # The operator may have supplied what the last search lacked, such as a mount or a file's owner.
+    # Since the last search, the operator may have mounted a disk or changed a file's owner.
     service, host.unsearched = Examination(host, others, wanted).run()
     if service is not None:
         host.refresh(service)

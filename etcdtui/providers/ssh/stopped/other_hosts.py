@@ -62,7 +62,7 @@ class OtherHosts:
         return () if self._hints and len(hosts) > 1 else None
 
     def next_jobs(self, hosts: Sequence[EtcdHost]) -> list[Callable[[], None]]:
-        """Return the work that is left: to read the files of these hosts, and to follow what they say."""
+        """Return the remaining work: read these hosts' files, and follow the members that they list."""
         unread = [
             host for host in hosts if host.etcd.settings and not (host.available or self.has_read(host))
         ]

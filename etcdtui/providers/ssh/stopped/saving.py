@@ -48,7 +48,7 @@ def plan_save_command(host: Host, profile: SshProfile) -> Operation:
 
 
 def _entry_name(host: Host, profile: SshProfile) -> str:
-    """Return the host's key in `host_settings`: the one that it has, or else its name."""
+    """Return the host's key in `host_settings`: its existing key, or else its name."""
     listed = (text for text in profile.hosts if parse_host(text).host == host.given_name)
     names = (*listed, host.given_name, host.address)
     return next((name for name in names if name in profile.host_settings), host.given_name)

@@ -28,7 +28,7 @@ from etcdtui.providers.ssh.host.host import Host
 TIME_LIMIT = 5
 """Seconds for the usual places, and again for the deeper search. A longer request timeout extends them."""
 MAX_FILES = 40
-"""The number of logs and configuration files that one round reads."""
+"""The number of logs and configuration files read in each round."""
 _ROUNDS = 3
 """A log names a configuration file, and that file names the data directory."""
 _TIMEOUT = 20.0

@@ -369,7 +369,7 @@ def substitutions(host: EtcdHost, sibling: EtcdHost, name: str, node: NewNode) -
 def adapted_settings(
     host: EtcdHost, sibling: EtcdHost, settings: Mapping[str, str], names: Mapping[str, str]
 ) -> dict[str, str]:
-    """Return those of a sibling's settings that differ on the host. `names` are its `substitutions`."""
+    """Return the sibling's settings that differ on the host. `names` are its `substitutions`."""
     swaps = {**names, **_other_addresses(host, sibling, names)}
     changes = {
         key: adapted
