@@ -23,7 +23,7 @@ _SCRIPT_REMOVED = "Error: etcdserver: member not found"
 _CAPNSLOG = re.compile(r"^\d{4}-\d\d-\d\d [\d:.]+ ([A-Z]) \| (.*)$")
 _GO = re.compile(
     r"^(panic: .*|fatal error: .*|flag provided but not defined: .*|invalid (boolean )?value .*"
-    r"|[EF]\d{4} .*leaderelection lost.*)$"
+    r"|flag needs an argument: .*|bad flag syntax: .*|[EF]\d{4} .*leaderelection lost.*)$"
 )
 
 

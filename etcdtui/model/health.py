@@ -132,6 +132,8 @@ class Finding:
     """A read-only command that settles whether the cause is right. Only a likely cause has one."""
     shown_details: int = 0
     """The number of `details` that a diagnosis shows without ``--verbose``."""
+    is_aside: bool = False
+    """Whether a member fails, and this problem cannot explain that. It is listed after those that can."""
     is_observed: bool = field(default=False, compare=False)
     """Whether the message itself is a fact that was read, so that it needs no `proof`."""
     identity: object = field(default_factory=object, compare=False, repr=False)
@@ -151,15 +153,21 @@ class Finding:
 
     @property
     def certainty(self) -> str:
-        """``confirmed`` or ``likely`` for a problem that follows no other; otherwise empty."""
+        """``confirmed`` or ``likely``. Empty for a consequence, and for a fact that explains no failure."""
         if not self.is_problem or self.follows:
             return ""
-        return "confirmed" if (self.proof or self.is_observed) and not self.verify else "likely"
+        if self.verify or not (self.proof or self.is_observed):
+            return "likely"
+        return "" if self.is_aside else "confirmed"
 
     def offering(self, *candidates: Remedy) -> Finding:
         """Return it with other candidates, the best first."""
         best = candidates[0] if candidates else Remedy("")
         return replace(self, remedy=best.action, row=best.row or self.row, candidates=candidates)
+
+    def with_facts(self, *facts: str) -> Finding:
+        """Return it with details that are shown first, also without ``--verbose``."""
+        return replace(self, details=(*facts, *self.details), shown_details=len(facts) + self.shown_details)
 
     def caused_by(self, check: str) -> Finding:
         """Return it as a consequence of another check's finding, without advice of its own."""

@@ -47,7 +47,8 @@ def accept(args: argparse.Namespace) -> None:
     for file in args.files:
         recording = Recording.read(file)
         if (outcome := outcome_of(replay(recording))) != recording.expected:
-            _write(file, replace(recording, expected=outcome))
+            replace(recording, expected=outcome).write_head(file)
+            print(f"{file.name}: {outcome or 'healthy'}")
 
 
 def _write(file: Path, recording: Recording) -> None:

@@ -63,10 +63,17 @@ class Recording:
         return cls(**codec.load(file.read_text(encoding="utf-8")))
 
     def write(self, file: Path) -> None:
-        facts = dict(vars(self))
-        head = {name: facts.pop(name) for name in ("about", "expected")}
-        text = yaml.safe_dump(head, sort_keys=False, allow_unicode=True, width=1000)
-        file.write_text(f"{text}\n{codec.dump(facts)}", encoding="utf-8")
+        facts = {name: value for name, value in vars(self).items() if name not in ("about", "expected")}
+        file.write_text(f"{self._head()}\n{codec.dump(facts)}", encoding="utf-8")
+
+    def write_head(self, file: Path) -> None:
+        """Leave the recorded facts as they are, so that the diff shows only the new result."""
+        facts = file.read_text(encoding="utf-8").partition("\n\n")[2]
+        file.write_text(f"{self._head()}\n{facts}", encoding="utf-8")
+
+    def _head(self) -> str:
+        head = {"about": self.about, "expected": self.expected}
+        return yaml.safe_dump(head, sort_keys=False, allow_unicode=True, width=1000)
 
 
 def refusal_of(error: Exception) -> tuple[str, str]:

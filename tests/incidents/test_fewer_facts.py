@@ -14,17 +14,16 @@ from tests.incidents.replay import FOLDER, Recording, replay
 
 SHALLOWER = {
     "address-changed": "one-moved-and-edited",
-    "address-unavailable": "moved-and-partly-edited",
+    "address-unavailable": "metrics-url-of-another-host moved-and-partly-edited",
     "binary-broken": "full-disk-empties-the-binary",
     "ca-differs": "mistyped-ca-path",
-    "disk-space-low": "no-inodes-left",
     "dns-fails": "pods-lack-their-service",
     "file-access-denied": "key-setting-names-the-ca-key",
     "large-packets-lost": "large-packets-dropped",
-    "setting-breaks-member": "configuration-of-another-host restored-with-default-peer-url",
-    "start-failed": "tls-version-too-low",
+    "setting-breaks-member": "configuration-of-another-host moved-and-partly-edited "
+    "restored-with-default-peer-url",
     "started-without-wal": "kubeadm-disk-not-mounted",
-    "tcp-fails": "changed-peer-address join-blocked-by-a-firewall moved-and-partly-edited "
+    "tcp-fails": "changed-peer-address moved-and-partly-edited "
     "one-moved-and-edited one-moved-and-edited-with-tls peer-port-rejected started-before-its-configuration",
     "tls-fails": "go-variable-rejects-peer-keys new-ca-without-a-restart peer-ca-removed "
     "restart-with-expired-certificates",

@@ -28,6 +28,7 @@ NEVER_DECISIVE = {
     disks.denied_by_policy: "the labs' kernel enforces neither SELinux nor AppArmor",
     exits.rejoined_as_new: "it changes only the message and the proof, so it has its own test",
     odd_one.other_clocks: "the labs' hosts share one kernel, and no namespace has its own wall clock",
+    settings.unusual_setting: "after an exit, it needs an error that no row knows, so it has its own test",
     settings.loopback_client_url: "it gives only advice, which is in no outcome, so it has its own test",
 }
 read = cache(Recording.read)

@@ -30,6 +30,7 @@ from etcdtui.model.findings.base import ok as _ok
 from etcdtui.model.findings.base import warning as _warning  # noqa: F401
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.consistency import MEMBER_LAG_WARNING as MEMBER_LAG_WARNING
+from etcdtui.model.findings.fates import polled_outcomes, set_aside
 from etcdtui.model.findings.folding import claims_of, fold
 from etcdtui.model.findings.preconditions import withhold_unsafe
 from etcdtui.model.findings.rules import Poll, Trait, checks_with, detectors, has_trait
@@ -57,7 +58,8 @@ def combine(state: ClusterState, results: Iterable[Finding]) -> tuple[Finding, .
     """Relate findings to each other, and withhold the remedies that could destroy data."""
     distinct = tuple(dict.fromkeys(_without_planned(state, results)))
     linked = fold(state, distinct, claims_of(distinct))
-    return withhold_unsafe(state, _without_futile_starts(state, linked))
+    safe = withhold_unsafe(state, _without_futile_starts(state, linked))
+    return set_aside(safe, polled_outcomes(state))
 
 
 def _without_futile_starts(state: ClusterState, linked: tuple[Finding, ...]) -> tuple[Finding, ...]:

@@ -7,11 +7,18 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from etcdtui.model.cluster import ClusterState
+from etcdtui.model.findings.fates import can_explain, outcome_of
 from etcdtui.model.findings.rules import Effects, Trait, has_trait, priority, rule_for
 from etcdtui.model.health import Finding
 from etcdtui.model.state.events import Severity
 
-_MEMBER_IS_DOWN = Effects({"members"}, lambda _state, cause, finding: finding.row == cause.row)
+
+def _is_down_from(state: ClusterState, cause: Finding, finding: Finding) -> bool:
+    rows = (row for row in state.rows if row.key == cause.row)
+    return finding.row == cause.row and all(can_explain(cause, outcome_of(row)) for row in rows)
+
+
+_MEMBER_IS_DOWN = Effects({"members"}, _is_down_from)
 """A member with a critical problem or without data is down because of that, so a start would fail."""
 
 

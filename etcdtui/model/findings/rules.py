@@ -490,7 +490,7 @@ def ranked(findings: Iterable[Finding]) -> tuple[Finding, ...]:
     If a fix has to wait for another fix, its problem comes later.
     """
     wrong = [finding for finding in findings if finding.is_problem]
-    wrong.sort(key=lambda finding: (_SEVERITIES.index(finding.severity), priority(finding)))
+    wrong.sort(key=lambda finding: (finding.is_aside, _SEVERITIES.index(finding.severity), priority(finding)))
     roots = [finding for finding in wrong if not finding.follows]
     causes = list[Finding]()
     while roots:

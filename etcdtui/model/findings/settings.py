@@ -12,7 +12,7 @@ from etcdtui.model.durations import parse_duration
 from etcdtui.model.findings.base import critical, names, not_checked, observing, ok, run, warning
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.mounts import storage_of
-from etcdtui.model.findings.startup import REMOVE_ONE
+from etcdtui.model.findings.startup import has_other_peer_urls
 from etcdtui.model.health import Finding, Instruction, Remedy
 from etcdtui.model.observed.facts import COMPARED_SETTINGS, ClusterFacts
 from etcdtui.model.settings.effective import differences
@@ -73,7 +73,7 @@ def permissions(state: ClusterState) -> Iterator[Finding]:
 
 
 def _fatal_settings(state: ClusterState, facts: ClusterFacts) -> Iterator[Finding]:
-    latent: dict[tuple[Code, str, str], list[EndpointRow]] = {}
+    latent: dict[tuple[Code, str, str, str], list[EndpointRow]] = {}
     for row in (row for row in state.rows if row.name in facts.settings):
         member_settings = facts.settings[row.name]
         runs = row.node is None or row.node.run_state in (RunState.RUNNING, RunState.FROZEN)
@@ -81,23 +81,23 @@ def _fatal_settings(state: ClusterState, facts: ClusterFacts) -> Iterator[Findin
             text = problem.text
             flaw = problem.flaw
             terms = problem.terms
-            if (flaw is Flaw.MOVED_PEER_URL and _has_moved(row)) or (
+            repair = problem.step
+            if (flaw is Flaw.MOVED_PEER_URL and has_other_peer_urls(row)) or (
                 flaw is Flaw.LOST_ADDRESS and _move(state, facts, row)
             ):
                 # The check "peer URLs" reports this.
                 continue
             code = Code.SETTINGS_FILE_EMPTY if flaw is Flaw.EMPTY_FILE else None
             if row.reading.answered or runs:
-                latent.setdefault((code or Code.SETTING_BLOCKS_RESTART, text, terms), []).append(row)
+                latent.setdefault((code or Code.SETTING_BLOCKS_RESTART, text, terms, repair), []).append(row)
             else:
-                repair = REMOVE_ONE if flaw is Flaw.SET_TWICE else "correct the setting"
                 yield critical(
                     code or Code.SETTING_BLOCKS_START, f"{names([row])} does not start: {text}", row=row,
                     manual=f"{repair}, then start the member", repair=repair, terms=[terms],
                 )  # fmt: skip
-    for (code, text, terms), rows in latent.items():
+    for (code, text, terms, repair), rows in latent.items():
         message = f"{names(rows)} would not rejoin after a restart: {text}"
-        manual = "correct the setting before the next restart or reboot"
+        manual = f"before the next restart or reboot, {repair}"
         yield warning(code, message, about=rows, manual=manual, terms=[terms])
 
 
@@ -143,10 +143,6 @@ def address_repair(moves: Mapping[str, tuple[str, ...]]) -> tuple[str, Remedy, I
 
 def _set(assignments: str) -> Remedy:
     return Remedy("settings-set", options=(("settings", assignments),))
-
-
-def _has_moved(row: EndpointRow) -> bool:
-    return bool(row.node and row.member and not set(row.node.peer_urls) & set(row.member.peer_urls))
 
 
 def _quotas(state: ClusterState) -> Iterator[Finding]:

@@ -13,6 +13,8 @@ from etcdtui.model.settings.config_file import load, load_or_empty, of_file, set
 from etcdtui.model.settings.environment import parse_variables
 from etcdtui.model.settings.member import Flaw, MemberSettings, SettingProblem
 from etcdtui.model.settings.setting import Setting, describe, variable_of
+from etcdtui.model.settings.urls import split_urls as split_urls
+from etcdtui.model.settings.urls import url_repair, valid_urls
 from etcdtui.model.state.advertised import parse_ip
 from etcdtui.model.text import sanitize
 
@@ -150,8 +152,24 @@ def startup_problems(settings: MemberSettings) -> Iterator[SettingProblem]:
             if scheme.startswith("http") and host not in ("", "localhost") and parse_ip(host) is None:
                 yield SettingProblem.of(values[name], "must use an IP address, not a host name")
     if settings.is_complete:
+        yield from _url_problems(settings)
         yield from _timeout_problems(settings)
         yield from _missing_tls_files(settings)
+
+
+def _url_problems(settings: MemberSettings) -> Iterator[SettingProblem]:
+    """Yield one problem for all settings whose URLs have the same flaw."""
+    flawed: dict[str, list[Setting]] = {}
+    for name in (*_LISTENERS, "advertise-client-urls", "initial-advertise-peer-urls"):
+        for repair in dict.fromkeys(filter(None, map(url_repair, split_urls(settings.get(name))))):
+            flawed.setdefault(repair, []).append(settings.values[name])
+
+    # etcd parses initial-cluster only if it has no data, so a flaw in it alone may be harmless.
+    peers = [entry.partition("=")[2] for entry in split_urls(settings.get("initial-cluster"))]
+    for repair, given in flawed.items():
+        if repair in map(url_repair, peers):
+            given.append(settings.values["initial-cluster"])
+        yield SettingProblem(f"{describe(given[0])} has an invalid URL", tuple(given), repair=repair)
 
 
 def _timeout_problems(settings: MemberSettings) -> Iterator[SettingProblem]:
@@ -181,7 +199,7 @@ def moved_peer_urls(settings: MemberSettings, listed: Sequence[str]) -> tuple[st
 
     etcd reads ``--initial-advertise-peer-urls`` only at its first start, so the flag alone may be outdated.
     """
-    advertised = split_urls(settings.get("initial-advertise-peer-urls"))
+    advertised = valid_urls(settings.get("initial-advertise-peer-urls"))
     listeners = list(_split(settings.get("listen-peer-urls")))
     if not listed or not listeners or set(advertised) & set(listed):
         return ()
@@ -225,17 +243,13 @@ def differences(members: Mapping[str, MemberSettings], name: str, default: str) 
 
 
 def _split(urls: str) -> Iterator[tuple[str, str, int | None]]:
-    """Yield scheme, host and port of each valid URL in a comma-separated list."""
-    for url in split_urls(urls):
+    """Yield scheme, host and port of each URL in a comma-separated list that etcd accepts."""
+    for url in valid_urls(urls):
         try:
             parts = urlsplit(url)
             yield parts.scheme, parts.hostname or "", parts.port
         except ValueError:
             continue
-
-
-def split_urls(text: str) -> tuple[str, ...]:
-    return tuple(url.strip() for url in text.split(",") if url.strip())
 
 
 def read_settings(

@@ -7,6 +7,9 @@ from dataclasses import dataclass, field, replace
 from enum import StrEnum
 
 from etcdtui.model.settings.setting import Setting, describe
+from etcdtui.model.text import sanitize
+
+REMOVE_ONE = "remove the variable or the flag"
 
 
 class Flaw(StrEnum):
@@ -28,10 +31,24 @@ class SettingProblem:
     other_terms: tuple[str, ...] = ()
     """Missing settings, files and addresses that take part in it, or etcd's own error."""
     flaw: Flaw | None = None
+    repair: str = ""
+    """The edit that corrects it, if the text does not make that obvious."""
 
     @classmethod
     def of(cls, setting: Setting, predicate: str, *terms: str, flaw: Flaw | None = None) -> SettingProblem:
         return cls(f"{describe(setting)} {predicate}", (setting,), terms, flaw)
+
+    @property
+    def step(self) -> str:
+        """The instruction for the operator, with the names and the files."""
+        if self.flaw is Flaw.SET_TWICE:
+            return REMOVE_ONE
+        if not self.settings:
+            return "correct that in etcd's start command or configuration"
+
+        names = ", ".join(setting.name for setting in self.settings)
+        files = " and ".join(dict.fromkeys(setting.where for setting in self.settings))
+        return sanitize(f"correct {names} in {files}" + (f": {self.repair}" if self.repair else ""))
 
     @property
     def terms(self) -> str:

@@ -86,8 +86,12 @@ class Overview(NamedTuple):
 
     @property
     def next_to_fix(self) -> FindingGroup | None:
-        """Return the most urgent cause that has a fix. Advice is never the next step."""
-        return next((group for group in self.causes if group.has_fix), None)
+        """Return the most urgent cause that has a fix. Advice is never the next step.
+
+        Nor is a problem that explains no failure, unless it comes first because another fix waits for it.
+        """
+        causes = (group for group in self.causes if group is self.causes[0] or not group.first.is_aside)
+        return next((group for group in causes if group.has_fix), None)
 
     def useful_clues(self, clues: Sequence[Clue]) -> list[Clue]:
         """Return the evidence that may add something. It only repeats a cause that is already confirmed."""

@@ -15,6 +15,7 @@ from etcdtui.model.observed.facts import CertificateFact, ClusterFacts, Role, Un
 from etcdtui.model.releases.versions import parse_version
 from etcdtui.model.settings.effective import startup_problems, with_rejoin_problems
 from etcdtui.model.settings.member import MemberSettings
+from etcdtui.model.settings.urls import url_repair
 from etcdtui.model.state.advertised import is_loopback
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown
@@ -176,7 +177,7 @@ def _certificates(members: list[MemberTls]) -> tuple[CertificateFact, ...]:
 
 def _hosts(urls: Iterable[str]) -> tuple[str, ...]:
     """Return the hosts in https URLs that a certificate can name."""
-    hosts = (_host(url) for url in urls if url.startswith("https://"))
+    hosts = (_host(url) for url in urls if url.startswith("https://") and not url_repair(url))
     return tuple(host for host in hosts if host.isascii() and host not in ("", "0.0.0.0", "::"))  # noqa: S104
 
 

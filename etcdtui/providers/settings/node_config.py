@@ -20,6 +20,7 @@ from etcdtui.providers.certs.kubeadm import KubeadmPki
 _VERSION = re.compile(r"etcd Version: (\S+)")
 _FLAG_ERROR = re.compile(
     r"flag provided but not defined: .*|invalid .*value .* for .*|'.*' is not a valid flag"
+    r"|flag needs an argument: .*|bad flag syntax: .*"
 )
 
 

@@ -19,6 +19,11 @@ _EXEC_ERROR = re.compile(
     r"Permission denied|Exec format error|No such file|limit exceeded|loading shared libraries"
     r"|^unexpected error|^error |^Error|open sink"
 )
+_REJECTED = re.compile(
+    r"to verify flags|error verifying flags"
+    r"|been registered with discovery service|duplicated name has already|discovery token was already used"
+)
+"""etcd logs these as warnings, and exits."""
 
 
 def read_log(state: ClusterState, row: EndpointRow, lines: Sequence[str]) -> Log:
@@ -68,7 +73,7 @@ def exit_error(run: Sequence[str]) -> str:
     early = [line for line in rest[-10:] if _EXEC_ERROR.search(line) and not read_line(line).level]
     # A build with cgo aborts, and prints its stacks and registers after the reason.
     early += (line for line in rest if line.startswith("runtime/cgo: "))
-    flags = [line for line in rest[-400:] if "to verify flags" in line or "error verifying flags" in line]
+    flags = [line for line in rest[-400:] if _REJECTED.search(line)]
     return exit_reason(rest, fatal_only=True) or exit_reason(flags) or "".join(early[-1:])
 
 
@@ -82,7 +87,7 @@ def has_crashed(run: Sequence[str], error: str) -> bool:
 def is_dated(run: Sequence[str]) -> bool:
     """Return whether the run's error comes from etcd's logger. A shell and the flag parser log no time."""
     error = exit_reason(run, fatal_only=True)
-    return bool(error) and not error.startswith(("flag provided", "invalid "))
+    return bool(error) and not error.startswith(("flag ", "bad flag ", "invalid "))
 
 
 def was_shut_down(run: Sequence[str]) -> bool:

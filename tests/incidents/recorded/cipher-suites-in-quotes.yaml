@@ -3,7 +3,7 @@ expected:
   first: critical setting-blocks-start confirmed
   members:
   - n3
-  manual: correct the setting; then run `etcdtui start n3`
+  manual: on n3, correct cipher-suites in /srv/lab/cluster.json; then run `etcdtui start n3`
   others:
   - setting-blocks-restart
 

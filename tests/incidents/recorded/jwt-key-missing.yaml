@@ -1,11 +1,11 @@
 about: 'etcd 3.4 on n1, n2, n3: auth-token: jwt,priv-key=/etc/etcd/pki/jwt.key,sign-method=RS256'
 expected:
-  first: critical setting-breaks-member likely
+  first: critical setting-breaks-member confirmed
   members:
   - n1
   - n2
   - n3
-  manual: on n1, n2, n3, check auth-token in /etc/etcd/etcd.yaml; then run `etcdtui start-all`
+  manual: 'on n1, n2, n3, correct auth-token in /etc/etcd/etcd.yaml: use `simple`, or `jwt` with a sign-method and key files that etcd can read; then run `etcdtui start-all`'
 
 incident: !incident.Incident
   state: !cluster.ClusterState

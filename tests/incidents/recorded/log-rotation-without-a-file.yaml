@@ -1,6 +1,6 @@
 about: 'etcd 3.5 on n1: enable-log-rotation: True'
 expected:
-  first: critical setting-breaks-member likely
+  first: critical setting-breaks-member confirmed
   members:
   - n1
   manual: on n1, remove `enable-log-rotation` from /etc/etcd/etcd.yaml; then run `etcdtui start n1`

@@ -3,7 +3,7 @@ expected:
   first: warning setting-blocks-restart confirmed
   members:
   - n1
-  manual: correct the setting before the next restart or reboot
+  manual: before the next restart or reboot, correct election-timeout in /srv/lab/cluster.json
 
 incident: !incident.Incident
   state: !cluster.ClusterState

@@ -5,7 +5,7 @@ expected:
   - n1
   - n2
   - n3
-  manual: on n1, n2, n3, correct tls-max-version in /etc/etcd/etcd.yaml; then run `etcdtui start-all`
+  manual: 'on n1, n2, n3, correct tls-max-version in /etc/etcd/etcd.yaml: use TLS1.2 or TLS1.3, with a minimum that is not above the maximum; then run `etcdtui start-all`'
 
 incident: !incident.Incident
   state: !cluster.ClusterState

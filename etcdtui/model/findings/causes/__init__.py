@@ -9,6 +9,7 @@ from etcdtui.model.findings.causes.certainty import with_certainty
 from etcdtui.model.findings.causes.detectors import in_order
 from etcdtui.model.findings.causes.incident import Incident
 from etcdtui.model.findings.causes.last_resort import with_replacement
+from etcdtui.model.findings.causes.outcomes import with_asides
 from etcdtui.model.findings.causes.pods.advice import for_pods
 from etcdtui.model.findings.causes.roots import with_roots
 from etcdtui.model.findings.causes.search import Search
@@ -24,7 +25,7 @@ def explain(incident: Incident, links: Sequence[Link]) -> tuple[Finding, ...]:
     search = Search(replace(incident, links=links))
     for detector in DETECTORS:
         search.run(detector)
-    findings = with_certainty(incident, with_roots(search))
+    findings = with_asides(incident, with_certainty(incident, with_roots(search)))
     if incident.state.data_loss:
         return findings
     advised = (for_pods(incident, with_values(incident, finding)) for finding in findings)

@@ -10,10 +10,11 @@ from typing import NamedTuple
 from etcdtui.errors import UsageError
 from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.findings.base import names
-from etcdtui.model.findings.causes.incident import Incident, peer_urls
+from etcdtui.model.findings.causes.incident import Incident, is_running, peer_urls
 from etcdtui.model.observed.evidence import parse_address
 from etcdtui.model.redaction import is_harmless
 from etcdtui.model.settings.effective import split_urls
+from etcdtui.model.settings.member import MemberSettings
 from etcdtui.model.settings.values import TYPES, is_per_member, is_same, parse_value
 
 DATA_SETTINGS = ("data-dir", "wal-dir")
@@ -88,7 +89,11 @@ def since_good_start(incident: Incident, row: EndpointRow) -> Iterator[Differenc
 def from_references(incident: Incident, row: EndpointRow) -> Iterator[Difference]:
     """Yield the settings on which all references agree, apart from their own names and addresses."""
     member_settings = incident.settings(row)
-    others = [other for other in incident.references(row) if incident.settings(other).is_complete]
+    references = incident.references(row)
+    if not references and not is_running(row):
+        # Without a quorum nobody serves, but etcd has accepted the settings of a member that runs.
+        references = [other for other in incident.rows if is_running(other) and incident.is_member(other)]
+    others = [other for other in references if _is_model(incident.settings(other))]
     if not others or not member_settings.values or (len(others) < 2 and incident.serves(row)):
         return
     for name in sorted({*member_settings.values, *incident.settings(others[0]).values}):
@@ -105,6 +110,13 @@ def from_references(incident: Incident, row: EndpointRow) -> Iterator[Difference
             if expected is not None:
                 source = f"it needs {expected} to match {names(others)}"
             yield Difference(name, value, expected, source)
+
+
+def _is_model(settings: MemberSettings) -> bool:
+    """A member that runs may have been given the same wrong edit for its next start."""
+    return settings.is_complete and not any(
+        problem.settings and not problem.flaw for problem in settings.problems
+    )
 
 
 def _value(incident: Incident, row: EndpointRow, name: str) -> str | None:

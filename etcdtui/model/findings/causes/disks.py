@@ -40,7 +40,7 @@ def failed_file_system(incident: Incident, row: EndpointRow) -> Cause | None:
         Code.DISK_FAILING,
         "unreadable",
         (row,),
-        f"{row.name}: the file system of its data directory has failed: {error[:240]}",
+        f"{row.name}: the file system of its data directory has failed: {error}",
         "Its data may be intact. Do not replace the member before the disk has been checked.",
         (on_node(row.name, f"stop etcd, {step}" if is_running(row) else step),),
         needs_restart=True,
@@ -69,7 +69,7 @@ def unusable_disk(incident: Incident, row: EndpointRow) -> Cause | None:
     node = incident.node(row)
     error = incident.exit_error(row)
     surroundings = node.surroundings
-    quoted = error and f": {error[:240]}"
+    quoted = error and f": {error}"
     related = tuple(each for each in incident.problems("disk space") if row.name in each.members)
     cause = partial(Cause, rows=(row,), needs_restart=not is_running(row), explains=related, proof=_PROOF)
     binary = surroundings.file_systems.get(node.binary)
@@ -97,7 +97,7 @@ def unusable_disk(incident: Incident, row: EndpointRow) -> Cause | None:
             numbers = f"{disk.inodes - disk.free_inodes} of {disk.inodes} used"
             step = on_node(row.name, f"delete files that are not etcd's from {disk.point} (`du --inodes -x`)")
             return cause(
-                Code.DISK_FULL if error else Code.DISK_SPACE_LOW,
+                Code.DISK_SPACE_LOW if is_running(row) else Code.DISK_FULL,
                 "inodes",
                 message=f"{row.name}: the file system {disk.point} has no inodes left ({numbers}){quoted}",
                 reason="etcd cannot create files, even if the disk has free space.",
@@ -188,7 +188,7 @@ def denied_by_policy(incident: Incident, row: EndpointRow) -> Cause | None:
         Code.PERMISSION_DENIED,
         policy,
         (row,),
-        f"{row.name}: {policy} denies etcd an access: {error[:240]}",
+        f"{row.name}: {policy} denies etcd an access: {error}",
         "The owner and the mode of the file are not the cause.",
         (on_node(row.name, f"allow that access in the {policy} policy, or correct the file's label"),),
         needs_restart=True,

@@ -14,6 +14,7 @@ from etcdtui.model.findings.causes.last_run import last_lines, undo_change
 from etcdtui.model.findings.causes.paths import describe_paths, paths_in
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.mounts import storage_of
+from etcdtui.model.findings.startup_errors import common_form
 from etcdtui.model.health import Remedy, Step
 from etcdtui.model.settings.effective import split_urls
 from etcdtui.model.unknown import PRESENT
@@ -72,10 +73,13 @@ def refuted(incident: Incident, row: EndpointRow) -> Cause | None:
             fact = f"nothing listens on port {port} now"
     if not fact:
         return None
-    cause = _exited(incident, row, error, may_start=True)
-    return replace(
-        cause, reason=f"This error may no longer apply: {fact}.", explains=tuple(start_failures), proof=""
-    )
+    cause = may_start(incident, row, f"This error may no longer apply: {fact}.")
+    return replace(cause, explains=tuple(start_failures))
+
+
+def may_start(incident: Incident, row: EndpointRow, reason: str) -> Cause:
+    """Return the cause for an error that seems to be outdated, with a start as its fix."""
+    return replace(_exited(incident, row, incident.exit_error(row), can_succeed=True), reason=reason)
 
 
 def shortened_wal(incident: Incident, row: EndpointRow) -> Cause | None:
@@ -89,7 +93,7 @@ def shortened_wal(incident: Incident, row: EndpointRow) -> Cause | None:
         Code.WAL_DAMAGED,
         row.name,
         (row,),
-        f"{row.name}: its write-ahead log is damaged, or older than its database ({error[:240]})",
+        f"{row.name}: its write-ahead log is damaged, or older than its database ({error})",
         steps=data_losses[0].manual,
         remedies=data_losses[0].remedies,
         explains=tuple(data_losses),
@@ -144,8 +148,7 @@ def missing_address(incident: Incident, row: EndpointRow) -> Cause | None:
                 Code.ADDRESS_UNAVAILABLE,
                 setting.name,
                 (row,),
-                f"{row.name} does not start: {setting.name} has {match[2]}, "
-                f"which its host lacks: {error[:240]}",
+                f"{row.name} does not start: {setting.name} has {match[2]}, which its host lacks: {error}",
                 steps=(on_node(row.name, step),),
                 needs_restart=True,
                 proof=f"the host has only {', '.join((*node.addresses, *node.loopbacks))}",
@@ -201,28 +204,25 @@ def exited(incident: Incident, row: EndpointRow) -> Cause | None:
         # The StatefulSet's checks also know the errors of a chart's start script.
         return None
     if node.trial:
-        proof = f"a trial start with its current settings fails too: {node.trial[:240]}"
-        return replace(_exited(incident, row, error, may_start=False), proof=proof, verify="")
+        proof = f"a trial start with its current settings fails too: {node.trial}"
+        return replace(_exited(incident, row, error, can_succeed=False), proof=proof, verify="")
     failure = startup.recognize(error)
-    is_about_settings = failure is not None and failure.check == "settings"
     reason = ""
     if node.has_crashed:
         reason = "It has served until this error, so a start may succeed."
-    elif is_about_settings and node.trial is not None:
-        reason = "A trial start with its current settings succeeds."
     elif failure and failure.check == "lost data" and storage_of(incident.state, row).data is PRESENT:
         reason = "Its data directory has a WAL and a database again, so a start may succeed."
-    elif failure and failure.is_in_facts and not is_about_settings:
+    elif failure and failure.is_in_facts and failure.settings is None:
         # Otherwise the check of the certificates or the addresses would have explained the error.
         reason = "Its certificates and addresses are valid now, so a start may succeed."
     elif changed := _changed_since_exit(incident, row, of_data=False):
         reason = f"{changed[0]} has changed since then, so a start may succeed."
     elif incident.lacked_peers(row) and (probe := _failing_probe(incident, row)):
-        cause = _exited(incident, row, error, may_start=False)
+        cause = _exited(incident, row, error, can_succeed=False)
         return replace(cause, reason=f"Its node still reaches no peer ({probe}).")
     elif incident.lacked_peers(row):
         reason = "It needs its peers to start. A start succeeds once they can be reached."
-    cause = _exited(incident, row, error, may_start=bool(reason))
+    cause = _exited(incident, row, error, can_succeed=bool(reason))
     return replace(cause, reason=reason or cause.reason)
 
 
@@ -232,24 +232,24 @@ def start_remedies(incident: Incident, row: EndpointRow) -> tuple[Remedy, ...]:
     return (Remedy("start-all"), start) if len(stopped) > 1 else (start,)
 
 
-def _exited(incident: Incident, row: EndpointRow, error: str, *, may_start: bool) -> Cause:
+def _exited(incident: Incident, row: EndpointRow, error: str, *, can_succeed: bool) -> Cause:
     failure = startup.recognize(error)
     has_crashed = incident.node(row).has_crashed
-    keeps_failing = not may_start or (row.node is not None and row.node.is_restarting and not has_crashed)
+    keeps_failing = not can_succeed or (row.node is not None and row.node.is_restarting and not has_crashed)
     step: Step | None = None
-    if not may_start:
+    if not can_succeed:
         step = on_node(row.name, failure.repair) if failure and failure.repair else undo_change(incident, row)
     # A known error needs no context.
     lines = () if failure else last_lines(incident.node(row))
     return Cause(
         Code.CRASHED if has_crashed else Code.START_FAILED,
-        f"exit {may_start}",
+        f"exit {can_succeed} {common_form(error)}",
         (row,),
-        f"{row.name} {'crashed' if has_crashed else 'failed to start'}: {error[:300]}",
+        f"{row.name} {'crashed' if has_crashed else 'failed to start'}: {error}",
         "etcdtui sees no repair since this error, so another start would probably fail too.",
         (step or _investigate(incident, row),),
         needs_restart=True,
-        remedies=start_remedies(incident, row) if may_start else (),
+        remedies=start_remedies(incident, row) if can_succeed else (),
         is_warning=not keeps_failing,
         verify=incident.read_log(row),
         facts=(*lines, *describe_paths(incident, row)),

@@ -11,6 +11,7 @@ from functools import cached_property
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Route, RunState
 from etcdtui.model.findings.base import on_node
 from etcdtui.model.findings.codes import Code
+from etcdtui.model.findings.startup_errors import needs_peers, shortened
 from etcdtui.model.health import Finding, Manual, Remedy, Step
 from etcdtui.model.monitoring.measures import TREND_WINDOW
 from etcdtui.model.observed.evidence import Evidence, NodeEvidence, Start, parse_address
@@ -26,7 +27,6 @@ _CLIENT_REJECTED = re.compile(
     r"|in-progress write"
 )
 """The errors of a TLS client if the server wants a certificate that the client does not have."""
-_NEEDS_PEERS = re.compile(r"cannot fetch cluster info|retrieve cluster information|dial tcp|lookup ")
 
 
 @dataclass(frozen=True, slots=True)
@@ -159,7 +159,7 @@ class Incident:
         return [finding for finding in self.findings if finding.code in codes]
 
     def exit_error(self, row: EndpointRow) -> str:
-        return "" if is_running(row) else self.node(row).exit_error
+        return "" if is_running(row) else shortened(self.node(row).exit_error)
 
     def read_log(self, row: EndpointRow) -> Step:
         """Return the step that shows the end of a member's log."""
@@ -188,7 +188,7 @@ class Incident:
 
     def lacked_peers(self, row: EndpointRow) -> bool:
         """Return whether etcd has exited because it could not reach another machine."""
-        return _NEEDS_PEERS.search(self.exit_error(row)) is not None
+        return needs_peers(self.exit_error(row))
 
     def good_start(self, row: EndpointRow) -> Start | None:
         """Return the last start that served clients. A recent start counts only if it is the only one."""

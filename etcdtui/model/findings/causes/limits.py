@@ -69,7 +69,7 @@ def reached_limit(incident: Incident, row: EndpointRow) -> Cause | None:
         _CODES.get(suspects[0], Code.RESOURCE_LIMIT),
         lack,
         (row,),
-        f"{row.name} has run out of {lack}: {error[:240]}",
+        f"{row.name} has run out of {lack}: {error}",
         "Its process is gone, and its start command sets no such limit. It may inherit one from its parent."
         if unread
         else "etcd has no limit of its own for that, so the host may have run out.",
@@ -128,7 +128,7 @@ def _reached(incident: Incident, row: EndpointRow, limit: Limit, error: str) -> 
         _CODES.get(resource, Code.RESOURCE_LIMIT),
         resource,
         (row,),
-        f"{row.name} has reached its limit of {resource} ({numbers}){error and f': {error[:240]}'}",
+        f"{row.name} has reached its limit of {resource} ({numbers}){error and f': {error}'}",
         _EFFECTS.get(resource, ""),
         (on_node(row.name, step),),
         needs_restart=not is_running(row) or resource in _SIZES[:3],

@@ -69,7 +69,7 @@ def never_added(incident: Incident, row: EndpointRow) -> Cause:
     replace_member = Remedy("replace-member", row.key)
     text = f"{row.name} is not a member of this cluster, so it cannot join"
     reason = "A node can join only after `member add`. Changing its settings can start a second cluster."
-    details = (f"{row.name}: {error[:300]}",) if error else ()
+    details = (f"{row.name}: {error}",) if error else ()
     explains = tuple(incident.problems("number of voters"))
 
     if incident.node(row).pod is None:

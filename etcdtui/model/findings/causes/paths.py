@@ -97,7 +97,7 @@ def closed_directory(incident: Incident, row: EndpointRow) -> Cause | None:
         Code.FILE_ACCESS_DENIED,
         "directory",
         (row,),
-        f"{row.name} does not start: {_denial(account, path, directory)}: {incident.exit_error(row)[:240]}",
+        f"{row.name} does not start: {_denial(account, path, directory)}: {incident.exit_error(row)}",
         "The owner or the mode is wrong.",
         (on_node(row.name, step),),
         needs_restart=True,

@@ -6,6 +6,7 @@ from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.findings import mounts
 from etcdtui.model.findings.causes import disks, exits
 from etcdtui.model.findings.causes.incident import Incident, is_running
+from etcdtui.model.findings.causes.outcomes import fits
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.rules import Trait, has_trait, ranked
 from etcdtui.model.health import Finding
@@ -49,6 +50,8 @@ def any_finding(incident: Incident, row: EndpointRow) -> Finding | None:
         is_unknown = finding.code in _UNKNOWN_ERRORS
         is_final = finding.severity is Severity.CRITICAL or is_unknown or has_trait(finding, Trait.DATA_GONE)
         if finding.follows or not is_final or has_trait(finding, Trait.OUTAGE | Trait.NO_CAUSE):
+            continue
+        if not fits(incident, row, finding):
             continue
         if finding.code is Code.STATUS_TIMEOUT and disks.slow_disk(incident, row):
             continue

@@ -9,11 +9,13 @@ from dataclasses import replace
 from etcdtui.model.cluster import EndpointRow, State
 from etcdtui.model.findings.base import names, problem, run
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running
+from etcdtui.model.findings.causes.outcomes import fits
 from etcdtui.model.findings.causes.pods.common import replace_pods
 from etcdtui.model.findings.causes.search import Search
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.folding import Claim, claims_of, fold
 from etcdtui.model.findings.rules import Effects, Trait, has_trait, ranked, rule_for
+from etcdtui.model.findings.startup_errors import MAX_ERROR_LENGTH, common_form
 from etcdtui.model.health import Finding, Instruction, Step
 from etcdtui.model.observed.facts import DAY
 from etcdtui.model.state.events import Severity
@@ -99,8 +101,9 @@ class _Tree:
         if has_trait(finding, _EFFECT):
             return True
         has_own_repair = has_trait(finding, Trait.OWN_REPAIR)
+        is_alternative = bool(finding.row) and fits(self._incident, row, finding)
         if row.name not in self._known:
-            gives_way = has_trait(finding, Trait.GUESS) or (has_own_repair and bool(finding.row))
+            gives_way = has_trait(finding, Trait.GUESS) or (has_own_repair and is_alternative)
         elif finding.check == root.check and is_only_row and not has_own_repair:
             return True
         else:
@@ -116,7 +119,8 @@ class _Tree:
             finding = replace(finding, severity=Severity.CRITICAL)
         if finding.is_problem and finding.check == "members" and not finding.follows:
             rows = [row for row in self._failing if row.key == finding.row]
-        return replace(finding, changes=_changes(self._incident, rows))
+        finding = replace(finding, changes=_changes(self._incident, rows))
+        return _with_errors(self._incident, finding, rows)
 
 
 def _is_second_fault(finding: Finding, root: Finding) -> bool:
@@ -176,7 +180,7 @@ def _finding(incident: Incident, group: Sequence[Cause]) -> Finding:
     finding = problem(
         Severity.ADVICE if first.is_advice else severity,
         first.code,
-        sanitize(first.message, 700) + (others and f"; likewise {others}"),
+        sanitize(first.message, 2 * MAX_ERROR_LENGTH) + (others and f"; likewise {others}"),
         *first.remedies,
         row=rows[0].key if len(rows) == 1 else "",
         about=rows,
@@ -186,9 +190,23 @@ def _finding(incident: Incident, group: Sequence[Cause]) -> Finding:
     )
     verify = next((cause.verify for cause in group if cause.verify), "")
     proof = "" if verify else sanitize(first.proof, 400)
-    return replace(
-        finding, changes=_changes(incident, rows), proof=proof, verify=verify, shown_details=len(first.facts)
-    )
+    finding = replace(finding, proof=proof, verify=verify, shown_details=len(first.facts))
+    return _with_errors(incident, replace(finding, changes=_changes(incident, rows)), rows)
+
+
+def _with_errors(incident: Incident, finding: Finding, rows: Iterable[EndpointRow]) -> Finding:
+    """Quote each distinct error with which the members have exited, unless the message has it whole."""
+    members: dict[str, list[EndpointRow]] = {}
+    for row in filter(incident.exit_error, rows):
+        members.setdefault(common_form(incident.exit_error(row).replace(row.name, "")), []).append(row)
+
+    lines = []
+    for first, *others in members.values():
+        error = sanitize(incident.exit_error(first))
+        if error not in finding.message:  # text of etcd
+            likewise = f" (likewise {names(others)})" if others else ""
+            lines.append(f"the last error of {names([first])}{likewise}: {error}")
+    return finding.with_facts(*lines)
 
 
 def _merged(steps: Iterable[Step]) -> Iterator[Step]:

@@ -8,6 +8,7 @@ from typing import NamedTuple
 
 from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running
+from etcdtui.model.findings.causes.outcomes import fits
 from etcdtui.model.findings.rules import When
 from etcdtui.model.health import Finding
 from etcdtui.model.state.quorum import quorum_of, quorum_status
@@ -60,6 +61,11 @@ class Search:
         )
         return able < quorum_of(len(voters)) and not quorum_status(state).has_quorum
 
+    def _fits(self, result: Cause | Finding, *rows: EndpointRow) -> bool:
+        """Return whether a result can explain what has happened to one of its members, if it has any."""
+        problem, affected = (result.code, result.rows) if isinstance(result, Cause) else (result, rows)
+        return not affected or any(fits(self.incident, row, problem) for row in affected)
+
     def run(self, detector: CauseDetector) -> None:
         """Add the causes that a detector finds, if its conditions hold."""
         when = detector.when
@@ -69,7 +75,7 @@ class Search:
             return
 
         if isinstance(detector, OfCluster):
-            self.causes += list(detector.detect(self))
+            self.causes += [cause for cause in detector.detect(self) if self._fits(cause)]
             return
 
         for row in self.open_rows:
@@ -79,6 +85,8 @@ class Search:
 
             result = detector.detect(self.incident, row)
             if result is None or (When.CONFIRMED in when and result.verify):
+                continue
+            if not self._fits(result, row):
                 continue
             if isinstance(result, Cause):
                 self.causes.append(result)

@@ -17,17 +17,17 @@ from etcdtui.model.findings.causes.differences import (
 )
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running, mentions, peer_urls
 from etcdtui.model.findings.causes.links import covers, own_link
-from etcdtui.model.findings.causes.odd_one import JOIN_ERROR
 from etcdtui.model.findings.causes.reported import missing_mount
 from etcdtui.model.findings.causes.unknown import frequent_error
 from etcdtui.model.findings.codes import Code
-from etcdtui.model.findings.startup import REMOVE_ONE
+from etcdtui.model.findings.startup_errors import recognize
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.observed.evidence import parse_address
 from etcdtui.model.observed.network import Layer
 from etcdtui.model.redaction import is_harmless, public_value
 from etcdtui.model.settings.effective import is_enabled, moved_peer_urls, split_urls
-from etcdtui.model.settings.member import Flaw
+from etcdtui.model.settings.member import REMOVE_ONE, Flaw
+from etcdtui.model.settings.urls import url_repair
 from etcdtui.model.settings.values import QUOTA, TYPES, WORKING_RANGES, is_per_member, parse_value
 from etcdtui.model.state.advertised import advertises_loopback, is_loopback
 from etcdtui.model.state.space import is_unusable_quota
@@ -35,8 +35,6 @@ from etcdtui.model.state.space import is_unusable_quota
 _REASON = "etcd reads its settings only at startup."
 _LIKELY = "No rule explains the failure, so this setting is only its likely cause."
 _REQUEST_LIMITS = ("max-request-bytes", "max-txn-ops", "max-concurrent-streams")
-_REQUIRED = re.compile(r"name|.*-dir|initial-.*|.*(peer|client)-urls|(peer-)?(cert|key|trusted-ca)-file")
-"""Settings whose default is no way out of a wrong value."""
 _HARMLESS_WHILE_RUNNING = re.compile(r"initial-.*|name|log.*|.*compact.*|.*metrics.*|.*snapshot.*|quota-.*")
 _SECURITY = re.compile(r".*(allowed-.*|crl-file|cert-auth|auto-tls)|tls-.*|cipher-suites")
 
@@ -86,7 +84,7 @@ def _wal_where_others_have_it(incident: Incident, row: EndpointRow) -> Cause | N
 def _data_left_behind(
     incident: Incident, row: EndpointRow, moved: Sequence[Difference], left_behind: str
 ) -> Cause:
-    cause = _cause(incident, row, moved, "does not use its data")
+    cause = blame(incident, row, moved, "does not use its data")
     return replace(
         cause,
         code=Code.DATA_DIR_CHANGED,
@@ -124,9 +122,9 @@ def rejected_setting(incident: Incident, row: EndpointRow) -> Cause | None:
         if named := [
             difference
             for difference in unusual.values()
-            if _is_named(terms, difference.name, difference.value)
+            if is_named(terms, difference.name, difference.value)
         ]:
-            causes.append(_cause(incident, row, named, "" if causes else _failure(row), error))
+            causes.append(blame(incident, row, named, "" if causes else _failure(row), error))
             unusual = {name: difference for name, difference in unusual.items() if difference not in named}
     if causes:
         # etcd exits at the first wrong setting, but all of them have to be corrected.
@@ -137,7 +135,7 @@ def rejected_setting(incident: Incident, row: EndpointRow) -> Cause | None:
             explains=tuple(finding for cause in causes for finding in cause.explains),
         )
     # If all members have a new restriction, none is unusual. The certificates have worked before.
-    if is_running(row) and _is_edited(incident, row):
+    if is_running(row) and is_edited(incident, row):
         for error, terms in errors.items():
             rules = [name for name in filter(_SECURITY.fullmatch, settings.values) if mentions(terms, name)]
             if rules:
@@ -160,19 +158,21 @@ def wrong_listener(incident: Incident, row: EndpointRow) -> Cause | None:
         wanted = list(filter(None, map(parse_address, urls)))
         default = f"http://localhost:{2380 if side == 'peer' else 2379}"
         listeners = list(filter(None, map(parse_address, split_urls(settings.get(name, default)))))
+        if any(map(url_repair, split_urls(settings.get(name)))):
+            continue
         if not wanted or any(
             listener.scheme == address.scheme and covers(listener, address, node.addresses)
             for listener in listeners
             for address in wanted
         ):
             continue
-        if not _is_broken(incident, row, wanted[0].url) and not _is_named(incident.exit_error(row), name, ""):
+        if not _is_broken(incident, row, wanted[0].url) and not is_named(incident.exit_error(row), name, ""):
             continue
         address, host = wanted[0], peer_ip(incident, row) or "0.0.0.0"  # noqa: S104
         expected = address.url if is_loopback(address.url) else address._replace(host=host).url
         derived = Difference(name, settings.get(name) or None, expected, f"needs {expected}")
         suspect = unusual.get(name) or unusual.get(f"advertise-{side}-urls") or derived
-        return _cause(incident, row, [suspect], f"does not listen at its {side} URL {address.url}")
+        return blame(incident, row, [suspect], f"does not listen at its {side} URL {address.url}")
     return None
 
 
@@ -191,7 +191,7 @@ def wrong_advertised_url(incident: Incident, row: EndpointRow) -> Cause | None:
         or (schemes and urls[0].partition(":")[0] not in schemes)
         or (all(map(is_loopback, urls)) and not all(map(is_loopback, peer_urls(row, incident.members))))
     ):
-        return _cause(incident, row, [difference], "advertises a client URL that does not lead to it")
+        return blame(incident, row, [difference], "advertises a client URL that does not lead to it")
     return None
 
 
@@ -211,42 +211,6 @@ def loopback_client_url(incident: Incident, row: EndpointRow) -> Cause | None:
         is_warning=True,
         is_advice=True,
     )
-
-
-def wrong_initial_cluster(incident: Incident, row: EndpointRow) -> Cause | None:
-    """Report a member that was added, and whose initial-cluster differs from the member list."""
-    settings = incident.settings(row)
-    error = incident.exit_error(row)
-    others = {url for member in incident.members if member != row.member for url in member.peer_urls}
-    listed = {entry.partition("=")[2] for entry in split_urls(settings.get("initial-cluster"))}
-    has_no_peer = bool(others) and others.isdisjoint(listed)
-    pattern = JOIN_ERROR + "|couldn't find local name"
-    if has_no_peer:
-        pattern += "|cannot fetch cluster info"
-    symptom = re.search(pattern, error)
-    if row.member is None or row.member.started or not symptom or not settings.get("name"):
-        return None
-    if set(split_urls(settings.get("initial-advertise-peer-urls"))) != set(row.member.peer_urls):
-        return None
-    names = {member: member.label for member in incident.members if member != row.member}
-    name = settings.get("name")
-    suspects = []
-    if name in names.values():
-        # etcd reads all entries with one name as one member.
-        free = row.name if row.name not in names.values() else f"{name}-{row.member.hex_id[:4]}"
-        suspects.append(Difference("name", name, free, "another member has the same name"))
-        name = free
-    names[row.member] = name
-    entries = sorted(f"{label}={url}" for member, label in names.items() for url in member.peer_urls)
-    # etcd takes a blank after a comma for a part of the name.
-    if entries != sorted((value := settings.get("initial-cluster")).split(",")):
-        suspects.append(
-            Difference("initial-cluster", value or None, ",".join(entries), "that is not the member list")
-        )
-    if suspects and incident.value_of(row, "initial-cluster-state") in ("", "new"):
-        state = settings.get("initial-cluster-state") or None
-        suspects.append(Difference("initial-cluster-state", state, "existing", "joining needs existing"))
-    return _cause(incident, row, suspects, "cannot join", symptom[0]) if suspects else None
 
 
 def forced_new_cluster(incident: Incident, row: EndpointRow) -> Cause | None:
@@ -288,7 +252,7 @@ def low_limit(incident: Incident, row: EndpointRow) -> Cause | None:
         if not value.isdecimal():
             continue
         # A small quota with which the member has worked is no fault: freeing space helps.
-        if name == QUOTA and not (difference or _is_edited(incident, row) or is_unusable_quota(int(value))):
+        if name == QUOTA and not (difference or is_edited(incident, row) or is_unusable_quota(int(value))):
             continue
 
         lowest, if_lower, *_ = WORKING_RANGES[name]
@@ -298,7 +262,7 @@ def low_limit(incident: Incident, row: EndpointRow) -> Cause | None:
             difference = difference or Difference(
                 name, value, None, f"it needs at least {lowest}" if alarms else if_lower
             )
-            cause = _cause(incident, row, [difference], "has a limit that is too low")
+            cause = blame(incident, row, [difference], "has a limit that is too low")
             return replace(
                 cause,
                 code=Code.LIMIT_TOO_LOW,
@@ -326,7 +290,7 @@ def _has_clearer_error(incident: Incident, row: EndpointRow) -> bool:
 def unusual_setting(incident: Incident, row: EndpointRow) -> Cause | None:
     """Report the unusual settings of a member whose failure nothing else explains."""
     error = frequent_error(incident, row) if is_running(row) else incident.exit_error(row)
-    has_changed = _is_edited(incident, row)
+    has_changed = is_edited(incident, row)
     if row.state is State.NOT_PERMITTED or _has_clearer_error(incident, row):
         return None
     if incident.serves(row) or has_changed is False or not (error or is_running(row)):
@@ -344,37 +308,14 @@ def unusual_setting(incident: Incident, row: EndpointRow) -> Cause | None:
     ]
     if not suspects:
         return None
-    cause = _cause(incident, row, suspects, _failure(row), error or own_link(incident, row).detail)
+    cause = blame(incident, row, suspects, _failure(row), error or own_link(incident, row).detail)
     return replace(cause, reason=_LIKELY, verify=incident.read_log(row))
-
-
-def named_setting(incident: Incident, row: EndpointRow) -> Cause | None:
-    """Report a setting that etcd names as it exits, if there is no other value to compare it with."""
-    settings = incident.settings(row)
-    error = incident.exit_error(row)
-    if not _is_edited(incident, row) or _has_clearer_error(incident, row):
-        return None
-    for text, terms in _errors(incident, row).items():
-        named = [
-            setting for setting in settings.values.values() if _is_named(terms, setting.name, setting.value)
-        ]
-        optional = [setting for setting in named if not _REQUIRED.fullmatch(setting.name)]
-        if chosen := optional or named:
-            suspects = [Difference(setting.name, setting.value, None, "") for setting in chosen]
-            cause = _cause(incident, row, suspects, _failure(row), text)
-            if optional and not any(_SECURITY.fullmatch(setting.name) for setting in optional):
-                return cause
-            step = f"correct {' or '.join(setting.name for setting in chosen)} in {chosen[0].where}"
-            return replace(cause, steps=(on_node(row.name, step),))
-    topics = set(re.findall(r"[a-z]+", error.lower())) - {"listen", "peer", "client", "enable", "max"}
-    related = [name for name in settings.values if name in TYPES and name.partition("-")[0] in topics]
-    return _to_check(incident, row, related, error)
 
 
 def tls_restriction(incident: Incident, row: EndpointRow) -> Cause | None:
     """Report the settings that restrict TLS, if handshakes fail since the configuration has changed."""
     error = frequent_error(incident, row)
-    if "tls:" not in error or not _is_edited(incident, row) or _has_clearer_error(incident, row):
+    if "tls:" not in error or not is_edited(incident, row) or _has_clearer_error(incident, row):
         return None
     names = filter(_SECURITY.fullmatch, incident.settings(row).values)
     return _to_check(incident, row, [name for name in names if not name.endswith("cert-auth")], error)
@@ -386,7 +327,7 @@ def _to_check(incident: Incident, row: EndpointRow, names: Sequence[str], error:
     values = incident.settings(row).values
     suspects = [Difference(name, values[name].value, None, "") for name in names]
     step = on_node(row.name, f"check {' and '.join(names)} in {values[names[0]].where}")
-    cause = _cause(incident, row, suspects, _failure(row), error)
+    cause = blame(incident, row, suspects, _failure(row), error)
     return replace(cause, steps=(step,), reason=_LIKELY, verify=incident.read_log(row))
 
 
@@ -404,21 +345,25 @@ def _is_broken(incident: Incident, row: EndpointRow, url: str) -> bool:
     return is_silent or (bool(probes) and all(probe.failed for probe in probes))
 
 
-def _is_edited(incident: Incident, row: EndpointRow) -> bool | None:
+def is_edited(incident: Incident, row: EndpointRow) -> bool | None:
     return incident.has_changed(row, *incident.node(row).sources)
 
 
 def _errors(incident: Incident, row: EndpointRow) -> dict[str, str]:
     """Return the reasons why a member does not start, each with the terms that may name a setting."""
     error = incident.exit_error(row)
-    return {problem.text: problem.terms for problem in incident.settings(row).problems} | {error: error}
+    failure = recognize(error)
+    # The other members' values for a first start are older than the member list.
+    implied = failure.settings if failure and not failure.is_of_first_start else ()
+    terms = " ".join((error, *(implied or ())))
+    return {error: terms} | {problem.text: problem.terms for problem in incident.settings(row).problems}
 
 
 def _terms(finding: Finding) -> str:
     return " ".join((*finding.members, *finding.terms))
 
 
-def _is_named(error: str, name: str, value: str | None) -> bool:
+def is_named(error: str, name: str, value: str | None) -> bool:
     """Return whether an error has the name of a setting, also as a Go field, or a distinctive value."""
     words = [re.sub(r"^\w+://", "", part) for part in split_urls(value or "") if is_harmless(name)]
     text = error.replace("://", " ")
@@ -441,9 +386,10 @@ def _remedy(difference: Difference, *, override: bool) -> Remedy:
     )
 
 
-def _cause(
+def blame(
     incident: Incident, row: EndpointRow, suspects: Sequence[Difference], failure: str, error: str = ""
 ) -> Cause:
+    """Return a cause with the error, the value of each suspect, and the edit in its file."""
     values = incident.settings(row).values
     texts: list[str] = []
     steps = []
@@ -463,7 +409,7 @@ def _cause(
         Code.SETTING_BREAKS_MEMBER,
         suspects[0].name,
         (row,),
-        (failure and f"{row.name} {failure}: ") + "; ".join(filter(None, (error[:300], *texts))),
+        (failure and f"{row.name} {failure}: ") + "; ".join(filter(None, (error, *texts))),
         _REASON,
         tuple(steps),
         needs_restart=True,
@@ -471,7 +417,7 @@ def _cause(
             finding
             for finding in related
             for suspect in suspects
-            if _is_named(_terms(finding), suspect.name, suspect.value)
+            if is_named(_terms(finding), suspect.name, suspect.value)
             or (finding.check == "peer URLs" and suspect.name.endswith("-urls"))
         ),
     )

@@ -82,28 +82,6 @@ def _repair(incident: Incident, row: EndpointRow, pod: Pod, failure: startup.Fai
     return manifest.change(failure.in_pod) if failure.in_pod and code is not Code.OPEN_FILES_EXHAUSTED else ""
 
 
-@of_pod
-def rejected_setting(incident: Incident, row: EndpointRow, pod: Pod) -> Cause | None:
-    """Report a setting that etcd rejects. All pods have it, so no other member shows the right value."""
-    error = incident.exit_error(row)
-    failure = startup.recognize(error)
-    if failure is None or failure.code is not Code.SETTING_BLOCKS_START or incident.lacked_peers(row):
-        return None
-    settings = incident.settings(row)
-    edit = "correct the flag or variable that the error names"
-    if "expected IP in URL" in error:  # text of etcd
-        edit = "make 0.0.0.0 the host of listen-peer-urls and listen-client-urls"
-    return Cause(
-        failure.code,
-        edit,
-        (row,),
-        f"{row.name} does not start: {'; '.join(flaw.text for flaw in settings.problems) or error[:300]}",
-        steps=(pod.manifest.change(edit, "extraEnvVars"),),
-        needs_restart=True,
-        proof=f"etcd has exited with this error: {error[:240]}",
-    )
-
-
 def _rejoin(incident: Incident, row: EndpointRow, pod: Pod) -> list[Step]:
     """Return the steps that bring back a member without a volume, which `replace-member` refuses."""
     if row.member is None or not incident.with_code(Code.EPHEMERAL_DATA) or len(row.member.peer_urls) != 1:

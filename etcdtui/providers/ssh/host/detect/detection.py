@@ -12,8 +12,9 @@ from etcdtui.config.remote import SshHost, SshProfile
 from etcdtui.model.cluster import Member
 from etcdtui.model.distributions import Distribution, Server
 from etcdtui.model.settings.arguments import parse_flags, without_force_new
-from etcdtui.model.settings.effective import ReadFile, read_settings, split_urls
+from etcdtui.model.settings.effective import ReadFile, read_settings
 from etcdtui.model.settings.environment import parse_variables
+from etcdtui.model.settings.urls import valid_urls
 from etcdtui.providers.ssh.host.detect.containers import REMOVED, UNLISTED, Container, ContainerCluster, group
 from etcdtui.providers.ssh.host.detect.manifest import (
     MANIFEST,
@@ -246,11 +247,11 @@ class DetectedService:
 
     @property
     def client_urls(self) -> tuple[str, ...]:
-        return split_urls(self.settings.get("advertise-client-urls", ""))
+        return valid_urls(self.settings.get("advertise-client-urls", ""))
 
     @property
     def peer_urls(self) -> tuple[str, ...]:
-        return split_urls(self.settings.get("initial-advertise-peer-urls", ""))
+        return valid_urls(self.settings.get("initial-advertise-peer-urls", ""))
 
 
 def exclude_unrelated_processes(

@@ -1,0 +1,51 @@
+"""Refines what has happened to each failing member with the evidence from its node."""
+
+from __future__ import annotations
+
+from etcdtui.model.cluster import EndpointRow
+from etcdtui.model.findings.causes.incident import Incident, client_urls, peer_urls
+from etcdtui.model.findings.causes.links import listens
+from etcdtui.model.findings.codes import Code
+from etcdtui.model.findings.fates import (
+    Fate,
+    Outcome,
+    blocks_start,
+    can_explain,
+    outcome_of,
+    polled_outcomes,
+    set_aside,
+)
+from etcdtui.model.health import Finding
+from etcdtui.model.text import name_list, sanitize
+
+
+def outcome(incident: Incident, row: EndpointRow) -> Outcome:
+    node = incident.node(row)
+    result = outcome_of(row, incident.exit_error(row) if node.log or node.exit_error else None)
+    if result.fate is Fate.RUNS:
+        urls = (*peer_urls(row, incident.members), *client_urls(row))
+        listening = {listens(incident, row, url) for url in urls}
+        if listening == {True}:
+            return Outcome(Fate.NOT_REACHED)
+        if listening == {False}:
+            return Outcome(Fate.NOT_LISTENING)
+    return result
+
+
+def fits(incident: Incident, row: EndpointRow, problem: Finding | Code) -> bool:
+    """Return whether a problem can be the cause for a member. One that serves has no failure to explain."""
+    return incident.serves(row) or can_explain(problem, outcome(incident, row))
+
+
+def with_asides(incident: Incident, findings: tuple[Finding, ...]) -> tuple[Finding, ...]:
+    """Mark the problems that explain no failure, and say so in their first detail."""
+    failing = [row for row in incident.rows if incident.is_member(row) and not incident.serves(row)]
+    known = (row for row in failing if row.reading.answered or row.name in polled_outcomes(incident.state))
+    outcomes = {row.name: outcome(incident, row) for row in known}
+    remark = f"this does not explain the failure of {sanitize(name_list(outcomes), 200)}"
+
+    def with_remark(finding: Finding) -> Finding:
+        obstacle = ", but a start needs its repair" if blocks_start(finding, outcomes) else ""
+        return finding.with_facts(remark + obstacle) if finding.is_aside else finding
+
+    return tuple(map(with_remark, set_aside(findings, outcomes)))
