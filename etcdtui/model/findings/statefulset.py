@@ -13,10 +13,10 @@ from etcdtui.model.findings import leftovers
 from etcdtui.model.findings.base import critical, not_checked, observing, ok, problem, run, warning
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.lost_nodes import lost_nodes
+from etcdtui.model.findings.pod_reasons import CONFIG_ERRORS, IMAGE_PULL_ERRORS
 from etcdtui.model.health import Finding, Remedy, Step
 from etcdtui.model.kubernetes.statefulset import (
     HALTED,
-    IMAGE_PULL_ERRORS,
     KUBELET_WAIT,
     StatefulSet,
     unready_with_new_template,
@@ -49,8 +49,6 @@ NEW_PVC_MAX_AGE = 3600.0
 """Maximum age in seconds at which a recreated PVC is reported as the cause of its member's failure."""
 INITIAL_PVC_WINDOW = 60.0
 """The initial PVCs of a cluster are assumed to be created within this many seconds of each other."""
-CONFIG_ERRORS = frozenset({"CreateContainerConfigError", "CreateContainerError", "RunContainerError"})
-"""Container waiting reasons that indicate a problem with the container configuration."""
 
 
 @observing

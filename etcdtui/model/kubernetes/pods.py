@@ -82,7 +82,7 @@ class Container(NamedTuple):
     image: str
     is_init: bool
     is_ready: bool
-    """For an init container: whether it no longer holds up the next one."""
+    """For an init container that is no sidecar: whether it has finished."""
     restarts: int
     waiting_reason: str
     error: str
@@ -94,6 +94,16 @@ class Container(NamedTuple):
     exited_at: float
     last_line: str = ""
     """The end of its log. It is read only for a container that holds up its pod."""
+    is_sidecar: bool = False
+    """Whether it is an init container that keeps running beside the others."""
+    has_started: bool = False
+    """Whether it runs and has passed its startup probe."""
+    last_kill: PodEvent | None = None
+    """The last event that says why the kubelet has killed it."""
+
+    @property
+    def has_run(self) -> bool:
+        return self.started_at is not None or self.exit_code is not None
 
 
 class KubeletProbe(NamedTuple):
@@ -166,7 +176,9 @@ class Pod:
     containers: Sequence[Container] = ()
     """The init containers come first."""
     events: Sequence[PodEvent] = ()
-    """Oldest first. Only evictions are included from earlier pods of this name."""
+    """Oldest first. Of earlier pods of this name, only the reasons why they have ended are included."""
+    ended: PodEvent | None = None
+    """The reason and message of its status, if the kubelet has rejected or terminated it."""
     claims: Sequence[str] = ()
     pending_claims: Sequence[PendingClaim] = ()
     probes: Mapping[str, KubeletProbe] = field(default_factory=dict)
@@ -199,11 +211,20 @@ class Pod:
 
     @property
     def blocker(self) -> Container | None:
-        """The init container that has not finished, or else etcd's container."""
-        return next(
-            (container for container in self.containers if container.is_init and not container.is_ready),
-            self.etcd,
-        )
+        """The init container that holds up etcd's container, or else that container."""
+        etcd = self.etcd
+        for container in self.containers:
+            # The kubelet waits for a sidecar only before the first start of etcd.
+            is_passed = container.is_sidecar and (container.has_started or (etcd and etcd.has_run))
+            if container.is_init and not container.is_ready and not is_passed:
+                return container
+        return etcd
+
+    def title_of(self, container: Container) -> str:
+        if container.name == self.manifest.container:
+            return f"container {container.name}"
+        is_init = container.is_init and not container.is_sidecar
+        return f"{'init container' if is_init else 'sidecar'} {container.name}"
 
     def last_event(self, *reasons: str, having: str = "") -> PodEvent | None:
         events = (event for event in reversed(self.events) if event.reason in reasons)

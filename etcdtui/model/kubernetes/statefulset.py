@@ -10,7 +10,6 @@ from etcdtui.model.unknown import Presence
 from etcdtui.suggestions import CURRENT_CONTEXT, Kubectl
 
 INVALID_IMAGE = "InvalidImageName"
-IMAGE_PULL_ERRORS = ("ErrImagePull", "ImagePullBackOff", "ErrImageNeverPull", INVALID_IMAGE)
 HALTED_SUFFIX = "::halted-by-etcdtui"
 """Makes a pod's image name invalid, so that the kubelet cannot run its container."""
 STOPPED_SUFFIX = f"::stopped{HALTED_SUFFIX}"

@@ -3,7 +3,7 @@ expected:
   first: warning pod-container-fails confirmed
   members:
   - etcd-0
-  manual: read `kubectl -n etcdtui-7e825a logs etcd-0 -c backup`; in StatefulSet etcd (`kubectl -n etcdtui-7e825a edit sts etcd`), correct `backup` in `containers`, unless its log shows another cause; then run `etcdtui restart etcd-0 --waive=quorum-after-loss`
+  manual: read `kubectl -n etcdtui-7e825a logs etcd-0 -c backup`; in StatefulSet etcd (`kubectl -n etcdtui-7e825a edit sts etcd`), correct the `command`, `args` or `env` of sidecar backup, unless its log shows another cause; then run `etcdtui restart etcd-0 --waive=quorum-after-loss`
 
 incident: !incident.Incident
   state: !cluster.ClusterState
@@ -63,13 +63,13 @@ incident: !incident.Incident
         traffic:
         - !traffic.Traffic {seconds: 4.4621, methods: {MemberList: !traffic.Calls {codes: {OK: 2}, ours: {OK: 3}}, Status: !traffic.Calls {codes: {OK: 5}, ours: {OK: 6}}}, held: {!traffic.Held WATCHERS: 0, !traffic.Held STREAMS: 0, !traffic.Held LEASES: 0, !traffic.Held CONNECTIONS: 0}, sent: 694.0, cpu: 0.12}
         - !traffic.Traffic {seconds: 20.0985, methods: {MemberList: !traffic.Calls {codes: {OK: 3}, ours: {OK: 4}}, Status: !traffic.Calls {codes: {OK: 6}, ours: {OK: 7}}}, held: {!traffic.Held WATCHERS: 0, !traffic.Held STREAMS: 0, !traffic.Held LEASES: 0, !traffic.Held CONNECTIONS: 18}, sent: 930.0, cpu: 0.25}
-    facts: !facts.ClusterFacts {settings: {etcd-0: !facts.MemberSettings {values: {}}}, valid_since: 1798743127.8369}
+    facts: !facts.ClusterFacts {settings: {etcd-0: !member.MemberSettings {values: {}}}, valid_since: 1798743127.8369}
     timeout: 3.0
     location: !location.Location {sites: [[StatefulSet, etcdtui-7e825a/etcd 3b9a1687-a178-4fed-95ce-2b9e7acb9a7f]], addresses: [[kube, '127.0.0.1:16443 etcdtui-7e825a/etcd on machine#01a41dba316e']], uid: 'kube:3b9a1687-a178-4fed-95ce-2b9e7acb9a7f'}
     emptied_nodes: !set []
   facts: !facts.ClusterFacts
     settings:
-      etcd-0: !facts.MemberSettings
+      etcd-0: !member.MemberSettings
         values:
           name: !setting.Setting {name: name, value: etcd-0, where: StatefulSet etcd}
           data-dir: !setting.Setting {name: data-dir, value: /var/lib/etcd/data, where: StatefulSet etcd}

@@ -3,7 +3,7 @@ expected:
   first: critical pod-image-unavailable confirmed
   members:
   - etcd-0
-  manual: skip the edit if the current template already has it; in StatefulSet etcd (`kubectl -n etcdtui-b554c2 edit sts etcd`), set the `image` of container etcd to an image that its node can pull, or add `imagePullSecrets`; then run `kubectl -n etcdtui-b554c2 delete pod etcd-0`, because Kubernetes may not replace pods that are not ready
+  manual: skip the edit if the current template already has it; in StatefulSet etcd (`kubectl -n etcdtui-b554c2 edit sts etcd`), set the `image` of container etcd to one that its node has, or change `imagePullPolicy`; then run `kubectl -n etcdtui-b554c2 delete pod etcd-0`, because Kubernetes may not replace pods that are not ready
 
 incident: !incident.Incident
   state: !cluster.ClusterState
@@ -35,13 +35,13 @@ incident: !incident.Incident
     seq: 16
     provider_note: etcdtui-b554c2/etcd 0/1 ready, 0 updated
     place: kube:318d848b-4d13-4ad8-9272-fa1cb2bd9225
-    facts: !facts.ClusterFacts {settings: {etcd-0: !facts.MemberSettings {values: {}}}, valid_since: 1798730515.2608}
+    facts: !facts.ClusterFacts {settings: {etcd-0: !member.MemberSettings {values: {}}}, valid_since: 1798730515.2608}
     timeout: 3.0
-    location: !location.Location {sites: [[StatefulSet, etcdtui-b554c2/etcd 318d848b-4d13-4ad8-9272-fa1cb2bd9225]], addresses: [[kube, '127.0.0.1:16443 etcdtui-b554c2/etcd on machine#01a41dba316e']]}
+    location: !location.Location {sites: [[StatefulSet, etcdtui-b554c2/etcd 318d848b-4d13-4ad8-9272-fa1cb2bd9225]], addresses: [[kube, '127.0.0.1:16443 etcdtui-b554c2/etcd on machine#01a41dba316e']], uid: 'kube:318d848b-4d13-4ad8-9272-fa1cb2bd9225'}
     emptied_nodes: !set []
   facts: !facts.ClusterFacts
     settings:
-      etcd-0: !facts.MemberSettings
+      etcd-0: !member.MemberSettings
         values:
           name: !setting.Setting {name: name, value: etcd-0, where: StatefulSet etcd}
           data-dir: !setting.Setting {name: data-dir, value: /var/lib/etcd/data, where: StatefulSet etcd}
@@ -55,7 +55,6 @@ incident: !incident.Incident
   evidence:
     etcd-0: !evidence.NodeEvidence
       unchecked: container not found ("etcd")
-      log: []
       log_command: kubectl logs --tail=100 -n etcdtui-b554c2 etcd-0 -c etcd
       is_pod: true
       pod: !pods.Pod

@@ -5,7 +5,7 @@ expected:
   - etcd-0
   - etcd-1
   - etcd-2
-  manual: in StatefulSet etcd (`kubectl -n etcdtui-0cc37b edit sts etcd`), correct the `command`, `args` or `env` of container etcd; then run `kubectl -n etcdtui-0cc37b delete pod etcd-0 etcd-1 etcd-2`, because Kubernetes may not replace pods that are not ready
+  manual: in StatefulSet etcd (`kubectl -n etcdtui-0cc37b edit sts etcd`), correct the `command`, `args` or `env` of container etcd, unless its log shows another cause; then run `kubectl -n etcdtui-0cc37b delete pod etcd-0 etcd-1 etcd-2`, because Kubernetes may not replace pods that are not ready
 
 incident: !incident.Incident
   state: !cluster.ClusterState
@@ -78,13 +78,13 @@ incident: !incident.Incident
     seq: 24
     provider_note: etcdtui-0cc37b/etcd 0/3 ready
     place: kube:bee393be-2252-4433-adfc-0e2300b973e0
-    facts: !facts.ClusterFacts {settings: {etcd-0: !facts.MemberSettings {values: {}, is_complete: false}, etcd-1: !facts.MemberSettings {values: {}, is_complete: false}, etcd-2: !facts.MemberSettings {values: {}, is_complete: false}}, valid_since: 1798730435.4722}
+    facts: !facts.ClusterFacts {settings: {etcd-0: !member.MemberSettings {values: {}, is_complete: false}, etcd-1: !member.MemberSettings {values: {}, is_complete: false}, etcd-2: !member.MemberSettings {values: {}, is_complete: false}}, valid_since: 1798730435.4722}
     timeout: 3.0
-    location: !location.Location {sites: [[StatefulSet, etcdtui-0cc37b/etcd bee393be-2252-4433-adfc-0e2300b973e0]], addresses: [[kube, '127.0.0.1:16443 etcdtui-0cc37b/etcd on machine#01a41dba316e']]}
+    location: !location.Location {sites: [[StatefulSet, etcdtui-0cc37b/etcd bee393be-2252-4433-adfc-0e2300b973e0]], addresses: [[kube, '127.0.0.1:16443 etcdtui-0cc37b/etcd on machine#01a41dba316e']], uid: 'kube:bee393be-2252-4433-adfc-0e2300b973e0'}
     emptied_nodes: !set []
   facts: !facts.ClusterFacts
     settings:
-      etcd-0: !facts.MemberSettings
+      etcd-0: !member.MemberSettings
         values:
           name: !setting.Setting {name: name, value: etcd-0, where: StatefulSet etcd}
           data-dir: !setting.Setting {name: data-dir, value: /var/lib/etcd/data, where: StatefulSet etcd}
@@ -95,7 +95,7 @@ incident: !incident.Incident
           initial-advertise-peer-urls: !setting.Setting {name: initial-advertise-peer-urls, value: 'http://etcd-0.etcd.etcdtui-0cc37b.svc.cluster.local:2380', where: StatefulSet etcd}
           initial-cluster: !setting.Setting {name: initial-cluster, value: &id004 'etcd-0=http://etcd-0.etcd.etcdtui-0cc37b.svc.cluster.local:2380,etcd-1=http://etcd-1.etcd.etcdtui-0cc37b.svc.cluster.local:2380,etcd-2=http://etcd-2.etcd.etcdtui-0cc37b.svc.cluster.local:2380', where: StatefulSet etcd}
         is_complete: false
-      etcd-1: !facts.MemberSettings
+      etcd-1: !member.MemberSettings
         values:
           name: !setting.Setting {name: name, value: etcd-1, where: StatefulSet etcd}
           data-dir: !setting.Setting {name: data-dir, value: /var/lib/etcd/data, where: StatefulSet etcd}
@@ -106,7 +106,7 @@ incident: !incident.Incident
           initial-advertise-peer-urls: !setting.Setting {name: initial-advertise-peer-urls, value: 'http://etcd-1.etcd.etcdtui-0cc37b.svc.cluster.local:2380', where: StatefulSet etcd}
           initial-cluster: !setting.Setting {name: initial-cluster, value: *id004, where: StatefulSet etcd}
         is_complete: false
-      etcd-2: !facts.MemberSettings
+      etcd-2: !member.MemberSettings
         values:
           name: !setting.Setting {name: name, value: etcd-2, where: StatefulSet etcd}
           data-dir: !setting.Setting {name: data-dir, value: /var/lib/etcd/data, where: StatefulSet etcd}

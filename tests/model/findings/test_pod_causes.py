@@ -10,6 +10,7 @@ from etcdtui.model.findings.causes.incident import Incident
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.rules import manual_of
 from etcdtui.model.kubernetes.pods import Service
+from etcdtui.model.kubernetes.statefulset import HALTED_SUFFIX
 from etcdtui.model.observed.evidence import NodeEvidence, Probe, Start
 from etcdtui.model.observed.facts import ClusterFacts
 from etcdtui.model.observed.network import Layer
@@ -287,3 +288,140 @@ def test_running_pod_without_a_member_is_replaced_only_if_it_has_no_writes(start
     results = diagnosed({"etcd-2": {"container": {**RUNS, "ready": False}}}, node={"starts": starts}, size=2)
     assert any(finding.code is Code.POD_WITHOUT_MEMBER for finding in results)
     assert any(finding.remedy == "replace-member" for finding in results) == is_offered
+
+
+def exited(code, reason="Error", **more):
+    ended = {"terminated": {"exitCode": code, "reason": reason, "finishedAt": JUST_NOW}}
+    return {
+        "state": {"waiting": {"reason": "CrashLoopBackOff"}},
+        "lastState": ended,
+        "restartCount": 4,
+    } | more
+
+
+def beside(field, **spec):
+    def edit(data):
+        data["spec"]["template"]["spec"].setdefault(field, []).append({"name": "aid", "image": "aid", **spec})
+
+    return edit
+
+
+def with_init(status, etcd=None):
+    etcd = etcd or waiting("PodInitializing")["container"]
+    ready = {"container": RUNS, "conditions": READY, "initContainerStatuses": [{"name": "aid", **RUNS}]}
+    return dict.fromkeys(NAMES, ready) | {
+        "etcd-2": {"container": etcd, "initContainerStatuses": [{"name": "aid", **status}]}
+    }
+
+
+def of_pods(results):
+    return [finding for finding in results if finding.check == "pods"]
+
+
+@pytest.mark.parametrize(
+    ("code", "meaning"),
+    [(126, "not executable"), (127, "not found"), (132, "SIGILL"), (137, "SIGKILL"), (139, "SIGSEGV"),
+     (143, "SIGTERM"), (170, "a signal")],
+)  # fmt: skip
+def test_exit_code_gets_its_meaning(code, meaning):
+    served = {"starts": [Start({}, NOW - 60)]} if code > 128 else {}
+    of_etcd, manual = only_cause(diagnosed({"etcd-2": {"container": exited(code)}}, node=served))
+    of_init, _ = only_cause(diagnosed(with_init(exited(code)), edit=beside("initContainers")))
+    assert all(f"Error, exit code {code} (" in x.message and meaning in x.message for x in (of_etcd, of_init))
+    assert of_init.message.startswith("init container aid") and ("`command`" in manual) == (code < 128)
+
+
+@pytest.mark.parametrize(
+    ("status", "quoted"),
+    [
+        (waiting("NewReason", "x" * 500), f"NewReason: {'x' * 500}"),
+        ({"container": exited(3, "NewReason")}, "NewReason, exit code 3"),
+        ({"phase": "Failed", "reason": "NewReason", "message": "why", "container": {}}, "NewReason: why"),
+    ],
+    ids=["waiting", "terminated", "pod"],
+)
+def test_reason_without_a_row_is_quoted_whole_and_gets_no_edit(status, quoted):
+    first, manual = only_cause(diagnosed({"etcd-2": status}))
+    assert quoted in first.message and "describe pod etcd-2" in manual
+    assert "edit" not in manual and "delete" not in manual
+
+
+def test_pods_that_share_a_reason_get_one_finding_and_one_step():
+    statuses = {name: waiting("PreCreateHookError", f"no CPUs for {name}") for name in NAMES}
+    first, manual = only_cause(diagnosed(statuses))
+    assert first.members == NAMES and manual.count("kubectl") == 1
+
+
+def test_reason_without_a_row_comes_before_the_lost_quorum():
+    first, _ = only_cause(diagnosed(dict.fromkeys(NAMES, waiting("NewReason", "why"))))
+    assert "NewReason: why; likewise" in first.message
+
+
+def test_command_that_is_missing_after_etcd_has_failed_is_not_the_cause():
+    node = {"starts": [Start({})], "exit_error": DENIED}
+    assert diagnosed({"etcd-2": {"container": exited(127)}}, node=node)[0].code is Code.PERMISSION_DENIED
+
+
+def test_pods_with_different_reasons_are_not_merged():
+    statuses = {name: waiting("CreateContainerConfigError", f'secret "{name}" not found') for name in NAMES}
+    assert len(of_pods(diagnosed(statuses))) == 3
+
+
+@pytest.mark.parametrize(
+    ("statuses", "events"),
+    [
+        ({"etcd-2": waiting("ContainerCreating")}, []),
+        ({"etcd-2": waiting("PodInitializing")}, []),
+        ({"etcd-2": {"container": exited(255, "Unknown")}}, []),
+        ({"etcd-2": waiting("ContainerCreating")},
+         [event("FailedCreatePodSandBox", "no address") | {"lastTimestamp": EARLIER},
+          event("Pulling", "etcd")]),
+        ({"etcd-2": waiting("ContainerCreating")},
+         [event("OutOfcpu", "too little") | {"involvedObject": {"uid": "old", "name": "etcd-2"}}]),
+        ({}, [event("TaintManagerEviction", "Cancelling deletion of Pod shop/etcd-2")]),
+    ],
+    ids=["creating", "initializing", "rebooted", "got past an error", "admitted at last", "not evicted"],
+)  # fmt: skip
+def test_pod_that_starts_normally_stays_quiet(statuses, events):
+    assert not of_pods(diagnosed(statuses, events))
+
+
+@pytest.mark.parametrize("status", [None, {"phase": "Pending", "container": {}}], ids=["absent", "new"])
+def test_rejection_of_the_previous_pod_is_the_cause(status):
+    rejection = event("OutOfcpu", "too little") | {"involvedObject": {"uid": "old", "name": "etcd-2"}}
+    first, manual = only_cause(diagnosed({"etcd-2": status}, [rejection]))
+    assert first.code is Code.POD_REJECTED and "`resources.requests`" in manual and "delete" not in manual
+
+
+def test_reason_of_the_pod_comes_before_the_exit_of_its_container():
+    status = {"phase": "Failed", "reason": "Terminated", "message": "node shutdown", "container": exited(137)}
+    first, _ = only_cause(diagnosed({"etcd-2": status}))
+    assert first.code is Code.POD_EVICTED and "SIGKILL" not in first.message
+
+
+@pytest.mark.parametrize(("error", "is_blamed"), [("", True), (DENIED, False)])
+def test_hook_is_blamed_only_if_etcd_has_not_failed_first(error, is_blamed):
+    status = {"etcd-2": waiting("PostStartHookError", "exited with 1", code=1 if error else 143)}
+    assert ("postStart" in manual_of(diagnosed(status, node={"exit_error": error})[0])) == is_blamed
+
+
+@pytest.mark.parametrize("has_etcd_run", [False, True])
+def test_native_sidecar_holds_up_only_the_first_start_of_etcd(has_etcd_run):
+    statuses = with_init(exited(1), exited(1) if has_etcd_run else None)
+    node = {"exit_error": DENIED} if has_etcd_run else {}
+    first = diagnosed(statuses, edit=beside("initContainers", restartPolicy="Always"), node=node)[0]
+    assert first.message.startswith("sidecar aid") != has_etcd_run
+
+
+def test_sidecar_gets_the_remedy_of_its_reason():
+    statuses = with_init(waiting("ErrImagePull", "not found")["container"], RUNS)
+    edit = beside("initContainers", restartPolicy="Always")
+    (finding,) = of_pods(diagnosed(statuses, edit=edit, serving=NAMES))
+    assert finding.code is Code.POD_IMAGE_UNAVAILABLE and "`image` of sidecar aid" in manual_of(finding)
+
+
+def test_pod_that_etcdtui_has_halted_has_no_fault_of_its_own():
+    def halt(data):
+        data["spec"]["template"]["spec"]["containers"][0]["image"] += HALTED_SUFFIX
+
+    assert not of_pods(diagnosed({"etcd-2": {"container": exited(143)}}, edit=halt))

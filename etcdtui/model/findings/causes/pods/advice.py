@@ -11,11 +11,13 @@ from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.findings import startup
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running
 from etcdtui.model.findings.causes.pods.common import of_pod, pods_of
+from etcdtui.model.findings.causes.pods.faults import Fault, cause_of, container_fault
 from etcdtui.model.findings.codes import Code
+from etcdtui.model.findings.pod_reasons import Ending
 from etcdtui.model.health import Finding, Instruction, Step
 from etcdtui.model.kubernetes.pods import Pod
 from etcdtui.model.state.quorum import quorum_status
-from etcdtui.model.text import name_list, plural, sanitize
+from etcdtui.model.text import name_list, sanitize
 
 _PATH = re.compile(r"(?:open|mkdir|stat|rename|chmod) (/[^\s:]*)")
 _CLAIM = "persistentVolumeClaim"
@@ -42,7 +44,7 @@ def known_error(incident: Incident, row: EndpointRow, pod: Pod) -> Cause | None:
         failure.code,
         step,
         (row,),
-        f"{row.name}: {failure.meaning} ({error[:240]})",
+        f"{row.name}: {failure.meaning} ({error})",
         steps=(step,),
         needs_restart=True,
         proof="etcd has exited with this error at its last start",
@@ -113,38 +115,28 @@ def _expand(pods: Sequence[Pod]) -> str:
 
 @of_pod
 def exiting_container(incident: Incident, row: EndpointRow, pod: Pod) -> Cause | None:
-    """Report a container that keeps exiting without an error of etcd, as after a fault in its script."""
+    """Report a container that keeps exiting or being killed without an error of etcd."""
     container = pod.etcd
     node = incident.node(row)
-    if container is None or is_running(row) or container.exit_code is None or not container.restarts:
+    fault = _etcd_fault(incident, pod)
+    if container is None or fault is None or is_running(row) or not container.restarts:
         return None
     has_remedy = any(
         finding.remedies and finding.row in (row.key, row.name) for finding in incident.problems("drift")
     )
-    if has_remedy or incident.killing_probe(row) or (node.starts and node.starts[-1].ready_at is not None):
+    if has_remedy or incident.killing_probe(row) or (container.exit_code and node.exit_error):
         return None
-    if container.exit_code and (node.starts or node.exit_error):
+    has_served = bool(node.starts) and node.starts[-1].ready_at is not None
+    if fault.row.ending is Ending.EXITED and (has_served or (container.exit_code and node.starts)):
         # The command has started etcd. A log that was read during a restart may still lack the error.
         return None
-    line = "".join(node.log[-1:])
-    edit = f"correct the `command`, `args` or `env` of container {container.name}"
-    value = "command"
-    if "exec format error" in line.lower():  # text of the container runtime
-        edit = "use an `image` for the node's CPU architecture, or set a `nodeSelector`"
-        value = "image"
-    elif not container.exit_code:
-        edit = f"make the `command` of container {container.name} run etcd in the foreground"
-    return Cause(
-        Code.POD_CONTAINER_FAILS,
-        "exit",
-        (row,),
-        f"the container of {pod.name} exits with code {container.exit_code} "
-        f"({plural(container.restarts, 'restart')}){line and f': {line[:300]}'}",
-        "etcd has logged no error of its own, and the kubelet has already retried.",
-        (pod.manifest.change(edit, value),),
-        needs_restart=True,
-        verify=incident.read_log(row),
-    )
+    cause = cause_of(incident, row, pod, _etcd_fault)
+    reason = "etcd has logged no error of its own, and the kubelet has already retried."
+    return cause and replace(cause, reason=reason, verify=incident.read_log(row))
+
+
+def _etcd_fault(incident: Incident, pod: Pod) -> Fault | None:
+    return container_fault(incident, pod, pod.etcd) if pod.etcd else None
 
 
 def for_pods(incident: Incident, finding: Finding) -> Finding:

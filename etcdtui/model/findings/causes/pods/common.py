@@ -11,10 +11,13 @@ from etcdtui.model.findings.causes.incident import Cause, Incident, is_running
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Step
 from etcdtui.model.kubernetes.pods import Pod
+from etcdtui.model.observed.evidence import NodeEvidence
 from etcdtui.suggestions import Command
 
 SETTLING_TIME = 45.0
 """Seconds in which a new pod may still be pending, mounting or initializing without a fault."""
+REPORTED = "Kubernetes reports this"
+NOT_ETCD = "etcd does not run, so restarting or replacing the member does not help."
 _OWN_REMEDY = (Code.PVC_LOST, Code.PVC_FOREIGN, Code.POD_NOT_TERMINATING, Code.POD_NODE_LOST)
 """The findings of the drift check that say more than the state of the pod does."""
 
@@ -38,6 +41,10 @@ def of_pod(
 
 def pods_of(incident: Incident, rows: Sequence[EndpointRow] | None = None) -> list[Pod]:
     return list(filter(None, (incident.node(row).pod for row in (incident.rows if rows is None else rows))))
+
+
+def evidence_of(incident: Incident, pod: Pod) -> NodeEvidence:
+    return next((node for node in incident.evidence.values() if node.pod is pod), NodeEvidence())
 
 
 def replace_pods(incident: Incident, rows: Sequence[EndpointRow]) -> list[Step] | None:

@@ -8,17 +8,31 @@ from dataclasses import replace
 
 from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running
-from etcdtui.model.findings.causes.pods.common import SETTLING_TIME, of_pod, pods_of
+from etcdtui.model.findings.causes.pods.common import (
+    NOT_ETCD,
+    REPORTED,
+    SETTLING_TIME,
+    evidence_of,
+    of_pod,
+    pods_of,
+)
+from etcdtui.model.findings.causes.pods.faults import (
+    Fault,
+    cause_of,
+    container_fault,
+    event_fault,
+    setup_fault,
+    status_fault,
+)
 from etcdtui.model.findings.causes.search import Search
 from etcdtui.model.findings.codes import Code
+from etcdtui.model.findings.pod_reasons import Ending, Fix, Reason, Source
 from etcdtui.model.kubernetes.pods import Container, Pod
-from etcdtui.model.kubernetes.statefulset import HALTED_SUFFIX, IMAGE_PULL_ERRORS
+from etcdtui.model.kubernetes.statefulset import HALTED_SUFFIX
 from etcdtui.model.monitoring.measures import TREND_WINDOW
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import duration, name_list
 
-_REPORTED = "Kubernetes reports this"
-_NOT_ETCD = "etcd does not run, so restarting or replacing the member does not help."
 _REJECTIONS = (
     (r"must specify|(minimum|maximum) \S+ usage", "set the `resources` that it demands", "resources"),
     (r"violates PodSecurity|security context constraint",
@@ -43,15 +57,11 @@ _SCHEDULING = (
     (r"scheduling gates", "remove `schedulingGates`", ""),
 )  # fmt: skip
 _WAITS_FOR_VOLUME = re.compile(r"unbound|persistent volumes to bind|binding volumes|^$")
-_MISSING_OBJECT = re.compile(r'(?i)(secret|configmap)s? "([\w.-]+)" not found')
-_MISSING_KEY = re.compile(r"couldn't find key ([\w.-]+) in (Secret|ConfigMap) [\w-]+/([\w.-]+)")
-_CONTAINER_ERRORS = ("CreateContainerConfigError", "CreateContainerError", "RunContainerError")
-_VOLUME_EVENTS = ("FailedMount", "FailedAttachVolume", "FailedMapVolume")
 
 
 def _cause(code: Code, topic: str, row: EndpointRow, message: str, *steps: str, edits: bool = True) -> Cause:
     """`edits` says whether the steps change the template, so that the pod has to be replaced."""
-    return Cause(code, topic, (row,), message, _NOT_ETCD, steps, needs_restart=edits, proof=_REPORTED)
+    return Cause(code, topic, (row,), message, NOT_ETCD, steps, needs_restart=edits, proof=REPORTED)
 
 
 @of_pod
@@ -66,7 +76,7 @@ def not_created(incident: Incident, row: EndpointRow, pod: Pod) -> Cause | None:
         step = f"{raise_it}, or lower the pods' `resources`{manifest.chart_value('resources')}"
     else:
         step = next(manifest.change(*advice) for pattern, *advice in _REJECTIONS if re.search(pattern, error))
-    text = f"Kubernetes cannot create pod {pod.name}: {error[:500]}"
+    text = f"Kubernetes cannot create pod {pod.name}: {error}"
     cause = _cause(Code.POD_REJECTED, "rejected", row, text, step, edits=False)
     # The controller gives up at the first pod that it cannot create.
     absent = (
@@ -160,7 +170,7 @@ def unbound_claim(incident: Incident, row: EndpointRow, pod: Pod) -> Cause | Non
         Code.POD_VOLUME_UNBOUND,
         claim.storage_class,
         row,
-        f"PVC {claim.name} is not bound: {(pod.not_scheduled if is_vague else claim.last_event)[:400]}",
+        f"PVC {claim.name} is not bound: {pod.not_scheduled if is_vague else claim.last_event}",
         provide,
         f"or, {manifest.recreate(edit, 'persistence.storageClass')}",
         f"then delete the unbound PVCs, which hold no data, with {claims} and {pods}",
@@ -193,128 +203,83 @@ def not_scheduled(_: Incident, row: EndpointRow, pod: Pod) -> Cause | None:
     matching = (advice for pattern, *advice in _SCHEDULING if re.search(pattern, message))
     edits += [manifest.change(*advice) for advice in matching][: not (edits or steps)]
     steps = [*steps, *edits] or ["add a node that meets the pod's demands, or free one"]
-    text = f"pod {pod.name} cannot be scheduled: {message[:500]}"
+    text = f"pod {pod.name} cannot be scheduled: {message}"
     return _cause(Code.POD_UNSCHEDULABLE, steps[0], row, text, *steps, edits=bool(edits))
 
 
 @of_pod
 def not_started(incident: Incident, row: EndpointRow, pod: Pod) -> Cause | None:
     """Report the first obstacle between a scheduled pod and etcd's process."""
-    container = pod.blocker
-    if container is None or pod.not_scheduled or row.reading.answered or is_running(row):
+    if pod.not_scheduled or row.reading.answered or is_running(row):
         return None
     if pod.etcd is not None and pod.etcd.image.endswith(HALTED_SUFFIX):
         return None
-    return next(_obstacles(incident, row, pod, container), None)
+    return cause_of(incident, row, pod, _obstacle)
 
 
-def _obstacles(incident: Incident, row: EndpointRow, pod: Pod, container: Container) -> Iterator[Cause]:
-    manifest = pod.manifest
-    message = container.error
-    name = f"{'init container' if container.is_init else 'container'} {container.name}"
-    if container.waiting_reason in IMAGE_PULL_ERRORS:
-        event = pod.last_event("Failed", "InspectFailed", having=f'"{container.image}"')
-        error = event.message if event else message
-        edit = f"set the `image` of {name} to an image that its node can pull, or add `imagePullSecrets`"
-        value = "volumePermissions.image" if container.name == "volume-permissions" else "image"
-        text = f"pod {pod.name} cannot pull the image {container.image}: {error[:400]}"
-        yield _cause(Code.POD_IMAGE_UNAVAILABLE, container.image, row, text, manifest.change(edit, value))
-    if container.waiting_reason in _CONTAINER_ERRORS or container.exit_reason == "StartError":
-        text = f"{name} of pod {pod.name} cannot start: {message[:400]}"
-        edit = f"correct the field of {name} that the message names"
-        value = ""
-        if "runAsNonRoot" in message:  # text of Kubernetes
-            edit = "set `securityContext.runAsUser` and `fsGroup` to a number other than 0"
-            value = "containerSecurityContext.runAsUser"
-        elif re.search(r"exec: |no command specified", message):
-            edit = f"set the `command` of {name} to a binary that {container.image} has"
-            value = "command"
-            if re.search(r'sh"', message):
-                edit += ", or use an image with a shell"
-        create = _create_missing(pod, message)
-        step = create or manifest.change(edit, value)
-        yield _cause(Code.POD_CONTAINER_INVALID, step, row, text, step, edits=not create)
-    has_run = container.started_at is not None or container.exit_code is not None
-    age = incident.state.wall_time - (container.started_at or pod.created_at or 0)
-    if not has_run and (event := pod.last_event(*_VOLUME_EVENTS)):
-        # The last event is often only the timeout that an earlier error has caused.
-        event = pod.last_event(*_VOLUME_EVENTS, having="not found") or event
-        create = _create_missing(pod, event.message)
-        step = create or manifest.change("correct that entry of `volumes`, unless its storage is at fault")
-        if "Multi-Attach" in event.message:  # text of Kubernetes
-            attachments = manifest.kubectl("get", "volumeattachments", namespace="")
-            step = f"stop the pod that uses the volume on the other node ({attachments})"
-        if create or age > SETTLING_TIME:
-            text = f"pod {pod.name} cannot mount a volume: {event.message[:400]}"
-            yield _cause(Code.POD_MOUNT_FAILS, step, row, text, step, edits=False)
-    if not pod.address and (event := pod.last_event("FailedCreatePodSandBox", "NetworkNotReady")):
-        all_pods = manifest.kubectl("get", "pods", "-A", "-o", "wide", namespace="")
-        step = f"repair the network plugin or the container runtime of its node ({all_pods})"
-        text = f"the kubelet cannot set up pod {pod.name}: {event.message[:400]}"
-        yield _cause(Code.POD_SANDBOX_FAILS, "sandbox", row, text, step, edits=False)
-    if container.is_init and (container.exit_code or (container.started_at and age > SETTLING_TIME)):
-        yield _container_fault(row, pod, container, age)
+def _obstacle(incident: Incident, pod: Pod) -> Fault | None:
+    container = pod.blocker
+    if fault := status_fault(pod):
+        return fault
+    if container is None or not (container.waiting_reason or container.has_run):
+        # The controller keeps replacing a pod that the kubelet rejects.
+        fault = _earlier_end(incident, pod)
+        if fault and fault.row.code is Code.POD_REJECTED:
+            return fault
+    if container is None:
+        return None
+
+    now = incident.state.wall_time
+    fault = container_fault(incident, pod, container)
+    # A script can miss a command after etcd has failed.
+    has_started_etcd = container is pod.etcd and evidence_of(incident, pod).starts
+    is_later = fault and fault.row.code is Code.POD_CONTAINER_FAILS and has_started_etcd
+    if fault and fault.row.ending is Ending.NEVER_RAN and not is_later:
+        return fault
+    if not (container.has_run and pod.address) and (setup := setup_fault(pod, now)):
+        return setup
+    # etcd's own errors and the probes say more about its exits.
+    if not container.is_init or (container.exit_code == 0 and not container.is_sidecar):
+        fault = None
+    if container.is_init and not fault and now - (container.started_at or now) > SETTLING_TIME:
+        return _stalled(container, f"it has held up etcd for more than {duration(SETTLING_TIME)}")
+    return fault
 
 
-def _create_missing(pod: Pod, message: str) -> str:
-    """Return the step that creates the Secret, ConfigMap or key that a message misses."""
-    rest = "or correct its name in the template; the kubelet retries automatically"
-    if key := _MISSING_KEY.search(message):  # text of Kubernetes
-        edit = pod.manifest.kubectl("edit", key[2].lower(), key[3])
-        return f"add the key {key[1]} to {key[2]} {key[3]} ({edit}), {rest}"
-    if missing := _MISSING_OBJECT.search(message):  # text of Kubernetes
-        kind = "Secret" if missing[1].lower() == "secret" else "ConfigMap"
-        return f"create {kind} {missing[2]} in namespace {pod.manifest.namespace}, {rest}"
-    return ""
-
-
-def _container_fault(row: EndpointRow, pod: Pod, container: Container, age: float) -> Cause:
-    kind, field = ("init container", "initContainers") if container.is_init else ("sidecar", "containers")
-    state = f"has not finished after {duration(age)}" if container.is_init else "is not ready"
-    if container.exit_code is not None:
-        state = f"exits with code {container.exit_code} ({container.exit_reason})"
-    error = container.last_line or container.error or container.waiting_reason
-    logs = pod.manifest.kubectl("logs", pod.name, "-c", container.name)
-    edit = f"correct `{container.name}` in `{field}`, unless its log shows another cause"
-    value = "initContainers" if container.is_init else "sidecars"
-    if container.exit_reason == "OOMKilled":
-        edit = f"raise `resources.limits.memory` of `{container.name}` in `{field}`"
-    elif re.search(r"(chown|chmod).*not permitted", error):
-        edit = f"set `securityContext.runAsUser: 0` for `{container.name}` in `{field}`. If it has that, the "
-        edit += "volume forbids the change (as NFS does): remove it, and set the owner on the storage server"
-        value = "volumePermissions"
-    text = f"{kind} {container.name} of pod {pod.name} {state}{error and f': {error[:300]}'}"
-    steps = f"read {logs}", pod.manifest.change(edit, value)
-    return _cause(Code.POD_CONTAINER_FAILS, container.name, row, text, *steps)
+def _stalled(container: Container, meaning: str) -> Fault:
+    state = container.waiting_reason or ("Running" if container.started_at else "not running")
+    fix = Fix("correct {container}, unless its log shows another cause", "")
+    return Fault(Reason((), meaning, Code.POD_CONTAINER_FAILS, fix), state, container.last_line, container)
 
 
 @of_pod
 def failing_sidecar(incident: Incident, row: EndpointRow, pod: Pod) -> Cause | None:
     """Report another container that keeps the pod of a working member out of its Services."""
-    age = incident.state.wall_time - (pod.created_at or 0)
-    others = [
-        container for container in pod.containers if not container.is_ready and container is not pod.etcd
-    ]
-    if not others or not incident.serves(row) or (age < SETTLING_TIME and not others[0].restarts):
-        return None
+    cause = cause_of(incident, row, pod, _sidecar_fault) if incident.serves(row) else None
     reason = "etcd serves, but Services send no clients to a pod that is not ready."
-    return replace(_container_fault(row, pod, others[0], age), reason=reason, is_warning=True)
+    return cause and replace(cause, reason=reason, is_warning=True)
+
+
+def _sidecar_fault(incident: Incident, pod: Pod) -> Fault | None:
+    now = incident.state.wall_time
+    others = [other for other in pod.containers if not other.is_ready and other is not pod.etcd]
+    faults = filter(None, (container_fault(incident, pod, other) for other in others))
+    overdue = (other for other in others if now - (other.started_at or pod.created_at or 0) > SETTLING_TIME)
+    return next(faults, None) or next((_stalled(other, "it is not ready") for other in overdue), None)
 
 
 @of_pod
 def evicted(incident: Incident, row: EndpointRow, pod: Pod) -> Cause | None:
-    """Report a recent eviction by the kubelet. The controller has already replaced that pod."""
-    event = pod.last_event("Evicted")
-    if event is None or incident.state.wall_time - event.at > TREND_WINDOW:
+    """Report a recent eviction or preemption. The controller has already replaced that pod."""
+    cause = cause_of(incident, row, pod, _earlier_end)
+    if cause is None or cause.code is not Code.POD_EVICTED:
         return None
-    edit = "raise `resources.requests` of the resource that the message names, or free it on the node"
-    if "exceed" in event.message and "low on" not in event.message:  # text of Kubernetes
-        edit = "raise the volume's `sizeLimit` or `resources.limits.ephemeral-storage`, as the message says"
-    text = f"the kubelet evicted pod {pod.name}: {event.message[:400]}"
-    cause = _cause(
-        Code.POD_EVICTED, "evicted", row, text, pod.manifest.change(edit, "resources"), edits=False
-    )
-    reason = "An eviction deletes the pod's emptyDir volumes."
+    rows = () if pod.waits_for or (pod.etcd and pod.etcd.exit_code) else (row,)
     return replace(
-        cause, rows=() if pod.etcd and pod.etcd.exit_code else (row,), reason=reason, is_warning=True
+        cause, rows=rows, reason="An eviction deletes the pod's emptyDir volumes.", is_warning=True
     )
+
+
+def _earlier_end(incident: Incident, pod: Pod) -> Fault | None:
+    recent = (event for event in reversed(pod.events) if incident.state.wall_time - event.at <= TREND_WINDOW)
+    return next(filter(None, (event_fault(Source.POD, event) for event in recent)), None)

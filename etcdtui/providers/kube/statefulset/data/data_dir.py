@@ -15,8 +15,8 @@ from etcdtui.errors import NodeError, NotOffered, NotReadable, ProviderError
 from etcdtui.etcd.salvage.scratch import ScratchEtcd
 from etcdtui.model.cluster import RunState
 from etcdtui.model.findings.environment import restorable
+from etcdtui.model.findings.pod_reasons import IMAGE_PULL_ERRORS
 from etcdtui.model.health import Finding
-from etcdtui.model.kubernetes.statefulset import IMAGE_PULL_ERRORS
 from etcdtui.model.notes import StepResult, task
 from etcdtui.model.releases.versions import parse_version
 from etcdtui.model.settings.temporary import Place

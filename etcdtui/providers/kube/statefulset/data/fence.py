@@ -10,7 +10,7 @@ from collections.abc import Sequence
 from functools import partial
 
 from etcdtui.model.cluster import RunState
-from etcdtui.model.kubernetes.statefulset import IMAGE_PULL_ERRORS
+from etcdtui.model.findings.pod_reasons import IMAGE_PULL_ERRORS
 from etcdtui.model.notes import StepResult, unchecked
 from etcdtui.model.state.quorum import quorum_of
 from etcdtui.model.text import name_list

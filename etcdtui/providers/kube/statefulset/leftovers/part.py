@@ -9,7 +9,7 @@ from functools import partial
 
 from etcdtui.errors import NodeError, NotOffered, NotReadable
 from etcdtui.model.cluster import RunState
-from etcdtui.model.kubernetes.statefulset import IMAGE_PULL_ERRORS
+from etcdtui.model.findings.pod_reasons import IMAGE_PULL_ERRORS
 from etcdtui.model.leftovers import VOLUME, Leftover, Survey, Wanted, merge_surveys
 from etcdtui.providers.kube.siblings import on_all_sets
 from etcdtui.providers.kube.statefulset.data.helper_pod import Helper, HelperPods

@@ -9,6 +9,7 @@ from dataclasses import replace
 
 from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError
+from etcdtui.model.findings.pod_reasons import BACKING_OFF, STARTING, Source, find_reason
 from etcdtui.model.kubernetes.pods import (
     Container,
     KubeletProbe,
@@ -39,7 +40,7 @@ _PROBES = ("startupProbe", "livenessProbe", "readinessProbe")
 
 
 def read_pods(provider: KubeProviderBase) -> dict[str, Pod]:
-    """Return the wanted pods that are not terminating. Raises ProviderError."""
+    """Return the wanted pods that are not simply terminating. Raises ProviderError."""
     reader = provider.reader()
     state = provider.state()
     data = reader.api.get(reader.set_path)
@@ -102,10 +103,22 @@ def describe_pods(
         bare = _with_spec(Pod(name, workload), state, (pod or data["spec"]["template"])["spec"])
         if pod is None:
             error = _creation_error(name, _events(events, data))
-            pods[name] = replace(bare, waits_for=state.waits_for(name), not_created=error)
-        elif not pod["metadata"].get("deletionTimestamp"):
+            ends = _events(events, {"metadata": {"name": name, "uid": ""}})
+            pods[name] = replace(bare, waits_for=state.waits_for(name), not_created=error, events=ends)
+        elif not pod["metadata"].get("deletionTimestamp") or _ended(pod):
             pods[name] = _with_status(bare, state, pod, events)
     return pods
+
+
+def _ended(pod: Json) -> PodEvent | None:
+    status = pod.get("status") or {}
+    if status.get("phase") not in ("Failed", "Succeeded") or not status.get("reason"):
+        return None
+    return PodEvent(status["reason"], _cleaned(status.get("message")), 0.0)
+
+
+def _cleaned(message: object) -> str:
+    return without_secrets(" ".join(str(message or "").split()))
 
 
 def _creation_error(pod: str, events: Sequence[PodEvent]) -> str:
@@ -151,8 +164,9 @@ def _with_status(bare: Pod, state: StatefulSetState, pod: Json, events: Sequence
         is_ready=is_ready(pod),
         is_outdated=bare.name in state.outdated,
         not_scheduled=scheduled.get("message") or "" if scheduled.get("status") == "False" else "",
-        containers=tuple(_containers(pod)),
+        containers=tuple(_containers(pod, events)),
         events=_events(events, pod),
+        ended=_ended(pod),
         pending_claims=tuple(
             PendingClaim(
                 pvc["metadata"]["name"],
@@ -166,21 +180,21 @@ def _with_status(bare: Pod, state: StatefulSetState, pod: Json, events: Sequence
 
 
 def _events(events: Sequence[Json], subject: Json) -> tuple[PodEvent, ...]:
-    """Return the events of an object, oldest first. An evicted pod has been replaced by another object."""
+    """Return the events of an object, oldest first. A pod that has ended is replaced by another object."""
     meta = subject["metadata"]
     matching = []
     for event in events:
         about = event.get("involvedObject") or {}
-        is_eviction = event.get("reason") == "Evicted" and about.get("name") == meta["name"]
-        if is_eviction or about.get("uid") == meta.get("uid"):
+        reason = event.get("reason", "")
+        is_namesake = about.get("name") == meta["name"] and about.get("kind", "Pod") == "Pod"
+        if about.get("uid") == meta.get("uid") or (is_namesake and find_reason(Source.POD, reason)):
             series = (event.get("series") or {}).get("lastObservedTime")
             at = timestamp_of(series or event.get("lastTimestamp") or event.get("eventTime")) or 0.0
-            message = without_secrets(" ".join(str(event.get("message", "")).split()))
-            matching.append(PodEvent(event.get("reason", ""), message, at))
+            matching.append(PodEvent(reason, _cleaned(event.get("message")), at))
     return tuple(sorted(matching, key=lambda event: event.at))
 
 
-def _containers(pod: Json) -> Iterator[Container]:
+def _containers(pod: Json, events: Sequence[Json]) -> Iterator[Container]:
     for key, is_init in (("initContainer", True), ("container", False)):
         statuses = {
             reported["name"]: reported for reported in (pod.get("status") or {}).get(f"{key}Statuses") or ()
@@ -190,20 +204,27 @@ def _containers(pod: Json) -> Iterator[Container]:
             current = status.get("state") or {}
             waiting = current.get("waiting") or {}
             ended = current.get("terminated") or (status.get("lastState") or {}).get("terminated") or {}
-            is_backing_off = waiting.get("reason") == "CrashLoopBackOff"
-            is_sidecar = is_init and spec.get("restartPolicy") == "Always"
+            is_explained = waiting.get("reason") not in (None, BACKING_OFF, *STARTING)
+            path = f"spec.{key}s{{{spec['name']}}}"
+            own = [event for event in events if (event.get("involvedObject") or {}).get("fieldPath") == path]
+            kills = [
+                kill for kill in _events(own, pod) if find_reason(Source.KILL, kill.reason, kill.message)
+            ]
             yield Container(
                 spec["name"],
                 spec.get("image", ""),
                 is_init,
-                bool(status.get("started" if is_sidecar else "ready")),
+                bool(status.get("ready")),
                 status.get("restartCount", 0),
                 waiting.get("reason") or "",
-                (not is_backing_off and waiting.get("message")) or ended.get("message") or "",
+                _cleaned((waiting if is_explained else ended).get("message")),
                 timestamp_of((current.get("running") or {}).get("startedAt")),
                 ended.get("reason") or "",
                 ended.get("exitCode"),
                 timestamp_of(ended.get("finishedAt")) or 0.0,
+                is_sidecar=is_init and spec.get("restartPolicy") == "Always",
+                has_started=bool(status.get("started")),
+                last_kill=kills[-1] if kills else None,
             )
 
 
@@ -279,8 +300,7 @@ def _with_logs(provider: KubeProviderBase, pod: Pod) -> Pod:
     reader = provider.reader()
 
     def with_line(container: Container) -> Container:
-        has_run = container.started_at or container.exit_code is not None
-        if has_run and not container.is_ready and container.name != pod.manifest.container:
+        if container.has_run and not container.is_ready and container.name != pod.manifest.container:
             with suppress(EtcdtuiError):
                 query: dict[str, str | int] = {"container": container.name, "tailLines": _LOG_LINES}
                 lines = reader.api.lines(f"{reader.core}/pods/{pod.name}/log", query, _EXEC_TIMEOUT)

@@ -11,13 +11,8 @@ from typing import ClassVar
 
 from etcdtui.errors import ProviderError
 from etcdtui.model.cluster import Node, RunState
-from etcdtui.model.kubernetes.statefulset import (
-    HALTED,
-    HALTED_SUFFIX,
-    IMAGE_PULL_ERRORS,
-    STOPPED_SUFFIX,
-    PodState,
-)
+from etcdtui.model.findings.pod_reasons import BACKING_OFF, IMAGE_PULL_ERRORS, OOM_KILLED, STARTING
+from etcdtui.model.kubernetes.statefulset import HALTED, HALTED_SUFFIX, STOPPED_SUFFIX, PodState
 from etcdtui.model.settings.config_file import settings_of
 from etcdtui.model.text import plural
 from etcdtui.model.unknown import Unknown
@@ -90,7 +85,7 @@ def pod_state(pod: Json, container: str) -> PodState:
     machine = pod["spec"].get("nodeName") or ""
     ended = current.get("terminated") or (container_status.get("lastState") or {}).get("terminated") or {}
     waiting = HALTED if is_halted else waiting
-    is_oom = ended.get("reason") == "OOMKilled"
+    is_oom = ended.get("reason") == OOM_KILLED
     return PodState(state, summary, phase, ready, restarts, last, waiting, machine, deleted_at, is_oom)
 
 
@@ -122,7 +117,7 @@ def _container_state(state: Json, phase: str, status: Json) -> tuple[RunState, s
     if "terminated" in state:
         return RunState.FAILED, f"exited: {_exit_reason(state['terminated'])}"
     reason = str((state.get("waiting") or {}).get("reason") or "")
-    if reason in ("", "ContainerCreating", "PodInitializing"):
+    if not reason or reason in STARTING:
         if phase in ("Failed", "Succeeded"):
             words = (str(status[key]) for key in ("reason", "message") if status.get(key))
             return RunState.FAILED, " ".join((phase, *words))
@@ -130,7 +125,7 @@ def _container_state(state: Json, phase: str, status: Json) -> tuple[RunState, s
     message = str((state.get("waiting") or {}).get("message") or "")
     if reason in IMAGE_PULL_ERRORS:
         return RunState.FAILED, f"image pull failed: {reason}: {message}"
-    return RunState.FAILED, f"{reason}: {message}" if message and reason != "CrashLoopBackOff" else reason
+    return RunState.FAILED, f"{reason}: {message}" if message and reason != BACKING_OFF else reason
 
 
 def _unscheduled(status: Json) -> tuple[str, ...]:
