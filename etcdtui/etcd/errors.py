@@ -24,7 +24,9 @@ from etcdtui.errors import (
     Unreachable,
 )
 from etcdtui.etcd.access import Target
+from etcdtui.model import tls_errors
 from etcdtui.model.text import sanitize
+from etcdtui.model.tls_errors import Hint
 
 
 @dataclass(frozen=True, slots=True)
@@ -248,30 +250,9 @@ NOT_LOGGED_IN = "no token for the user within {timeout:g} s: there is no quorum,
 
 CLOSED_AFTER_HANDSHAKE = "Unwrap failed|failed to connect.*Delayed close due to in-progress write"
 """TLS 1.3 rejects a client after the handshake. gRPC then reads the alert, or first fails to write."""
-_CERTIFICATES: tuple[tuple[str, str, str], ...] = (
-    # Each entry is (pattern in the gRPC details, message, hint). The first match wins.
-    (r"certificate[_ ]required|CERTIFICATE_REQUIRED|BAD_CERTIFICATE|ALERT_UNKNOWN_CA",
-     "{host} requires a trusted client certificate",
-     "give a client certificate and its key: --cert, --key"),
-    (CLOSED_AFTER_HANDSHAKE,
-     "{host} closed the connection after the handshake: it may require a trusted client certificate",
-     "give a client certificate and its key: --cert, --key"),
-    (r"unable to get local issuer|self.signed certificate|unknown authority|certificate signature failure",
-     "the certificate of {host} is signed by an unknown CA", "give the CA of the cluster: --cacert"),
-    (r"certificate has expired", "the certificate of {host} has expired",
-     "renew the expired certificate"),
-    (r"not in peer certificate|[Hh]ostname [Vv]erification|[Hh]ostname mismatch|IP address mismatch",
-     "the certificate of {host} is for another name",
-     "set a name that is in the certificate: --server-name"),
-    (r"CERTIFICATE_VERIFY_FAILED|certificate verify failed",
-     "the certificate of {host} cannot be verified", "check the CA and the server name"),
-    (r"create security handshaker",
-     "the CA, certificate or key given for {host} cannot be used",
-     "check that all files are PEM and that the key matches the certificate"),
-)  # fmt: skip
-_TLS: tuple[tuple[str, str, str], ...] = (
-    (r"WRONG_VERSION_NUMBER|wrong version number|PACKET_LENGTH_TOO_LONG|HTTP_REQUEST",
-     "{host} does not speak TLS", "use http:// for it"),
+_CLOSED_AT_ONCE = r"failed to connect.*([Ss]ocket closed|[Cc]onnection reset|reset by peer)"
+_GRPC_TLS: tuple[tuple[str, str, str], ...] = (
+    # gRPC's own failures, which name no TLS error. Each entry is (pattern in the details, message, hint).
     (r"Handshake read failed", "{host} closed the connection during the handshake",
      "if it does not speak TLS, use http:// for it"),
     (r"[Ss][Ss][Ll] handshake|SSL_ERROR|TLS handshake|[Hh]andshak", "handshake with {host}",
@@ -291,21 +272,59 @@ _CONNECTING: tuple[tuple[str, str, str], ...] = (
     (r"[Cc]onnection timed out|timed out|[Tt]imeout|FD [Ss]hutdown|deadline",
      "timed out connecting to {host}", "check address, firewall and network"),
     (r"[Cc]hannel closed", "the connection to {host} was closed by etcdtui", ""),
-    (r"failed to connect.*([Ss]ocket closed|[Cc]onnection reset|reset by peer)",
-     "{host} closes every connection at once", "if it speaks TLS, use https:// for it"),
+    (_CLOSED_AT_ONCE, "{host} closes every connection at once", "if it speaks TLS, use https:// for it"),
     (r"[Cc]onnection reset|ECONNRESET|reset by peer|[Bb]roken pipe|EPIPE", "connection reset by {host}", ""),
     (r"[Ss]ocket closed|GOAWAY|EOF|End of file|closed|[Cc]onnection dropped|Peer closed",
      "connection closed by {host}", ""),
 )  # fmt: skip
 
 
-def _connection_error(details: str, target: Target) -> EtcdError | None:
+def _tls_error(details: str, target: Target) -> TlsFailed | None:
     host = _host(target)
-    is_plain = target.tls is None and not target.url.startswith("https:")
-    for known, error in ((_CERTIFICATES, CertificateRefused), (_TLS, TlsFailed)):
-        for pattern, reason, hint in known:
-            if re.search(pattern, details) and not (is_plain and pattern is CLOSED_AFTER_HANDSHAKE):
-                return error(f"TLS failed: {reason.format(host=host)}", hint, details)
+    has_certificate = target.tls is not None and bool(target.tls.cert)
+    is_tls = target.tls is not None or target.url.startswith("https:")
+
+    def failure(kind: type[TlsFailed], reason: str, hint: Hint) -> TlsFailed:
+        return kind(f"TLS failed: {reason}", ": ".join(filter(None, hint)), details)
+
+    if error := tls_errors.recognize(details):
+        if error.is_alert and error.repair.is_about_certificate and not has_certificate:
+            error = tls_errors.NO_CERTIFICATE
+        kind = CertificateRefused if error.repair.is_about_certificate else TlsFailed
+        hint = tls_errors.client_hint(error, is_reported_by_client=True)
+        return failure(kind, tls_errors.describe(error, "etcdtui", host), hint)
+    if "create security handshaker" in details:
+        reason = f"the CA, certificate or key given for {host} cannot be used"
+        hint = Hint("check that all files are PEM and that the key matches the certificate")
+        return failure(CertificateRefused, reason, hint)
+    for pattern, reason, text in _GRPC_TLS:
+        if re.search(pattern, details) and not re.search(CLOSED_AFTER_HANDSHAKE, details):
+            return failure(TlsFailed, reason.format(host=host), Hint(text))
+    # etcd checks its CRL after the handshake, and then sends no alert.
+    is_closed = target.tls is not None and re.search(_CLOSED_AT_ONCE, details)
+    if not (is_closed or (is_tls and re.search(CLOSED_AFTER_HANDSHAKE, details))):
+        return None
+    guess, repair = "require a trusted client certificate", tls_errors.PRESENT
+    if has_certificate:
+        guess, repair = "reject the client certificate, for example as revoked", tls_errors.CHECK_CERTIFICATE
+    reason = f"{host} closed the connection after the handshake: it may {guess}"
+    return failure(CertificateRefused, reason, repair.client_is_rejected)
+
+
+def needs_other_tls_files(error: EtcdError) -> bool:
+    """Return whether another CA or client certificate may solve an error."""
+    known = tls_errors.recognize(error.details)
+    if known is None:
+        return isinstance(error, CertificateRefused) and bool(
+            re.search(CLOSED_AFTER_HANDSHAKE, error.details)
+        )
+    return isinstance(error, CertificateRefused) and (known.is_alert or known.repair is tls_errors.TRUST)
+
+
+def _connection_error(details: str, target: Target) -> EtcdError | None:
+    if error := _tls_error(details, target):
+        return error
+    host = _host(target)
     for pattern, reason, hint in _CONNECTING:
         if re.search(pattern, details):
             kind = ConnectionRefused if pattern is _REFUSED else Unreachable

@@ -4,8 +4,16 @@ from __future__ import annotations
 
 import pytest
 
-from etcdtui.errors import CertificateRefused, DeadlineExceeded, EtcdError, NotPermitted, Refused, Unreachable
-from etcdtui.etcd.access import Target
+from etcdtui.errors import (
+    CertificateRefused,
+    DeadlineExceeded,
+    EtcdError,
+    NotPermitted,
+    Refused,
+    TlsFailed,
+    Unreachable,
+)
+from etcdtui.etcd.access import ClientTls, Target
 from etcdtui.etcd.errors import explain, explanation, is_permission_denied, is_stale_token, may_have_happened
 from etcdtui.etcd.exit_reason import exit_reason
 
@@ -150,3 +158,31 @@ def test_write_that_fails_before_the_tls_alert_is_read_is_a_refusal_too(scheme: 
         "Delayed close due to in-progress write (sendmsg: Broken pipe (32))"
     )
     assert type(explain("UNAVAILABLE", details, Target(f"{scheme}://db:2379", "unix:/run/tunnel"), 1)) is kind
+
+
+@pytest.mark.parametrize(
+    ("details", "tls", "kind", "words"),
+    [
+        ("Socket closed", None, Unreachable, "use https://"),
+        (
+            "Socket closed",
+            ClientTls(cert=b"pem"),
+            CertificateRefused,
+            "revoked.*rejected connection",
+        ),
+        ("Socket closed", ClientTls(), CertificateRefused, "give a client certificate and its key"),
+        ("SSLV3_ALERT_BAD_CERTIFICATE", ClientTls(), CertificateRefused, "give a client certificate and its"),
+        ("SSLV3_ALERT_BAD_CERTIFICATE", ClientTls(cert=b"pem"), CertificateRefused, "check the client cert"),
+        ("TLSV1_ALERT_UNKNOWN_CA", ClientTls(cert=b"pem"), CertificateRefused, "from a CA in etcd's trusted"),
+        ("SSLV3_ALERT_CERTIFICATE_EXPIRED", ClientTls(cert=b"pem"), CertificateRefused, "renew the client"),
+        ("TLSV1_ALERT_PROTOCOL_VERSION", ClientTls(), TlsFailed, "tls-min-version"),
+        ("Handshake read failed (Socket closed)", ClientTls(cert=b"pem"), TlsFailed, "use http://"),
+    ],
+)
+def test_hint_of_a_failed_connection_fits_the_tls_files_that_were_given(details, tls, kind, words) -> None:
+    target = Target(f"{'https' if tls else 'http'}://db:2379", "db:2379", tls)
+    error = explain("UNAVAILABLE", f"failed to connect to all addresses; last error: {details}", target, 1)
+
+    assert type(error) is kind
+    with pytest.raises(kind, match=words):
+        raise error

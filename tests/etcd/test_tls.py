@@ -5,6 +5,7 @@ for each failure.
 from __future__ import annotations
 
 import dataclasses
+import datetime
 import os
 import threading
 from collections.abc import Iterator
@@ -12,8 +13,11 @@ from pathlib import Path
 from socket import AF_UNIX, SHUT_WR, create_connection, socket
 
 import pytest
+from cryptography import x509
+from cryptography.hazmat.primitives import hashes, serialization
+from cryptography.hazmat.primitives.asymmetric import ec
 
-from etcdtui.errors import Unreachable
+from etcdtui.errors import CertificateRefused, Unreachable
 from etcdtui.etcd.access import ClientTls, Target
 from etcdtui.etcd.rpc import dial
 from tests.etcd.conftest import Connect, target_of
@@ -107,6 +111,27 @@ def test_key_types_that_etcdctl_accepts_work_and_are_verified(tmp_path, connect,
 def test_missing_client_certificate(secure: EtcdCluster, good: ClientTls, connect: Connect) -> None:
     with pytest.raises(Unreachable, match=r"TLS failed.*\(give a client certificate and its key: --cert"):
         connect(secure.procs[0], dataclasses.replace(good, cert=b"", key=b"")).status(20)
+
+
+@pytest.mark.slow
+def test_revoked_client_certificate(files, good, connect, tmp_path):
+    now = datetime.datetime.now(datetime.UTC)
+    certificate = x509.load_pem_x509_certificate(good.cert)
+    crl = tmp_path / "client.crl"
+
+    def revoke(serial):
+        # etcd does not check the signature of a CRL.
+        entry = x509.RevokedCertificateBuilder(serial, now).build()
+        builder = x509.CertificateRevocationListBuilder(certificate.issuer, now, now, [], [entry])
+        signed = builder.sign(ec.generate_private_key(ec.SECP256R1()), hashes.SHA256())
+        crl.write_bytes(signed.public_bytes(serialization.Encoding.DER))
+
+    revoke(1)
+    with running(tmp_path / "etcd", 1, tls=files, extra=["--client-crl-file", str(crl)]) as cluster:
+        assert connect(cluster.procs[0], good).status(20).is_leader
+        revoke(certificate.serial_number)
+        with pytest.raises(CertificateRefused, match=r"revoked \(check the client certificate"):
+            connect(cluster.procs[0], good).status(20)
 
 
 def test_plain_text_to_a_tls_server(secure: EtcdCluster, connect: Connect) -> None:

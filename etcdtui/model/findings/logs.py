@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from typing import NamedTuple
 
+from etcdtui.model import tls_errors
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.findings import startup
 from etcdtui.model.findings.base import names, observed, problem, warning
@@ -58,9 +59,10 @@ _LOGGED_REQUESTS = (
     "etcd 3.4 logs no address."
 )
 _REFUSED_HANDSHAKE = re.compile(
-    r"rejected connection(?! on peer).*(didn't provide a certificate|bad certificate|unknown authority"
-    r"|unknown certificate|incompatible key usage|unsupported versions|no cipher suite)"
+    r"rejected connection(?! on peer)(?P<port> on client)?.*?"
+    r'(?:"error": ?|\(error )"(?P<error>(?:[^"\\]|\\.)*)'
 )
+"""etcd 3.4 does not log whether the connection was to its client port."""
 _REFUSED_TOKEN = re.compile(r'(?:"msg":"|auth: )(?:invalid auth token|failed to parse a JWT token)')
 _RESPONSE_SIZE = re.compile(r"\bsize:(\d+)")
 _REMOTE_ADDRESS = re.compile(r'(?:"remote-addr":|rejected connection from )"([^"]+):\d+"')
@@ -104,9 +106,9 @@ def log_findings(state: ClusterState, row: EndpointRow, log: Log) -> Iterator[Fi
             yield observed(problem(symptom.severity, symptom.code, text, about=[row]))
 
 
-def _ongoing(log: Log, pattern: re.Pattern[str], now: float) -> list[tuple[float, str]]:
+def _ongoing(log: Log, matches: Callable[[str], object], now: float) -> list[tuple[float, str]]:
     """Return the recent lines that match. Empty if they are few, or have stopped."""
-    lines = [(at, line) for at, line in log.recent if now - at < TREND_WINDOW and pattern.search(line)]
+    lines = [(at, line) for at, line in log.recent if now - at < TREND_WINDOW and matches(line)]
     if len(lines) < MIN_CALLS:
         return []
     first = lines[0][0]
@@ -117,7 +119,7 @@ def _ongoing(log: Log, pattern: re.Pattern[str], now: float) -> list[tuple[float
 
 def _refused_tokens(state: ClusterState, row: EndpointRow, log: Log) -> Iterator[Finding]:
     """Report expired tokens on open streams. The metrics count a stream's error only when it closes."""
-    refusals = _ongoing(log, _REFUSED_TOKEN, state.wall_time)
+    refusals = _ongoing(log, _REFUSED_TOKEN.search, state.wall_time)
     stats = state.measures.get(row.endpoint)
     seconds = max(1.0, state.wall_time - refusals[0][0]) if refusals else 1.0
     # Use the shortest period that covers the lines. Errors from before them would hide new ones.
@@ -140,20 +142,38 @@ def _refused_handshakes(state: ClusterState, row: EndpointRow, log: Log) -> Iter
         defect.is_fatal for fact in certificates for defect in fact.problems_at(now)
     ):
         return
-    if not (refusals := _ongoing(log, _REFUSED_HANDSHAKE, now)):
-        return
-    (first, _), (_, line) = refusals[0], refusals[-1]
-    hosts = dict.fromkeys(host for _, message in refusals for host in _REMOTE_ADDRESS.findall(message))
-    error = re.findall(r'(?:tls|x509): [^"]*', line)[-1:]
-    finding = warning(
-        Code.HANDSHAKES_REFUSED,
-        f"{names([row])} refused {len(refusals):,} TLS handshakes of {sanitize(', '.join(hosts), 120)} "
-        f"in the last {duration(max(1.0, now - first))}: {sanitize(''.join(error), 200)}",
-        about=[row],
-        cause="A client lacks a certificate that etcd trusts, distrusts etcd's CA, or has too old a TLS.",
-        manual="give that client etcd's CA file, and a certificate of that CA with the usage clientAuth",
+    has_peer_tls = any(url.startswith("https:") for member in state.members for url in member.peer_urls)
+    errors = {line: _client_error(line, has_peer_tls=has_peer_tls) for _, line in log.recent}
+    for error in dict.fromkeys(filter(None, errors.values())):
+        same = {line for line, other in errors.items() if other is error}
+        if not (refusals := _ongoing(log, same.__contains__, now)):
+            continue
+        (first, _), (_, line) = refusals[0], refusals[-1]
+        hosts = dict.fromkeys(host for _, message in refusals for host in _REMOTE_ADDRESS.findall(message))
+        _, quote = _REFUSED_HANDSHAKE.findall(line)[0]
+        hint = tls_errors.client_hint(error, is_reported_by_client=False).text
+        finding = warning(
+            Code.HANDSHAKES_REFUSED,
+            f"{names([row])} refused {len(refusals):,} TLS handshakes of {sanitize(', '.join(hosts), 120)} "
+            f"in the last {duration(max(1.0, now - first))}: {sanitize(quote, 400)}",
+            about=[row],
+            cause=tls_errors.sentence(error, "etcd", "that client"),
+            manual=f"for that client, {hint}",
+        )
+        yield observed(finding)
+
+
+def _client_error(line: str, *, has_peer_tls: bool) -> tls_errors.TlsError | None:
+    """Return the error of a client's handshake, if it has a remedy and no other finding."""
+    match = _REFUSED_HANDSHAKE.search(line)
+    error = match and tls_errors.recognize(match["error"])
+    if not match or not error or error is tls_errors.EXPIRED:
+        return None
+    # etcdtui's probes in a pod without a shell send plain text to the peer port.
+    may_be_probe = error.repair is tls_errors.MATCH_SCHEME and has_peer_tls and not match["port"]
+    return (
+        None if may_be_probe or not tls_errors.client_hint(error, is_reported_by_client=False).text else error
     )
-    yield observed(finding)
 
 
 def slow_requests(groups: Sequence[str]) -> Finding:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from dataclasses import replace
 from datetime import UTC, datetime
 
 import pytest
@@ -128,3 +129,51 @@ def test_restart_loop_is_explained_by_the_last_run_that_has_ended(run_state, is_
     start = line("Running: ", level="info")
     findings = judge([start, line("novel failure", level="fatal"), start], row=row)
     assert any("novel failure" in finding.message for finding in findings) == is_reported
+
+
+def refusals(lines, peer_scheme="http"):
+    world = simple(1)
+    member = replace(world.members[0], peer_urls=(f"{peer_scheme}://10.0.0.1:2380",))
+    return list(judge(lines, row=world.rows[0], members=(member,)))
+
+
+def rejected(error: str, port: str = "client", times: int = 30) -> list[str]:
+    message = f"rejected connection on {port} endpoint"
+    return [line(message, 1, error=error, **{"remote-addr": "10.0.0.7:41"})] * times
+
+
+@pytest.mark.parametrize(
+    ("error", "advice"),
+    [
+        ("transport: certificate serial 1f revoked", "that client-crl-file does not revoke"),
+        ("tls: client didn't provide a certificate", "give a client certificate and its key"),
+        ("x509: certificate signed by unknown authority", "from a CA in etcd's trusted-ca-file"),
+        ("remote error: tls: unknown certificate authority", "give the CA of the cluster"),
+        ("local error: tls: bad record MAC", "check the CA and the server name"),
+        ("x509: certificate specifies an incompatible key usage", "with the usage clientAuth"),
+        ("client certificate authentication failed", "client-cert-allowed-hostname"),
+        ("tls: client offered only unsupported versions: [302]", "tls-min-version"),
+        ("tls: first record does not look like a TLS handshake", "use https://"),
+    ],
+)
+def test_refused_handshakes_of_a_client_get_the_advice_for_their_error(error, advice):
+    (finding,) = refusals(rejected(error), "https")
+    assert finding.message.endswith(error) and "10.0.0.7" in finding.message
+    assert advice in str(finding.manual)
+
+
+def test_each_kind_of_refused_handshake_is_counted_apart():
+    lines = rejected("transport: certificate serial 1f revoked") + rejected("bad", times=9)
+    (finding,) = refusals(lines + rejected("tls: client didn't provide a certificate", times=2))
+    assert "refused 30 TLS handshakes" in finding.message and "revoked" in finding.message
+
+
+def test_probes_and_port_checks_are_no_refused_handshakes():
+    plain = "tls: first record does not look like a TLS handshake"
+    stamp = datetime.fromtimestamp(NOW - 1, UTC).strftime("%Y-%m-%d %H:%M:%S.123456")
+    of_3_4 = [
+        f'{stamp} I | embed: rejected connection from "10.0.0.7:41" (error "{plain}", ServerName "")'
+    ] * 30
+
+    assert not refusals(rejected("EOF") + rejected(plain, "peer") + of_3_4, "https")
+    assert refusals(of_3_4, "http")
