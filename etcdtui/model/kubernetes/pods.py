@@ -186,6 +186,8 @@ class Pod:
     requests: Mapping[str, str] = field(default_factory=dict)
     mounts: Mapping[str, str] = field(default_factory=dict)
     """The kind of volume at each mount path, such as ``secret``."""
+    tls_sources: Mapping[str, Sequence[tuple[str, str]]] = field(default_factory=dict)
+    """By the path of a TLS file, the objects such as ``secret/NAME`` and their keys that may provide it."""
     user: int | None = None
     fs_group: int | None = None
     uses_host_network: bool = False

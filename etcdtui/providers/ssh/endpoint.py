@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 import contextlib
-import re
 import threading
 import time
 from collections.abc import Callable, Generator, Iterator, Sequence
@@ -30,7 +29,7 @@ from etcdtui.errors import (
 )
 from etcdtui.etcd.access import ClientTls, Login, Target
 from etcdtui.etcd.api import READ_CALLS, VERBATIM_CHANGES, VERBATIM_READS, WRITE_CALLS, EtcdWriter
-from etcdtui.etcd.errors import CLOSED_AFTER_HANDSHAKE
+from etcdtui.etcd.errors import needs_other_tls_files
 from etcdtui.etcd.rpc import dial
 from etcdtui.etcd.sockets import address_of
 from etcdtui.model.text import sanitize
@@ -41,11 +40,6 @@ from etcdtui.providers.ssh.connection.connection import ChannelException, descri
 from etcdtui.providers.ssh.connection.tunnel import Tunnel
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost, host_tls_hint, with_address
 
-_NEEDS_TLS_FILES = re.compile(
-    rf"certificate[_ ]required|CERTIFICATE_REQUIRED|BAD_CERTIFICATE|ALERT_UNKNOWN_CA|{CLOSED_AFTER_HANDSHAKE}"
-    r"|unable to get local issuer|self.signed certificate|unknown authority|certificate signature failure"
-)
-"""The errors of gRPC and etcdctl that another CA or client certificate solves."""
 CONNECT_WAIT = 1.0
 """Seconds that a request waits for an SSH connection that is still being established."""
 TUNNEL_TIMEOUT = 2.5
@@ -273,7 +267,7 @@ class TunneledEndpoint:
                 "host_tls, or allow forwarding"
             )
         has_local_files = self._provider.profile.tls is not None or host.connection.is_local
-        if isinstance(error, TlsFailed) and _NEEDS_TLS_FILES.search(error.details) and not has_local_files:
+        if needs_other_tls_files(error) and not has_local_files:
             # The hint names flags for local files, but this connection uses files on the host.
             error = type(error)(error.message, host_tls_hint(host.given_name), error.details)
         if isinstance(error, CertificateRefused):

@@ -11,6 +11,7 @@ from etcdtui.model.findings.causes import (
     exits,
     files,
     gateway,
+    handshakes,
     latch,
     limits,
     membership,
@@ -101,6 +102,7 @@ BY_PRIORITY: dict[Priority, tuple[CauseDetector, ...]] = {
         OfMember(rejections.rejected, When.STOPPED),
         OfMember(odd_one.other_ca),
         OfMember(odd_one.outdated_ca),
+        OfMember(handshakes.rejected_pod, When.RUNNING),
         OfMember(settings.wrong_advertised_url),
         OfMember(settings.wrong_listener),
         OfMember(odd_one.other_cluster),
@@ -137,6 +139,7 @@ BY_PRIORITY: dict[Priority, tuple[CauseDetector, ...]] = {
         OfMember(settings.unusual_setting, When.RUNNING | When.NOT_WAITING),
         OfMember(settings.tls_restriction, When.RUNNING | When.NOT_WAITING),
         OfMember(variables.unusual_variable, When.RUNNING | When.NOT_WAITING),
+        OfMember(handshakes.rejected_peer, When.RUNNING | When.NOT_WAITING),
         OfCluster(network.tls_causes, When.NOT_WAITING),
     ),
     Priority.SYMPTOMS: (

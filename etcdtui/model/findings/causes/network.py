@@ -10,9 +10,9 @@ from dataclasses import replace
 
 from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.findings.base import on_node
+from etcdtui.model.findings.causes.handshakes import advice_for
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running, mentions, without_row
 from etcdtui.model.findings.causes.links import are_connected, client_links, is_stray
-from etcdtui.model.findings.causes.peer_names import missing_names
 from etcdtui.model.findings.causes.search import Search
 from etcdtui.model.findings.causes.unknown import frequent_error
 from etcdtui.model.findings.codes import Code
@@ -196,9 +196,9 @@ def _cause(
             "The TLS settings differ, or a peer certificate lacks the address that its node connects from."
         )
         steps = [f"compare the peer TLS settings, certificates and addresses of {_join(sorted(blamed))}"]
-        if missing := list(missing_names(incident, links)):
-            reason = " ".join(dict.fromkeys(name.reason for name in missing))
-            steps = list(dict.fromkeys(name.step for name in missing))
+        if advice := advice_for(incident, links):
+            reason = advice[0].reason
+            steps = list(dict.fromkeys(item.step for item in advice))
     affected = tuple(row for name, row in rows.items() if name in blamed and is_running(row))
     # A member can still have a leader although its reads already fail.
     failures = (finding for finding in incident.problems("members") if finding.severity is Severity.CRITICAL)

@@ -24,6 +24,7 @@ from etcdtui.model.settings.effective import split_urls
 from etcdtui.model.state.advertised import is_loopback
 from etcdtui.model.state.quorum import quorum_of, quorum_status
 from etcdtui.model.text import duration
+from etcdtui.model.tls_errors import EXPIRED, UNKNOWN_CA
 
 _CAS = (Role.PEER_CA, Role.SERVER_CA)
 JOIN_ERROR = (
@@ -132,7 +133,7 @@ def outdated_ca(incident: Incident, row: EndpointRow) -> Cause | None:
     if not any(probe and probe.failed is Layer.TLS for probe in probes):
         return None
     is_valid = not any(problem.is_fatal for fact in _own(incident, row) for problem in fact.problems)
-    if not is_valid or not any("unknown authority" in line for line in node.log):
+    if not is_valid or not any(re.search(UNKNOWN_CA.pattern, line) for line in node.log):
         return None
     return Cause(
         Code.CA_DIFFERS,
@@ -401,7 +402,7 @@ def other_clocks(search: Search) -> Iterator[Cause]:
         others = [(0.0, 0.0), *(clock for other, clock in clocks if other is not row)]
         gaps = sorted(max(low - latest, earliest - high) for earliest, latest in others)
         if len(others) > 1 and (gap := gaps[(len(gaps) - 1) // 2]) > MAX_CLOCK_SKEW:
-            breaks_tls = any("not yet valid" in line for line in incident.node(row).log)
+            breaks_tls = any(re.search(EXPIRED.pattern, line) for line in incident.node(row).log)
             yield Cause(
                 Code.CLOCK_SKEW,
                 row.name,

@@ -9,6 +9,7 @@ from dataclasses import replace
 
 from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.findings import startup
+from etcdtui.model.findings.causes.handshakes import replacement_in_pod
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running
 from etcdtui.model.findings.causes.pods.common import of_pod, pods_of
 from etcdtui.model.findings.causes.pods.faults import Fault, cause_of, container_fault
@@ -192,7 +193,7 @@ def _instead(finding: Finding, pods: Sequence[Pod]) -> str:
         egress = f"allow egress to port 53 in NetworkPolicy {name_list(policies)}, or " if policies else ""
         servers = manifest.kubectl("get", "pods", "-l", "k8s-app=kube-dns", namespace="kube-system")
         return f"{egress}repair the cluster's DNS ({servers})"
-    return ""
+    return replacement_in_pod(finding, pod)
 
 
 def _with_rollout(incident: Incident, finding: Finding, pods: Sequence[Pod]) -> Finding:

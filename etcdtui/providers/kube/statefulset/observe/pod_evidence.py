@@ -21,11 +21,19 @@ from etcdtui.model.kubernetes.pods import (
     Workload,
 )
 from etcdtui.model.redaction import without_secrets
+from etcdtui.model.settings.tls import FILE_KINDS
 from etcdtui.model.state.quorum import quorum_of
 from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.providers.kube.connection.websocket import execute
 from etcdtui.providers.kube.statefulset.observe.events import list_events
-from etcdtui.providers.kube.statefulset.observe.resources import Json, matches, selector_text
+from etcdtui.providers.kube.statefulset.observe.resources import (
+    Json,
+    container_of,
+    matches,
+    options,
+    selector_text,
+    sources_at,
+)
 from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState, is_ready, timestamp_of
 from etcdtui.providers.kube.statefulset.ownership.helm_release import read_release
 from etcdtui.providers.kube.statefulset.ownership.helm_values import is_bitnami
@@ -98,9 +106,12 @@ def describe_pods(
 ) -> dict[str, Pod]:
     """Reduce the objects to facts. Sends no requests."""
     pods = {}
+    paths = (path for name in FILE_KINDS for path in options(container_of(data), name))
+    sources = {path: tuple(sources_at(data, path)) for path in paths}
     for name in state.etcd.wanted:
         pod = state.pods.get(name)
-        bare = _with_spec(Pod(name, workload), state, (pod or data["spec"]["template"])["spec"])
+        spec = (pod or data["spec"]["template"])["spec"]
+        bare = _with_spec(Pod(name, workload, tls_sources=sources), state, spec)
         if pod is None:
             error = _creation_error(name, _events(events, data))
             ends = _events(events, {"metadata": {"name": name, "uid": ""}})
