@@ -67,16 +67,29 @@ class OomKill(NamedTuple):
 
 
 class UnitFailure(NamedTuple):
-    """The reason why the last start of a systemd unit has failed."""
+    """The reason why the last run of a systemd unit has failed. Times are from the host's clock."""
 
     unit: str
     meaning: str
+    """systemd's reason. Untrusted text."""
     values: Mapping[str, str]
     """The directives that can be at fault."""
     paths: tuple[str, ...] = ()
     """The paths in `values` that must exist."""
-    has_run: bool = False
-    """Whether systemd has run the start command."""
+    kind: str = "setup"
+    """The key of its row in `UNIT_RESULTS`."""
+    files: tuple[tuple[str, str], ...] = ()
+    """Each directive that is set, with the unit file or drop-in that sets it."""
+    sources: tuple[str, ...] = ()
+    """The unit file, and then the other paths that an edit of the unit changes."""
+    is_loaded: bool = True
+    """False if systemd has not read the last edit."""
+    times: int = 1
+    """The number of runs in a row that have ended in this way. 0 if the current run will be the first."""
+    began_at: float = 0.0
+    ended_at: float = 0.0
+    is_rate_limited: bool = False
+    """Whether systemd has refused a start because of its start limit."""
 
 
 class FailedDependency(NamedTuple):

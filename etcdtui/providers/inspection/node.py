@@ -80,7 +80,7 @@ def read_node(
     if access.unread_dependencies is not None:
         evidence.unread["required units"] = access.unread_dependencies
     if access.unit_failure is not None:
-        paths = (*paths, *access.unit_failure.paths)
+        paths = (*paths, *access.unit_failure.paths, *access.unit_failure.sources)
 
     place = "pod" if access.is_pod else "container" if access.is_contained else "host"
     words = [f"directory={path}" for path in directories]

@@ -211,7 +211,7 @@ incident: !incident.Incident
         file_systems: *id013
         listeners: {40277: trial (pid 393), 37395: trial (pid 393), 22: sshd (pid 32)}
         mtu: {lo: 65536, eth0: 1500}
-      unit_failure: !surroundings.UnitFailure {unit: etcd2.service, meaning: its start command exits with status 1, values: {}, has_run: true}
+      unit_failure: !surroundings.UnitFailure {unit: etcd2.service, meaning: its start command exits with status 1, values: {}, kind: start command}
       booted: 1798919709
       clock: [-0.9928, 0.7201]
       starts:

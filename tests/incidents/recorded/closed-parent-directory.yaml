@@ -77,7 +77,7 @@ incident: !incident.Incident
         file_systems: {/srv/app/etcd: !surroundings.FileSystem {point: /, options: !set [mode=755, relatime, rw], free: 12525551616, size: 12636766208, free_inodes: 3084644, inodes: 3085148}, /usr/local/bin/etcd: !surroundings.FileSystem {point: /usr/local, options: !set [mode=755, relatime, rw], free: 12525551616, size: 12636766208, free_inodes: 3084644, inodes: 3085148}}
         listeners: {22: sshd (pid 33), 43129: trial (pid 459), 37925: trial (pid 459)}
         mtu: {lo: 65536, eth0: 1500}
-      unit_failure: !surroundings.UnitFailure {unit: etcd.service, meaning: its start command exits with status 1, values: {}, has_run: true}
+      unit_failure: !surroundings.UnitFailure {unit: etcd.service, meaning: its start command exits with status 1, values: {}, kind: start command}
       error_paths: {/srv: !evidence.FileStatus {is_directory: true, size: 60, mode: 493, owner: root, group: root, changed: 1798921605.5276}, /srv/app: !evidence.FileStatus {is_directory: true, size: 60, mode: 448, owner: root, group: root, changed: 1798921608.0196}, /srv/app/etcd: *id003}
       booted: 1798919709
       clock: [-0.593, 0.7446]

@@ -77,7 +77,7 @@ incident: !incident.Incident
         file_systems: {/big/app/etcd/default.etcd: !surroundings.FileSystem {point: /, options: !set [mode=755, relatime, rw], free: 12453154816, size: 12636766208, free_inodes: 3084640, inodes: 3085148}, /usr/local/bin/etcd: !surroundings.FileSystem {point: /usr/local, options: !set [mode=755, relatime, rw], free: 12453154816, size: 12636766208, free_inodes: 3084640, inodes: 3085148}}
         listeners: {37519: trial (pid 432), 46179: trial (pid 432), 22: sshd (pid 34)}
         mtu: {lo: 65536, eth0: 1500}
-      unit_failure: !surroundings.UnitFailure {unit: etcd.service, meaning: its start command exits with status 1, values: {}, has_run: true}
+      unit_failure: !surroundings.UnitFailure {unit: etcd.service, meaning: its start command exits with status 1, values: {}, kind: start command}
       error_paths: {/big/app/etcd/default.etcd: null, /big: !evidence.FileStatus {is_directory: true, size: 60, mode: 493, owner: root, group: root, changed: 1798921424.8395}, /big/app: !evidence.FileStatus {is_directory: true, size: 60, mode: 493, owner: root, group: root, changed: 1798921425.1395}, /big/app/etcd: !evidence.FileStatus {is_directory: true, size: 60, mode: 448, owner: root, group: root, changed: 1798921425.1395}}
       data_beside: {/big/app/etcd/app.etcd: !evidence.FileStatus {is_directory: true, size: 60, mode: 448, owner: root, group: root, changed: 1798921425.1436}}
       booted: 1798919709

@@ -3,7 +3,7 @@ expected:
   first: critical unit-fails confirmed
   members:
   - n3
-  manual: on n3, restore /var/lib/etcd, or correct WorkingDirectory (see `systemctl cat etcd.service`) and run `systemctl daemon-reload`; then run `etcdtui start n3`
+  manual: on n3, restore /var/lib/etcd, or correct WorkingDirectory in the unit (see `systemctl cat etcd.service`), and run `systemctl daemon-reload`; then run `etcdtui start n3`
 
 incident: !incident.Incident
   state: !cluster.ClusterState
@@ -142,12 +142,15 @@ incident: !incident.Incident
           sent: 1014.0
           cpu: 0.83
         served_since: 18982.3624
-    facts: !facts.ClusterFacts {settings: {n1: !facts.MemberSettings {values: {}, is_verified: true}, n2: !facts.MemberSettings {values: {}, is_verified: true}, n3: !facts.MemberSettings {values: {}, is_verified: true}}, valid_since: 1798782855.2975, storage: &id012 {n1: &id010 !mounts.NodeStorage {has_data: true}, n2: *id010, n3: *id010}}
+    facts: !facts.ClusterFacts
+      settings: {n1: !member.MemberSettings {values: {}, is_verified: true}, n2: !member.MemberSettings {values: {}, is_verified: true}, n3: !member.MemberSettings {values: {}, is_verified: true}}
+      valid_since: 1798782855.2975
+      storage: &id012 {n1: &id010 !mounts.NodeStorage {has_data: true}, n2: *id010, n3: *id010}
     location: !location.Location {sites: [['http://192.0.2.1:2380', n1#89af54545483 /var/lib/etcd/data], ['http://192.0.2.1:2380', n1#89af54545483 etcd.service], ['http://192.0.2.2:2380', n2#52352a0bf207 /var/lib/etcd/data], ['http://192.0.2.2:2380', n2#52352a0bf207 etcd.service], ['http://192.0.2.3:2380', n3#5251d4844e0d /srv/etcd/data], ['http://192.0.2.3:2380', n3#5251d4844e0d etcd.service]], addresses: [[host, '192.0.2.1:22'], [host, '192.0.2.2:22'], [host, '192.0.2.3:22']]}
     emptied_nodes: !set []
   facts: !facts.ClusterFacts
     settings:
-      n1: !facts.MemberSettings
+      n1: !member.MemberSettings
         values:
           name: !setting.Setting {name: name, value: n1, where: /etc/etcd/etcd.conf}
           data-dir: !setting.Setting {name: data-dir, value: /var/lib/etcd/data, where: /etc/etcd/etcd.conf}
@@ -158,7 +161,7 @@ incident: !incident.Incident
           initial-cluster: !setting.Setting {name: initial-cluster, value: &id011 'n1=http://192.0.2.1:2380,n2=http://192.0.2.2:2380,n3=http://192.0.2.3:2380', where: /etc/etcd/etcd.conf}
           initial-cluster-state: !setting.Setting {name: initial-cluster-state, value: new, where: /etc/etcd/etcd.conf}
         is_verified: true
-      n2: !facts.MemberSettings
+      n2: !member.MemberSettings
         values:
           name: !setting.Setting {name: name, value: n2, where: /etc/etcd/etcd.conf}
           data-dir: !setting.Setting {name: data-dir, value: /var/lib/etcd/data, where: /etc/etcd/etcd.conf}
@@ -169,7 +172,7 @@ incident: !incident.Incident
           initial-cluster: !setting.Setting {name: initial-cluster, value: *id011, where: /etc/etcd/etcd.conf}
           initial-cluster-state: !setting.Setting {name: initial-cluster-state, value: new, where: /etc/etcd/etcd.conf}
         is_verified: true
-      n3: !facts.MemberSettings
+      n3: !member.MemberSettings
         values:
           name: !setting.Setting {name: name, value: n3, where: /etc/etcd/etcd.conf}
           data-dir: !setting.Setting {name: data-dir, value: /srv/etcd/data, where: /etc/etcd/etcd.conf}
@@ -268,7 +271,6 @@ incident: !incident.Incident
         logs_flags: true
         revision: 1
         highest_revision: 1
-      log: []
       log_command: journalctl -n 100 -u etcd.service
       http_api: [200, '{"header":{"cluster_id":"6351988287009325704","member_id":"14078610673790231224","revision":"6","raft_term":"2"}}']
       warnings: [!evidence.LogGroup {key: 'peer down: : ', topic: !evidence.LogTopic PEER_DOWN, text: 'failed to get version: Get "http://192.0.2.3:2380/version": dial tcp 192.0.2.3:2380: connect: connection refused (remote-member-id=84f6e37d896118ce)', error: 'Get "http://192.0.2.3:2380/version": dial tcp 192.0.2.3:2380: connect: connection refused', example: &id030 '{"level":"warn","ts":"2027-01-01T05:54:28.384610Z","caller":"etcdserver/cluster_util.go:160","msg":"failed to get version","remote-member-id":"84f6e37d896118ce","error":"Get \"http://192.0.2.3:2380/version\": dial tcp 192.0.2.3:2380: connect: connection refused"}', times: 23, first: 1798782837.0, last: 1798782869.0}]
@@ -353,7 +355,6 @@ incident: !incident.Incident
         logs_flags: true
         revision: 1
         highest_revision: 1
-      log: []
       log_command: journalctl -n 100 -u etcd.service
       http_api: [200, '{"header":{"cluster_id":"6351988287009325704","member_id":"2726586781071549536","revision":"6","raft_term":"2"}}']
       warnings: [!evidence.LogGroup {key: 'peer down: : ', topic: !evidence.LogTopic PEER_DOWN, text: 'prober detected unhealthy status: dial tcp 192.0.2.3:2380: connect: connection refused (round-tripper-name=ROUND_TRIPPER_RAFT_MESSAGE remote-peer-id=84f6e37d896118ce rtt=176.935µs)', error: 'dial tcp 192.0.2.3:2380: connect: connection refused', example: &id029 '{"level":"warn","ts":"2027-01-01T05:54:26.794679Z","caller":"rafthttp/probing_status.go:68","msg":"prober detected unhealthy status","round-tripper-name":"ROUND_TRIPPER_RAFT_MESSAGE","remote-peer-id":"84f6e37d896118ce","rtt":"176.935µs","error":"dial tcp 192.0.2.3:2380: connect: connection refused"}', times: 7, first: 1798782837.0, last: 1798782867.0}]

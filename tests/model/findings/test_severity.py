@@ -82,7 +82,7 @@ def test_signal_or_outdated_status_is_no_failure_of_the_unit(shown):
 
 
 def test_start_in_a_restart_loop_is_awaited():
-    outputs = iter(["SubState=start-pre\nExecMainStatus=0", f"SubState=auto-restart\n{CHDIR}"])
+    outputs = iter(["SubState=start-pre\nExecMainStatus=0", f"SubState=auto-restart\n{CHDIR}", ""])
     assert read_failure("etcd.service", lambda *_: next(outputs)).paths == ("/gone",)
 
 

@@ -37,10 +37,9 @@ def host_access(host: EtcdHost) -> NodeAccess:
 
     unit = "" if is_contained else definition.unit
     failure = None
-    has_failed = is_service_down(probe) and probe.unit.get("Result") != "success"
-    is_starting = probe.unit.get("ActiveState") == "activating" and host.latest.pid is None
+    is_steady = probe.unit.get("ActiveState") == "active" and probe.unit.get("NRestarts") == "0"
     # The unit of k3s or k0s also fails for reasons that have nothing to do with etcd.
-    if unit and service.server is None and (has_failed or is_starting):
+    if unit and service.server is None and not is_steady:
         failure = read_failure(unit, run)
     # A start that fails for a dependency leaves no trace in the unit's own state.
     is_down = bool(unit) and host.latest.pid is None and is_service_down(probe)

@@ -89,8 +89,13 @@ SYSTEMD_EXITS = {
     "242": SystemdExit("NUMA_POLICY", "its NUMA policy cannot be set", "NUMAPolicy NUMAMask"),
     "243": SystemdExit("CREDENTIALS", "its LoadCredential files cannot be read"),
     "244": SystemdExit("BPF", "its BPF restrictions cannot be applied", "RestrictFileSystems"),
+    "245": SystemdExit("KSM", "its merging of memory pages cannot be set", "MemoryKSM"),
+    "246": SystemdExit("MEMORY_THP", "its use of huge pages cannot be set", "MemoryTHP"),
 }
-"""By exit status, as ``systemd-analyze exit-status`` lists them."""
+"""By exit status, as ``systemd-analyze exit-status`` of systemd 252 lists them. 245 and 246 are newer.
+
+255/EXCEPTION is no step of systemd: any command can exit with it.
+"""
 
 
 class Mismatch(str):
@@ -177,7 +182,9 @@ def _systemd(
     if state is RunState.FAILED:
         code = unit.get("ExecMainStatus", "")
         known = SYSTEMD_EXITS.get(code)
-        parts.append(known.sentence(code) if known else f"{unit.get('Result', '')}, exit status {code}")
+        result = unit.get("Result", "")
+        ending = f"killed by signal {code}" if result in ("signal", "core-dump") else f"exit status {code}"
+        parts.append(known.sentence(code) if known else f"{result}, {ending}")
     if (restarts := unit.get("NRestarts", "0")) not in ("", "0"):
         parts.append(f"restarted {plural(int(restarts), 'time')} by systemd" if restarts.isdecimal() else "")
     if state is RunState.RUNNING and process is None and not probe.hides_processes:

@@ -9,7 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator
 from datetime import datetime, tzinfo
-from typing import Any
+from typing import Any, NamedTuple
 
 from etcdtui.debug_log import suppress
 from etcdtui.model.untrusted import read_json
@@ -28,6 +28,40 @@ exec journalctl --no-pager -q -u "$1" -n "$2" -o "$format"
 )
 _JSON_HEADER = re.compile(r"journal as JSON, zone ([+-](?:0\d|1[0-4])[0-5]\d)")
 _LEVELS = {"0": "C", "1": "C", "2": "C", "3": "E", "4": "W", "5": "N", "6": "I", "7": "D"}
+
+_UNIT_LINES = 80
+
+
+class UnitRun(NamedTuple):
+    """systemd's own lines about one run of a unit."""
+
+    lines: tuple[tuple[float, str], ...] = ()
+    """Each with its Unix time, and without the unit's name."""
+
+    def find(self, pattern: str) -> tuple[float, str] | None:
+        return next((line for line in self.lines if re.search(pattern, line[1])), None)
+
+
+def unit_runs_command(unit: str) -> list[str]:
+    """Return the command whose output `unit_runs` parses. No other process can log with ``_PID=1``."""
+    options = ("--no-pager", "-q", "-b", "-n", str(_UNIT_LINES), "-o", "json")
+    return ["journalctl", *options, "_PID=1", f"UNIT={unit}"]
+
+
+def unit_runs(output: str) -> list[UnitRun]:
+    """Return the runs, oldest first. Before version 232, systemd logs no invocation IDs."""
+    runs: list[list[tuple[float, str]]] = []
+    invocation = ""
+    for line in output.splitlines():
+        with suppress(ValueError, KeyError, TypeError):
+            entry = read_json(line)
+            time = int(entry["__REALTIME_TIMESTAMP"]) / 1e6
+            text = _message(entry).removeprefix(f"{entry['UNIT']}: ")
+            previous, invocation = invocation, entry.get("INVOCATION_ID") or invocation
+            if not runs or invocation != previous or (not invocation and text.startswith("Starting ")):
+                runs.append([])
+            runs[-1].append((time, text))
+    return [UnitRun(tuple(lines)) for lines in runs]
 
 
 def journal_command(unit: str, *options: str, is_dated: bool = False) -> list[str]:
