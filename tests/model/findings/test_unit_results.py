@@ -211,7 +211,7 @@ def test_each_row_with_a_remedy_has_a_sample():
 def test_finding_has_the_directive_its_file_and_a_remedy(kind):
     shown, written, step = SAMPLES[kind]
     failure = failure_of(*shown, written)
-    first = down(failure, was_shut_down=True)
+    first = down(failure, was_shut_down=True, sources=(FILE,))
 
     assert failure.kind == kind and first.code in UNIT_CODES
     assert failure.meaning in first.message and "secret" not in first.message
@@ -279,6 +279,10 @@ def test_unit_is_not_blamed_without_a_quorum():
     case = replace(case, state=replace(case.state, rows=(*rows, case.state.rows[2])))
 
     assert not [finding for finding in problems(case) if finding.code in UNIT_CODES]
+
+
+def test_masked_unit_that_no_member_uses_is_left_alone():
+    assert down(failure_of(*SAMPLES["masked"][0])).code is Code.MEMBER_DOWN
 
 
 def test_single_kill_is_fixed_by_a_start():

@@ -67,7 +67,7 @@ def failed_unit(incident: Incident, row: EndpointRow) -> Cause | None:
         values = {name: value for name, value in failure.values.items() if name in result.directives.split()}
         failure = failure._replace(values=values)
     kills = Mark.KILLS in result.marks
-    proof = "systemd reports this for the last start" if failure.times else "etcd serves already"
+    proof = "systemd reports this" if failure.times else "etcd serves already"
     missing = " and ".join(path for path in failure.paths if node.files.get(path, path) is None)
     cause = Cause(
         Code.UNIT_STOPS_ETCD if kills else Code.UNIT_FAILS,
@@ -107,6 +107,10 @@ def _kind(incident: Incident, row: EndpointRow, failure: UnitFailure) -> str:
     if Mark.YIELDS in marks and incident.exit_error(row):
         return ""
     if Mark.REPEATED in marks and failure.times < _SERIES:
+        return ""
+    # A package's unit is often masked because etcd runs in another way.
+    sources = (path for other in incident.rows for path in incident.node(other).sources)
+    if "masked" in result.results.split() and not any(path.endswith(f"/{failure.unit}") for path in sources):
         return ""
     is_current = _is_repeating(incident, node, failure) if failure.times else incident.serves(row)
     if is_running(row) and not is_current:

@@ -8,6 +8,7 @@ from functools import partial
 
 from etcdtui.etcd.starts import RELEVANT_LINES
 from etcdtui.model.observed.surroundings import public_variables
+from etcdtui.model.observed.unit_results import UNIT_RESULTS
 from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.providers.inspection import NodeAccess
 from etcdtui.providers.ssh.host.detect.dependencies import Dependencies, read_dependencies
@@ -41,6 +42,10 @@ def host_access(host: EtcdHost) -> NodeAccess:
     # The unit of k3s or k0s also fails for reasons that have nothing to do with etcd.
     if unit and service.server is None and not is_steady:
         failure = read_failure(unit, run)
+    elif service.found is not None and len(units := list(host.probe(full=True).candidates)) == 1:
+        # A masked unit has no settings, so the member looks as if it had data and no unit.
+        failure = read_failure(units[0], run)
+        failure = failure if failure and "masked" in UNIT_RESULTS[failure.kind].results.split() else None
     # A start that fails for a dependency leaves no trace in the unit's own state.
     is_down = bool(unit) and host.latest.pid is None and is_service_down(probe)
     dependencies = read_dependencies(unit, run) if is_down else Dependencies()
