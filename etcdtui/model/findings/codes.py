@@ -94,6 +94,7 @@ class Code(StrEnum):
     JOINS_WITHOUT_DATA = "joins-without-data", "startup", "although it has run before"
     MEMBER_NOT_ADDED = "member-not-added", "startup"
     UNIT_FAILS = "unit-fails", "startup", "before etcd runs"
+    UNIT_STOPS_ETCD = "unit-stops-etcd", "startup", "after a timeout, or for its watchdog"
     CRASHED = "crashed", "startup"
     START_FAILED = "start-failed", "startup", "with an unknown error"
     SCALED_DOWN = "scaled-down", "replicas"

@@ -285,6 +285,10 @@ def test_masked_unit_that_no_member_uses_is_left_alone():
     assert down(failure_of(*SAMPLES["masked"][0])).code is Code.MEMBER_DOWN
 
 
+def test_series_of_signals_is_not_called_a_failed_start():
+    assert down(failure_of(*SAMPLES["signal"][0])).message.startswith("n3 was killed 3 times in a row")
+
+
 def test_single_kill_is_fixed_by_a_start():
     first = down(failure_of(*exited("signal", "Main process exited, code=killed, status=9/KILL")))
     assert (first.code, first.remedy) == (Code.MEMBER_DOWN, "start-node")

@@ -153,6 +153,7 @@ BY_PRIORITY: dict[Priority, tuple[CauseDetector, ...]] = {
         OfMember(limits.throttled, When.RUNNING | When.NOT_WAITING),
         OfMember(disks.slow_disk, When.RUNNING | When.NOT_WAITING),
         OfMember(starts.outdated_settings, When.RUNNING | When.NOT_WAITING),
+        OfMember(units.failed_unit, When.RUNNING | When.NOT_WAITING),
         OfMember(unknown.unknown, When.NOT_WAITING),
     ),
     Priority.CLIENTS: (

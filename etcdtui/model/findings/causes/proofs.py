@@ -23,11 +23,13 @@ def deliberate_stop(incident: Incident, finding: Finding, row: EndpointRow) -> s
 
     # In a restart loop, the shutdown can be from before the failing starts.
     is_restarting = row.node is not None and row.node.is_restarting
-    if node.was_shut_down and not is_running(row) and not is_restarting:
+    if node.was_shut_down and not (is_running(row) or is_restarting or node.unit_failure):
         return "its log ends with a normal shutdown"
     killed_at = incident.killed.get(row.node.name) if row.node and row.node.run_state.has_ended else None
     if killed_at and 0 < node.last_logged < killed_at + _CLOCK_MARGIN:
         return f"etcdtui killed it {duration(max(0, incident.state.wall_time - killed_at))} ago"
+    if (failure := node.unit_failure) and failure.ended_at and not is_running(row) and not node.exit_error:
+        return f"systemd reports: {failure.meaning}"
     return ""
 
 

@@ -151,7 +151,9 @@ def _may_be_repaired(node: NodeEvidence, failure: UnitFailure) -> bool:
 
 
 def _message(row: EndpointRow, failure: UnitFailure, *, kills: bool) -> str:
-    if not kills:
+    if failure.kind == "signal":
+        message = f"{row.name} was killed {failure.times} times in a row: {failure.meaning}"
+    elif not kills:
         message = f"{row.name} does not start: {failure.meaning}"
     elif not failure.times:
         message = f"systemd will stop {row.name} when its start times out: {failure.meaning}"
