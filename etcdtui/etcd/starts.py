@@ -16,6 +16,7 @@ from etcdtui.model.untrusted import read_json
 BEGIN = r'"msg":"Running: "|etcd Version: |msg="Starting k3s v'
 READY = "ready to serve client requests"
 SHUTDOWN = re.compile(r"received (\w+ )?signal[;,] shutting down")
+_SHUTDOWN_LINE = "received ([a-z]+ )?signal[;,] shutting down"
 _MEMBER = r"(re)?starting (local )?member"
 _LABELS_OF_3_4 = {
     "name": "name", "data dir": "data-dir", "dedicated WAL dir": "wal-dir",
@@ -38,6 +39,7 @@ RELEVANT_LINES = "|".join(
     (
         BEGIN,
         READY,
+        _SHUTDOWN_LINE,
         _MEMBER,
         _SETTING_OF_3_4,
         _SETTINGS,
@@ -68,6 +70,7 @@ def read_starts(lines: Iterable[str], zone: str = "Z") -> list[Start]:
     """Return the starts, oldest first. `zone` is the UTC offset of timestamps that have none."""
     starts = [start := Start()]
     variables: dict[str, str] = {}
+    is_shut_down = False
     for line in map(without_secrets, filter(re.compile(RELEVANT_LINES).search, lines)):
         if _VARIABLE in line:
             # etcd logs its variables before the first line of the start.
@@ -75,7 +78,10 @@ def read_starts(lines: Iterable[str], zone: str = "Z") -> list[Start]:
                 variables[name.lower().replace("_", "-")] = value
         elif re.search(BEGIN, line):
             starts.append(start := _begin(line, variables, zone))
+            start.follows_shutdown, is_shut_down = is_shut_down, False
             variables = {}
+        elif SHUTDOWN.search(line):
+            is_shut_down = True
         else:
             _add_line(start, line, zone)
     # The log can begin in the middle of a run.

@@ -134,6 +134,8 @@ class Finding:
     """The number of `details` that a diagnosis shows without ``--verbose``."""
     is_aside: bool = False
     """Whether a member fails, and this problem cannot explain that. It is listed after those that can."""
+    note: str = ""
+    """A remark that is no cause, such as a risk or a repair that would do harm. It is always shown."""
     is_observed: bool = field(default=False, compare=False)
     """Whether the message itself is a fact that was read, so that it needs no `proof`."""
     identity: object = field(default_factory=object, compare=False, repr=False)

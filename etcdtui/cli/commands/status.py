@@ -151,6 +151,7 @@ def _health_reply(args: argparse.Namespace, session: Session) -> Reply:
 
 
 def _report(report: HealthReport, target: list[str]) -> dict[str, object]:
+    from etcdtui.model.findings.notes import details_of
     from etcdtui.model.findings.rules import manual_of
 
     return {
@@ -165,7 +166,7 @@ def _report(report: HealthReport, target: list[str]) -> dict[str, object]:
                 },
                 "message": sanitize(finding.message),
                 "manual": manual_of(finding, target),
-                "details": [sanitize(line) for line in (*finding.details, *finding.refusals)],
+                "details": [sanitize(line) for line in details_of(finding)],
             }
             for finding in report.findings
         ],

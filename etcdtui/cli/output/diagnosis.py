@@ -13,6 +13,7 @@ from etcdtui.model.clues.clue import Clue, brief_lines
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.findings.causes.links import matrix_summary
 from etcdtui.model.findings.evidence import evidence_summary, has_incident
+from etcdtui.model.findings.notes import details_of, note_of
 from etcdtui.model.findings.rules import (
     Rule,
     advice,
@@ -26,9 +27,11 @@ from etcdtui.model.findings.rules import (
 )
 from etcdtui.model.health import Finding, HealthReport
 from etcdtui.model.observed.network import Link, legend, matrix
+from etcdtui.model.state.availability import is_unreachable
 from etcdtui.model.state.events import Severity
 from etcdtui.model.text import duration, plural, sanitize
 from etcdtui.model.verdict import judge
+from etcdtui.model.views.diagnosis import as_shown, overview_of
 from etcdtui.ops.command_lines import remedy_line
 
 _FIRST_SCREEN = 24
@@ -106,16 +109,42 @@ def _scope(report: HealthReport, has_logs: bool) -> tuple[str, ...]:
     return (*lines, f"not covered: {', '.join(unseen)}")
 
 
-def print_diagnosis(result: Diagnosis, target: list[str], *, as_json: bool) -> None:
+def print_diagnosis(result: Diagnosis, target: list[str], *, as_json: bool, verbose: bool = False) -> None:
     if as_json:
         print_json(objects_of(result, target))
         return
     if result.summary:
         print(result.summary, *result.scope, sep="\n  ")
-    for line in _with_evidence(result, target):
+    shown, folded = (result, "") if verbose else _folded(result)
+    for line in _with_evidence(shown, target):
         print(line)
+    if folded:
+        print(f"--verbose adds {folded}")
     if result.links:
         print("", *matrix_lines(result.links), sep="\n")
+
+
+def _folded(result: Diagnosis) -> tuple[Diagnosis, str]:
+    """Leave out what can wait while a member is dead, and count it."""
+    overview = overview_of(result.findings)
+    if not overview.folds_background:
+        return result, ""
+
+    risks = {finding.identity for group in overview.risks for finding in group.findings}
+    problems = [finding for finding in as_shown(result.findings) if finding.identity not in risks]
+    # A host that does not respond fails every check, for the reason that its finding has.
+    is_cut_off = any(map(is_unreachable, result.state.rows))
+    skipped = [] if is_cut_off else overview.unchecked
+    clues = tuple(clue for clue in result.clues if not clue.is_minor)
+
+    counts = [overview.background()]
+    if hidden := len(result.clues) - len(clues):
+        counts.append(plural(hidden, "observation"))
+    if is_cut_off and overview.unchecked:
+        checks = ", ".join(dict.fromkeys(sanitize(finding.check) for finding in overview.unchecked))
+        counts.append(f"{plural(len(overview.unchecked), 'skipped check')} ({checks})")
+    shown = result._replace(findings=(*problems, *overview.passed, *skipped), clues=clues)
+    return shown, ", ".join(filter(None, counts))
 
 
 def matrix_lines(links: Sequence[Link]) -> list[str]:
@@ -166,8 +195,11 @@ def _lines(finding: Finding, state: ClusterState, target: list[str]) -> list[str
     lines = [_headline(finding)]
     if finding.check == "clients":
         lines += [f"  {sanitize(line)}" for line in finding.details]
+    note = note_of(finding)
+    texts = [sanitize(text) for text in (cause_of(finding), note and f"note: {note}") if text]
     if rule := _rule(finding):
-        lines.append(f"  {sanitize(cause_of(finding))} {rule.link}")
+        texts[:1] = [f"{texts[0] if texts else 'see:'} {rule.link}"]
+    lines += [f"  {text}" for text in texts]
     if certainty := certainty_of(finding, target):
         purpose = "to check, " if finding.verify else ""
         lines.append(f"  {finding.certainty}: {purpose}{certainty}")
@@ -209,7 +241,7 @@ def _object(finding: Finding, state: ClusterState, target: list[str]) -> dict[st
         "remedy": finding.remedy or None,
         "fix": fix or None,
         "manual": None if fix else manual_of(finding, target) or None,
-        "details": [sanitize(line) for line in (*finding.details, *finding.refusals)],
+        "details": [sanitize(line) for line in details_of(finding)],
         "changes": [sanitize(line) for line in finding.changes],
         "certainty": finding.certainty or None,
         "confirmed_by": (basis or sanitize(finding.message)) if finding.certainty == "confirmed" else None,

@@ -9,6 +9,7 @@ from enum import IntEnum, auto
 
 from etcdtui.cli.output.diagnosis import Diagnosis, matrix_lines
 from etcdtui.cli.output.page import Page, Style, has_color
+from etcdtui.model.findings.notes import note_of
 from etcdtui.model.findings.rules import cause_of, certainty_of, rule_of
 from etcdtui.model.health import Finding, sentence_of
 from etcdtui.model.state.events import Severity
@@ -37,9 +38,9 @@ class Length(IntEnum):
     SHORT = auto()
     """Later causes have only their message and fix."""
     SHORTER = auto()
-    """Later causes have only one line."""
+    """Later causes have only one line. Without a problem, so has each line of the scope."""
     SHORTEST = auto()
-    """The first cause has no changed files, and there is no evidence."""
+    """The first cause has no changed files, and there is no evidence. Without an incident, the news stay."""
 
 
 _MAX_CLUES = {Length.NORMAL: 4, Length.SHORT: 2, Length.SHORTER: 1, Length.SHORTEST: 0}
@@ -110,8 +111,9 @@ class _Writer:
         if self._result.summary:
             self._page.gap()
             self._page.paragraph(self._result.summary, Style.BOLD)
+            max_lines = 1 if self._length >= Length.SHORTER else 0
             for line in self._result.scope:
-                self._page.paragraph(line, Style.DIM, indent=2)
+                self._page.paragraph(line, Style.DIM, indent=2, max_lines=max_lines)
 
     def _write_group(self, group: FindingGroup) -> None:
         is_later = group in self._overview.causes[1:]
@@ -163,6 +165,8 @@ class _Writer:
     def _write_explanation(self, finding: Finding) -> None:
         if cause := cause_of(finding):
             self._page.paragraph(cause, indent=2)
+        if note := note_of(finding):
+            self._write_fact("note:", note)
 
         if basis := certainty_of(finding, self._target):
             if finding.verify:
@@ -212,7 +216,12 @@ class _Writer:
         clues = list(self._result.clues)
         max_lines = 0
         if not self._is_verbose:
-            clues = self._overview.useful_clues(clues)[: _MAX_CLUES[self._length]]
+            keeps_news = not self._overview.is_incident
+            clues = [
+                clue
+                for at, clue in enumerate(self._overview.useful_clues(clues))
+                if at < _MAX_CLUES[self._length] or (keeps_news and clue.is_news)
+            ]
             max_lines = _MAX_CLUE_LINES
         self._omitted["observation"] += len(self._result.clues) - len(clues)
 
@@ -240,8 +249,11 @@ class _Writer:
             self._omitted["skipped check"] += len(overview.unchecked)
             return
 
-        for group in (*overview.risks, *overview.advice):
-            self._write_group(group)
+        if self._length is Length.SHORTEST:
+            self._omitted["tip"] += len(overview.advice)
+        else:
+            for group in (*overview.risks, *overview.advice):
+                self._write_group(group)
 
         if overview.unchecked:
             self._page.gap()

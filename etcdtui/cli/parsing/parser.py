@@ -242,7 +242,7 @@ def _diagnose(commands: Subparsers) -> None:
     command.add_argument(
         "--verbose",
         action="store_true",
-        help="in a terminal, also print consequences, advice and all evidence",
+        help="also print consequences, advice and all evidence",
     )
     add_output(command, "table", "json")
 

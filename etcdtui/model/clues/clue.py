@@ -18,12 +18,23 @@ class ClueKind(StrEnum):
     """The values appear in JSON."""
 
     CRASH = "crash"
+    RESTART = "restart"
+    ELECTION = "election"
     PROBE = "probe"
     START = "start"
     LOG = "log"
     EVENT = "event"
     REQUESTS = "requests"
     SETTING = "setting"
+
+
+_VERBS = {
+    ClueKind.CRASH: " failed",
+    ClueKind.RESTART: " restarted",
+    ClueKind.ELECTION: " election",
+    ClueKind.START: " started",
+    ClueKind.LOG: " logged",
+}
 
 
 class StartChange(NamedTuple):
@@ -49,25 +60,30 @@ class Clue(NamedTuple):
     is_minor: bool = False
     """Whether it has stopped, is not new, or is a usual consequence of other problems."""
 
+    @property
+    def is_news(self) -> bool:
+        """Whether it reports a restart, an election or a refused call. A page without a problem has all."""
+        is_plain_start = self.kind is ClueKind.START and not self.changes
+        return is_plain_start or self.kind in (ClueKind.RESTART, ClueKind.ELECTION, ClueKind.REQUESTS)
+
     def line(self, now: float, *, whole: bool = False) -> str:
         """Return it as in ``n1, n2 logged 12 times, 5m00s to 2s ago: text``."""
         ages = dict.fromkeys(duration(now - moment) for moment in (self.first, self.last) if moment)
         comma = "," if ages else ""
         count = f" {self.times:,} times{comma}" if self.times > 1 else ""
         period = f" {' to '.join(ages)} ago" if ages else ""
-        verb = {ClueKind.CRASH: " failed", ClueKind.START: " started", ClueKind.LOG: " logged"}.get(
-            self.kind, ""
-        )
+        subject = "leader" if self.kind is ClueKind.ELECTION else sanitize(name_list(self.members), 200)
         text = sanitize(self.text)
         if len(text) > _HEAD + _TAIL and not whole:
             # A Go error ends with its reason.
             text = f"{text[:_HEAD]}…{text[-_TAIL:]}"
-        return f"{sanitize(name_list(self.members), 200)}{verb}{count}{period}: {text}"
+        return f"{subject}{_VERBS.get(self.kind, '')}{count}{period}: {text}"
 
 
 def brief_lines(clues: Sequence[Clue], now: float, *, has_problems: bool, opener: str) -> list[str]:
     """Return the first few lines. The last line counts the others, which `opener` lists."""
-    lines = [clue.line(now) for clue in clues[: PROBLEM_LINES if has_problems else HEALTHY_LINES]]
+    count = PROBLEM_LINES if has_problems else HEALTHY_LINES
+    lines = [clue.line(now) for at, clue in enumerate(clues) if at < count or clue.is_news]
     if hidden := len(clues) - len(lines):
         lines[-1] += f" ({opener} lists {hidden} more)"
     return lines

@@ -6,9 +6,10 @@ import re
 from collections.abc import Collection, Iterator, Sequence
 
 from etcdtui.model.clues.clue import Clue, ClueKind
-from etcdtui.model.cluster import ClusterState
+from etcdtui.model.cluster import ClusterState, Member
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.observed.evidence import Evidence, LogGroup, LogTopic
+from etcdtui.model.state.availability import is_unreachable
 
 ONGOING_PERIOD = 120.0
 EVENT_PERIOD = 3600.0
@@ -47,6 +48,16 @@ def log_clues(state: ClusterState, evidence: Evidence, codes: Collection[str]) -
     return (_clue(state, evidence, groups) for groups in merged.values())
 
 
+def dead_members(state: ClusterState) -> list[Member]:
+    """Return the members whose process is stopped or frozen, or whose machine does not respond."""
+    return [
+        row.member
+        for row in state.rows
+        if row.member and row.node and not row.reading.answered
+        if row.node.run_state.cannot_answer or is_unreachable(row)
+    ]
+
+
 def may_be_our_probe(group: LogGroup) -> bool:
     return group.topic is LogTopic.PORT_CHECK and group.times < MIN_PORT_CHECKS
 
@@ -61,6 +72,9 @@ def _clue(state: ClusterState, evidence: Evidence, groups: Sequence[tuple[str, L
         0 < group.last < max((start.began_at for start in evidence[name].starts), default=0)
         for name, group in groups
     )
+    is_about_dead_peer = latest.topic is LogTopic.PEERS and all(
+        any(member.hex_id in group.example for member in dead_members(state)) for _, group in groups
+    )
     names = {member.hex_id: member.name for member in state.members if member.name}
     return Clue(
         ClueKind.CRASH if latest.topic is LogTopic.CRASH else ClueKind.LOG,
@@ -71,6 +85,7 @@ def _clue(state: ClusterState, evidence: Evidence, groups: Sequence[tuple[str, L
         last,
         latest.example,
         is_minor=latest.topic in _MINOR
+        or is_about_dead_peer
         or (is_of_earlier_run and latest.topic is not LogTopic.CRASH)
         or not (is_current or is_of_failing),
     )

@@ -93,8 +93,8 @@ def quorum(state: ClusterState) -> Iterator[Finding]:
     elif any(row.is_pending for row in state.voters):
         yield not_checked(check, "the cluster has quorum, but its failure tolerance is not known yet")
     elif not status.failure_tolerance and status.voters > 1:
-        cause = "If one more voter fails, etcd rejects all writes."
-        yield warning(Code.NO_FAILURE_TOLERANCE, status.sentence(), cause=cause)
+        note = "If one more voter fails, etcd rejects all writes."
+        yield warning(Code.NO_FAILURE_TOLERANCE, status.sentence(), note=note)
     else:
         yield ok(check, status.sentence())
 
@@ -109,6 +109,7 @@ def outage(state: ClusterState, verdict: Verdict) -> Finding:
         verdict.seen,
         *step.remedies,
         cause=_cause_of_outage(state, verdict),
+        note=_note_on_outage(state, verdict),
         manual=step.manual,
     )
     # Without a member list, the finding of each silent endpoint is critical itself, and has its repair.
@@ -118,7 +119,7 @@ def outage(state: ClusterState, verdict: Verdict) -> Finding:
     return finding.caused_by("members") if is_explained and not (needs_others or lacks_hosts) else finding
 
 
-def _cause_of_outage(state: ClusterState, verdict: Verdict) -> str:
+def _note_on_outage(state: ClusterState, verdict: Verdict) -> str:
     if verdict.service is Service.NO_ACCESS and runs_nowhere(state):
         if addresses := unseen_members(state):
             return f"Its files name other members. Add their hosts: {sanitize(', '.join(addresses), 300)}."
@@ -128,16 +129,21 @@ def _cause_of_outage(state: ClusterState, verdict: Verdict) -> str:
     if verdict.service is Service.NO_ACCESS:
         reasons = (state.provider_error, *(row.reading.reason for row in state.rows), "no etcd was found")
         return as_sentence(f"the cluster may still serve: {sanitize(next(filter(None, reasons)), 300)}")
+    unseen = verdict.rows(Absence.UNREACHABLE, Absence.UNREAD)
+    if verdict.service is Service.NO_QUORUM or not unseen:
+        return ""
+    return f"If only the path to {names(unseen)} is broken, the cluster may still serve other clients."
+
+
+def _cause_of_outage(state: ClusterState, verdict: Verdict) -> str:
     if verdict.service is not Service.NO_QUORUM:
-        if not (unseen := verdict.rows(Absence.UNREACHABLE, Absence.UNREAD)):
-            return ""
-        return f"If only the path to {names(unseen)} is broken, the cluster may still serve other clients."
+        return ""
     silent = [row for row in presumed_voters(state) if not row.reading.answered]
     cause = ""
     if silent:
-        cause = f"etcd rejects writes until more voters respond again. Missing: {names(silent)}."
+        cause = f"Too few voters respond. Missing: {names(silent)}."
     if emptied := verdict.rows(Absence.NO_DATA):
-        cause = f"etcd rejects writes, and the data of {names(emptied)} is lost."
+        cause = f"The data of {names(emptied)} is lost."
     for member in (row.member for row in silent if row.member and not row.member.started):
         cause += (
             f" {member.hex_id} ({sanitize(', '.join(member.peer_urls), 120)}) was added but never started."
@@ -169,7 +175,7 @@ def members(state: ClusterState) -> Iterator[Finding]:
         elif row.reading.route is Route.HIDDEN:
             if peers_see(state, row) is False:
                 text = f"{names([row])} is down: its peers are not connected to it"
-                results.append(warning(Code.MEMBER_DOWN, text, row=row, manual=_inspect(row)))
+                results.append(warning(Code.MEMBER_DOWN, text, row=row, manual=_regain(row)))
             else:
                 hidden.append(row)
         elif row.is_pending and not (state.timed_out and not state.answers):
@@ -231,16 +237,17 @@ def _not_responding(state: ClusterState, row: EndpointRow) -> Finding:
     if row.state is State.DOWN and not _start(row) and peers_see(state, row):
         return problem(
             severity, Code.MEMBER_UNREACHABLE, f"{name} is unreachable from here: {reason}", row=row,
-            cause=_LISTED_BY_PEERS,
+            note=_LISTED_BY_PEERS,
             manual="check that etcd runs and is not frozen, then the route and the firewall to "
             f"{sanitize(row.endpoint, 120)}",
         )  # fmt: skip
     detail = sanitize(node.detail, 200) if node and node.detail != node.run_state else ""
     causes = {
         RunState.STOPPED: f"Its etcd is not running ({detail})." if detail else "Its etcd was stopped.",
-        RunState.FAILED: "The etcd process exited. See its log.",
+        RunState.FAILED: "Its etcd process has exited.",
     }
-    cause = causes.get(node.run_state if node else RunState.UNKNOWN) or as_sentence(row.reading.hint)
+    cause = causes.get(node.run_state if node else RunState.UNKNOWN, "")
+    note = "" if cause else as_sentence(row.reading.hint)
     if node and node.describe_command and node.run_state in (RunState.STARTING, RunState.FAILED):
         cause = f"Kubernetes reports: {detail}."
     if node and node.discovered_at and node.run_state is RunState.UNKNOWN and detail:
@@ -256,10 +263,10 @@ def _not_responding(state: ClusterState, row: EndpointRow) -> Finding:
     text = f"{name} is {row.state.value}: {reason}"
     if row.state is State.UNKNOWN:
         text = f"the status of {text}"
-        cause = cause or "etcdtui could not poll it. It may still serve other clients."
-    manual = _inspect(row) if row.state is State.DOWN else ""
+        note = note or ("" if cause else "etcdtui could not poll it. It may still serve other clients.")
+    manual = _regain(row) if row.state is State.DOWN else ()
     code = Code.MEMBER_NOT_PERMITTED if row.state is State.NOT_PERMITTED else Code.MEMBER_DOWN
-    return problem(severity, code, text, *candidates, row=row, cause=cause, manual=manual)
+    return problem(severity, code, text, *candidates, row=row, cause=cause, note=note, manual=manual)
 
 
 def _cannot_be_started(
@@ -273,16 +280,16 @@ def _cannot_be_started(
     manual = () if follows else step.manual
     report = partial(problem, severity, row=row, follows=follows)
     if missing.absence is Absence.NO_DATA:
-        cause = "It must not vote again without the writes that it acknowledged."
-        return report(Code.MEMBER_DOWN, f"{name} is down, and has no data", cause=cause, manual=manual)
+        note = "It must not vote again without the writes that it acknowledged."
+        return report(Code.MEMBER_DOWN, f"{name} is down, and has no data", note=note, manual=manual)
     text = f"{name} cannot be reached: {sanitize(row.reading.reason, 200)}"
     if verdict.serves and row.member_id == state.leader_id:
-        cause = "The other voters still follow it as their leader."
+        note = "The other voters still follow it as their leader."
         repair = f"repair the path from here to {name}"
-        return report(Code.MEMBER_UNREACHABLE, text, cause=cause, manual=repair)
+        return report(Code.MEMBER_UNREACHABLE, text, note=note, manual=repair)
     if verdict.serves and peers_see(state, row):
-        repair = f"check that the machine is on; if so, repair the path from here to {name}"
-        return report(Code.MEMBER_UNREACHABLE, text, cause=_LISTED_BY_PEERS, manual=repair)
+        repair = f"check that the machine is on, or bring it back; if it is on, repair the path to {name}"
+        return report(Code.MEMBER_UNREACHABLE, text, note=_LISTED_BY_PEERS, manual=repair)
     cause = "Its machine is off, or cut off from here."
     return report(Code.MEMBER_DOWN, text, cause=cause, manual=manual)
 
@@ -294,7 +301,8 @@ def slow_member(row: EndpointRow, timeout: float, severity: Severity = Severity.
         severity, Code.MEMBER_SLOW,
         f"{names([row])} is slow, not down: it serves clients, but did not respond within {timeout:g} s",
         row=row,
-        cause="It is overloaded, or short of CPU time. A restart moves its load to the other members.",
+        cause="It is overloaded, or short of CPU time.",
+        note="A restart moves its load to the other members.",
         manual="check the load of its clients and of its host; raise --timeout to keep watching it",
     )  # fmt: skip
 
@@ -316,17 +324,21 @@ def with_slow_members(
     return (*findings, *slow)
 
 
-def _inspect(row: EndpointRow) -> str:
+def _regain(row: EndpointRow) -> tuple[str, ...]:
+    """Return the manual steps for a member that is down. Those that lose nothing come first."""
+    name = names([row])
     if row.node is not None and row.node.describe_command:
-        return f"run `{sanitize(row.node.describe_command)}`, and read the log of {names([row])}"
+        return (f"run `{sanitize(row.node.describe_command)}`, and read the log of {name}",)
     if row.node is not None and row.node.run_state.has_ended:
         # Its machine answers, so the member is not gone.
-        return f"read the log of {names([row])}, and start its etcd"
-    text = f"check the machine, the etcd process and the log of {names([row])}"
+        return (f"read the log of {name}, and start its etcd",)
+    if row.node is not None and row.node.run_state.has_process:
+        return (f"check the etcd process and the log of {name}",)
+    start = f"start etcd on {name}, or bring its machine or its network back"
     if row.member is None:
-        return text
+        return (start,)
     remove = f"etcdctl member remove {row.member.hex_id}"
-    return f"{text}. If it is gone for good and the others have a quorum, run `{remove}`"
+    return start, f"only if it is gone for good and the others have a quorum, run `{remove}`"
 
 
 @observing

@@ -38,6 +38,7 @@ def problem(
     row: EndpointRow | str = "",
     about: Iterable[EndpointRow | str] = (),
     cause: str = "",
+    note: str = "",
     follows: str = "",
     manual: Step | Iterable[Step] = (),
     repair: str = "",
@@ -62,7 +63,7 @@ def problem(
         check, severity, message, best.action, row or best.row, cause, follows,
         candidates=candidates, manual=tuple(filter(None, steps)), details=tuple(details), code=code,
         members=tuple(member if isinstance(member, str) else member.name for member in about),
-        terms=tuple(terms), defects=tuple(defects), repair=repair,
+        terms=tuple(terms), defects=tuple(defects), repair=repair, note=note,
     )  # fmt: skip
 
 
@@ -102,8 +103,8 @@ def not_checked(check: str, reason: str, row: str = "") -> Finding:
 
 def failed_check(check: str, reason: object) -> Finding:
     """Like `not_checked`, but a warning: the user asked for this check, so the exit code must show it."""
-    cause = "The requested check could not run."
-    return warning(Code.CHECK_FAILED, f"not checked: {reason}", check=check, cause=cause)
+    note = "The requested check could not run."
+    return warning(Code.CHECK_FAILED, f"not checked: {reason}", check=check, note=note)
 
 
 def names(rows: Iterable[EndpointRow]) -> str:

@@ -16,7 +16,7 @@ from etcdtui.model.text import duration, name_list, plural, sanitize
 CHECK = "certificates"
 _GATEWAY_FIX = "replace it, set client-cert-file to a trusted one, or set enable-grpc-gateway to false"
 _KUBEADM_ETCD = ("/etcd/server.crt", "/etcd/peer.crt", "/etcd/healthcheck-client.crt")
-_KUBERNETES_CAUSE = (
+_KUBERNETES_NOTE = (
     "kubeadm's certificates last one year. Once they have expired, kubectl and the control plane fail."
 )
 _MAX_NAMED = 4
@@ -87,7 +87,7 @@ def _kubeadm_finding(problems: Sequence[SharedProblem], now: float) -> Finding:
         *remedies,
         about=members,
         defects=(shared.problem for shared in problems),
-        cause=_KUBERNETES_CAUSE,
+        note=_KUBERNETES_NOTE,
         manual="on each control plane, run `kubeadm certs renew all` or get new certificates from your "
         "external CA; then restart kube-apiserver, kube-controller-manager and kube-scheduler",
         details=(shared.message for shared in problems),

@@ -187,7 +187,7 @@ def _diverged(
         code,
         message,
         about=about,
-        cause="No majority has the same data, so replacing one member cannot repair it. "
+        note="No majority has the same data, so replacing one member cannot repair it. "
         "Clients get different answers.",
         manual=(run(f"stop the writers, and decide which member has the right data. {choice} run", save),
                 run("then run", restore, otherwise="then restore that snapshot on all members")),

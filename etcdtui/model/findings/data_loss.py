@@ -50,8 +50,8 @@ def data_loss(state: ClusterState) -> Iterator[Finding]:
         loss.sentence(),
         Remedy("recover-quorum", options=(("node", loss.keeper),), override=True),
         about=[loss.keeper],
-        cause="The other members lost their data and elected a leader without it. "
-        f"Do not start, restart or replace {name}.",
+        cause="The other members lost their data and elected a leader without it.",
+        note=f"Do not start, restart or replace {name}.",
         manual=f"stop all members, back up the data directory of {name}, and start it once with "
         "--force-new-cluster. Then add the others as new members with empty data directories",
     )
@@ -66,7 +66,7 @@ def lost_data(state: ClusterState, row: EndpointRow, problem: str, hint: str, ha
         remedy = "salvage"
         hint = "no other member has a copy: salvage the data, or restore a backup"
     remedies = [Remedy(remedy, row.key)] if remedy else []
-    finding = report(Code.MEMBER_DATA_LOST, problem, *remedies, row=row, cause=as_sentence(hint))
+    finding = report(Code.MEMBER_DATA_LOST, problem, *remedies, row=row, note=as_sentence(hint))
     return finding if remedies else replace(finding, waits_for="quorum")
 
 

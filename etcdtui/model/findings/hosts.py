@@ -107,11 +107,11 @@ def _not_found(row: EndpointRow, member: Member, host: HostFacts) -> Finding:
     start = Command.action("start", name).with_option("data_dir", "DIR")
     steps = [run("if its data is on the host, run", start)]
     if host.unsearched:
-        cause = f"It may still have its data: {sanitize(host.unsearched, 200)}."
+        note = f"It may still have its data: {sanitize(host.unsearched, 200)}."
     else:
-        cause = "Its data is not in the usual places."
+        note = "Its data is not in the usual places."
         steps.append(run("if its data is lost, run", Command.action("replace-member", name)))
-    return warning(Code.MEMBER_WITHOUT_NODE, text, row=row, cause=cause, manual=tuple(steps))
+    return warning(Code.MEMBER_WITHOUT_NODE, text, row=row, note=note, manual=tuple(steps))
 
 
 def _lost_file(hosts: Sequence[str], file: str, row: str = "") -> Finding:

@@ -65,7 +65,7 @@ def mounts(state: ClusterState) -> Iterator[Finding]:
                 Code.RUNNING_WITHOUT_MOUNT,
                 describe_missing(name, missing),
                 row=row,
-                cause="The member runs on the disk below the mount point. Mounting will hide that data.",
+                note="The member runs on the disk below the mount point. Mounting will hide that data.",
                 manual=(
                     on_node(name, "stop etcd and copy its data directory to another place"),
                     on_node(name, mount_instruction(missing)),
@@ -83,7 +83,7 @@ def _broken(state: ClusterState, rows: Sequence[EndpointRow]) -> Finding:
         Code.DISK_NOT_MOUNTED,
         "; ".join(describe_missing(names(members), missing) for missing, members in groups.items()),
         row=rows[0].key if len(rows) == 1 else "",
-        cause=_KEEP,
+        note=_KEEP,
         about=rows,
         manual=_steps(state, groups),
     )
@@ -109,7 +109,7 @@ def hides_etcd(host: str, missing: Sequence[MissingMount], row: str) -> Finding:
     """Report a host that seems to have no etcd, because its files are on the missing disk too."""
     text = describe_missing(host, missing)
     manual = (mount_step(host, missing), START_ALL)
-    return critical(Code.DISK_NOT_MOUNTED, text, row=row, about=[host], cause=_KEEP, manual=manual)
+    return critical(Code.DISK_NOT_MOUNTED, text, row=row, about=[host], note=_KEEP, manual=manual)
 
 
 def reaches(state: ClusterState, _cause: Finding, finding: Finding) -> bool:

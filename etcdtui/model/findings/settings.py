@@ -161,7 +161,7 @@ def _quotas(state: ClusterState) -> Iterator[Finding]:
             _set(f"quota-backend-bytes={max(by_quota)}"),
             about=chain(*listed.values()),
             terms=["quota-backend-bytes"],
-            cause="The member with the smallest quota raises NOSPACE for the whole cluster.",
+            note="The member with the smallest quota raises NOSPACE for the whole cluster.",
             manual=f"set quota-backend-bytes={max(by_quota)} on all members, and restart them one at a time",
         )
 
@@ -179,7 +179,7 @@ def _timeouts(members: Mapping[str, MemberSettings]) -> Iterator[Finding]:
                 _set(f"{name}={max(by_value, key=lambda value: len(by_value[value]))}"),
                 about=chain(*by_value.values()),
                 terms=(name, *by_value),
-                cause="Different timeouts cause needless elections.",
+                note="Different timeouts cause needless elections.",
                 manual=f"set the same {name} on all members, and restart them one at a time",
                 details=(
                     f"{sanitize(member, 60)}: {describe(member_settings.values[name])}"
@@ -246,14 +246,14 @@ def compaction(state: ClusterState) -> Iterator[Finding]:
             f"the store is not being compacted and keeps {old:,} old revisions: {reason}",
             enable,
             Remedy("compact", options=(("keep", str(min(KEPT_REVISIONS, old // 10))),)),
-            cause=f"The database grows until NOSPACE. To prevent that, {manual}.",
+            note=f"The database grows until NOSPACE. To prevent that, {manual}.",
             about=[leader] if leader is not None and leader.name in flaws else [],
         )
     elif broken and (working or has_wrong_mode):
         when = f" while {sanitize(' or '.join(broken), 200)} is the leader" if working else ""
         text = f"auto-compaction never runs{when}: {'; '.join(dict.fromkeys(broken.values()))}"
         named = broken if working else ()
-        yield report(Code.COMPACTION_NEVER_RUNS, text, enable, about=named, cause=_LEADER_ONLY)
+        yield report(Code.COMPACTION_NEVER_RUNS, text, enable, about=named, note=_LEADER_ONLY)
     elif (
         len(
             {
@@ -265,7 +265,7 @@ def compaction(state: ClusterState) -> Iterator[Finding]:
     ):
         listed = _by_value(differences(facts.settings, _RETENTION, "0"))
         text = f"the members have different values of {_RETENTION} or {_MODE}: {listed}"
-        yield report(Code.COMPACTION_DIFFERS, text, enable, about=facts.settings, cause=_LEADER_ONLY)
+        yield report(Code.COMPACTION_DIFFERS, text, enable, about=facts.settings, note=_LEADER_ONLY)
 
 
 def compaction_flaw(member_settings: MemberSettings) -> str | None:

@@ -103,9 +103,9 @@ def unknown_failure(state: ClusterState, row: EndpointRow, message: str) -> Find
         manual = replace_manually(row)
         return critical(Code.JOINS_WITHOUT_DATA, text, remedy, row=row, cause=cause, manual=manual)
     text = f"{names([row])} failed to start: {sanitize(shortened(message))}"
-    cause = "Starting it again helps only after the cause of this error is removed."
+    note = "Starting it again helps only after the cause of this error is removed."
     start = Remedy("start-node", row.key)
-    return warning(Code.START_FAILED, text, start, row=row, cause=cause, manual="read its log")
+    return warning(Code.START_FAILED, text, start, row=row, note=note, manual="read its log")
 
 
 def without_repetitions(findings: Iterable[Finding]) -> list[Finding]:

@@ -111,14 +111,14 @@ def _scaled_down(workload: StatefulSet, state: ClusterState) -> Iterator[Finding
             Command.action("scale", voters=left),
             otherwise="or remove their members",
         )
-        cause = "Stopped members still count for the quorum until they are removed."
+        note = "Stopped members still count for the quorum until they are removed."
         remedies = [_scale_to(left)] if lost else remedies
         yield warning(
             Code.MEMBER_WITHOUT_NODE,
             text,
             *remedies,
             about=away,
-            cause=cause,
+            note=note,
             manual=() if lost else (manual, shrink),
         )
         return

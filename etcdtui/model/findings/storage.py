@@ -81,14 +81,15 @@ def alarms(state: ClusterState) -> Iterator[Finding]:
         if kind == "NOSPACE" and (quotas := unusable_quotas(state)):
             yield _raise_quota(state, report, *min(quotas.items()))
         elif kind == "NOSPACE" and _were_removed(state, member_ids):
-            cause = "The member was removed, but its alarm remains. etcd rejects writes."
+            cause = "The member was removed, but its alarm remains."
             candidates = Remedy("disarm-alarm", options=(("alarm", kind),)), Remedy("free-space")
             yield report(*candidates, cause=cause, manual="etcdctl alarm disarm")
         elif kind == "NOSPACE":
             yield report(
                 # Defragmenting the only member blocks the cluster, which rejects writes anyway.
                 Remedy("free-space", override=len(state.members) == 1),
-                cause="The database reached its quota. etcd rejects writes until the alarm is disarmed.",
+                cause="The database reached its quota.",
+                note="etcd rejects writes until the alarm is disarmed.",
                 manual=run(
                     f"{_FREE_SPACE} with",
                     Command.action("settings set", settings="quota-backend-bytes=SIZE"),
@@ -118,7 +119,7 @@ def _were_removed(state: ClusterState, member_ids: list[int]) -> bool:
 
 
 def _corrupt(state: ClusterState, report: Callable[..., Finding], member_ids: list[int]) -> Finding:
-    cause = "A member's data differs from the other members. etcd rejects reads and writes."
+    cause = "A member's data differs from the other members."
     disarm = "etcdctl alarm disarm"
     compare = Command("diagnose", ("--data",))
     rows = [row for row in state.rows if row.member is not None and row.member.id in member_ids]
@@ -130,7 +131,7 @@ def _corrupt(state: ClusterState, report: Callable[..., Finding], member_ids: li
     if not _were_removed(state, member_ids):
         manual = run("find the member with", compare), f"replace it, then {disarm}"
         return report(cause=cause, manual=manual)
-    cause = "The member was removed, but its alarm remains. etcd rejects reads and writes."
+    cause = "The member was removed, but its alarm remains."
     return report(Remedy("disarm-alarm"), cause=cause, manual=disarm)
 
 
@@ -162,8 +163,8 @@ def database(state: ClusterState) -> Iterator[Finding]:
                 remedy = Remedy("defrag", options=(("min_free_bytes", "0"), ("min_free_percent", "25")))
             else:
                 remedy = Remedy("free-space", options=(("before_alarm", "yes"),))
-            cause = "At the quota etcd rejects writes. If live keys fill it, delete keys or raise the quota."
-            results.append(report(text, remedy._replace(override=alone), about=[row], cause=cause))
+            note = "At the quota etcd rejects writes. If live keys fill it, delete keys or raise the quota."
+            results.append(report(text, remedy._replace(override=alone), about=[row], note=note))
         elif used is not None and used > IN_USE_BYTES and used * 100 < size * IN_USE_PERCENT:
             text = (
                 f"{names([row])} uses {si_bytes(used)} of {si_bytes(size)}; defragment it to reclaim the rest"

@@ -33,32 +33,32 @@ def unfinished(state: ClusterState) -> Iterator[Finding]:
         return
     record = state.unfinished[-1]
     report = critical if _explains_outage(state) else warning
-    cause = "The membership may be half changed." if record.joining or record.leaving else ""
+    note = "The membership may be half changed." if record.joining or record.leaving else ""
     if record.changes_version:
-        cause = "Not all members run the new version yet."
+        note = "Not all members run the new version yet."
     if record.replaces_data:
         places = sanitize(", ".join(record.archives), 900)
-        cause = f"It deletes nothing: the old data is still in place, or archived in {places}."
+        note = f"It deletes nothing: the old data is still in place, or archived in {places}."
     if record.is_own:
         yield report(
-            Code.OPERATION_UNFINISHED, record.sentence(), cause=cause, manual=to_end_operation(record).manual
+            Code.OPERATION_UNFINISHED, record.sentence(), note=note, manual=to_end_operation(record).manual
         )
         return
-    cause += " Its operator can resume or undo it. While it is still running, its lock refuses other changes."
+    note += " Its operator can resume or undo it. While it is still running, its lock refuses other changes."
     repairs = (remedy for row in _half_changed(state, record) for remedy in _repairs(row, record))
     yield report(
         Code.OPERATION_UNFINISHED,
         record.sentence(),
         *repairs,
         Remedy("take-over", override=True),
-        cause=cause.strip(),
+        note=note.strip(),
     )
 
 
 def _advice(record: OperationRecord) -> Finding:
-    cause = "It blocks nothing."
+    note = "It blocks nothing."
     if record.is_repaired:
-        cause = "The cluster has served since, so this blocks nothing."
+        note = "The cluster has served since, so this blocks nothing."
 
     if record.is_own:
         steps = [
@@ -67,7 +67,7 @@ def _advice(record: OperationRecord) -> Finding:
         ]
     else:
         steps = [run("unless it is still running, remove its record with", Command.action("take-over"))]
-    return problem(Severity.ADVICE, Code.OPERATION_OUTDATED, record.sentence(), cause=cause, manual=steps)
+    return problem(Severity.ADVICE, Code.OPERATION_OUTDATED, record.sentence(), note=note, manual=steps)
 
 
 def reaches(state: ClusterState, _cause: Finding, finding: Finding) -> bool:

@@ -84,3 +84,7 @@ class Measures:
     """Time of the previous scrape, if the member has a leader and has served clients since then."""
     link_heartbeats: float | None = None
     """Bytes per second of the heartbeats on all peers' streams; None if `active_peers` has just changed."""
+    leaders_seen: float = 0.0
+    """Number of leader changes since the member's start. The first leader that it found counts as one."""
+    lost_peers: frozenset[str] = frozenset()
+    """Hex IDs of the peers to which it has lost a connection since its start."""

@@ -30,6 +30,7 @@ FSYNC = "etcd_disk_wal_fsync_duration_seconds"
 COMMIT = "etcd_disk_backend_commit_duration_seconds"
 ROUND_TRIP = "etcd_network_peer_round_trip_time_seconds"
 ACTIVE_PEERS = "etcd_network_active_peers"
+LOST_PEERS = "etcd_network_disconnected_peers_total"
 PEER_BYTES = "etcd_network_peer_received_bytes_total"
 SEND_FAILURES = "etcd_network_peer_sent_failures_total"
 LEADER_CHANGES = "etcd_server_leader_changes_seen_total"
@@ -53,7 +54,7 @@ _WANTED = tuple(
     sorted(
         (
             *(FSYNC, COMMIT, ROUND_TRIP, ACTIVE_PEERS, SEND_FAILURES, LEADER_CHANGES, HANDLED, STARTED),
-            *(SERVER_ID, BEGUN, APPLIED, PEER_BYTES, *_LATENCIES),
+            *(SERVER_ID, BEGUN, APPLIED, PEER_BYTES, LOST_PEERS, *_LATENCIES),
             "etcd_debugging_auth_revision",
             "etcd_debugging_lease_granted_total",
             "etcd_debugging_lease_revoked_total",
@@ -300,6 +301,8 @@ def measure(scrapes: Sequence[Scrape]) -> Measures:
         memory=last.value("process_resident_memory_bytes"),
         own_memory=_own_memory(last),
         active_peers=_active_peers(last),
+        lost_peers=frozenset(key[-1] for key in last.families.get(LOST_PEERS, {})),
+        leaders_seen=last.value(LEADER_CHANGES) or 0.0,
         files=last.value("process_open_fds"),
         max_files=last.value("process_max_fds"),
         keys=last.value("etcd_debugging_mvcc_keys_total"),

@@ -10,6 +10,7 @@ from typing import NamedTuple
 
 from etcdtui.model.cluster import Member
 from etcdtui.model.kubernetes.pods import Pod
+from etcdtui.model.observed.elections import LeaderSeen
 from etcdtui.model.observed.network import Layer
 from etcdtui.model.observed.surroundings import FailedDependency, Surroundings, UnitFailure
 from etcdtui.model.settings.member import MemberSettings
@@ -80,6 +81,8 @@ class Start:
     """Whether no leader had ever written to its raft log."""
     program: str = ""
     """The first word of its command line, if it `logs_flags`. Untrusted text."""
+    follows_shutdown: bool = False
+    """Whether the run before it has logged a normal shutdown."""
 
     @property
     def has_no_writes(self) -> bool:
@@ -214,6 +217,9 @@ class NodeEvidence:
     http_hangs: bool = False
     """Whether that read has timed out twice, although the same port answered /version in between."""
     warnings: tuple[LogGroup, ...] = ()
+    leaders: tuple[LeaderSeen, ...] = ()
+    launched_at: float = 0.0
+    """See `NodeAccess.launched_at`."""
     stored_peer_urls: tuple[str, ...] = ()
     """The member's peer URLs in its data. They are read only if no port returns the member list."""
 

@@ -11,10 +11,11 @@ from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.rules import Trait, advice, has_trait, ranked, unchecked
 from etcdtui.model.health import Finding, Instruction, Manual, Step
 from etcdtui.model.state.events import Severity
-from etcdtui.model.text import QUOTED, name_list, sanitize
+from etcdtui.model.text import QUOTED, name_list, plural, sanitize
 
 _STANDING_RISKS = (Code.NO_FAILURE_TOLERANCE, Code.EVEN_VOTERS, Code.VERSION_HAS_ISSUES)
 """These warnings explain no other problem, so they can wait until an incident is over."""
+_MEMBER_IS_DEAD = (Code.MEMBER_DOWN, Code.MEMBER_UNREACHABLE, Code.MEMBER_FROZEN)
 
 
 @dataclass
@@ -85,6 +86,17 @@ class Overview(NamedTuple):
         return not all(_is_standing_risk(group.first) for group in self.causes)
 
     @property
+    def folds_background(self) -> bool:
+        """Whether the risks and the advice share one line, because a member is dead."""
+        findings = (finding for group in self.causes for finding in (*group.findings, *group.consequences))
+        return any(finding.code in _MEMBER_IS_DEAD for finding in findings)
+
+    def background(self) -> str:
+        """Count the risks and the advice, as in ``1 minor warning, 2 tips``. Empty without any."""
+        counts = ((len(self.risks), "minor warning"), (len(self.advice), "tip"))
+        return ", ".join(plural(count, noun) for count, noun in counts if count)
+
+    @property
     def next_to_fix(self) -> FindingGroup | None:
         """Return the most urgent cause that has a fix. Advice is never the next step.
 
@@ -100,13 +112,34 @@ class Overview(NamedTuple):
 
         cause = self.causes[0]
         is_symptom = has_trait(cause.first, Trait.OUTAGE | Trait.SYMPTOM)
-        if cause.first.certainty == "confirmed" and cause.has_fix and not is_symptom:
-            return []
-        return [clue for clue in clues if not clue.is_minor]
+        is_settled = cause.first.certainty == "confirmed" and cause.has_fix and not is_symptom
+        # Beside a dead member or a critical problem, the news are mostly its effects.
+        has_news = cause.first.severity is Severity.WARNING and not self.folds_background
+        return [
+            clue for clue in clues if not clue.is_minor and (not is_settled or (has_news and clue.is_news))
+        ]
+
+
+def as_shown(findings: Sequence[Finding]) -> tuple[Finding, ...]:
+    """Return the problems by urgency, with the lost failure tolerance as a consequence of a dead voter.
+
+    For JSON and alerts, it remains a problem of its own.
+    """
+    problems = ranked(findings)
+    learners = {finding.row for finding in problems if finding.code is Code.LEARNER_NOT_PROMOTED}
+    dead = next((f for f in problems if f.code in _MEMBER_IS_DEAD and f.row not in learners), None)
+    if dead is None:
+        return problems
+
+    lost = [f for f in problems if f.code is Code.NO_FAILURE_TOLERANCE and not f.follows]
+    others = [finding for finding in problems if finding not in lost]
+    end = others.index(dead) + 1
+    effects = (finding.caused_by(dead.follows or dead.check) for finding in lost)
+    return (*others[:end], *effects, *others[end:])
 
 
 def overview_of(findings: Sequence[Finding]) -> Overview:
-    problems = _grouped(ranked(findings))
+    problems = _grouped(as_shown(findings))
     causes = [group for group in problems if not _is_standing_risk(group.first)]
     risks = [group for group in problems if _is_standing_risk(group.first)]
     if not causes:

@@ -38,6 +38,8 @@ class NodeAccess:
     variables: Mapping[str, str] = field(default_factory=dict)
     """The variables of the next start, as `public_variables` returns them."""
     log_command: str = ""
+    launched_at: float = 0.0
+    """The Unix time at which etcdtui last started a local member, with or without a plan."""
     read_whole_log: Callable[[int], Sequence[str]] | None = None
     """Returns all of these lines, if `read_log` filters them."""
     failed_dependencies: tuple[FailedDependency, ...] = ()

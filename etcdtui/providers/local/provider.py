@@ -147,7 +147,9 @@ class LocalProvider(Provider, Observer):
 
         pid = next((candidate.pid for candidate in self.nodes() if candidate.name == node), None)
         log = shlex.join(["tail", "-n", "100", str(self._cluster.nodes[node].log)])
-        return NodeAccess(run, partial(self.log_tail, node), pid, str(self.directory), log_command=log)
+        last = self._cluster.nodes[node].run()
+        access = NodeAccess(run, partial(self.log_tail, node), pid, str(self.directory), log_command=log)
+        return replace(access, launched_at=last.created if last else 0.0)
 
     def nodes(self) -> tuple[Node, ...]:
         """Return the current state of the nodes. Only changed files are reread.

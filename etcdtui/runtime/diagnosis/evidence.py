@@ -12,6 +12,7 @@ from http import HTTPStatus
 
 from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError, Refused
+from etcdtui.etcd.elections import read_leaders
 from etcdtui.etcd.exit_reason import EXIT_LOG_LINES
 from etcdtui.etcd.log_groups import group_warnings
 from etcdtui.etcd.starts import read_starts
@@ -152,7 +153,8 @@ class _Node:
         # The last hour of a member that is down ends with its last line.
         now = self._state.wall_time + self.evidence.clock_offset if self.row.reading.answered else None
         warnings = group_warnings(self._whole_log or log, self._zone, now)
-        return replace(self.evidence, last_logged=time, failed_at=failed_at, unread=unread, warnings=warnings)
+        evidence = replace(self.evidence, leaders=read_leaders(self._whole_log or log, self._zone))
+        return replace(evidence, last_logged=time, failed_at=failed_at, unread=unread, warnings=warnings)
 
     @contextlib.contextmanager
     def _reading(self, check: str) -> Iterator[None]:
@@ -209,6 +211,7 @@ class _Node:
         lines = list[str]()
         evidence.account, evidence.binary, evidence.sources = access.account, access.binary, access.sources
         evidence.log_command, evidence.is_pod = access.log_command, access.is_pod
+        evidence.launched_at = access.launched_at
         evidence.surroundings.variables = dict(access.variables)
         with suppress(EtcdtuiError):
             lines += access.read_log(self._searched_lines())

@@ -1,4 +1,4 @@
-"""Finds recently failed fixes and killed members in the stored plans, for a diagnosis."""
+"""Finds recently failed fixes, killed members and planned restarts in the stored plans, for a diagnosis."""
 
 from __future__ import annotations
 
@@ -8,13 +8,17 @@ from pathlib import Path
 from typing import NamedTuple
 
 from etcdtui.model.cluster import ClusterState
+from etcdtui.model.observed.elections import OwnWork
+from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.nodes import KillNode
+from etcdtui.ops.arguments.rolling import MoveLeader
 from etcdtui.ops.engine.executors import only_reads
 from etcdtui.ops.engine.plan import Outcome
-from etcdtui.ops.engine.records.store import PlanStore, StoredPlan
+from etcdtui.ops.engine.records.store import PlanStore, StepStatus, StoredPlan
 
 MAX_AGE = 900.0
 """Seconds after which a fix is offered again, because its obstacle may be gone without a visible change."""
+_STARTS = Trait.STARTS | Trait.RESTARTS | Trait.MAY_RESTART | Trait.JOINS
 
 
 class FailedFix(NamedTuple):
@@ -65,9 +69,45 @@ def killed_members(directory: Path, state: ClusterState) -> dict[str, float]:
     }
 
 
+def read_own_work(directory: Path, state: ClusterState) -> tuple[OwnWork, ...]:
+    """Return the steps of the stored plans that can have started a member or caused an election."""
+    store = PlanStore(directory)
+    plans = (stored for stored in (*store.entries(), *store.finished()) if stored.plan.is_for(state))
+    return tuple(work for stored in plans for work in _own_work(stored, state))
+
+
+def _own_work(stored: StoredPlan, state: ClusterState) -> Iterator[OwnWork]:
+    """A step has only the time of its last change, so it begins with the end of the step before it."""
+    began = _time(stored.saved)
+    for step, progress in zip(stored.plan.steps, stored.states, strict=True):
+        if progress.mark is StepStatus.PENDING:
+            continue
+        is_running = progress.mark is StepStatus.RUNNING and stored.running
+        ended = state.wall_time if is_running else _time(progress.time)
+        members = frozenset(
+            row.name
+            for row in state.rows
+            if step.has(Trait.ALL_NODES)
+            or not step.node
+            or step.node == row.name
+            or (row.node and row.node.is_named(step.node))
+            or (row.member and row.member_id == step.member)
+        )
+        # A kill simulates a crash, which should look like one.
+        if step.has(_STARTS) and not step.is_a(KillNode):
+            yield OwnWork(began, ended, members)
+        elif step.is_a(MoveLeader) or (step.has(Trait.STOPS) and not step.is_a(KillNode)):
+            yield OwnWork(began, ended, frozenset())
+        began = ended
+
+
 def _end_time(stored: StoredPlan) -> float:
     """Return the Unix time of a plan's last step, or 0 if its file has no valid time."""
+    return _time(max((stored.saved, *(step.time for step in stored.states))))
+
+
+def _time(text: str) -> float:
     try:
-        return datetime.fromisoformat(max((stored.saved, *(step.time for step in stored.states)))).timestamp()
+        return datetime.fromisoformat(text).timestamp()
     except ValueError:
         return 0.0

@@ -155,7 +155,7 @@ class DiagnosisService:
         from etcdtui.model.findings.causes.roots import without_conflicts
         from etcdtui.providers.moment import end_moment
         from etcdtui.runtime.diagnosis.earlier_traffic import with_earlier_traffic
-        from etcdtui.runtime.diagnosis.failed_fixes import killed_members
+        from etcdtui.runtime.diagnosis.failed_fixes import killed_members, read_own_work
         from etcdtui.runtime.diagnosis.request_clients import with_clients
         from etcdtui.runtime.diagnosis.sources import investigate, with_crashes
         from etcdtui.runtime.diagnosis.watching import outline
@@ -177,7 +177,14 @@ class DiagnosisService:
             check = partial(self.check_health, state, on_result=on_result)
             killed = killed_members(self._plans_dir(), state)
             return investigate(
-                self._session, state, facts, check, with_hashes=compare_data, evidence=evidence, killed=killed
+                self._session,
+                state,
+                facts,
+                check,
+                with_hashes=compare_data,
+                evidence=evidence,
+                killed=killed,
+                work=read_own_work(self._plans_dir(), state),
             )
 
         report = examine(state, evidence)
@@ -214,9 +221,11 @@ class DiagnosisService:
         """Probe the nodes, and return the evidence that the findings do not explain. `run` includes it."""
         from etcdtui.model.clues.ranking import clues_of
         from etcdtui.runtime.diagnosis.evidence import collect
+        from etcdtui.runtime.diagnosis.failed_fixes import read_own_work
 
         facts = self._read_facts(state)
-        return clues_of(state, facts, collect(self._session, state, facts), findings)
+        work = read_own_work(self._plans_dir(), state)
+        return clues_of(state, facts, collect(self._session, state, facts), findings, work)
 
     def _read_facts(self, state: ClusterState) -> ClusterFacts:
         from etcdtui.model.findings.causes.incident import distinct_rows

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import json
 import time
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping, Sequence
 from concurrent import futures
 from contextvars import copy_context
 from dataclasses import replace
@@ -35,6 +35,7 @@ from etcdtui.model.findings.causes.incident import Incident
 from etcdtui.model.findings.causes.links import peer_links
 from etcdtui.model.findings.logs import LINES, log_findings, slow_requests
 from etcdtui.model.health import Finding, HealthReport
+from etcdtui.model.observed.elections import OwnWork
 from etcdtui.model.observed.evidence import Evidence
 from etcdtui.model.observed.facts import ClusterFacts
 from etcdtui.model.redaction import without_secrets
@@ -91,12 +92,14 @@ def investigate(
     with_hashes: bool = False,
     evidence: Evidence | None = None,
     killed: Mapping[str, float] | None = None,
+    work: Sequence[OwnWork] = (),
 ) -> HealthReport:
     """Check the health and probe the nodes at the same time, then find the root causes.
 
     Args:
         evidence: the result of the probes, if they have already run.
         killed: see `Incident.killed`.
+        work: the steps whose restarts and elections are no evidence.
     """
     probing = session.tasks.submit("evidence", lambda: evidence or collect(session, state, facts))
     report = check_health()
@@ -114,7 +117,7 @@ def investigate(
     incident = Incident(state, facts, nodes, findings, killed or {})
     links = peer_links(incident)
     findings = explain(incident, links)
-    clues = clues_of(state, facts, nodes, findings)
+    clues = clues_of(state, facts, nodes, findings, work)
     return replace(report, findings=findings, links=links, changed_at=incident.changed_at, clues=clues)
 
 

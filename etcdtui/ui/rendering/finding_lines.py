@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Sequence
 
 from etcdtui.model.findings import PLANNED_WORK
+from etcdtui.model.findings.notes import note_of
 from etcdtui.model.findings.rules import cause_of, certainty_of
 from etcdtui.model.health import Finding, sentence_of
 from etcdtui.model.state.events import Severity
@@ -59,6 +60,7 @@ def summary_lines(group: FindingGroup, fix_label: FixLabel, target: Sequence[str
     """Return the heading of a group, its cause and its fix."""
     message, *other_messages = group.messages()
     lines = [heading_line(group.first, message), *fact_lines("cause", [cause_of(group.first)])]
+    lines += fact_lines("note", [note_of(group.first)])
     if group.first.verify:
         lines += certainty_lines(group.first, target)
 
@@ -69,7 +71,15 @@ def summary_lines(group: FindingGroup, fix_label: FixLabel, target: Sequence[str
 def listed_groups(overview: Overview) -> list[FindingGroup]:
     """Return the problems and the advice, and the passed checks that have a line of their own."""
     passed = [FindingGroup([finding]) for finding in overview.passed if finding.check in _ALWAYS_LISTED]
+    if overview.folds_background:
+        return [*overview.causes, *passed]
     return [*overview.causes, *overview.risks, *passed, *overview.advice]
+
+
+def background_lines(overview: Overview) -> list[Line]:
+    """Return the line that counts the risks and the advice, if `listed_groups` leaves them out."""
+    text = overview.background() if overview.folds_background else ""
+    return [(Span(f"· later     {text}", "dim"),)] if text else []
 
 
 def passed_line(overview: Overview) -> Line:
@@ -107,6 +117,7 @@ def finding_lines(
         else:
             lines.append(heading_line(group.first, group.messages()[0]))
 
+    lines += background_lines(overview)
     if overview.unchecked:
         lines.append(unchecked_line(overview))
     if overview.passed and not overview.is_incident:

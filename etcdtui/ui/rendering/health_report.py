@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import NamedTuple
 
+from etcdtui.model.findings.notes import note_of
 from etcdtui.model.findings.rules import cause_of, rule_of
 from etcdtui.model.health import EndpointHealth, HealthReport
 from etcdtui.model.observed.network import Link, legend, matrix
@@ -12,6 +13,7 @@ from etcdtui.model.text import plural, sanitize
 from etcdtui.model.views.diagnosis import FindingGroup, overview_of
 from etcdtui.ui.rendering.finding_lines import (
     FixLabel,
+    background_lines,
     certainty_lines,
     fact_lines,
     fix_lines,
@@ -58,12 +60,21 @@ def report_items(
             page += [(), *evidence]
         items.append(ReportItem(key, summary_lines(group, fix_label, target), page, group))
 
-    if evidence:
-        text = plural(len(evidence), "observation")
-        if useful := overview.useful_clues(report.clues):
-            text += f": {useful[0].line(report.wall_time)}"
-        line = (Span("· evidence  ", "dim"), Span(text, hangs=True))
-        items.append(ReportItem("evidence", [line], evidence))
+    useful = overview.useful_clues(report.clues)
+    news = [clue for clue in useful if clue.is_news]
+    for number, clue in enumerate(news):
+        items.append(ReportItem(f"news {number}", [_evidence_line(clue.line(report.wall_time))], evidence))
+
+    if count := len(evidence) - len(news):
+        text = plural(count, "observation")
+        if others := [clue for clue in useful if not clue.is_news]:
+            text += f": {others[0].line(report.wall_time)}"
+        items.append(ReportItem("evidence", [_evidence_line(text)], evidence))
+
+    if background := background_lines(overview):
+        groups = (*overview.risks, *overview.advice)
+        page = [line for group in groups for line in _page(group, fix_label, target)]
+        items.append(ReportItem("background", background, page))
 
     if overview.unchecked:
         page = [heading_line(finding, finding.message) for finding in overview.unchecked]
@@ -84,6 +95,8 @@ def _page(group: FindingGroup, fix_label: FixLabel, target: Sequence[str]) -> li
         lines.append(heading_line(finding, finding.message))
         if is_first or cause_of(finding) != cause_of(group.first):
             lines += fact_lines("cause", [cause_of(finding)])
+        if is_first or note_of(finding) != note_of(group.first):
+            lines += fact_lines("note", [note_of(finding)])
 
         lines += certainty_lines(finding, target)
         lines += fact_lines("changed", finding.changes)
@@ -99,8 +112,11 @@ def _page(group: FindingGroup, fix_label: FixLabel, target: Sequence[str]) -> li
 
 
 def _evidence_lines(report: HealthReport) -> list[Line]:
-    texts = [clue.line(report.wall_time, whole=True) for clue in report.clues]
-    return [(Span("· evidence  ", "dim"), Span(text, hangs=True)) for text in texts]
+    return [_evidence_line(clue.line(report.wall_time, whole=True)) for clue in report.clues]
+
+
+def _evidence_line(text: str) -> Line:
+    return Span("· evidence  ", "dim"), Span(text, hangs=True)
 
 
 def endpoint_lines(endpoints: Sequence[EndpointHealth]) -> list[Line]:

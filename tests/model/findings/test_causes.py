@@ -54,7 +54,7 @@ def test_unknown_failure_lists_the_layers_and_the_most_frequent_error():
     first, *others = problems(incident(log=log, starts=[Start()]))
     assert first.check == "unknown cause" and '"failed to frobnicate: code 6" (7 times)' in first.message
     assert (
-        first.cause == "These layers work: host, process, DNS, TCP, MTU, TLS, identity. Not checked: socket."
+        first.note == "These layers work: host, process, DNS, TCP, MTU, TLS, identity. Not checked: socket."
     )
     assert others and all(other.root is first.identity and not other.manual for other in others)
 
@@ -333,7 +333,7 @@ def test_members_that_all_try_to_join_are_not_just_started():
 def test_joining_member_is_not_started_while_its_handshakes_fail():
     probes = {member(n).peer_urls[0]: Probe(Layer.TCP, Layer.TLS, "bad certificate") for n in (1, 2)}
     results = problems(incident(RunState.FAILED, probes=probes, exit_error="cannot fetch cluster info"))
-    assert "bad certificate" in results[0].cause and not any(own.remedy for own in results)
+    assert "bad certificate" in results[0].note and not any(own.remedy for own in results)
 
 
 def test_slow_disk_explains_a_member_that_does_not_respond():

@@ -95,7 +95,8 @@ def test_quorum_severity_follows_failure_tolerance(
 
 def test_quorum_warning_explains_the_next_failure() -> None:
     (finding,) = of(snapshot(down=(3,)), "quorum")
-    assert cause_of(finding) == "If one more voter fails, etcd rejects all writes."
+    assert not cause_of(finding)
+    assert finding.note == "If one more voter fails, etcd rejects all writes."
 
 
 def test_quorum_is_a_warning_without_a_member_list() -> None:

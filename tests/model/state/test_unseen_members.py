@@ -29,11 +29,11 @@ def test_quorum_is_lost_only_if_the_unseen_members_cannot_form_one(count, unseen
 def test_unknown_quorum_names_the_missing_hosts():
     (quorum,) = (finding for finding in findings(stopped(1, ("b", "c"))) if finding.check == "quorum")
     assert not quorum.follows
-    assert "Add their hosts: b, c" in quorum.cause
+    assert "Add their hosts: b, c" in quorum.note
 
 
 @pytest.mark.parametrize("state", [stopped(3, ()), stopped(1, None), stopped(0, ())])
 def test_hosts_without_a_running_etcd_are_not_said_to_serve(state):
     found = findings(state)
     assert "running" in client_impact(state, found).text
-    assert not any("may still serve" in finding.cause for finding in found)
+    assert not any("may still serve" in finding.cause + finding.note for finding in found)

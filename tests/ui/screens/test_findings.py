@@ -105,7 +105,7 @@ async def test_outage_comes_before_the_endpoints_and_its_consequences_are_behind
     session.report = HealthReport((endpoint,), polled_findings(quorum_lost()), NOW)
     async with console(session) as (app, pilot):
         await pilot.press("c")
-        text = await shows(app, pilot, "last run", "Writes and consistent reads fail", "respond again")
+        text = await shows(app, pilot, "last run", "Writes and consistent reads fail", "Missing: n1, n2")
         assert text.index("▸ ✖ critical  quorum") < text.index("✖ unhealthy")
         assert "n3 reports" not in text
 

@@ -158,7 +158,7 @@ def lost_wal(incident: Incident, row: EndpointRow) -> Cause | None:
         if finding.row == row.key:
             text = f"{finding.message}, so it has started without its data"
             return Cause(
-                Code.DISK_NOT_MOUNTED, "", (row,), text, finding.cause, finding.manual, explains=(finding,)
+                Code.DISK_NOT_MOUNTED, "", (row,), text, finding.note, finding.manual, explains=(finding,)
             )
     data = incident.settings(row).get("data-dir")
     return _kept_database(incident, row) or Cause(

@@ -14,6 +14,7 @@ from etcdtui.model.findings.causes.pods.common import replace_pods
 from etcdtui.model.findings.causes.search import Search
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.folding import Claim, claims_of, fold
+from etcdtui.model.findings.notes import REASON_IS_CAUSE
 from etcdtui.model.findings.rules import Effects, Trait, has_trait, ranked, rule_for
 from etcdtui.model.findings.startup_errors import MAX_ERROR_LENGTH, common_form
 from etcdtui.model.health import Finding, Instruction, Step
@@ -184,7 +185,8 @@ def _finding(incident: Incident, group: Sequence[Cause]) -> Finding:
         *first.remedies,
         row=rows[0].key if len(rows) == 1 else "",
         about=rows,
-        cause=sanitize(first.reason),
+        cause=sanitize(first.reason) if first.code in REASON_IS_CAUSE else "",
+        note="" if first.code in REASON_IS_CAUSE else sanitize(first.reason),
         manual=_merged(steps),
         details=(sanitize(line, 700) for line in details),
     )

@@ -32,7 +32,6 @@ from etcdtui.model.settings.values import QUOTA, TYPES, WORKING_RANGES, is_per_m
 from etcdtui.model.state.advertised import advertises_loopback, is_loopback
 from etcdtui.model.state.space import is_unusable_quota
 
-_REASON = "etcd reads its settings only at startup."
 _LIKELY = "No rule explains the failure, so this setting is only its likely cause."
 _REQUEST_LIMITS = ("max-request-bytes", "max-txn-ops", "max-concurrent-streams")
 _HARMLESS_WHILE_RUNNING = re.compile(r"initial-.*|name|log.*|.*compact.*|.*metrics.*|.*snapshot.*|quota-.*")
@@ -100,7 +99,7 @@ def set_twice(incident: Incident, row: EndpointRow) -> Cause | None:
         return None
     text = f"{row.name} does not start: {'; '.join(twice)}"
     step = on_node(row.name, REMOVE_ONE)
-    return Cause(Code.SETTING_BLOCKS_START, "twice", (row,), text, _REASON, (step,), needs_restart=True)
+    return Cause(Code.SETTING_BLOCKS_START, "twice", (row,), text, "", (step,), needs_restart=True)
 
 
 def rejected_setting(incident: Incident, row: EndpointRow) -> Cause | None:
@@ -410,7 +409,7 @@ def blame(
         suspects[0].name,
         (row,),
         (failure and f"{row.name} {failure}: ") + "; ".join(filter(None, (error, *texts))),
-        _REASON,
+        "",
         tuple(steps),
         needs_restart=True,
         explains=tuple(

@@ -76,7 +76,7 @@ def test_colleague_takes_over_half_a_restore(tmp_path, verb, name, color):
         with console(provider, tmp_path / "colleague") as colleague:
             problems = ranked(colleague.diagnosis.run().findings)
             assert [finding.remedy for finding in problems if finding.remedy] == ["take-over"]
-            assert f"aside/n3-{plan.id}" in problems[0].cause
+            assert f"aside/n3-{plan.id}" in problems[0].note
             state = colleague.settled()
             assert verdict.problems(state)[0].startswith("restore has not finished (started by ")
             assert "`etcdtui take-over prod`" in verdict.next_step(state, ["prod"])
