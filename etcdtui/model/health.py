@@ -132,6 +132,8 @@ class Finding:
     """A read-only command that settles whether the cause is right. Only a likely cause has one."""
     shown_details: int = 0
     """The number of `details` that a diagnosis shows without ``--verbose``."""
+    errors: tuple[str, ...] = ()
+    """The last errors of its members, if the message does not quote them. They are shown first, and whole."""
     is_aside: bool = False
     """Whether a member fails, and this problem cannot explain that. It is listed after those that can."""
     note: str = ""
@@ -166,10 +168,6 @@ class Finding:
         """Return it with other candidates, the best first."""
         best = candidates[0] if candidates else Remedy("")
         return replace(self, remedy=best.action, row=best.row or self.row, candidates=candidates)
-
-    def with_facts(self, *facts: str) -> Finding:
-        """Return it with details that are shown first, also without ``--verbose``."""
-        return replace(self, details=(*facts, *self.details), shown_details=len(facts) + self.shown_details)
 
     def caused_by(self, check: str) -> Finding:
         """Return it as a consequence of another check's finding, without advice of its own."""

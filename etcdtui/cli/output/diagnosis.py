@@ -192,7 +192,7 @@ def _headline(finding: Finding) -> str:
 def _lines(finding: Finding, state: ClusterState, target: list[str]) -> list[str]:
     if finding.follows:
         return [f"  therefore {sanitize(finding.check)}: {sanitize(finding.message)}"]
-    lines = [_headline(finding)]
+    lines = [_headline(finding), *(f"  error: {error}" for error in finding.errors)]
     if finding.check == "clients":
         lines += [f"  {sanitize(line)}" for line in finding.details]
     note = note_of(finding)

@@ -163,6 +163,8 @@ class _Writer:
         )
 
     def _write_explanation(self, finding: Finding) -> None:
+        for error in finding.errors:
+            self._write_fact("error:", error)
         if cause := cause_of(finding):
             self._page.paragraph(cause, indent=2)
         if note := note_of(finding):

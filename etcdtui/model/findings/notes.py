@@ -57,4 +57,4 @@ def note_of(finding: Finding) -> str:
 
 def details_of(finding: Finding) -> tuple[str, ...]:
     """Return the `details` of a finding in JSON."""
-    return (*finding.details, *finding.refusals, *filter(None, [note_of(finding)]))
+    return (*finding.errors, *finding.details, *finding.refusals, *filter(None, [note_of(finding)]))

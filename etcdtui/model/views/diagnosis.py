@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from typing import NamedTuple
 
-from etcdtui.model.clues.clue import Clue
+from etcdtui.model.clues.clue import Clue, ClueKind
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.rules import Trait, advice, has_trait, ranked, unchecked
 from etcdtui.model.health import Finding, Instruction, Manual, Step
@@ -111,6 +111,10 @@ class Overview(NamedTuple):
             return list(clues)
 
         cause = self.causes[0]
+        if cause.first.errors:
+            quoted = set(cause.first.members)
+            clues = [clue for clue in clues if clue.kind is not ClueKind.CRASH or set(clue.members) - quoted]
+
         is_symptom = has_trait(cause.first, Trait.OUTAGE | Trait.SYMPTOM)
         is_settled = cause.first.certainty == "confirmed" and cause.has_fix and not is_symptom
         # Beside a dead member or a critical problem, the news are mostly its effects.

@@ -59,7 +59,8 @@ def certainty_lines(finding: Finding, target: Sequence[str]) -> list[Line]:
 def summary_lines(group: FindingGroup, fix_label: FixLabel, target: Sequence[str]) -> list[Line]:
     """Return the heading of a group, its cause and its fix."""
     message, *other_messages = group.messages()
-    lines = [heading_line(group.first, message), *fact_lines("cause", [cause_of(group.first)])]
+    lines = [heading_line(group.first, message), *fact_lines("error", group.first.errors)]
+    lines += fact_lines("cause", [cause_of(group.first)])
     lines += fact_lines("note", [note_of(group.first)])
     if group.first.verify:
         lines += certainty_lines(group.first, target)

@@ -93,6 +93,7 @@ def _page(group: FindingGroup, fix_label: FixLabel, target: Sequence[str]) -> li
     for finding in group.findings:
         is_first = finding is group.first
         lines.append(heading_line(finding, finding.message))
+        lines += fact_lines("error", finding.errors)
         if is_first or cause_of(finding) != cause_of(group.first):
             lines += fact_lines("cause", [cause_of(finding)])
         if is_first or note_of(finding) != note_of(group.first):

@@ -62,13 +62,13 @@ def test_wrong_name_in_a_certificate_does_not_explain_an_exit():
     (certificate,) = (finding for finding in results if finding.check == "certificates")
 
     assert overview_of(results).next_to_fix.first.check == "settings"
-    assert (certificate.certainty, certificate.details[0]) == ("", "this does not explain the failure of n3")
+    assert (certificate.certainty, certificate.note) == ("", "This does not explain the failure of n3.")
 
 
 def test_invalid_certificate_of_a_stopped_member_is_not_its_cause_but_precedes_the_start():
     certificate, member, *_ = problems(with_defect(WRONG_NAME, RunState.STOPPED))
     assert (certificate.certainty, member.remedy, member.follows) == ("", "start-node", "")
-    assert certificate.details[0].endswith("but a start needs its repair")
+    assert certificate.note.endswith("but a start needs its repair.")
 
 
 def test_wrong_name_in_a_certificate_explains_a_member_that_is_not_reached():
@@ -80,7 +80,7 @@ def test_certificate_explains_the_exit_that_its_file_has_caused():
     defect = Problem("does not match its key", is_about_key=True)
     first, *_ = problems(with_defect(defect, RunState.FAILED, "tls: private key does not match public key"))
     assert (first.check, first.certainty) == ("certificates", "confirmed")
-    assert first.details[0] == "the last error of n3: tls: private key does not match public key"
+    assert first.errors == ("n3: tls: private key does not match public key",)
 
 
 def test_polled_findings_list_the_start_before_a_certificate_that_expires_soon():

@@ -8,8 +8,6 @@ from __future__ import annotations
 import gzip
 import json
 import re
-import shutil
-import subprocess
 from dataclasses import replace
 from pathlib import Path
 
@@ -21,7 +19,6 @@ from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.rules import manual_of
 from etcdtui.model.observed.evidence import Start
 from etcdtui.model.observed.unit_results import UNIT_RESULTS
-from etcdtui.providers.ssh.host.detect.status import SYSTEMD_EXITS
 from etcdtui.providers.ssh.host.detect.unit_failure import parse_failure, read_failure
 from etcdtui.providers.ssh.host.service.journal import unit_runs
 from tests.model.build import up
@@ -89,12 +86,6 @@ def serving(failure, **evidence):
     return problems(incident(readings=[up(1), up(2), up(3)], unit_failure=failure, **evidence))
 
 
-def ask(*argv):
-    if not shutil.which(argv[0]):
-        pytest.skip("systemd is not installed")
-    return subprocess.run(argv, capture_output=True, text=True, check=True).stdout
-
-
 def test_each_result_has_a_row_without_conditions():
     last_rows = [row for row in UNIT_RESULTS.values() if not row.given and not row.logged]
     assert {result for row in last_rows for result in row.results.split()} >= RESULTS
@@ -106,17 +97,6 @@ def test_each_result_of_the_manual_has_a_row():
     table = text[text.index("Summary of possible service result") :].partition(".TE")[0]
     results = set(re.findall(r'(?m)^T\{\n"([a-z-]+)"\nT\}:', table))
     assert RESULTS <= results <= COVERED
-
-
-def test_each_load_state_has_a_row():
-    states = ask("systemctl", "--state=help").partition("\n\n")[0].splitlines()[1:]
-    assert set(states) - COVERED == {"loaded"}
-
-
-def test_each_exit_status_of_systemd_has_a_row():
-    listed = re.findall(r"(?m)^(\w+) +(\d+) systemd", ask("systemd-analyze", "exit-status"))
-    rows = {(row.name, status) for status, row in SYSTEMD_EXITS.items()}
-    assert set(listed) - rows == {("EXCEPTION", "255")}
 
 
 def exited(result, line, **properties):

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
+
 from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.findings.causes.incident import Incident, client_urls, peer_urls
 from etcdtui.model.findings.causes.links import listens
@@ -15,6 +17,7 @@ from etcdtui.model.findings.fates import (
     polled_outcomes,
     set_aside,
 )
+from etcdtui.model.findings.notes import note_of
 from etcdtui.model.health import Finding
 from etcdtui.model.text import name_list, sanitize
 
@@ -38,14 +41,15 @@ def fits(incident: Incident, row: EndpointRow, problem: Finding | Code) -> bool:
 
 
 def with_asides(incident: Incident, findings: tuple[Finding, ...]) -> tuple[Finding, ...]:
-    """Mark the problems that explain no failure, and say so in their first detail."""
+    """Mark the problems that explain no failure, and say so in their note."""
     failing = [row for row in incident.rows if incident.is_member(row) and not incident.serves(row)]
     known = (row for row in failing if row.reading.answered or row.name in polled_outcomes(incident.state))
     outcomes = {row.name: outcome(incident, row) for row in known}
-    remark = f"this does not explain the failure of {sanitize(name_list(outcomes), 200)}"
+    remark = f"This does not explain the failure of {sanitize(name_list(outcomes), 200)}"
 
     def with_remark(finding: Finding) -> Finding:
         obstacle = ", but a start needs its repair" if blocks_start(finding, outcomes) else ""
-        return finding.with_facts(remark + obstacle) if finding.is_aside else finding
+        note = f"{remark}{obstacle}. {note_of(finding)}".strip()
+        return replace(finding, note=note) if finding.is_aside else finding
 
     return tuple(map(with_remark, set_aside(findings, outcomes)))

@@ -206,9 +206,9 @@ def _with_errors(incident: Incident, finding: Finding, rows: Iterable[EndpointRo
     for first, *others in members.values():
         error = sanitize(incident.exit_error(first))
         if error not in finding.message:  # text of etcd
-            likewise = f" (likewise {names(others)})" if others else ""
-            lines.append(f"the last error of {names([first])}{likewise}: {error}")
-    return finding.with_facts(*lines)
+            likewise = f"; likewise {names(others)}" if others else ""
+            lines.append(f"{names([first])}: {error}{likewise}")
+    return replace(finding, errors=tuple(lines))
 
 
 def _merged(steps: Iterable[Step]) -> Iterator[Step]:
