@@ -20,6 +20,7 @@ from etcdtui.debug_log import logger, suppress, timed
 from etcdtui.errors import DeadlineExceeded, EtcdError, NoToken, NotPermitted, Unreachable
 from etcdtui.etcd.access import ClientTls, Credentials, Login, Target
 from etcdtui.etcd.errors import NOT_LOGGED_IN, explain, is_auth_not_enabled, is_from_learner, is_stale_token
+from etcdtui.etcd.own_errors import ABANDONED, record_error
 from etcdtui.etcd.rpc.disconnects import Disconnects
 from etcdtui.etcd.rpc.tls import Relay, is_unix, needs_relay, server_name
 from etcdtui.etcd.sockets import IoTasks
@@ -228,17 +229,27 @@ class GrpcConnection:
             try:
                 yield
                 call.outcome = "OK"
-            except (grpc.RpcError, GeneratorExit) as exc:
-                call.outcome = "closed" if isinstance(exc, GeneratorExit) else exc.code().name
+            except GeneratorExit:
+                call.outcome = "closed"
+                raise
+            except grpc.RpcError as exc:
+                call.outcome = exc.code().name
+                if call.outcome == "UNAVAILABLE" and "etcdserver: " in (exc.details() or ""):  # text of etcd
+                    record_error(self.target, path.rpartition("/")[2], "Unavailable")
                 raise
             finally:
-                self._count(path.rpartition("/")[2], call.outcome)
+                self.count(path.rpartition("/")[2], call.outcome)
 
-    def _count(self, method: str, outcome: str) -> None:
+    def count(self, method: str, outcome: str) -> None:
+        """Count a finished request. The outcome is the name of a `grpc.StatusCode`."""
+        code = outcome if outcome == "OK" else outcome.title().replace("_", "")
         # etcd may never have seen these requests, or has counted them with another code.
         if outcome not in ("", "closed", "UNAVAILABLE", "DEADLINE_EXCEEDED", "CANCELLED"):
             with self._count_lock:
-                self._answered[method, outcome if outcome == "OK" else outcome.title().replace("_", "")] += 1
+                self._answered[method, code] += 1
+            record_error(self.target, method, code)
+        elif outcome in ("closed", "DEADLINE_EXCEEDED", "CANCELLED"):
+            record_error(self.target, method, ABANDONED)
 
     def answered_calls(self) -> Counter[tuple[str, str]]:
         """See `MetricsResponse.own_calls`."""

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable, Iterator, Sequence
 from ssl import SSLSocket
 from typing import TYPE_CHECKING, Any, cast
@@ -240,7 +241,11 @@ class Endpoint:
     def http_request(self, path: str, body: bytes | None, timeout: float) -> tuple[int, str]:
         from etcdtui.etcd.rpc.metrics import request
 
-        return request(self.target, self._grpc.tasks, path, body, timeout)
+        status, text = request(self.target, self._grpc.tasks, path, body, timeout)
+        # The gateway passes the read on as a gRPC request, which etcd counts.
+        if path.endswith("/kv/range") and (code := re.search(r'"code": ?(3|7)\b', text)):  # text of etcd
+            self._grpc.count("Range", "INVALID_ARGUMENT" if code[1] == "3" else "PERMISSION_DENIED")
+        return status, text
 
     def certificate(self, timeout: float) -> bytes:
         if self.target.tls is None:

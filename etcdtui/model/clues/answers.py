@@ -3,23 +3,24 @@
 from __future__ import annotations
 
 import re
+from collections import Counter
 from collections.abc import Collection, Iterator
 from http import HTTPStatus
 
 from etcdtui.model.clues.clue import Clue, ClueKind
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.findings.codes import Code
-from etcdtui.model.monitoring.traffic import DATA_METHODS, STREAMS, Traffic
+from etcdtui.model.findings.grpc_causes import GAVE_UP
+from etcdtui.model.findings.requests import RECENT, Errors, errors_of
+from etcdtui.model.monitoring.traffic import Traffic
 from etcdtui.model.observed.evidence import Evidence
 from etcdtui.model.observed.network import Layer
 from etcdtui.model.text import duration, plural, si_bytes
 
 MAX_PERIOD = 3600.0
-MIN_ERRORS = 3
+MIN_ABANDONED = 3
+"""Healthy clients cancel a request now and then."""
 LARGE_RESPONSE = 1e6
-_METHODS = (
-    DATA_METHODS | STREAMS | {"Lock", "Campaign", "MemberAdd", "MemberPromote", "MemberRemove", "Defragment"}
-)
 _HTTP_CODES = {
     Code.HTTP_API_FAILS,
     Code.HTTP_API_HANGS,
@@ -68,8 +69,8 @@ def probe_clues(evidence: Evidence, codes: Collection[str]) -> Iterator[Clue]:
 
 def request_clues(state: ClusterState, codes: Collection[str]) -> Iterator[Clue]:
     """Show the errors and the large responses that are below the thresholds of the findings."""
-    errors: dict[str, int] = {}
-    seconds: dict[str, float] = {}
+    if _REQUEST_CODES.isdisjoint(codes):
+        yield from _error_clues(state)
     for row in state.rows:
         measures = state.measures.get(row.endpoint)
         traffic = measures.traffic if measures else ()
@@ -82,21 +83,60 @@ def request_clues(state: ClusterState, codes: Collection[str]) -> Iterator[Clue]
             )
             text = f"large responses, {size} on average for {calls}; many gRPC clients accept at most 4 MiB"
             yield Clue(ClueKind.REQUESTS, (row.name,), text)
-        for period in periods[-1:]:
-            for method in sorted(_METHODS & period.methods.keys()):
-                for code, count in period.errors(method).items():
-                    if count >= MIN_ERRORS:
-                        errors[f"{method} {code}"] = errors.get(f"{method} {code}", 0) + count
-                        seconds[row.name] = max(1.0, period.seconds)
-    if errors and _REQUEST_CODES.isdisjoint(codes):
-        counts = ", ".join(
-            f"{count:,} {kind}" for kind, count in sorted(errors.items(), key=lambda pair: -pair[1])
-        )
-        yield Clue(
-            ClueKind.REQUESTS,
-            tuple(seconds),
-            f"gRPC errors in the last {duration(max(seconds.values()))}: {counts}",
-        )
+
+
+def _error_clues(state: ClusterState) -> Iterator[Clue]:
+    """Sum up the errors of all members. The counters have no times, so the text names the period."""
+    shown = [
+        (row.name, errors, period)
+        for row in state.rows
+        for errors in errors_of(state, row)
+        if (period := _period_to_show(errors))
+    ]
+    if not shown:
+        return
+
+    def quiet(errors: Errors) -> float:
+        return errors.quiet.seconds if errors.quiet else 0.0
+
+    counts = Counter[tuple[str, str]]()
+    reasons: dict[tuple[str, str], set[str]] = {}
+    for _, errors, period in sorted(shown, key=lambda item: (quiet(item[1]) > 0, -item[1].count(item[2]))):
+        counts[errors.method, errors.code] += errors.count(period)
+        messages = (message for reason in errors.reasons for message in (reason.error, *reason.also))
+        reasons.setdefault((errors.method, errors.code), set()).update(messages)
+
+    kinds = []
+    for (method, code), count in counts.items():
+        error, *others = reasons[method, code] or {""}
+        is_known = error and not others and code != "Unknown"
+        kinds.append(f"{count:,} {method} {code}" + (f' ("{error}")' if is_known else ""))
+
+    longest = max(period.seconds for _, _, period in shown)
+    text = f"gRPC errors in the last {duration(max(1.0, longest))}"
+    if all(period is errors.periods[-1] for _, errors, period in shown):
+        text = f"gRPC errors since etcd started, {duration(max(1.0, longest))} ago"
+    if (silence := min(quiet(errors) for _, errors, _ in shown)) >= 1:
+        text += f" (none in the last {duration(silence)})"
+    members = tuple(dict.fromkeys(name for name, _, _ in shown))
+    is_old = longest > MAX_PERIOD and silence > 0
+    yield Clue(ClueKind.REQUESTS, members, f"{text}: {', '.join(kinds)}", is_minor=is_old)
+
+
+def _period_to_show(errors: Errors) -> Traffic | None:
+    """Return the shortest period that covers all recent errors. None if they are normal or over."""
+    period = None
+    for candidate in errors.periods:
+        # Every member that has run for long has seen elections and timeouts.
+        if candidate.seconds < MAX_PERIOD or not errors.passes:
+            period = candidate
+        if candidate.seconds >= RECENT:
+            break
+    excuses = [errors.excuse(candidate) for candidate in errors.periods if errors.count(candidate)]
+    if period is None or all(excuse and not excuse.is_shown for excuse in excuses):
+        return None
+    needed = MIN_ABANDONED if errors.passes and GAVE_UP in errors.reasons else 1
+    return period if errors.count(period) >= needed else None
 
 
 def _response_size(period: Traffic) -> float:

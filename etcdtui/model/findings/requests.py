@@ -7,7 +7,7 @@ The shortest period of all says whether the problem still goes on.
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.findings import grpc_causes
@@ -15,6 +15,7 @@ from etcdtui.model.findings.base import names, run, warning
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.rules import Trait, has_trait
 from etcdtui.model.health import Finding, Remedy, Step
+from etcdtui.model.monitoring.grpc_api import Outcome, codes_for, method_of
 from etcdtui.model.monitoring.measures import RATE_WINDOW, TREND_WINDOW, Measures
 from etcdtui.model.monitoring.traffic import DATA_METHODS, SERVER_FAILURES, Held, Traffic
 from etcdtui.model.releases.versions import parse_version
@@ -30,8 +31,14 @@ FAILED_SHARE = 0.05
 REFUSED_SHARE = 0.2
 MIN_MISTAKE_RATE = 0.5
 """Calls per second from which `_MISTAKES` are reported, however many other calls succeed."""
+SLOW_RETRY = 6.0
+"""Seconds in which a client that retries every 5 s is seen."""
+MIN_RETRY_RATE = 1 / 20
+"""Calls per second of such a client, if it takes three members in turn."""
 EXPECTED_IF_ONGOING = 5
 """A problem is over if this many errors were to be expected in a period that had none."""
+RECENT = TREND_WINDOW - 2 * RATE_WINDOW
+"""Errors are over after so many seconds without one. The longest period of a console is a little longer."""
 SLOW_LATENCY = 1.0
 MIN_QUEUE = 50
 LOGIN_RATE = 2.0
@@ -44,10 +51,8 @@ MIN_GROWING = 1000
 MIN_GROWTH = 10
 MANY_HELD = 20_000
 
-_JUDGED = DATA_METHODS | {"Watch", "LeaseKeepAlive", "RangeStream", *grpc_causes.LOCKS}
-_MISTAKES = ("InvalidArgument", "PermissionDenied")
-"""The codes that no healthy client causes again and again."""
-_LASTING = (*_MISTAKES, "Unauthenticated", "NotFound")
+_MISTAKES = codes_for(Outcome.MISTAKE)
+_LASTING = codes_for(Outcome.MISTAKE, Outcome.EXPIRED)
 """The codes of refusals that stay until an operator acts. Others pass with an election or a compaction."""
 _READ_CLIENT_LOG = "read etcd's exact error in the log of the application"
 _LEAKS = {
@@ -56,6 +61,44 @@ _LEAKS = {
     Held.LEASES: "reuse one lease, or revoke the leases that it no longer needs",
     Held.CONNECTIONS: "share one etcd client, or close the clients that it creates",
 }
+
+
+@dataclass(frozen=True)
+class Errors:
+    """The calls of one method that a member has answered with one code."""
+
+    method: str
+    code: str
+    periods: Sequence[Traffic]
+    """`Measures.traffic` without etcdtui's own calls."""
+    size: float = 0.0
+    """The most bytes that each of the calls can have had."""
+    facts: grpc_causes.Facts = field(default_factory=grpc_causes.Facts)
+
+    def count(self, period: Traffic) -> int:
+        return period.calls(self.method).codes.get(self.code, 0)
+
+    @property
+    def reasons(self) -> list[grpc_causes.Reason]:
+        return grpc_causes.possible_reasons(self.method, self.code, self.facts)
+
+    @property
+    def passes(self) -> bool:
+        """Whether only elections, load or an alarm cause such errors."""
+        return bool(self.reasons) and all(reason.passes for reason in self.reasons)
+
+    @property
+    def may_last(self) -> bool:
+        """Whether the errors may be those of a client that fails until an operator acts."""
+        return not self.passes and self.code not in method_of(self.method).harmless
+
+    @property
+    def quiet(self) -> Traffic | None:
+        """The longest period without such an error."""
+        return next((period for period in reversed(self.periods) if not self.count(period)), None)
+
+    def excuse(self, period: Traffic) -> grpc_causes.Excuse | None:
+        return grpc_causes.excuse_for(self.method, self.code, period, self.facts)
 
 
 @dataclass(frozen=True)
@@ -73,9 +116,8 @@ class _Member:
 
     def during(self, period: Traffic) -> str:
         length = duration(max(1.0, period.seconds))
-        return (
-            f"since its start {length} ago" if period is self.stats.traffic[-1] else f"in the last {length}"
-        )
+        is_total = period.seconds >= self.stats.traffic[-1].seconds
+        return f"since its start {length} ago" if is_total else f"in the last {length}"
 
     def setting(self, name: str, default: int) -> int:
         settings = self.state.facts.settings.get(self.row.name) if self.state.facts else None
@@ -98,6 +140,16 @@ class _Member:
             max_txn_ops=self.setting("max-txn-ops", grpc_causes.DEFAULT_TXN_OPS),
         )
 
+    def errors(self) -> Iterator[Errors]:
+        """Yield each method and code with which the member has answered other clients than etcdtui."""
+        periods = [period.of_others() for period in self.stats.traffic]
+        for total in periods[-1:]:
+            for method in sorted(total.methods):
+                for code in total.errors(method):
+                    errors = Errors(method, code, periods)
+                    size = min(period.received / n for period in periods if (n := errors.count(period)))
+                    yield replace(errors, size=size, facts=self.facts(size))
+
     def report(
         self, code: Code, subject: str, text: str, cause: str, manual: Step, *remedies: Remedy
     ) -> Finding:
@@ -115,10 +167,8 @@ def judge_requests(state: ClusterState, row: EndpointRow, stats: Measures) -> It
     if len(stats.traffic) < 2:
         return
     member = _Member(state, row, stats)
-    total = stats.traffic[-1]
-    for method in sorted(_JUDGED & total.methods.keys()):
-        for code in total.errors(method):
-            yield from _errors(member, method, code)
+    for errors in member.errors():
+        yield from _errors(member, errors)
     # The load may keep etcdtui from logging in. Commits then show that the member has a leader.
     has_leader = row.reading.answer.leader if row.reading.answer else stats.proposals
     if row.reading.is_slow or has_leader:
@@ -144,48 +194,73 @@ def merge_members(findings: Iterable[Finding]) -> Iterator[Finding]:
         yield replace(first, message=message, members=(*first.members, *more), details=details)
 
 
-def _errors(member: _Member, method: str, code: str) -> Iterator[Finding]:
-    needed = (
-        MIN_REFUSED_WRITES if code in _MISTAKES and method in ("Put", "Txn", "DeleteRange") else MIN_CALLS
-    )
+def errors_of(state: ClusterState, row: EndpointRow) -> list[Errors]:
+    stats = state.measures.get(row.endpoint)
+    return list(_Member(state, row, stats).errors()) if stats else []
 
-    def failed(period: Traffic) -> int:
-        return period.calls(method).codes.get(code, 0)
+
+def needs_longer_watch(state: ClusterState) -> bool:
+    """Return whether a member has refused several calls, and may soon show that this goes on."""
+
+    def is_undecided(member: _Member, errors: Errors) -> bool:
+        recent, total = errors.periods[0], errors.periods[-1]
+        seen = errors.count(recent)
+        is_suspect = errors.may_last and seen < 2 and errors.count(total) - seen >= MIN_RECENT_CALLS
+        is_early = (errors.quiet or recent).seconds < SLOW_RETRY * (seen + 1)
+        return is_suspect and is_early and not any(_errors(member, errors))
+
+    measured = ((row, state.measures.get(row.endpoint)) for row in state.rows)
+    members = [_Member(state, row, stats) for row, stats in measured if stats and len(stats.traffic) > 1]
+    return any(is_undecided(member, errors) for member in members for errors in member.errors())
+
+
+def _frequent(errors: Errors) -> Traffic | None:
+    """Return the shortest period with many errors, if they may go on."""
+    method, code, failed = errors.method, errors.code, errors.count
+    is_write = method in ("Put", "Txn", "DeleteRange")
+    needed = MIN_REFUSED_WRITES if code in _MISTAKES and is_write else MIN_CALLS
+    share = FAILED_SHARE if code in SERVER_FAILURES else REFUSED_SHARE
 
     def is_enough(period: Traffic) -> bool:
-        share = FAILED_SHARE if code in SERVER_FAILURES else REFUSED_SHARE
         is_steady = code in _MISTAKES and period.rate(failed(period)) >= MIN_MISTAKE_RATE
         is_frequent = is_steady or failed(period) >= share * period.calls(method).count
-        return failed(period) >= needed and is_frequent
+        return failed(period) >= needed and is_frequent and not errors.excuse(period)
 
-    period, recent = member.evidence(is_enough), member.recent
-    if period is None and code in _MISTAKES and recent.rate(failed(recent)) >= MIN_MISTAKE_RATE:
-        # On a member that has run for long, earlier successes outnumber a new problem.
-        period = member.evidence(
-            lambda period: failed(period) >= needed and failed(recent) >= MIN_RECENT_CALLS
-        )
-    if period is None or (code not in _LASTING and failed(recent) < MIN_RECENT_CALLS):
+    goes_on = code in _LASTING or failed(errors.periods[0]) >= MIN_RECENT_CALLS
+    return next(filter(is_enough, errors.periods), None) if goes_on else None
+
+
+def _repeated(errors: Errors) -> Traffic | None:
+    """Return the shortest period that shows a client being refused again, however many calls succeed."""
+    *periods, total = errors.periods
+    for period in periods if errors.may_last and errors.count(periods[0]) else ():
+        count = errors.count(period)
+        is_steady = count > 1 and period.rate(count) >= MIN_RETRY_RATE
+        if is_steady and errors.count(total) - count >= MIN_RECENT_CALLS and not errors.excuse(period):
+            return period
+    return None
+
+
+def _errors(member: _Member, errors: Errors) -> Iterator[Finding]:
+    method, code, quiet = errors.method, errors.code, errors.quiet
+    period = _frequent(errors) or _repeated(errors)
+    if period is None or code in method_of(method).harmless:
         return
-    count = failed(period)
+    count = errors.count(period)
     calls = period.calls(method).count
-    is_refusal = code not in SERVER_FAILURES and code != "Canceled"
-    text = f"{'refused' if is_refusal else 'failed'} {count:,} of {calls:,} {method} calls"
+    is_refusal = code not in codes_for(Outcome.FAILURE, Outcome.ABANDONED)
+    text = f"{'refused' if is_refusal else 'failed'} {count:,} of {calls:,} {sanitize(method, 30)} calls"
     text += f" {member.during(period)} ({sanitize(code, 30)})"
-    quiet = next((traffic for traffic in reversed(member.stats.traffic) if not failed(traffic)), None)
     if quiet is not None:
         expected = max(period.rate(count) * quiet.seconds, count / calls * quiet.calls(method).count)
-        if expected >= EXPECTED_IF_ONGOING or quiet.seconds >= TREND_WINDOW - 2 * RATE_WINDOW:
+        if expected >= EXPECTED_IF_ONGOING or quiet.seconds >= RECENT:
             return
         text += f", but none {member.during(quiet)}"
     kind = Code.REQUESTS_REFUSED if is_refusal else Code.REQUESTS_FAILING
-    size = min(traffic.received / failed(traffic) for traffic in member.stats.traffic if failed(traffic))
-    facts = member.facts(size)
-    reasons = grpc_causes.possible_reasons(method, code, facts)
-    if method in grpc_causes.LOCKS and grpc_causes.GAVE_UP in reasons:
-        # A standby that stops waiting is healthy. It deletes its key, while a refused call never had one.
-        reasons.remove(grpc_causes.GAVE_UP)
-        if not reasons or period.deleted >= count / 2:
-            return
+    facts, size, reasons = errors.facts, errors.size, errors.reasons
+    if method in ("Lock", "Campaign"):
+        # A standby that stops waiting has been excused.
+        reasons = [reason for reason in reasons if reason is not grpc_causes.GAVE_UP]
     finding = _with_reasons(member.report(kind, f"{method} {code}", text, "", ""), reasons, facts)
     if grpc_causes.TOO_LARGE in reasons and size < 2 * (facts.max_request_bytes + grpc_causes.GRPC_OVERHEAD):
         finding = _too_large(finding, facts, size)

@@ -6,23 +6,11 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from enum import StrEnum
 
-SERVER_FAILURES = frozenset(
-    ("Unknown", "FailedPrecondition", "ResourceExhausted", "Internal", "Unavailable", "DataLoss",
-     "DeadlineExceeded")
-)  # fmt: skip
-"""The gRPC codes that etcd's own alerts treat as failures."""
-STREAMS = frozenset({"Watch", "LeaseKeepAlive", "Snapshot", "Observe", "RangeStream"})
-DATA_METHODS = frozenset(
-    ("Range", "Put", "DeleteRange", "Txn", "Compact", "LeaseGrant", "LeaseRevoke", "LeaseTimeToLive",
-     "Authenticate")
-)  # fmt: skip
-"""The methods of applications that return at once. Monitoring tools, like etcdtui, mostly call others."""
-_LOGIN_CODES = ("Unauthenticated", "PermissionDenied", "InvalidArgument")
-_HARMLESS = {
-    ("Authenticate", "FailedPrecondition"),  # a client with a password, while authentication is off
-    ("Compact", "OutOfRange"),  # another client has compacted first
-    ("LeaseRevoke", "NotFound"),  # the lease has expired first
-}
+from etcdtui.model.monitoring.grpc_api import Outcome, Use, codes_for, is_error, methods_for
+
+SERVER_FAILURES = codes_for(Outcome.FAILURE)
+STREAMS = methods_for(Use.STREAM)
+DATA_METHODS = methods_for(Use.DATA)
 
 
 class Held(StrEnum):
@@ -54,7 +42,7 @@ class Calls:
     is_apply_time: bool = False
     """Whether `spent` leaves out the wait for raft, because etcd measures no more."""
     ours: Mapping[str, int] = field(default_factory=dict)
-    """The part of `codes` that this etcdtui process has sent."""
+    """The part of `codes` that etcdtui has sent: this process, or for errors any process of this user."""
 
     @property
     def count(self) -> int:
@@ -98,13 +86,7 @@ class Traffic:
 
     def errors(self, method: str) -> dict[str, int]:
         """Return a method's error codes with their counts, without the codes that healthy clients cause."""
-        return {
-            code: count
-            for code, count in self.calls(method).codes.items()
-            if code != "OK" and (method, code) not in _HARMLESS
-            # A stream ends with Canceled or Unavailable when its client leaves.
-            if method not in STREAMS or code in _LOGIN_CODES
-        }
+        return {code: count for code, count in self.calls(method).codes.items() if is_error(method, code)}
 
     def of_others(self) -> Traffic:
         """Subtract our own calls from the counts. Latencies and bytes still include them."""

@@ -108,6 +108,7 @@ class DiagnosisService:
 
         from etcdtui.model.findings.availability import with_slow_members
         from etcdtui.providers.moment import one_moment
+        from etcdtui.runtime.diagnosis.earlier_traffic import watch_refusals
         from etcdtui.runtime.diagnosis.watching import PATIENCE, read_while_watching, slow_members
 
         def examine(early: EarlyResults | None) -> HealthReport:
@@ -116,6 +117,7 @@ class DiagnosisService:
 
         timeout = self._session.settled().timeout
         early = read_while_watching(self._session, self._read_facts, watch_until)
+        watch_refusals(self._session)
         if not (slow := slow_members(self._session)):
             return examine(early)
 

@@ -10,6 +10,7 @@ from email.utils import parsedate_to_datetime
 
 from etcdtui.errors import EtcdtuiError
 from etcdtui.etcd.api import EtcdReader
+from etcdtui.etcd.own_errors import with_own_errors
 from etcdtui.model.monitoring.measures import Measures
 from etcdtui.model.monitoring.metrics import OWN_CALLS, STARTED, Scrape, keep, measure, parse
 
@@ -69,7 +70,8 @@ class MetricsReader:
         *periods, total = measures.traffic
         age = max(uptime or asked - (measures.started or asked), *(period.seconds for period in periods), 1.0)
         traffic = (*periods, replace(total, seconds=age))
-        self._measures[url] = replace(measures, clock=clock, uptime=uptime, traffic=traffic)
+        measures = replace(measures, clock=clock, uptime=uptime, traffic=traffic)
+        self._measures[url] = with_own_errors(measures, url, asked)
 
     def _with_own_calls(self, url: str, scrape: Scrape, counted: Counter[tuple[str, ...]]) -> Scrape:
         """Add our calls to this etcd process. Both the process and the connection can have been replaced."""

@@ -3,64 +3,33 @@
 import base64
 import json
 import re
-from collections import Counter
-from contextlib import closing
-from http.client import HTTPConnection
-from urllib.parse import urlsplit
 
 import pytest
 
-from etcdtui.model.findings.grpc_causes import Facts, possible_reasons
-from etcdtui.model.releases.versions import parse_version
+from etcdtui.model.monitoring.grpc_api import CODES, METHODS
+from tests.runtime.diagnosis.gateway import KEY, LOCK, VERSIONS, Client
 from tests.support.etcd import running
 from tests.support.timeouts import scaled_timeout
-from tests.support.tools import binaries, release
-from tests.support.waiting import wait_until
 
-KEY = {"key": "YQ=="}
 PUT = {"request_put": KEY}
-LOCK = {"name": "bA=="}
-_FAILED = re.compile(r'grpc_server_handled_total\{grpc_code="(?!OK)(\w+)",grpc_method="(\w+)".* (\d+)')
 
-
-class Client:
-    def __init__(self, url, version):
-        self.address = urlsplit(url).netloc
-        self.facts = Facts(parse_version(version), may_be_learner=False)
-
-    def request(self, method, path, body=None, headers=None):
-        with closing(HTTPConnection(self.address, timeout=scaled_timeout(20))) as connection:
-            connection.request(method, path, body, headers or {})
-            return connection.getresponse().read().decode()
-
-    def call(self, path, body, headers=None):
-        return json.loads(self.request("POST", f"/v3/{path}", json.dumps(body), headers))
-
-    def log_in(self, name):
-        return {"Authorization": self.call("auth/authenticate", {"name": name, "password": "x"})["token"]}
-
-    def failures(self):
-        lines = _FAILED.findall(self.request("GET", "/metrics"))
-        return Counter({(method, code): int(count) for code, method, count in lines})
-
-    def deletions(self):
-        return int(re.search(r"(?m)^etcd_mvcc_delete_total (\d+)", self.request("GET", "/metrics"))[1])
-
-    def assert_listed(self, error, path, body, headers=None):
-        before = self.failures()
-        message = self.call(path, body, headers)["message"]
-        # The gateway words a timeout in several ways.
-        assert error in message or "Grpc-Timeout" in (headers or ())
-        wait_until(lambda: self.failures() - before, "the call is counted")
-        ((method, code),) = self.failures() - before
-        assert error in [reason.error for reason in possible_reasons(method, code, self.facts)], code
+LEADER = {"leader": {"name": "bA==", "key": "YQ==", "rev": 99}}
+GUARDED = {
+    **dict.fromkeys(("kv/range", "kv/put", "kv/deleterange"), KEY),
+    **{path: {} for path in ("cluster/member/list", "lease/leases", "auth/disable", "auth/user/list")},
+    **{f"cluster/member/{name}": {"ID": 9} for name in ("remove", "promote")},
+    **{f"maintenance/{name}": {} for name in ("status", "alarm", "defragment", "hash", "snapshot")},
+    "lease/grant": {"TTL": 60},
+    "cluster/member/add": {"peerURLs": ["http://127.0.0.1:1"], "isLearner": True},
+    "auth/role/add": {"name": "other"},
+    "lock/unlock": KEY,
+    "election/resign": LEADER,
+}
+"""Requests of each kind of method. Some versions answer some of them for anybody."""
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    "version",
-    [pytest.param(item, marks=() if item == release() else pytest.mark.long) for item in binaries()],
-)
+@pytest.mark.parametrize("version", VERSIONS)
 def test_each_error_is_a_possible_reason_of_its_code(version, tmp_path):
     (tmp_path / "key").write_text("not a secret")
     flags = (
@@ -90,6 +59,16 @@ def test_each_error_is_a_possible_reason_of_its_code(version, tmp_path):
         check("context deadline exceeded", "lock/lock", LOCK | {"lease": 2}, timeout)
         assert client.deletions() == 1
 
+        check("member not found", "cluster/member/remove", {"ID": 9})
+        check("member URLs are invalid", "cluster/member/add", {"peerURLs": ["h"]})
+        check("Peer URLs already exists", "cluster/member/add", {"peerURLs": [cluster.procs[0].peer_url]})
+        check("bad leader transferee", "maintenance/transfer-leadership", {"targetID": 9})
+        check("election: not leader", "election/proclaim", LEADER)
+        check("root user does not", "auth/enable", {})
+        check("user name not found", "auth/user/get", {"name": "app"})
+        check("role name not found", "auth/role/get", {"role": "app"})
+        check("role name is empty", "auth/role/add", {})
+
         for name in ("root", "app"):
             client.call("auth/user/add", {"name": name, "password": "x"})
         client.call("auth/user/grant", {"user": "root", "role": "root"})
@@ -100,5 +79,29 @@ def test_each_error_is_a_possible_reason_of_its_code(version, tmp_path):
         token = client.log_in("app")
         check("permission denied", "kv/put", KEY, token)
         check("permission denied", "lock/lock", LOCK | {"lease": 2}, token)
+        for path, body in GUARDED.items():
+            for headers in ({}, token, {"Authorization": "x"}):
+                # Old versions count a refused Alarm as Unknown, like a poll that was canceled.
+                if path != "maintenance/alarm" or client.facts.version >= (3, 5, 2):
+                    client.assert_explained(path, body, headers)
+        check("invalid auth management", "auth/user/delete", {"name": "root"}, client.log_in("root"))
         client.call("auth/role/add", {"name": "another"}, client.log_in("root"))
         check("header is old" if version == "3.5.1" else "auth store is old", "kv/range", KEY, token)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("version", VERSIONS)
+def test_each_method_and_code_of_the_metrics_has_a_row(version, tmp_path):
+    with running(tmp_path, 1, version) as cluster:
+        client = Client(cluster.urls[0], version)
+        # etcd lists these methods only after their first call.
+        for path in ("lock", "unlock"):
+            client.call(f"lock/{path}", LOCK | KEY)
+        for path in ("campaign", "proclaim", "leader", "resign"):
+            client.call(f"election/{path}", {"name": "ZQ==", "lease": 9})
+        client.request("POST", "/v3/election/observe", json.dumps(LOCK), {"Grpc-Timeout": "1S"})
+        metrics = client.request("GET", "/metrics")
+
+    methods = set(re.findall(r'grpc_method="(\w+)"', metrics))
+    assert {"Range", "Unlock", "Observe"} <= methods <= METHODS.keys()
+    assert set(re.findall(r'grpc_code="(\w+)"', metrics)) == CODES.keys()

@@ -1,0 +1,123 @@
+"""Every label of etcd's counter ``grpc_server_handled_total``: the methods and the codes.
+
+Sources: ``/metrics`` of etcd 3.4.23, 3.5.36, 3.6.17 and 3.7.4, and ``server/etcdserver/api/v3rpc`` of 3.5 to
+3.7. The causes of a code are in `etcdtui.model.findings.grpc_causes`.
+"""
+
+from __future__ import annotations
+
+from enum import Enum, auto
+from typing import NamedTuple
+
+
+class Outcome(Enum):
+    SUCCESS = auto()
+    MISTAKE = auto()
+    """A refusal that no healthy client causes again and again."""
+    EXPIRED = auto()
+    """A refusal that stays until the client renews its token or lease."""
+    REFUSAL = auto()
+    ABANDONED = auto()
+    FAILURE = auto()
+    """etcd's own alerts treat the code as a failure."""
+
+
+CODES = {
+    "OK": Outcome.SUCCESS,
+    "InvalidArgument": Outcome.MISTAKE,
+    "PermissionDenied": Outcome.MISTAKE,
+    "Unauthenticated": Outcome.EXPIRED,
+    "NotFound": Outcome.EXPIRED,
+    "OutOfRange": Outcome.REFUSAL,
+    "Canceled": Outcome.ABANDONED,
+    "DeadlineExceeded": Outcome.FAILURE,
+    "FailedPrecondition": Outcome.FAILURE,
+    "ResourceExhausted": Outcome.FAILURE,
+    "Unavailable": Outcome.FAILURE,
+    "DataLoss": Outcome.FAILURE,
+    "Unknown": Outcome.FAILURE,
+    # No error of etcd has the remaining codes, so they have no remedy.
+    "Internal": Outcome.FAILURE,
+    "AlreadyExists": Outcome.REFUSAL,
+    "Aborted": Outcome.REFUSAL,
+    "Unimplemented": Outcome.REFUSAL,
+}
+
+
+class Use(Enum):
+    DATA = auto()
+    """Applications call it, and it returns at once."""
+    STREAM = auto()
+    LOCK = auto()
+    """It counts all of etcd's own errors as Unknown."""
+    MONITORING = auto()
+    """Any user may call it. etcdtui's polls do."""
+    MAINTENANCE = auto()
+    """It needs the role root. Before 3.6, a refused user is counted as Unknown."""
+    ADMINISTRATION = auto()
+    """It needs the role root."""
+    HEALTH = auto()
+    """gRPC's health service says nothing about the requests of applications, so its counters are not read."""
+
+
+class Method(NamedTuple):
+    use: Use
+    normal: tuple[str, ...] = ()
+    """The error codes that healthy clients cause. They are never shown."""
+    harmless: tuple[str, ...] = ()
+    """The error codes that healthy clients may cause again and again. They are evidence, but no finding."""
+
+
+_TIMED_OUT = ("Canceled", "DeadlineExceeded", "Unavailable", "Unknown")
+_CLIENT_LEFT = (*_TIMED_OUT, "Internal")
+_GAVE_UP = ("Canceled", "DeadlineExceeded")
+_POLLED = Method(Use.MONITORING, _TIMED_OUT, ("FailedPrecondition",))
+"""A poll ends with its process, or fails with its member. A learner refuses most polls."""
+_ACCOUNTS = Method(Use.ADMINISTRATION, harmless=("FailedPrecondition",))
+"""Provisioning tools look up, add and delete users and roles whether or not they exist."""
+
+METHODS = {
+    **dict.fromkeys(("Range", "Put", "DeleteRange", "Txn"), Method(Use.DATA)),
+    **dict.fromkeys(("LeaseGrant", "LeaseTimeToLive"), Method(Use.DATA)),
+    "Compact": Method(Use.DATA, ("OutOfRange",)),  # another client has compacted first
+    "LeaseRevoke": Method(Use.DATA, ("NotFound",)),  # the lease has expired first
+    "Authenticate": Method(Use.DATA, ("FailedPrecondition",)),  # a password, while authentication is off
+    **dict.fromkeys(("Watch", "LeaseKeepAlive", "Observe"), Method(Use.STREAM, _CLIENT_LEFT)),
+    "RangeStream": Method(Use.STREAM, (*_GAVE_UP, "Unavailable")),
+    "Snapshot": Method(Use.STREAM, (*_GAVE_UP, "Unavailable")),
+    **dict.fromkeys(("Lock", "Campaign"), Method(Use.LOCK, _GAVE_UP)),  # a standby stops waiting
+    **dict.fromkeys(("Unlock", "Proclaim", "Resign"), Method(Use.LOCK)),
+    "Leader": Method(Use.LOCK, ("Unknown",)),  # nobody is elected
+    **dict.fromkeys(("MemberList", "Alarm", "LeaseLeases"), _POLLED),
+    # Some versions answer these only for root, and their callers do without.
+    **dict.fromkeys(("Status", "AuthStatus"), _POLLED._replace(harmless=("PermissionDenied",))),
+    **dict.fromkeys(("Defragment", "Hash", "MoveLeader", "Downgrade"), Method(Use.MAINTENANCE)),
+    "HashKV": Method(Use.MAINTENANCE, harmless=("OutOfRange",)),  # a compaction came first
+    **dict.fromkeys(("MemberAdd", "MemberRemove", "MemberUpdate"), Method(Use.ADMINISTRATION)),
+    "MemberPromote": Method(
+        Use.ADMINISTRATION, ("FailedPrecondition",)
+    ),  # retried until the learner is ready
+    **dict.fromkeys(("AuthEnable", "AuthDisable"), Method(Use.ADMINISTRATION)),
+    **dict.fromkeys(("UserAdd", "UserGet", "UserList", "UserDelete", "UserChangePassword"), _ACCOUNTS),
+    **dict.fromkeys(("UserGrantRole", "UserRevokeRole", "RoleAdd", "RoleGet", "RoleList"), _ACCOUNTS),
+    **dict.fromkeys(("RoleDelete", "RoleGrantPermission", "RoleRevokePermission"), _ACCOUNTS),
+    **dict.fromkeys(("Check", "List"), Method(Use.HEALTH)),
+}
+_OF_A_LATER_VERSION = Method(Use.ADMINISTRATION)
+
+
+def method_of(name: str) -> Method:
+    return METHODS.get(name, _OF_A_LATER_VERSION)
+
+
+def methods_for(*uses: Use) -> frozenset[str]:
+    return frozenset(name for name, method in METHODS.items() if method.use in uses)
+
+
+def codes_for(*outcomes: Outcome) -> frozenset[str]:
+    return frozenset(code for code, outcome in CODES.items() if outcome in outcomes)
+
+
+def is_error(method: str, code: str) -> bool:
+    """Return False for a success, and for the codes that healthy clients cause."""
+    return code != "OK" and code not in method_of(method).normal
