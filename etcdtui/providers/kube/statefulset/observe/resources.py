@@ -14,6 +14,7 @@ from etcdtui.model.settings.arguments import of_argv
 from etcdtui.model.settings.environment import of_environment
 from etcdtui.model.settings.scripts import changed_script, of_script
 from etcdtui.model.settings.setting import Setting, variable_of
+from etcdtui.providers.kube.statefulset.observe.commands import has_etcd_command, passes_etcd_command
 
 Json = Mapping[str, Any]
 POD = "{pod}"
@@ -116,7 +117,21 @@ def mentions_etcd(container: Json) -> bool:
 
 
 def starts_etcd(container: Json) -> bool:
-    """Return whether a container's command is etcd or an inline script that starts etcd."""
+    """Return whether a container's command starts etcd. An application's ``--registry etcd`` does not."""
+    argv = tuple(command_of(container))
+    # Without a command, a first argument `etcd` can be a subcommand of the image's entrypoint.
+    is_subcommand = argv[:1] == ("etcd",) and not without_join_command(container).get("command")
+    if is_subcommand and "etcd" not in _image_name(container):
+        is_found = passes_etcd_command(argv)
+    else:
+        is_found = has_etcd_command(argv)
+
+    # A script can hide the command, for example in a variable. Only a server listens for clients.
+    return is_found or (names_etcd(container) and bool(options(container, "listen-client-urls")))
+
+
+def names_etcd(container: Json) -> bool:
+    """Return whether the command has the word etcd. That is enough for a container known to run a member."""
     script = " ".join(command_of(container)[1:])
     return command_name_of(container) == "etcd" or bool(re.search(r"(^|[\s/;&])etcd(\s|$)", script))
 

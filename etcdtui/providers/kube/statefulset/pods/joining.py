@@ -31,9 +31,9 @@ from etcdtui.providers.kube.statefulset.observe.resources import (
     environment,
     etcd_container,
     expand_variables,
+    names_etcd,
     options,
     resolve_container,
-    starts_etcd,
     without_join_command,
 )
 from etcdtui.providers.kube.statefulset.observe.spec import EtcdSet, host_of, read_set
@@ -85,7 +85,7 @@ def change_settings(data: Json, files: Files, settings: Mapping[str, str]) -> Te
     text = " ".join(command_of(container))
     in_command = any(script_values(text, flag) for flag in settings)
     has_file = "--config-file" in text or environment(container).get("ETCD_CONFIG_FILE")
-    if in_command or ((command_name_of(container) == "" or starts_etcd(container)) and not has_file):
+    if in_command or ((command_name_of(container) == "" or names_etcd(container)) and not has_file):
         return TemplateEdit(_update_container(container, settings))
     matching = {
         config_map: {key: text for key, text in entries.items() if script_values(text, CLUSTER)}
@@ -166,7 +166,7 @@ def _set_flag(words: list[str], name: str, value: str) -> bool:
 
 def has_image_scripts(etcd: EtcdSet) -> bool:
     """Return whether Bitnami's scripts start etcd. A template can also use that image without them."""
-    return etcd.joins_itself and not starts_etcd(etcd.template)
+    return etcd.joins_itself and not names_etcd(etcd.template)
 
 
 def bypasses_scripts(etcd: EtcdSet) -> bool:
