@@ -16,7 +16,7 @@ from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.service.manager import Manager
 from etcdtui.providers.ssh.host.service.systemd import Systemd
 
-_WITH_FILE = Script(script_file(__name__, "unit_log_file.sh"), needs="awk date tail")
+_WITH_FILE = Script(script_file(__name__, "unit_log_file.sh"), needs="awk date tail", optional="journalctl")
 _JOURNAL_BEGINS = "-- journal --"
 _FILE_MODES = ("append", "file", "truncate")
 _STREAMS = ("/dev/null", "/dev/stdout", "/dev/stderr")
@@ -69,7 +69,8 @@ class UnitWithLogFile(Systemd):
         return _find_file(self.host) or super().log_file()
 
     def _with_file(self, lines: int, journal: list[str]) -> list[str]:
-        return script(_WITH_FILE, _find_file(self.host), str(lines), _JOURNAL_BEGINS, *journal)
+        unit = self.host.etcd.unit
+        return script(_WITH_FILE, _find_file(self.host), str(lines), _JOURNAL_BEGINS, unit, *journal)
 
     def log_tail(self, lines: int, *, follow: bool = False) -> list[str]:
         if follow:

@@ -2,6 +2,7 @@
 
 import os
 import subprocess
+import sys
 from unittest import mock
 
 import pytest
@@ -18,6 +19,17 @@ FILES = {
 JOURNALCTL = """#!/bin/sh
 case $* in *PACKAGE=*) exit ;; *"--since @1000"*) ;; *) echo "older entry" ;; esac
 echo "panic: later entry"
+"""
+LIMITING_JOURNALCTL = """#!{python} -S
+# The journal has one entry for each second. Before version 254, -n counts from --since on.
+import sys
+if "--help" in sys.argv or "PACKAGE=etcdmain" in sys.argv:
+    sys.exit()
+options = dict(zip(sys.argv, sys.argv[1:]))
+times = [time for time in range(990, {end}) if time >= float(options.get("--since", "@0")[1:])]
+limit = int(options.get("-n", len(times)))
+for time in times[:limit] if "--since" in options and {version} < 254 else times[-limit:]:
+    print(time)
 """
 
 
@@ -74,3 +86,30 @@ def test_file_is_followed_by_the_later_entries_of_the_journal(tmp_path):
     file.write_text("first\nsecond\nthird")
     os.utime(file, (1000, 1000))
     assert read() == ["second", "third", "panic: later entry"]
+
+
+def read_with_entries(tmp_path, command, count, version=252):
+    """Return the lines of a log whose file was written at the time 1000, with `count` later entries."""
+    journalctl = LIMITING_JOURNALCTL.format(python=sys.executable, end=1000 + count, version=version)
+    (tmp_path / "journalctl").write_text(journalctl)
+    (tmp_path / "journalctl").chmod(0o755)
+    file = tmp_path / "etcd.log"
+    file.write_text("in the file\n")
+    os.utime(file, (1000, 1000))
+
+    unit = manager({"log-outputs": str(file)})
+    env = {"PATH": f"{tmp_path}:{os.environ['PATH']}"}
+    output = subprocess.check_output(getattr(unit, command)(3), env=env, text=True)
+    return list(unit.plain_lines(output.splitlines()))
+
+
+@pytest.mark.parametrize("version", [252, 254])
+@pytest.mark.parametrize("command", ["log_tail", "log_history", "log_search"])
+def test_long_restart_loop_shows_the_latest_entries(tmp_path, command, version):
+    assert read_with_entries(tmp_path, command, 50, version) == ["in the file", "1047", "1048", "1049"]
+
+
+@pytest.mark.parametrize("count", [0, 2, 3])
+def test_entries_from_before_the_last_write_are_left_out(tmp_path, count):
+    later = [str(1000 + number) for number in range(count)]
+    assert read_with_entries(tmp_path, "log_tail", count) == ["in the file", *later]
