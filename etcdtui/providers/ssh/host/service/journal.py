@@ -21,7 +21,8 @@ _READ_TIMED = Script(
 # systemd before version 234 prints only whole seconds with a year.
 format=short-iso
 if journalctl --help 2>/dev/null | grep -q short-iso-precise; then format=short-iso-precise; fi
-exec journalctl --no-pager -q -u "$1" -n "$2" -o "$format"
+unit=$1 lines=$2; shift 2
+exec journalctl --no-pager -q -u "$unit" -n "$lines" -o "$format" "$@"
 """,
     needs="grep",
     optional="journalctl",

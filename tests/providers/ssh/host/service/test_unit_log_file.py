@@ -110,6 +110,7 @@ def test_long_restart_loop_shows_the_latest_entries(tmp_path, command, version):
 
 
 @pytest.mark.parametrize("count", [0, 2, 3])
-def test_entries_from_before_the_last_write_are_left_out(tmp_path, count):
+@pytest.mark.parametrize("command", ["log_tail", "log_search"])
+def test_entries_from_before_the_last_write_are_left_out(tmp_path, command, count):
     later = [str(1000 + number) for number in range(count)]
-    assert read_with_entries(tmp_path, "log_tail", count) == ["in the file", *later]
+    assert read_with_entries(tmp_path, command, count) == ["in the file", *later]
