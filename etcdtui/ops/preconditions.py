@@ -77,6 +77,7 @@ from etcdtui.ops.arguments.nodes import (
     StopNode,
 )
 from etcdtui.ops.arguments.recovery import (
+    AbandonVolume,
     ArchiveData,
     EndOperation,
     NoQuorum,
@@ -108,6 +109,7 @@ from etcdtui.ops.shared.checks.risks import check_only_control_plane, check_risk
 from etcdtui.ops.shared.checks.run_state import check_node_not_back, check_node_running, check_node_stopped
 from etcdtui.ops.shared.checks.tools import check_tools
 from etcdtui.ops.shared.cleanup.deletion import check_deletions
+from etcdtui.ops.shared.cleanup.reclaim import show_reclaim_policies
 from etcdtui.ops.shared.containers import check_same_member
 from etcdtui.ops.shared.copies.retirement import check_writes_kept
 from etcdtui.ops.shared.distributions.review import check_has_member, check_no_corrupt_alarm
@@ -187,6 +189,13 @@ PRECONDITIONS = (
     Precondition("same-snapshot", (StageRestore, RestoreNode), check_snapshot_unchanged, Repeat.NEVER),
     Precondition(
         "rebuilt-nodes", (ArchiveData, RestoreNode), check_rebuilt_nodes, Repeat.NEVER, is_slow=_always
+    ),
+    Precondition(
+        "reclaim-policy",
+        (RemoveLeftovers, AbandonVolume, *DELETE_VOLUMES),
+        show_reclaim_policies,
+        Repeat.NEVER,
+        leads=True,
     ),
     Precondition(
         WritesKept.check,

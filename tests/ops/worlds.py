@@ -74,7 +74,8 @@ _NOTHING_TO_REPORT = {
     "template_problem",
     False: "deletes_volumes",
     (): "creation_problems end_plan in_place_notes known_records managers missing_objects "
-    "missing_tools planned_nodes revert_warnings tasks_after_move tasks_after_removal tasks_to_keep",
+    "missing_tools planned_nodes reclaim_notes revert_warnings tasks_after_move tasks_after_removal "
+    "tasks_to_keep",
 }
 """The methods that most plans call, by their result on a cluster without anything special."""
 

@@ -11,7 +11,7 @@ from msgspec import UNSET
 from etcdtui.errors import GuardRefused, NotOffered, UsageError
 from etcdtui.model.bootstrap.plan import exposure
 from etcdtui.model.cluster import ClusterState, Member, Node, RunState
-from etcdtui.model.notes import StepResult, Topic, effect, suggestion, warning
+from etcdtui.model.notes import NoteKind, StepResult, Topic, effect, suggestion, warning
 from etcdtui.model.state.quorum import is_unknown, quorum_status
 from etcdtui.model.text import name_list, plural, sanitize
 from etcdtui.ops.actions.access import auth
@@ -242,18 +242,20 @@ def plan_destroy(request: Request) -> Plan:
     if data not in (KEEP, DELETE):
         raise UsageError(f"data: expected {KEEP} or {DELETE}, got {sanitize(data, 40)!r}")
     no_other_cluster = NoOtherCluster(provider.peer_urls(), provider.additional_peer_urls())
-    steps = tuple(
-        _removal_step(step, no_other_cluster, NameTyped())
-        for step in provider.teardown_steps(delete=data == DELETE)
-    )
+    teardown = provider.teardown_steps(delete=data == DELETE)
+    steps = tuple(_removal_step(step, no_other_cluster, NameTyped()) for step in teardown)
     _refuse_other_clusters(no_other_cluster, request.state)
     name = sanitize(request.state.name)
     fate = "delete" if data == DELETE else "archive"
+    data_notes = [note for step in teardown for note in step.data_notes]
+    stored = "PVCs" if data_notes else "data"
     later = provider.additional_nodes()
     count = plural(len(provider.member_names()) + len(later), "member")
     too = f"members added later are removed too, their nodes decommissioned: {sanitize(', '.join(later))}"
     effects = (
-        effect(f"remove cluster {name} ({count}) and {fate} its data", topic=Topic.LOSS),
+        *(note for note in data_notes if note.kind is NoteKind.WARNING),
+        effect(f"remove cluster {name} ({count}) and {fate} its {stored}", topic=Topic.LOSS),
+        *(note for note in data_notes if note.kind is not NoteKind.WARNING),
         *((too,) if later else ()),
         *_unknown_nodes(request.state),
         effect("not possible: save a snapshot first if you may need the data", topic=Topic.UNDO),

@@ -136,6 +136,9 @@ class Replicas(Protocol):
     def deletes_volumes(self, node: str) -> bool:
         """Return whether the orchestrator itself deletes a node's volumes when the node is removed."""
 
+    def reclaim_notes(self, node: str) -> tuple[Note, ...]:
+        """State whether the files on a node's volumes are erased or retained when they are deleted."""
+
     def has_old_data(self, node: str) -> bool:
         """Return whether a previous node of this name has left data."""
 

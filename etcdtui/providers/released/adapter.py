@@ -47,7 +47,7 @@ _OPTIONAL: dict[str, object] = {
     **dict.fromkeys(("stage_beside", "unstage_beside"), ""),
     "known_records": (),
     **dict.fromkeys(("save_records", "save_note")),
-    "in_place_notes": (),
+    **dict.fromkeys(("in_place_notes", "reclaim_notes"), ()),
     **dict.fromkeys(("missing_tools", "planned_nodes", "tasks_after_removal", "tasks_after_move"), ()),
     **dict.fromkeys(("end_plan", "revert_warnings", "tasks_to_keep", "former_nodes"), ()),
     **dict.fromkeys(("shared_api_endpoint", "tarball_checksum"), ""),

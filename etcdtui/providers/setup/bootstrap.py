@@ -9,6 +9,7 @@ from typing import Any, Protocol
 from etcdtui.config.remote import KubeProfile, SshProfile
 from etcdtui.errors import ProviderError
 from etcdtui.model.bootstrap.plan import GENERATED_SETTINGS
+from etcdtui.model.notes import Note
 from etcdtui.model.settings.config_file import load_or_empty
 from etcdtui.model.settings.etcd_config import Settings
 from etcdtui.model.text import sanitize
@@ -35,6 +36,8 @@ class BootstrapStep:
     """The step that removes only the files this step created, or None if it creates nothing."""
     final: bool = False
     """Whether this step completes the bootstrap. Afterwards the cluster can be torn down but not undone."""
+    data_notes: tuple[Note, ...] = ()
+    """What happens to the data, if the step leaves that to Kubernetes."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -119,7 +119,7 @@ def _removal_step(node: str, leftovers: Sequence[Leftover]) -> Step:
 def _notes(selected: Sequence[Leftover], skipped: Sequence[Leftover], found: Survey) -> Iterator[Note]:
     volumes = {leftover.node: leftover.path for leftover in selected if leftover.kind is VOLUME}
     if volumes:
-        yield warning(f"deletes {name_list(volumes.values())} with all files, also those that are not etcd's")
+        yield warning(f"deletes {name_list(volumes.values())}, which may also hold files that are not etcd's")
     if fenced := [item.node for item in selected if item.kind is FENCE and item.node not in volumes]:
         yield warning(f"{name_list(fenced)} can then start without data, and may form an empty cluster")
     if skipped:

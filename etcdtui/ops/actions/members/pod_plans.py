@@ -240,7 +240,7 @@ def _shrink(
             (completions if overlaps else steps).append(discard)
 
     steps += [*completions, *budget.sized_for(size), *(_resized_steps(provider, size) if going else ())]
-    deleted = warning("the PVCs of removed nodes and their data will be deleted")
+    deleted = warning("the PVCs of removed nodes will be deleted")
     notes: Notes = (
         "nodes are removed in reverse ordinal order, each after its member is gone from the member list",
         *([deleted] if ScaleOptions.of(request).delete_data else numbered.pods.removal_notes()),
@@ -440,7 +440,7 @@ def _rejoin_steps(request: Request, new_node: NewNode) -> list[Step]:
     uids = replicas.volume_uids(node)
     empty = Step.of(
         ReplaceVolume(node, uids, urls, registers_itself),
-        f"replace the volume of {sanitize(node)} and delete its data",
+        f"replace the volume of {sanitize(node)} with an empty one",
         replicas.plan_replace_volume(node, uids),
         guards=(HoldsNoVote(**who.ref),),
         verify=NodeRunState(node, states=("running", "starting")),

@@ -64,10 +64,10 @@ def require_removable(provider: Provider, node: str) -> None:
 
 
 def discard_step(provider: Provider, node: str, peer_urls: tuple[str, ...], label: str) -> Step:
-    """Return the step that deletes the data of a removed pod. `label` names the pod in the title."""
+    """Return the step that deletes the PVCs of a removed pod. `label` names the pod in the title."""
     call = orchestrated(provider).replicas.plan_discard(node)
     guards = (NoMember(node, peer_urls),)
-    return Step.of(DiscardData(node), f"delete the data of {label}", call, guards=guards)
+    return Step.of(DiscardData(node), f"delete the PVCs of {label}", call, guards=guards)
 
 
 def discard_old_steps(provider: Provider, new_node: NewNode) -> list[Step]:

@@ -339,7 +339,7 @@ def _replace_with_volume(request: Request, row: EndpointRow, new_node: NewNode) 
     remaining = _remaining_voters(state, row, member) if member else len(state.voters)
     consequences = (
         _replacement_sentence(state, row, member) if member else members_steps.size_note(remaining + 1),
-        f"the PVC of {sanitize(new_node.name)} and its data will be deleted; the new member copies "
+        f"the PVC of {sanitize(new_node.name)} will be deleted; the new member copies "
         "everything from the leader",
         *(
             [f"pod {sanitize(new_node.name)} is then force-deleted, and moves to another machine"]

@@ -23,6 +23,7 @@ from etcdtui.providers.certs.store import PkiStore
 from etcdtui.providers.kube.bootstrap import preflight
 from etcdtui.providers.kube.bootstrap.manifests import Manifests, tls_secrets
 from etcdtui.providers.kube.connection.api import Api, ApiError, ApiRequest, Json, lines_of
+from etcdtui.providers.kube.statefulset.observe.reclaim import reclaim_notes
 from etcdtui.providers.kube.statefulset.observe.resources import MANAGED_BY, MANAGER, container_of
 from etcdtui.providers.kube.statefulset.provider_base import OBJECT_POLL_INTERVAL
 from etcdtui.providers.operation import Operation
@@ -35,10 +36,14 @@ PVC_RELEASE_TIMEOUT = 30.0
 
 def pvcs_of(api: Api, manifests: Manifests) -> list[Json]:
     """Return the metadata of all PVCs that are named after a pod of the StatefulSet, with any ordinal."""
+    return [claim["metadata"] for claim in _claims_of(api, manifests).values()]
+
+
+def _claims_of(api: Api, manifests: Manifests) -> dict[str, Json]:
     path = f"/api/v1/namespaces/{manifests.namespace}/persistentvolumeclaims"
     prefix = f"data-{manifests.name}-"
-    claims = [claim["metadata"] for claim in api.get(path)["items"]]
-    return [m for m in claims if m["name"].startswith(prefix) and m["name"].removeprefix(prefix).isdecimal()]
+    claims = {claim["metadata"]["name"]: claim for claim in api.get(path)["items"]}
+    return {name: claim for name, claim in claims.items() if re.fullmatch(rf"{re.escape(prefix)}\d+", name)}
 
 
 def release_pvcs(api: Api, manifests: Manifests, stateful_set: Json) -> None:
@@ -198,7 +203,7 @@ class Installation:
         if not left:
             return "no PVC is left"
         command = self.api.access.kubectl.line("delete", "pvc", *left, namespace=made.namespace)
-        return f"PVCs kept; they block a new bootstrap. To delete them with their data: {command}"
+        return f"PVCs kept; they block a new bootstrap. To delete them: {command}"
 
     # -- teardown ------------------------------------------------------------------------------
 
@@ -432,7 +437,7 @@ _TITLES = {
     "undo start": "delete the StatefulSet and wait for its pods to terminate",
     "stop": "delete the StatefulSet and wait for its pods to terminate",
     "files away": "delete the objects that the bootstrap created",
-    "data delete": "delete the PVCs and their data",
+    "data delete": "delete the PVCs",
 }
 """By the step name that stored plans use."""
 _UID_SEPARATOR = " of "
@@ -455,13 +460,15 @@ def teardown_steps(installation: Installation, *, delete: bool) -> Iterator[Boot
     if delete and made.plan.storage:
         # Without a StatefulSet, only the label shows which PVCs it has created.
         since = stateful_set.get("creationTimestamp", "")
-        uids = ",".join(
-            f"{pvc['name']}={pvc['uid']}"
-            for pvc in pvcs_of(api, made)
-            if (pvc.get("labels") or {}).get(MANAGED_BY) == MANAGER
-            or (since and pvc["creationTimestamp"] >= since)
-        )
-        yield _step(installation, f"data delete{_UID_SEPARATOR}{uids}")
+        ours = {
+            name: claim
+            for name, claim in _claims_of(api, made).items()
+            if (claim["metadata"].get("labels") or {}).get(MANAGED_BY) == MANAGER
+            or (since and claim["metadata"]["creationTimestamp"] >= since)
+        }
+        uids = ",".join(f"{name}={claim['metadata']['uid']}" for name, claim in ours.items())
+        step = _step(installation, f"data delete{_UID_SEPARATOR}{uids}")
+        yield replace(step, data_notes=reclaim_notes(api, ours.values()))
 
 
 def _step(installation: Installation, step: str) -> BootstrapStep:

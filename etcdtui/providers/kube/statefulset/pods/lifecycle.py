@@ -637,9 +637,7 @@ class Lifecycle:
     @on_all_sets(concat_unique)
     def removal_notes(self) -> tuple[Note, ...]:
         if self._client.state().etcd.deletes_pvcs:
-            return (
-                warning("Kubernetes deletes their PVCs with all data (persistentVolumeClaimRetentionPolicy)"),
-            )
+            return (warning("Kubernetes deletes their PVCs (persistentVolumeClaimRetentionPolicy)"),)
         return (effect("their PVCs are kept, and deleted when nodes with these names are added again"),)
 
     def refresh_mounts(self, node: str) -> None:

@@ -13,7 +13,7 @@ from typing import Any
 from etcdtui.debug_log import suppress
 from etcdtui.errors import NodeError, NotOffered, ProviderError
 from etcdtui.model.findings.statefulset import DATA_LOST_MESSAGES
-from etcdtui.model.notes import StepResult
+from etcdtui.model.notes import Note, StepResult, unchecked
 from etcdtui.model.settings.config_file import load, settings_of
 from etcdtui.model.settings.etcd_config import as_yaml
 from etcdtui.model.state.membership import initial_cluster_flag
@@ -26,6 +26,7 @@ from etcdtui.providers.kube.connection.api import ApiRequest, api_errors, lines_
 from etcdtui.providers.kube.siblings import concat_unique, on_all_sets
 from etcdtui.providers.kube.statefulset.bitnami.join_command import bypass_blocked_reason
 from etcdtui.providers.kube.statefulset.data.helper_owners import release_pvcs
+from etcdtui.providers.kube.statefulset.observe.reclaim import reclaim_notes
 from etcdtui.providers.kube.statefulset.observe.resources import POD, options
 from etcdtui.providers.kube.statefulset.observe.spec import EtcdSet, host_of
 from etcdtui.providers.kube.statefulset.observe.state import MEMBERS, StatefulSetState
@@ -397,6 +398,13 @@ class Scaling:
     def deletes_volumes(self, node: str) -> bool:
         del node
         return self._client.state().etcd.deletes_pvcs
+
+    def reclaim_notes(self, node: str) -> tuple[Note, ...]:
+        state = self._client.state()
+        if isinstance(state.pvcs, Unknown):
+            return (unchecked(f"the reclaim policy of the volumes of {node}", state.pvcs.reason),)
+        claims = [state.pvcs[name] for name in state.existing_pvcs(node)]
+        return reclaim_notes(self._client.reader().api, claims)
 
     def has_old_data(self, node: str) -> bool:
         state = self._client.state()
