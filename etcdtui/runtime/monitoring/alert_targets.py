@@ -20,7 +20,7 @@ from etcdtui.model.findings.resolution import Sighting
 from etcdtui.model.text import sanitize
 from etcdtui.runtime.monitoring.apprise_target import AppriseTarget
 from etcdtui.runtime.monitoring.http_login import request_for
-from etcdtui.runtime.monitoring.payload import Answer, Payload, disarmed, timestamp
+from etcdtui.runtime.monitoring.payload import Answer, Payload, for_chat, timestamp
 
 _COMMAND_TIMEOUT = 60.0
 _WEBHOOK_TIMEOUT = 10.0
@@ -35,12 +35,13 @@ class Target(NamedTuple):
     """Its place below ``on_finding``, such as ``url`` or ``apprise[0]``."""
     transport: Callable[[Payload], Answer]
     needs_repeats: bool = False
+    may_be_chat: bool = False
 
     def send(self, payload: Payload) -> Answer:
         """Make one attempt."""
         with timed(logger("alerts"), self.name) as call:
             try:
-                answer = self.transport({name: disarmed(value) for name, value in payload.items()})
+                answer = self.transport(for_chat(payload) if self.may_be_chat else payload)
             except Exception as error:  # noqa: BLE001  # a fault in a library must not end the deliveries
                 answer = Answer(is_ok=False, text=f"internal error: {type(error).__name__}")
             call.outcome = "" if answer.is_ok else "failed"
@@ -52,18 +53,21 @@ def targets_of(settings: OnFinding, lifetime: float = _LIFETIME) -> list[Target]
     if settings.command:
         targets.append(Target("command", partial(_run_command, settings.command)))
     if settings.url:
-        targets.append(Target("url", partial(_post, settings.url)))
+        targets.append(Target("url", partial(_post, settings.url), may_be_chat=True))
 
     for index, url in enumerate(settings.alertmanager):
         transport = partial(_post_to_alertmanager, url, lifetime)
         targets.append(Target(f"alertmanager[{index}]", transport, needs_repeats=True))
     for index, url in enumerate(settings.apprise):
-        targets.append(Target(f"apprise[{index}]", AppriseTarget(url).send))
+        targets.append(Target(f"apprise[{index}]", AppriseTarget(url).send, may_be_chat=True))
     return targets
 
 
 def _run_command(command: Sequence[str], payload: Payload) -> Answer:
-    """The payload is untrusted, so it goes to stdin and the environment, never into an argument."""
+    """The payload is untrusted, so it goes to stdin and the environment, never into an argument.
+
+    The variables are exact. stdin has the webhook's JSON, which a command may pass on to a chat.
+    """
     environment = os.environ | {f"ETCDTUI_{name.upper()}": value for name, value in payload.items()}
     try:
         process = subprocess.Popen(
@@ -73,7 +77,7 @@ def _run_command(command: Sequence[str], payload: Payload) -> Answer:
     except (OSError, ValueError) as error:
         return Answer(is_ok=False, text=f"cannot run {command[0]}: {getattr(error, 'strerror', error)}")
     deadline = time.monotonic() + _COMMAND_TIMEOUT
-    request: bytes | None = json.dumps(payload).encode()
+    request: bytes | None = json.dumps(for_chat(payload)).encode()
     with process:
         while True:
             try:
@@ -132,7 +136,7 @@ def _post_to_alertmanager(url: str, lifetime: float, payload: Payload) -> Answer
             "finding": payload["finding"],
             "severity": payload["severity"],
         },
-        "annotations": {"summary": f"{payload['cluster']}: {payload['message']}"},
+        "annotations": {"summary": f"{payload['cluster']}: {for_chat(payload)['message']}"},
         "startsAt": payload["time"],
         "endsAt": ends_at,
     }

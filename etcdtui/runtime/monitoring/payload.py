@@ -50,6 +50,13 @@ def timestamp(wall_time: float) -> str:
     return time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime(wall_time))
 
 
+def for_chat(payload: Payload) -> Payload:
+    """Disarm the untrusted text that a chat displays. The other fields are compared, so they stay exact."""
+    cluster = payload["cluster"]
+    text = cluster + disarmed(payload["text"].removeprefix(cluster))
+    return payload | {"text": text, "message": disarmed(payload["message"])}
+
+
 def disarmed(text: str) -> str:
     """Keep a member's name from notifying a user in a chat, or from hiding the target of a link."""
     for markup, replacement in _CHAT_MARKUP:

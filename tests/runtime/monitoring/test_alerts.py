@@ -24,7 +24,7 @@ from etcdtui.runtime.fleet import Fleet
 from etcdtui.runtime.monitoring import alert_targets, outbox
 from etcdtui.runtime.monitoring.alerts import Alerts, failed_deliveries
 from etcdtui.runtime.monitoring.delivery_record import record_file
-from etcdtui.runtime.monitoring.payload import Answer
+from etcdtui.runtime.monitoring.payload import Answer, payload_of
 from tests.model.build import down, snapshot, up
 from tests.runtime.monitoring.receivers import keeping, told, webhook
 from tests.support.etcd import free_ports
@@ -35,6 +35,7 @@ from tests.verdict.world import PROVIDERS, Fault, World
 
 HEALTHY = snapshot([up(1), up(2), up(3)], alarms=())
 FULL = snapshot([up(1), up(2), up(3)], alarms=[Alarm(1, "NOSPACE")])
+PAYLOAD = payload_of("prod", "quorum", "n1 is down", is_active=True, wall_time=0)
 
 
 class Watched:
@@ -308,7 +309,7 @@ def test_command_that_leaves_a_child_behind_has_succeeded(tmp_path):
     hold.touch()
     try:
         assert alert_targets._run_command(
-            ("sh", "-c", f"while [ -e {hold} ]; do sleep 0.05; done &"), {}
+            ("sh", "-c", f"while [ -e {hold} ]; do sleep 0.05; done &"), PAYLOAD
         ).is_ok
     finally:
         hold.unlink()
@@ -316,7 +317,7 @@ def test_command_that_leaves_a_child_behind_has_succeeded(tmp_path):
 
 def test_command_is_killed_after_its_timeout(monkeypatch):
     monkeypatch.setattr(alert_targets, "_COMMAND_TIMEOUT", 0)
-    assert alert_targets._run_command(("sleep", "600"), {}) == Answer(
+    assert alert_targets._run_command(("sleep", "600"), PAYLOAD) == Answer(
         False, "sleep did not finish within 0 s"
     )
 
@@ -331,6 +332,22 @@ def test_text_names_the_members_and_has_no_chat_mentions(address):
     assert "n2, n3" in texts["quorum"]
     assert "&lt;!channel>" in texts["alarms"]
     assert not [word for word in ("<!", "@all") if word in json.dumps(address[1])]
+
+
+def test_labels_and_variables_are_exact_and_only_displayed_text_is_disarmed(address, tmp_path):
+    url, posted = address
+    script = f"cat >{tmp_path}/stdin; printenv ETCDTUI_CLUSTER ETCDTUI_FINDING ETCDTUI_TEXT >{tmp_path}/env"
+    payload = payload_of("admin@prod", "members a@b", "@all is down", is_active=True, wall_time=0)
+    settings = OnFinding(command=("sh", "-c", script), url=url, alertmanager=(url,))
+    assert all(target.send(payload).is_ok for target in alert_targets.targets_of(settings))
+
+    message = "@\N{ZERO WIDTH SPACE}all is down"
+    webhook_body, (alert,) = posted
+    assert webhook_body == payload | {"text": f"admin@prod: {message}", "message": message}
+    assert json.loads((tmp_path / "stdin").read_text()) == webhook_body
+    assert (tmp_path / "env").read_text() == "admin@prod\nmembers a@b\nadmin@prod: @all is down\n"
+    assert (alert["labels"]["cluster"], alert["labels"]["finding"]) == ("admin@prod", "members a@b")
+    assert alert["annotations"]["summary"] == webhook_body["text"]
 
 
 def test_failed_delivery_is_a_finding_in_another_process():

@@ -4,13 +4,14 @@ import json
 import re
 import threading
 from http.server import BaseHTTPRequestHandler, HTTPServer
-from urllib.parse import urlsplit
+from urllib.parse import parse_qsl, unquote, urlsplit
 
+import apprise
 import pytest
 import requests
 
-from etcdtui import paths
 from etcdtui.config.profiles import OnFinding
+from etcdtui.runtime.monitoring import opsgenie
 from etcdtui.runtime.monitoring.alert_targets import targets_of
 from etcdtui.runtime.monitoring.payload import disarmed, payload_of
 
@@ -32,18 +33,85 @@ ON_CALL = [
 ]
 
 
+OPSGENIE = ["opsgenie://key", "opsgenie://key?entity=etcd&alias=a/b%20c&region=eu", "jira://key"]
+
+
+class AlertApi:
+    """Opsgenie as https://docs.opsgenie.com/docs/alert-api describes it."""
+
+    def __init__(self):
+        self.open = {}
+        """The ID of each open alert, by alias."""
+        self.pages = 0
+        self.results = {}
+        self.failure = ""
+        self.shows_results = True
+        self.status = 202
+
+    def post(self, target, body):
+        url = urlsplit(target)
+        path = [unquote(part) for part in url.path.partition("/v2/alerts")[2].split("/")[1:]]
+        failure = self.failure
+        if self.status == 202 and not failure:
+            failure = self._close(path, dict(parse_qsl(url.query))) if path else self._create(body["alias"])
+
+        request_id = f"request-{len(self.results)}"
+        self.results[request_id] = [None, {"success": not failure, "status": failure or "Done"}]
+        return self.status, {"requestId": request_id}
+
+    def _create(self, alias):
+        if alias not in self.open:
+            self.pages += 1
+            self.open[alias] = f"alert-{self.pages}"
+        return ""
+
+    def _close(self, path, query):
+        for alias, alert_id in self.open.items():
+            if path == [alias if query.get("identifierType") == "alias" else alert_id, "close"]:
+                del self.open[alias]
+                return ""
+        return "Alert does not exist"
+
+    def get(self, target):
+        """The first query for a result comes too early."""
+        if not self.shows_results:
+            return 403, {"message": "Forbidden"}
+        result = self.results[target.rpartition("/requests/")[2]].pop(0)
+        return (200, {"data": result}) if result else (404, {})
+
+
+@pytest.fixture
+def alert_api(calls, monkeypatch):
+    monkeypatch.setattr(opsgenie, "_POLL_INTERVAL", 0)
+    return calls.alert_api
+
+
+class Calls(list):
+    def __init__(self):
+        self.alert_api = AlertApi()
+
+
 @pytest.fixture
 def calls(monkeypatch):
-    """Yield the path and body of each request, whichever host it was meant for."""
-    received = []
+    """Yield the path and body of each POST, whichever host it was meant for."""
+    received = Calls()
 
     class Service(BaseHTTPRequestHandler):
         def do_POST(self):
-            received.append(f"{self.path} {self.rfile.read(int(self.headers['Content-Length'])).decode()}")
-            self.send_response(200)
+            body = self.rfile.read(int(self.headers["Content-Length"])).decode()
+            received.append(f"{self.path} {body}")
+            if self.headers["Authorization"] == "GenieKey key":
+                self.reply(*received.alert_api.post(self.path, json.loads(body)))
+            else:
+                self.reply(200, {"requestId": "request"})
+
+        def do_GET(self):
+            self.reply(*received.alert_api.get(self.path))
+
+        def reply(self, status, answer):
+            self.send_response(status)
             self.end_headers()
-            answer = json.dumps({"requestId": f"request-{len(received)}"})
-            self.wfile.write(b"ok" if self.path.startswith("/services/") else answer.encode())
+            self.wfile.write(b"ok" if self.path.startswith("/services/") else json.dumps(answer).encode())
 
         def log_message(self, *_): ...
 
@@ -52,9 +120,8 @@ def calls(monkeypatch):
 
     def redirect(session, method, url, **options):
         session.trust_env = False
-        return original(
-            session, method, f"http://127.0.0.1:{server.server_port}{urlsplit(url).path}", **options
-        )
+        local = urlsplit(url)._replace(scheme="http", netloc=f"127.0.0.1:{server.server_port}")
+        return original(session, method, local.geturl(), **options)
 
     monkeypatch.setattr(requests.Session, "request", redirect)
     monkeypatch.setattr("apprise.url.URLBase.throttle", lambda *_, **__: None)
@@ -93,34 +160,63 @@ def test_resolution_closes_its_own_incident_and_no_other(calls, url):
     assert not answer.unresolved and not answer.is_second_message
 
 
-@pytest.mark.parametrize("url", ["opsgenie://key", "opsgenie://key?entity=etcd&alias=team", "jira://key"])
-def test_incident_is_closed_by_its_request_id_after_a_restart(calls, url):
-    send(target_for(url), "quorum", is_active=True)
-    tester = target_for(url)
-    send(tester, "test", is_active=True)
-    send(tester, "test", is_active=False)
-    send(target_for(url), "quorum", is_active=False)
-
-    assert [call.split("?")[0].split("/")[-2:] for call in calls[2:]] == [
-        ["request-2", "close"],
-        ["request-1", "close"],
-    ]
-    assert not list((paths.state_dir() / "incidents").iterdir())
+@pytest.mark.slow
+def test_every_plugin_that_resolves_incidents_is_tested():
+    tested = {type(apprise.Apprise.instantiate(url)) for url in (*ON_CALL, *OPSGENIE)}
+    assert tested == {
+        plugin
+        for plugin in apprise.plugins.N_MGR.plugins()
+        if "map" in plugin.template_args.get("action", {}).get("values", ())
+    }
 
 
-def test_request_id_without_a_state_directory_lasts_until_a_restart(calls):
-    paths.state_dir().parent.mkdir(parents=True, exist_ok=True)
-    paths.state_dir().touch()
+@pytest.mark.parametrize("url", OPSGENIE)
+def test_opsgenie_alert_is_closed_so_that_the_next_outage_pages(alert_api, url):
+    send(target_for(url), "alarms", is_active=True)
+    other = dict(alert_api.open)
+    # Each target is new, as after a restart.
+    for _ in range(2):
+        send(target_for(url), "quorum", is_active=True)
+        answer = send(target_for(url), "quorum", is_active=False)
+        assert not answer.unresolved and not answer.is_second_message
+        assert alert_api.open == other
+    assert alert_api.pages == 3
+
+
+def test_opsgenie_request_that_fails_after_it_was_accepted_is_reported(alert_api):
+    target = target_for("opsgenie://key")
+    assert send(target, "quorum", is_active=False).unresolved == "no alert was closed: Alert does not exist"
+
+    alert_api.failure = "Integration is disabled."
+    answer = target.send(payload_of("prod", "quorum", "n1 is down", is_active=True, wall_time=0))
+    assert (answer.is_ok, answer.text) == (False, "opsgenie: no alert was created: Integration is disabled.")
+
+
+def test_opsgenie_key_that_may_not_read_results_still_delivers(alert_api):
+    alert_api.shows_results = False
     target = target_for("opsgenie://key")
     send(target, "quorum", is_active=True)
-
-    assert "was not stored" in send(target_for("opsgenie://key"), "quorum", is_active=False).unresolved
     assert not send(target, "quorum", is_active=False).unresolved
-    assert len(calls) == 2 and "/request-1/close" in calls[1]
+    assert (alert_api.pages, alert_api.open) == (1, {})
 
 
-@pytest.mark.parametrize("url", ["pagerduty://routing@key?action=trigger", f"spike://{'a' * 32}"])
-def test_resolution_that_would_be_a_second_incident_is_not_sent(calls, url):
+def test_opsgenie_close_that_is_rejected_is_a_failed_delivery(alert_api):
+    alert_api.status = 429
+    payload = payload_of("prod", "quorum", "n1 is down", is_active=False, wall_time=0)
+    answer = target_for("jira://key").send(payload)
+    assert (answer.is_ok, answer.text) == (False, "jira: HTTP 429")
+
+
+def test_profile_name_reaches_an_on_call_service_unchanged(calls, alert_api):
+    send(target_for("opsgenie://key"), "quorum", is_active=True, cluster="admin@prod")
+    alert = json.loads(calls[0].partition(" ")[2])
+    assert (alert["message"], alert["description"]) == ("etcd cluster admin@prod", "admin@prod: n1 is down")
+
+
+@pytest.mark.parametrize(
+    "url", ["pagerduty://routing@key?action=trigger", f"spike://{'a' * 32}", "jira://key?:success=new"]
+)
+def test_resolution_that_would_be_a_second_incident_is_not_sent(calls, alert_api, url):
     target = target_for(url)
     send(target, "quorum", is_active=True)
     assert "Apprise cannot resolve" in send(target, "quorum", is_active=False).unresolved
