@@ -8,10 +8,11 @@ import sys
 import time
 import uuid
 from collections.abc import Callable, Iterator, Mapping, Sequence
+from functools import partial
 from typing import Any
 
 from etcdtui.cli import session as cli_session
-from etcdtui.cli.etcdctl import cluster, endpoints, keys
+from etcdtui.cli.etcdctl import cluster, endpoints, keys, refusals
 from etcdtui.cli.etcdctl.go_text import go_duration_text, quoted, truth
 from etcdtui.cli.etcdctl.lines import BAD_ARGUMENTS, ERROR, LineError, expect, pick
 from etcdtui.cli.etcdctl.output import Texts, form_of, header, number, plain, show, write
@@ -20,8 +21,12 @@ from etcdtui.debug_log import suppress
 from etcdtui.errors import AlreadyDone
 from etcdtui.exit_codes import OF_OUTCOME, REFUSED
 from etcdtui.model.cluster import ClusterState, EndpointRow, State
+from etcdtui.model.releases.versions import minor_version
+from etcdtui.model.state import membership
 from etcdtui.model.text import sanitize
 from etcdtui.ops.actions.members.remove import plan_membership_only
+from etcdtui.ops.actions.members.steps import max_learners
+from etcdtui.ops.arguments.members import EtcdAllows
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.plan import Outcome, Plan
 from etcdtui.runtime.session import Session
@@ -70,11 +75,24 @@ def _member_id(words: Sequence[str]) -> int:
     return keys.integer(words[0], 16, "bad member ID arg ({}), expecting ID in Hex", BAD_ARGUMENTS)
 
 
-def _row(state: ClusterState, member: int) -> EndpointRow:
+def _row(state: ClusterState, member: int, missing: str = membership.NOT_FOUND) -> EndpointRow:
+    if not state.members_known:
+        # A script would conclude from "member not found" that the member is removed.
+        raise LineError(f"the member list is not known: {state.members_error or 'no answer'}", ERROR)
     for row in state.rows:
         if row.member_id == member:
             return row
-    raise LineError("etcdserver: member not found", ERROR)
+    raise LineError(missing, ERROR)
+
+
+@contextlib.contextmanager
+def _changing(args: argparse.Namespace, change: EtcdAllows) -> Iterator[tuple[Session, ClusterState]]:
+    """Like `_opened`, for a change of an existing member."""
+    with (
+        _opened(args) as (session, state),
+        refusals.of_member_change(session, partial(refusals.predicted, change)),
+    ):
+        yield session, state
 
 
 # -- member --------------------------------------------------------------------------------
@@ -135,10 +153,13 @@ def _add(args: argparse.Namespace, words: list[str]) -> None:
         raise LineError("member peer urls not provided")
     name = words[0]
     options = {"peer_urls": args.peer_urls, "name": name, "voter": not args.learner}
-    with _opened(args) as (session, _):
+    urls = args.peer_urls.split(",")
+    with (
+        _opened(args) as (session, _),
+        refusals.of_member_change(session, partial(_error_of_add, session, urls, bool(args.learner))),
+    ):
         _act(args, session, "add-member", None, options)
     response = _member_list(args)
-    urls = args.peer_urls.split(",")
     new = next(entry for entry in response.members if set(entry.peerURLs) & set(urls))
 
     def simple() -> Texts:
@@ -155,9 +176,23 @@ def _add(args: argparse.Namespace, words: list[str]) -> None:
     show(args, response, simple, value=lambda: value | {"members": plain(response)["members"]})
 
 
+def _error_of_add(session: Session, urls: Sequence[str], is_learner: bool, state: ClusterState) -> str:
+    """Return etcd's error for a new member. The first two apply however many members are connected."""
+    if membership.member_by_urls(state.members, urls):
+        return membership.PEER_URL_EXISTS
+
+    if is_learner:
+        is_fixed = minor_version(membership.leader_version(state)) < (3, 6)
+        limit = 1 if is_fixed else max_learners(Request(state, session.provider, None, {}, ""))
+        if limit is not None and sum(m.is_learner for m in state.members) >= limit:
+            return membership.TOO_MANY_LEARNERS
+    change = EtcdAllows(None, tuple(urls), change="add", learner=is_learner, max_learners=None)
+    return refusals.predicted(change, state)
+
+
 def _remove(args: argparse.Namespace, words: list[str]) -> None:
     member_id = _member_id(words)
-    with _opened(args) as (session, state):
+    with _changing(args, EtcdAllows(member_id, (), change="remove")) as (session, state):
         row = _row(state, member_id)
         request = Request(state, session.provider, row, {}, uuid.uuid4().hex[:12])
         _execute(args, session, plan_membership_only(request))
@@ -168,17 +203,18 @@ def _update(args: argparse.Namespace, words: list[str]) -> None:
     member_id = _member_id(words)
     if not args.peer_urls:
         raise LineError("member peer urls not provided")
-    with _opened(args) as (session, state):
+    change = EtcdAllows(member_id, tuple(args.peer_urls.split(",")), change="update")
+    with _changing(args, change) as (session, state):
         _act(args, session, "update-peer-urls", _row(state, member_id), {"peer_urls": args.peer_urls})
     _report(args, member_id, "updated in")
 
 
 def _promote(args: argparse.Namespace, words: list[str]) -> None:
     member_id = _member_id(words)
-    with _opened(args) as (session, state):
+    with _changing(args, EtcdAllows(member_id, (), change="promote")) as (session, state):
         row = _row(state, member_id)
         if row.member is not None and not row.member.is_learner:
-            raise LineError("etcdserver: can only promote a learner member", ERROR)
+            raise LineError(membership.NOT_A_LEARNER, ERROR)
         _act(args, session, "promote", row)
     _report(args, member_id, "promoted in")
 
@@ -211,7 +247,7 @@ def alarm(args: argparse.Namespace) -> int:
     with cluster.opened(args) as opened:
         response = opened.ask("Alarm")
     if verb == "disarm" and response.alarms:
-        with _opened(args) as (session, _):
+        with _opened(args) as (session, _), refusals.of_maintenance(session):
             _act(args, session, "disarm-alarm")
 
     def simple() -> Texts:
@@ -240,9 +276,12 @@ def ctl(args: argparse.Namespace) -> int:
 def _move_leader(args: argparse.Namespace, words: list[str]) -> int:
     expect(words, 1, "move-leader command needs 1 argument")
     target = keys.integer(words[0], 16, "{}", BAD_ARGUMENTS)
-    with _opened(args) as (session, state):
+    with _opened(args) as (session, state), refusals.of_maintenance(session):
         before = state.leader_id or 0
-        _act(args, session, "move-leader", _row(state, target))
+        row = _row(state, target, refusals.BAD_TRANSFEREE)
+        if row.member is not None and row.member.is_learner:
+            raise LineError(refusals.BAD_TRANSFEREE, ERROR)
+        _act(args, session, "move-leader", row)
     write([f"Leadership transferred from {before:x} to {target:x}"])
     return 0
 
@@ -252,23 +291,35 @@ def _defrag(args: argparse.Namespace, words: list[str]) -> int:
     expect(words, 0, "defrag command accepts no arguments")
     with cluster.opened(args) as opened:
         urls = endpoints.urls(opened, args)
-    missing = False
+    has_failed = False
     with _opened(args) as (session, state):
         rows = [(state.find(url), url) for url in urls]
+        if len(state.voters) == 1:
+            # A single-member cluster is unavailable during defragmentation. etcdctl users expect that.
+            args.override = state.name
+
         for row, url in sorted(rows, key=lambda pair: pair[0] is not None and pair[0].state is State.LEADER):
             began = time.monotonic()
-            if row is None or not row.reading.answered:
-                why = "not found" if row is None else row.reading.reason
-                print(f"Failed to defragment etcd member[{url}]. ({sanitize(why)})", file=sys.stderr)
-                missing = True
-                continue
-            if len(state.voters) == 1:
-                # A single-member cluster is unavailable during defragmentation. etcdctl users expect that.
-                args.override = state.name
-            _act(args, session, "defrag-member", row, {"pause": 0})
+            error = "not found" if row is None else _defrag_member(args, session, row)
             took = go_duration_text(time.monotonic() - began)
-            write([f"Finished defragmenting etcd member[{url}]. took {took}"])
-    return ERROR if missing else 0
+            if error:
+                line = f"Failed to defragment etcd member[{url}]. took {took}. ({sanitize(error)})"
+                print(line, file=sys.stderr)
+                has_failed = True
+            else:
+                write([f"Finished defragmenting etcd member[{url}]. took {took}"])
+    return ERROR if has_failed else 0
+
+
+def _defrag_member(args: argparse.Namespace, session: Session, row: EndpointRow) -> str:
+    """Return the error after which etcdctl goes on with the next member, if any. Raises LineError."""
+    may_deny = row.reading.answered or row.state is State.NOT_PERMITTED
+    if may_deny and (denial := refusals.denial_of_defrag(session, row)):
+        return denial
+    if not row.reading.answered:
+        return row.reading.reason or "no answer"
+    _act(args, session, "defrag-member", row, {"pause": 0})
+    return ""
 
 
 _CTL: dict[str, Callable[[argparse.Namespace, list[str]], int]] = {
