@@ -24,9 +24,7 @@ from etcdtui.errors import (
     Unreachable,
 )
 from etcdtui.etcd.access import Target
-from etcdtui.model import tls_errors
 from etcdtui.model.text import sanitize
-from etcdtui.model.tls_errors import Hint
 
 
 @dataclass(frozen=True, slots=True)
@@ -280,6 +278,9 @@ _CONNECTING: tuple[tuple[str, str, str], ...] = (
 
 
 def _tls_error(details: str, target: Target) -> TlsFailed | None:
+    from etcdtui.model import tls_errors
+    from etcdtui.model.tls_errors import Hint
+
     host = _host(target)
     has_certificate = target.tls is not None and bool(target.tls.cert)
     is_tls = target.tls is not None or target.url.startswith("https:")
@@ -313,6 +314,8 @@ def _tls_error(details: str, target: Target) -> TlsFailed | None:
 
 def needs_other_tls_files(error: EtcdError) -> bool:
     """Return whether another CA or client certificate may solve an error."""
+    from etcdtui.model import tls_errors
+
     known = tls_errors.recognize(error.details)
     if known is None:
         return isinstance(error, CertificateRefused) and bool(

@@ -20,7 +20,6 @@ from etcdtui.debug_log import logger, suppress, timed
 from etcdtui.errors import DeadlineExceeded, EtcdError, NoToken, NotPermitted, Unreachable
 from etcdtui.etcd.access import ClientTls, Credentials, Login, Target
 from etcdtui.etcd.errors import NOT_LOGGED_IN, explain, is_auth_not_enabled, is_from_learner, is_stale_token
-from etcdtui.etcd.own_errors import ABANDONED, record_error
 from etcdtui.etcd.rpc.disconnects import Disconnects
 from etcdtui.etcd.rpc.tls import Relay, is_unix, needs_relay, server_name
 from etcdtui.etcd.sockets import IoTasks
@@ -235,7 +234,7 @@ class GrpcConnection:
             except grpc.RpcError as exc:
                 call.outcome = exc.code().name
                 if call.outcome == "UNAVAILABLE" and "etcdserver: " in (exc.details() or ""):  # text of etcd
-                    record_error(self.target, path.rpartition("/")[2], "Unavailable")
+                    self._record(path.rpartition("/")[2], "Unavailable")
                 raise
             finally:
                 self.count(path.rpartition("/")[2], call.outcome)
@@ -247,9 +246,16 @@ class GrpcConnection:
         if outcome not in ("", "closed", "UNAVAILABLE", "DEADLINE_EXCEEDED", "CANCELLED"):
             with self._count_lock:
                 self._answered[method, code] += 1
-            record_error(self.target, method, code)
+            self._record(method, code)
         elif outcome in ("closed", "DEADLINE_EXCEEDED", "CANCELLED"):
-            record_error(self.target, method, ABANDONED)
+            self._record(method, None)
+
+    def _record(self, method: str, code: str | None) -> None:
+        """Log an error or a login. The code is None if etcdtui has not waited for the response."""
+        if code != "OK" or method == "Authenticate":
+            from etcdtui.etcd.own_errors import ABANDONED, record_error
+
+            record_error(self.target, method, code or ABANDONED)
 
     def answered_calls(self) -> Counter[tuple[str, str]]:
         """See `MetricsResponse.own_calls`."""

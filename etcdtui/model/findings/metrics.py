@@ -11,7 +11,6 @@ from collections.abc import Iterator, Sequence
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.findings.base import critical, names, not_checked, observing, ok, on_node, warning
 from etcdtui.model.findings.codes import Code
-from etcdtui.model.findings.requests import judge_requests, merge_members
 from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.monitoring.measures import (
     SLOW_COMMIT_THRESHOLD,
@@ -47,14 +46,21 @@ QUOTA_HORIZON = 4 * 3600.0
 SPEED_UP_DISK = "stop other workloads on its data disk, or move its data to a faster disk"
 
 
+def _of_members(state: ClusterState, measured: Sequence[tuple[EndpointRow, Measures]]) -> Iterator[Finding]:
+    # `status` reads no metrics, and does not wait for the tables of gRPC methods and errors.
+    from etcdtui.model.findings.requests import judge_requests, merge_members
+
+    checks = (*_CHECKS, judge_requests)
+    return merge_members(
+        finding for row, stats in measured for check in checks for finding in check(state, row, stats)
+    )
+
+
 @observing
 def performance(state: ClusterState) -> Iterator[Finding]:
     """Check the metrics of all members. Yields nothing if metrics were not requested."""
     measured = tuple(_measured(state))
-    results = [
-        finding for row, stats in measured for check in _CHECKS for finding in check(state, row, stats)
-    ]
-    results = [*merge_members(results), *_clocks(measured)]
+    results = [*_of_members(state, measured), *_clocks(measured)] if measured else []
     # Several members may report the same problem with a peer.
     yield from dict.fromkeys(results)
     if measured and not results:
@@ -294,7 +300,6 @@ _CHECKS = (
     _network,
     _elections,
     _restarts,
-    judge_requests,
     _files,
     _watchers,
     _growth,

@@ -12,7 +12,7 @@ from importlib import import_module
 from typing import Any, ClassVar, NamedTuple
 
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.findings import certificates, lost_nodes, mounts, statefulset, unfinished
+from etcdtui.model.findings import certificates, lost_nodes, mounts, unfinished
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.health import Finding, sentence_of
 from etcdtui.model.state.events import Severity
@@ -144,6 +144,13 @@ class Rule:
     @property
     def link(self) -> str:
         return _DOCS + self.page
+
+
+def _follows_scale_down(_state: ClusterState, cause: Finding, finding: Finding) -> bool:
+    """Return whether a problem is a part of the outage after a scale-down."""
+    is_stopped = finding.code is Code.MEMBER_DOWN and not {*cause.members}.isdisjoint(finding.members)
+    is_outage = finding.code in (Code.QUORUM_LOST, Code.QUORUM_UNKNOWN)
+    return is_stopped or is_outage or finding.follows in ("members", "quorum", "leader agreement")
 
 
 _WEAKEST = Trait.GUESS | Trait.WEAK | Trait.VAGUE
@@ -282,7 +289,7 @@ RULES = (
          "a StatefulSet was scaled below its number of members, and the quorum is lost",
          "Scaling a StatefulSet stops pods, but their members still count for the quorum.",
          "op-guide/runtime-configuration/",
-         explains=Effects(None, statefulset.reaches)),
+         explains=Effects(None, _follows_scale_down)),
     Rule("pods",
          "Kubernetes does not start a pod, kills it, or does not publish its name or address",
          "The StatefulSet, or an object that it needs, is wrong or missing.", "op-guide/kubernetes/"),
@@ -385,6 +392,7 @@ RULES = (
          "a member uses 80 % of its file descriptors, or has none left",
          "Clients hold too many connections.",
          "op-guide/hardware/",
+         Trait.OF_CLIENTS,
          verify={Code.OPEN_FILES_EXHAUSTED: "ss -tnp"}),
     Rule("held by clients",
          "1,000 watchers, streams, leases or connections keep growing, or there are 20,000",

@@ -135,13 +135,6 @@ def _scaled_down(workload: StatefulSet, state: ClusterState) -> Iterator[Finding
         yield replace(finding, verify=f"make sure that the cluster had {plural(voters, 'member')}")
 
 
-def reaches(_state: ClusterState, cause: Finding, finding: Finding) -> bool:
-    """Return whether a problem is a part of the outage after a scale-down."""
-    is_stopped = finding.code is Code.MEMBER_DOWN and not {*cause.members}.isdisjoint(finding.members)
-    is_outage = finding.code in (Code.QUORUM_LOST, Code.QUORUM_UNKNOWN)
-    return is_stopped or is_outage or finding.follows in ("members", "quorum", "leader agreement")
-
-
 def _membership(workload: StatefulSet, state: ClusterState) -> Iterator[Finding]:
     """Report members without a replica, members that never started, and running pods without a member."""
     for member in state.members:
