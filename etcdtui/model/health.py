@@ -135,7 +135,7 @@ class Finding:
     errors: tuple[str, ...] = ()
     """The last errors of its members, if the message does not quote them. They are shown first, and whole."""
     is_aside: bool = False
-    """Whether a member fails, and this problem cannot explain that. It is listed after those that can."""
+    """Whether a member fails, and this problem cannot explain that. It is listed last."""
     note: str = ""
     """A remark that is no cause, such as a risk or a repair that would do harm. It is always shown."""
     is_observed: bool = field(default=False, compare=False)

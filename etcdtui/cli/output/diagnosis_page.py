@@ -31,7 +31,7 @@ _STYLES = {
 
 
 class Length(IntEnum):
-    """Each length leaves out more than the one before. None drops a cause or shortens the next step."""
+    """Each length leaves out more than the one before. None shortens the next step."""
 
     VERBOSE = auto()
     NORMAL = auto()
@@ -41,9 +41,11 @@ class Length(IntEnum):
     """Later causes have only one line. Without a problem, so has each line of the scope."""
     SHORTEST = auto()
     """The first cause has no changed files, and there is no evidence. Without an incident, the news stay."""
+    FIRST_CAUSE = auto()
+    """Beside a critical cause, warnings without the next step are only counted, and there is no proof."""
 
 
-_MAX_CLUES = {Length.NORMAL: 4, Length.SHORT: 2, Length.SHORTER: 1, Length.SHORTEST: 0}
+_MAX_CLUES = {Length.NORMAL: 4, Length.SHORT: 2, Length.SHORTER: 1}
 _MAX_CLUE_LINES = 3
 
 
@@ -70,7 +72,7 @@ def diagnosis_page(
     while True:
         page = Page(columns, color=color)
         _Writer(result, target, length, page).write(add_table)
-        if verbose or length is Length.SHORTEST or page.rows + PROMPT_ROWS <= rows:
+        if verbose or length is Length.FIRST_CAUSE or page.rows + PROMPT_ROWS <= rows:
             return page
         length = Length(length + 1)
 
@@ -95,13 +97,23 @@ class _Writer:
 
         self._write_summary()
         for group in self._overview.causes:
-            self._write_group(group)
+            if self._is_dispensable(group):
+                self._omitted["warning"] += 1
+            else:
+                self._write_group(group)
 
         self._write_evidence()
         self._write_requested()
         self._write_background()
         self._write_omitted()
         self._write_next_step()
+
+    def _is_dispensable(self, group: FindingGroup) -> bool:
+        """Return whether a warning must give way, so that the first cause does not scroll off the screen."""
+        if self._length < Length.FIRST_CAUSE or group is self._overview.next_to_fix:
+            return False
+        first = self._overview.causes[0].first
+        return first.severity is Severity.CRITICAL and group.first.severity is Severity.WARNING
 
     def _write_impact(self) -> None:
         impact = client_impact(self._result.state, self._result.findings)
@@ -170,13 +182,14 @@ class _Writer:
         if note := note_of(finding):
             self._write_fact("note:", note)
 
-        if basis := certainty_of(finding, self._target):
+        basis = certainty_of(finding, self._target)
+        if basis and (finding.verify or self._length < Length.FIRST_CAUSE):
             if finding.verify:
                 basis = f"to check, {basis}"
             self._write_fact(f"{finding.certainty}:", basis)
 
         changes = finding.changes
-        if self._length is Length.SHORTEST:
+        if self._length >= Length.SHORTEST:
             changes = ()
         elif not self._is_verbose:
             changes = changes[:1]
@@ -189,7 +202,7 @@ class _Writer:
             for detail in (*finding.details, *finding.refusals):
                 self._write_fact("-", detail)
         else:
-            shown = () if self._length is Length.SHORTEST else finding.details[: finding.shown_details]
+            shown = () if self._length >= Length.SHORTEST else finding.details[: finding.shown_details]
             for detail in shown:
                 self._page.paragraph(detail, label="-", indent=2, max_lines=2)
             self._omitted["detail"] += len(finding.details) - len(shown)
@@ -222,7 +235,7 @@ class _Writer:
             clues = [
                 clue
                 for at, clue in enumerate(self._overview.useful_clues(clues))
-                if at < _MAX_CLUES[self._length] or (keeps_news and clue.is_news)
+                if at < _MAX_CLUES.get(self._length, 0) or (keeps_news and clue.is_news)
             ]
             max_lines = _MAX_CLUE_LINES
         self._omitted["observation"] += len(self._result.clues) - len(clues)
@@ -251,7 +264,7 @@ class _Writer:
             self._omitted["skipped check"] += len(overview.unchecked)
             return
 
-        if self._length is Length.SHORTEST:
+        if self._length >= Length.SHORTEST:
             self._omitted["tip"] += len(overview.advice)
         else:
             for group in (*overview.risks, *overview.advice):

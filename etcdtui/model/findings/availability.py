@@ -16,7 +16,7 @@ from etcdtui.model.state.advertised import advertises_loopback, peer_hosts
 from etcdtui.model.state.availability import Absence, Service, presumed_voters, unseen_members
 from etcdtui.model.state.events import Severity
 from etcdtui.model.state.membership import predict_promote
-from etcdtui.model.state.quorum import quorum_status, runs, views
+from etcdtui.model.state.quorum import quorum_of, quorum_status, runs, views
 from etcdtui.model.text import as_sentence, plural, sanitize
 from etcdtui.model.verdict import Verdict, judge, runs_nowhere
 
@@ -132,6 +132,12 @@ def _note_on_outage(state: ClusterState, verdict: Verdict) -> str:
     unseen = verdict.rows(Absence.UNREACHABLE, Absence.UNREAD)
     if verdict.service is Service.NO_QUORUM or not unseen:
         return ""
+
+    # A member that waits for its peers is in no quorum, so the others would have to form one without it.
+    voters = len(presumed_voters(state))
+    if voters - len(verdict.rows(Absence.WAITING)) < quorum_of(voters):
+        condition = "With" if state.members_known else "If the cluster has only these"
+        return f"{condition} {voters} voters, there is no quorum without {names(unseen)}."
     return f"If only the path to {names(unseen)} is broken, the cluster may still serve other clients."
 
 

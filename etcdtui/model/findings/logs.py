@@ -187,6 +187,10 @@ def _is_obsolete(symptom: _Symptom, line: str, logged_at: float, state: ClusterS
     if symptom.code is Code.MEMBER_RESTARTED:
         # The member runs, so a known reason for not starting is gone.
         return startup.recognize(line) is not None
+    if symptom.code is Code.PEER_CONNECTION_FLAPS and "error" not in line:  # text of etcd
+        # etcd 3.4 logs no reason, so the stop of a member looks like a broken network.
+        last_start = max((measures.started or 0 for measures in state.measures.values()), default=0)
+        return logged_at < last_start + LOG_DELAY or not all(row.reading.answered for row in state.rows)
     if symptom.code is not Code.TLS_EXPIRY_LOGGED or (facts := state.facts) is None:
         return False
     if not facts.certificate_count:

@@ -113,7 +113,7 @@ def _addresses(state: ClusterState, facts: ClusterFacts) -> Iterator[Finding]:
         remedy,
         about=sorted(moves),
         terms=(address for _, move in sorted(moves.items()) for address in move),
-        cause="etcd still uses the old address, so its peers cannot reach it and it cannot restart.",
+        cause="etcd still uses the old address, so it cannot be reached there, and cannot restart.",
         manual=step,
     )
 

@@ -35,7 +35,7 @@ class Failure:
     in_pod: str = ""
     """Replaces `repair` for a pod, which the kubelet starts again."""
     settings: tuple[str, ...] | None = None
-    """For a rejection, the settings that can be at fault besides those that the message names."""
+    """For a rejection, the settings that can be at fault although the message does not name them."""
     is_of_first_start: bool = False
     """Whether etcd checks this only if it has no WAL."""
 
@@ -86,7 +86,7 @@ REJECTIONS = (
     _rejects(r"flag provided but not defined", "",
              "remove the flag or correct its name: this etcd version does not have it", is_in_facts=True),
     _rejects(r"flag needs an argument|bad flag syntax|is not a valid flag", "",
-             "write each flag as `--name=value`, and remove other words and stray line breaks"),
+             "join each flag and its value with an equals sign, and remove other words and line breaks"),
     _at_first_start(r"error querying DNS SRV|in SRV records|during SRV discovery|from DNS for \S+ has scheme",
                     "discovery-srv discovery-srv-name initial-advertise-peer-urls",
                     "publish an SRV record with this member's peer URL, or use initial-cluster instead"),
@@ -150,7 +150,7 @@ REJECTIONS = (
              "experimental-distributed-tracing-sampling-rate", "use a rate from 0 to 1000000"),
     _rejects(r"requires (enabling feature gate|experimental-enable-lease)|feature gate|missing bool value",
              "feature-gates experimental-enable-lease-checkpoint-persist",
-             "list this version's gates as NAME=true or NAME=false, with those that they require"),
+             "list this version's gates as NAME=true or NAME=false, with the gates that they require"),
     _rejects(r"are mutually exclusive|at the same time, please|flags are set\. Use only", "",
              "keep only one of them"),
     _rejects(r"v2 proxy is deprecated|setting up (discovery-fallback|proxyFlag)", "discovery-fallback proxy",

@@ -43,7 +43,7 @@ class Manifest(NamedTuple):
     def recreate(self, edit: str, value: str = "") -> str:
         """Like `change`, for a field that Kubernetes does not update."""
         delete = self.kubectl("delete", "sts", self.name, "--cascade=orphan")
-        place = self.owner or f"the manifest of StatefulSet {self.name}"
+        place = self.owner or f"a saved copy of the manifest of StatefulSet {self.name}"
         return (
             f"in {place}, {edit}{self.chart_value(value)}; that field is immutable, so run {delete}, "
             "which keeps the pods and PVCs, and apply it again"

@@ -100,7 +100,12 @@ def client_impact(state: ClusterState, findings: Sequence[Finding]) -> ClientImp
     voters = f"{quorum.healthy} of {quorum.voters} voters"
     is_critical = any(finding.severity is Severity.CRITICAL for finding in problems)
 
-    if quorum.confirmed:
+    # A client port that is closed between all members is only advice, because that can be intended.
+    is_closed = any(finding.code is Code.TCP_FAILS and not finding.is_problem for finding in findings)
+
+    if is_closed:
+        text = f"The cluster has a quorum with {voters}, but its client port is blocked between the members."
+    elif quorum.confirmed:
         text = "The cluster serves clients: a read has confirmed its quorum."
     elif quorum.voters > 1 and not quorum.failure_tolerance:
         text = f"The cluster serves clients with {voters}. One more failure would stop it."

@@ -80,3 +80,12 @@ def test_color_follows_the_environment(capsys, monkeypatch, term, no_color, has_
     monkeypatch.setattr(sys.stdout, "isatty", lambda: True)
     print_page(diagnosis(), [], verbose=False)
     assert ("\x1b" in capsys.readouterr().out) == has_color
+
+
+def test_long_next_step_displaces_a_later_warning_instead_of_the_first_cause():
+    first = critical("disk", "n1 hangs", manual=[f"step {number}" for number in range(15)])
+    later = warning("memory", "n2 is short of memory")
+
+    assert "n2 is short" in shown(first, later, size=(80, 40))
+    tight = shown(first, later)
+    assert "n1 hangs" in tight and "1 warning" in tight and len(tight.splitlines()) <= 22

@@ -3,7 +3,7 @@ expected:
   first: critical pod-volume-unbound confirmed
   members:
   - etcd-0
-  manual: create StorageClass fast; or, in the manifest of StatefulSet etcd, set `volumeClaimTemplates[].spec.storageClassName` to standard; that field is immutable, so run `kubectl -n etcdtui-292f26 delete sts etcd --cascade=orphan`, which keeps the pods and PVCs, and apply it again; then delete the unbound PVCs, which hold no data, with `kubectl -n etcdtui-292f26 delete pvc data-etcd-0 --wait=false` and `kubectl -n etcdtui-292f26 delete pod etcd-0`
+  manual: create StorageClass fast; or, in a saved copy of the manifest of StatefulSet etcd, set `volumeClaimTemplates[].spec.storageClassName` to standard; that field is immutable, so run `kubectl -n etcdtui-292f26 delete sts etcd --cascade=orphan`, which keeps the pods and PVCs, and apply it again; then delete the unbound PVCs, which hold no data, with `kubectl -n etcdtui-292f26 delete pvc data-etcd-0 --wait=false` and `kubectl -n etcdtui-292f26 delete pod etcd-0`
 
 incident: !incident.Incident
   state: !cluster.ClusterState

@@ -3,7 +3,7 @@ expected:
   first: critical pods-wait-in-order confirmed
   members:
   - etcd-0
-  manual: 'in the manifest of StatefulSet etcd, set `podManagementPolicy: Parallel`; that field is immutable, so run `kubectl -n etcdtui-99e14c delete sts etcd --cascade=orphan`, which keeps the pods and PVCs, and apply it again'
+  manual: 'in a saved copy of the manifest of StatefulSet etcd, set `podManagementPolicy: Parallel`; that field is immutable, so run `kubectl -n etcdtui-99e14c delete sts etcd --cascade=orphan`, which keeps the pods and PVCs, and apply it again'
 
 incident: !incident.Incident
   state: !cluster.ClusterState

@@ -342,3 +342,15 @@ def test_slow_disk_explains_a_member_that_does_not_respond():
     first, *others = problems(case)
     assert (first.code, first.certainty) == (Code.SLOW_DISK, "likely")
     assert others and all(other.root is first.identity for other in others)
+
+
+@pytest.mark.parametrize("is_closed", [True, False])
+def test_client_port_is_named_if_it_is_blocked_like_the_peer_port(is_closed):
+    case = incident(readings=[up(1), up(2), up(3, 0)])
+    blocked = [*member(3).peer_urls, *member(3).client_urls[:is_closed]]
+    for name in ("n1", "n2"):
+        failures = dict.fromkeys(blocked, Probe(Layer.DNS, Layer.TCP, "timeout"))
+        case.evidence[name].probes = case.evidence[name].probes | failures
+
+    first = problems(case)[0]
+    assert first.code is Code.TCP_FAILS and ("from the clients" in manual_of(first)) is is_closed

@@ -10,6 +10,7 @@ import pytest
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Node, RunState
 from etcdtui.model.findings.logs import log_findings
+from etcdtui.model.monitoring.measures import Measures
 from etcdtui.model.observed.facts import ClusterFacts
 from etcdtui.model.state.events import Severity
 from etcdtui.runtime.diagnosis.logs import HOUR, read_log
@@ -56,6 +57,14 @@ def test_repeated_log_warnings_in_the_last_hour_become_a_finding(
     assert finding.check == check
     assert told in finding.message
     assert finding.severity is not Severity.OK
+
+
+@pytest.mark.parametrize(("started", "count"), [(NOW - 30, 0), (NOW - 900, 1)])
+def test_lost_connections_without_a_reason_count_only_since_the_last_start(started, count):
+    lines = [old("I | rafthttp: peer 9 became inactive (message send to peer failed)")] * 10
+    row = simple(1).rows[0]
+    state = ClusterState("c", (row,), wall_time=NOW, measures={row.endpoint: Measures(0, started=started)})
+    assert len(list(log_findings(state, row, read_log(state, row, lines)))) == count
 
 
 def test_old_or_rare_log_warnings_are_ignored() -> None:

@@ -37,3 +37,18 @@ def test_hosts_without_a_running_etcd_are_not_said_to_serve(state):
     found = findings(state)
     assert "running" in client_impact(state, found).text
     assert not any("may still serve" in finding.cause + finding.note for finding in found)
+
+
+@pytest.mark.parametrize(("unreachable", "may_serve"), [(1, False), (2, True)])
+def test_others_may_serve_only_if_they_are_a_quorum_without_the_waiting_member(unreachable, may_serve):
+    lost = (Node(f"n{n}", RunState.UNKNOWN, unreachable=True) for n in range(unreachable))
+    nodes = (Node("waiting", RunState.STARTING), *lost)
+    reading = Reading(State.DOWN, reason="timeout", read_at=1)
+    rows = tuple(EndpointRow(f"http://{node.name}:2379", reading, None, node) for node in nodes)
+
+    results = findings(ClusterState("prod", rows, nodes=nodes, seq=1))
+    (quorum,) = (finding for finding in results if finding.check == "quorum")
+    assert ("may still serve" in quorum.note, "no quorum without" in quorum.note) == (
+        may_serve,
+        not may_serve,
+    )

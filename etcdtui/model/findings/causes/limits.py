@@ -123,7 +123,7 @@ def _reached(incident: Incident, row: EndpointRow, limit: Limit, error: str) -> 
     numbers += f" {_amount(resource, value)}, {f'set by {where}' if where else 'inherited from its parent'}"
     step = _raise(limit)
     if resource is Resource.OPEN_FILES and is_running(row):
-        step = f"stop the client that holds the connections (`ss -tnp`), or {step}"
+        step = f"find the client with the most connections (`ss -tn`) and stop it on its host, or {step}"
     return Cause(
         _CODES.get(resource, Code.RESOURCE_LIMIT),
         resource,

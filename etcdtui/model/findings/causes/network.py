@@ -186,6 +186,8 @@ def _cause(
         rules = (rule for node in incident.evidence.values() for rule in node.firewall)
         if any(mentions(rule, f"sport {ports}") for rule in rules):
             steps.append(f"allow the replies from port {ports} too")
+        if side == "peer" and not doubt and (closed := _closed_client_ports(incident, links)):
+            steps.append(f"allow TCP from the clients to port {closed} too: it is blocked on the same paths")
     elif layer is Layer.MTU:
         return _lost_packets(incident, where, links, blamed)
     else:
@@ -222,6 +224,12 @@ def _cause(
         proof=f"a probe from {links[0].source} to {links[0].url} fails: {error}",
         verify=verify,
     )
+
+
+def _closed_client_ports(incident: Incident, links: Sequence[Link]) -> str:
+    paths = {link[:2] for link in links}
+    failing = (link for link in client_links(incident) if link[:2] in paths and link.failed is Layer.TCP)
+    return _join(str(address.port) for link in failing if (address := parse_address(link.url)))
 
 
 def _doubt(

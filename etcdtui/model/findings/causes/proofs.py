@@ -38,7 +38,7 @@ def lost_data(incident: Incident, finding: Finding, row: EndpointRow) -> str:
     if node.data is None:
         # A diagnosis creates no helper pod, so only etcd itself reads the volume of a failing pod.
         if node.exit_error and row.node is not None and row.node.describe_command:
-            return "etcd reports that its WAL entries are missing; etcdtui has not read the volume itself"
+            return "etcd has this error only without its WAL entries; the volume was not read"
         return ""
     if not node.data.member_id:
         return rule_for(finding).proof

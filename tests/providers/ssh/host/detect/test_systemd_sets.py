@@ -6,8 +6,8 @@ import subprocess
 
 import pytest
 
+from etcdtui.model.observed.unit_results import UNIT_RESULTS
 from etcdtui.providers.ssh.host.detect.status import SYSTEMD_EXITS
-from tests.model.findings.test_unit_results import COVERED
 
 
 def ask(*argv):
@@ -18,7 +18,8 @@ def ask(*argv):
 
 def test_each_load_state_has_a_row():
     states = ask("systemctl", "--state=help").partition("\n\n")[0].splitlines()[1:]
-    assert set(states) - COVERED == {"loaded"}
+    covered = {result for row in UNIT_RESULTS.values() for result in row.results.split()}
+    assert set(states) - covered == {"loaded"}
 
 
 def test_each_exit_status_of_systemd_has_a_row():
