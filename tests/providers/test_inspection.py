@@ -243,3 +243,16 @@ def test_parsers_accept_damaged_output(seed):
         zone = parse_node("\n".join(lines), evidence := NodeEvidence(), 0, 1)
         assert all(0 <= own.port < 1 << 16 for own in evidence.sockets or ())
         assert len(read_starts(lines, zone)) <= 1 + sum("etcd Version: " in line for line in lines)
+
+
+def test_probe_does_not_depend_on_the_accounts_bashrc(tmp_path):
+    (tmp_path / ".bashrc").write_text("exit 124\n")
+    variables = {"PATH": os.environ["PATH"], "HOME": str(tmp_path), "SSH_CLIENT": "192.0.2.1 1 22"}
+
+    def run(argv, timeout):
+        return subprocess.run(argv, env=variables, capture_output=True, text=True, timeout=timeout).stdout
+
+    with socket.create_server(("127.0.0.1", 0)) as listener:
+        url = f"http://127.0.0.1:{listener.getsockname()[1]}"
+        probes = probe_urls(NodeAccess(run, lambda _: ()), resolve(()), {url: False}, time_factor=10)
+    assert probes[url].passed is Layer.TCP

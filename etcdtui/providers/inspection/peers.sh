@@ -14,7 +14,8 @@ fetch() { curl -q -gsSi --noproxy '*' --max-time "$t" -H "X-Pad: $pad" -H "X-Pad
 request() {
     if [ "${url%%:*}" = http ]; then
         if has curl; then fetch
-        elif has bash; then get | limit "$t" bash -c 'exec 3<>"/dev/tcp/$0/$1" && cat >&3 && cat <&3' "$@"
+        elif has bash; then
+            get | limit "$t" bash --norc -c 'exec 3<>"/dev/tcp/$0/$1" && cat >&3 && cat <&3' "$@"
         else get | limit "$t" nc "$@"; fi
     elif [ ! -r "$cert" ] || [ ! -r "$key" ] || [ ! -r "${ca:-/}" ]; then return 127
     elif has curl; then
@@ -39,8 +40,9 @@ with_openssl() {
     get | limit "$t" openssl s_client -quiet -connect "${url#*//}" -cert "$cert" -key "$key" -pass pass: \
         ${ca:+-CAfile "$ca" -partial_chain -verify_return_error}
 }
+# Under sshd, bash would read ~/.bashrc, which can use up the time for the connection.
 connect() {
-    if has bash; then limit "$t" bash -c 'exec 3<>"/dev/tcp/$0/$1"' "$@"
+    if has bash; then limit "$t" bash --norc -c 'exec 3<>"/dev/tcp/$0/$1"' "$@"
     elif has nc; then # nc has connected if it outlasts its own timeout
         limit "$((t + 1))" nc -w "$t" "$@"; code=$?; [ $code = 124 ] || [ $code = 143 ] || return $code
     elif has curl; then fetch -v 2>&1 | grep -Eq 'Connected to|Established connection'
