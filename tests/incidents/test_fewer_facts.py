@@ -14,7 +14,7 @@ from tests.incidents.replay import FOLDER, Recording, replay
 
 SHALLOWER = {
     "address-changed": "one-moved-and-edited",
-    "address-unavailable": "metrics-url-of-another-host moved-and-partly-edited",
+    "address-unavailable": "metrics-url-of-another-host",
     "binary-broken": "full-disk-empties-the-binary",
     "ca-differs": "mistyped-ca-path",
     "dns-fails": "pods-lack-their-service",
