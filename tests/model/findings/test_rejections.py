@@ -6,6 +6,8 @@ from pathlib import Path
 import pytest
 
 from etcdtui.model.cluster import Member, RunState
+from etcdtui.model.findings.base import critical
+from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.rules import manual_of
 from etcdtui.model.findings.startup_errors import REJECTIONS, common_form, recognize, shortened
 from etcdtui.model.settings.effective import startup_problems
@@ -104,3 +106,20 @@ def test_added_member_takes_its_peer_url_from_the_member_list():
     case.evidence[rows[2].name] = case.evidence["n3"]
     first, *_ = problems(replace(case, state=state))
     assert "set `initial-advertise-peer-urls=http://10.0.0.3:2380`" in manual_of(first)
+
+
+@pytest.mark.parametrize("has_member_list", [True, False])
+def test_member_that_has_lost_its_data_is_not_told_to_correct_its_initial_cluster(has_member_list):
+    case = rejecting(
+        "error validating peerURLs: member count is unequal", {"initial-cluster": "n3=http://h:1"}
+    )
+    case.findings.append(critical(Code.MEMBER_DATA_LOST, "n3: its data is gone", row=case.rows[2]))
+    if not has_member_list:
+        rows = (replace(case.state.rows[2], member=None),)
+        lost = critical(Code.MEMBER_DATA_LOST, "n3: its data is gone", row=rows[0])
+        state = replace(case.state, members=(), members_known=False, rows=rows)
+        case = replace(case, state=state, findings=[lost])
+
+    results = problems(case)
+    assert results[0].code is Code.MEMBER_DATA_LOST
+    assert not any("correct initial-cluster" in manual_of(finding) for finding in results)

@@ -13,6 +13,7 @@ from etcdtui.model.findings.causes.exits import may_start
 from etcdtui.model.findings.causes.incident import Cause, Incident
 from etcdtui.model.findings.causes.settings import blame, is_edited, is_named
 from etcdtui.model.findings.codes import Code
+from etcdtui.model.findings.rules import Trait, has_trait
 from etcdtui.model.findings.startup_errors import Failure, recognize
 from etcdtui.model.health import Step
 from etcdtui.model.observed.evidence import parse_address
@@ -34,15 +35,23 @@ def wrong_identity(incident: Incident, row: EndpointRow) -> Cause | None:
     is_rejected = failure is not None and failure.is_of_first_start
     if not settings.get("name") or not (is_rejected or _lists_no_peer(incident, row)):
         return None
+    if _has_lost_data(incident, row):
+        return None
 
     if row.member is not None and not row.member.started:
         suspects = list(_from_member_list(incident, row, row.member))
     elif not incident.state.members_known:
         suspects = list(_from_own_list(settings, incident.node(row).addresses))
     else:
-        # A member that has run gets these errors only if it has lost its data.
         return None
     return blame(incident, row, suspects, "cannot join", error) if suspects else None
+
+
+def _has_lost_data(incident: Incident, row: EndpointRow) -> bool:
+    """A member that has run gets the errors of a first start only without its WAL. No edit helps then."""
+    has_run = row.member is not None and row.member.started
+    own = (finding for finding in incident.findings if finding.is_problem and finding.row == row.key)
+    return has_run or any(has_trait(finding, Trait.DATA_GONE) for finding in own)
 
 
 def _lists_no_peer(incident: Incident, row: EndpointRow) -> bool:
@@ -108,6 +117,8 @@ def rejected(incident: Incident, row: EndpointRow) -> Cause | None:
     error = incident.exit_error(row)
     failure = recognize(error)
     if failure is None or failure.settings is None or incident.lacked_peers(row):
+        return None
+    if failure.is_of_first_start and _has_lost_data(incident, row):
         return None
 
     suspects = _suspects(settings, failure, error)
