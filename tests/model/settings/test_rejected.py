@@ -62,7 +62,10 @@ def test_finding_has_the_error_the_setting_its_value_and_its_file(tmp_path, vers
 
         case = incident(RunState.FAILED, settings, exit_error=error, log=[error], starts=[])
         alone = replace(case.facts, settings={"n3": case.facts.settings["n3"]})
-        first, *_ = problems(replace(case, facts=alone))
+        # As in this run, it is a first start: there is no member list yet.
+        rows = (replace(case.state.rows[2], member=None),)
+        state = replace(case.state, members=(), members_known=False, rows=rows)
+        first, *_ = problems(replace(case, state=state, facts=alone, findings=[]))
         shown = " ".join((first.message, *first.details[: first.shown_details]))
         # The value of an unknown flag may be a secret.
         assert error in first.message and assignment.replace("flag=1", "flag=***") in shown, shown
