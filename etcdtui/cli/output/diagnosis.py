@@ -125,7 +125,7 @@ def print_diagnosis(result: Diagnosis, target: list[str], *, as_json: bool, verb
 
 
 def _folded(result: Diagnosis) -> tuple[Diagnosis, str]:
-    """Leave out what can wait while a member is dead, and count it."""
+    """While a member is dead, count the minor findings and observations instead of listing them."""
     overview = overview_of(result.findings)
     if not overview.folds_background:
         return result, ""

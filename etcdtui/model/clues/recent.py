@@ -49,7 +49,7 @@ def restart_clues(
 
 
 def _restarts(state: ClusterState, row: EndpointRow, node: NodeEvidence) -> tuple[ClueKind, dict[float, str]]:
-    """Return a description of each restart by its time. START is for one that may be a first start."""
+    """Return a description of each restart by its time. The kind is START if it may be a first start."""
     measures = _measured(state).get(row.name)
     started = _started(measures) if measures else 0.0
     if any(start.began_at and node.our_time(start.began_at) > started - _LOG_DELAY for start in node.starts):

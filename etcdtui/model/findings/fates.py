@@ -1,4 +1,4 @@
-"""What has happened to a failing member, and which problems can explain that."""
+"""The fate of a failing member, such as an exit or a kill, and the problems that can explain it."""
 
 from __future__ import annotations
 
@@ -75,7 +75,7 @@ EXPLAINS = {kind: fate for fate, kinds in _BY_FATE.items() for kind in kinds}
 
 
 def outcome_of(row: EndpointRow, error: str | None = None) -> Outcome:
-    """Return what has happened to a member that does not serve.
+    """Return the fate of a member that does not serve.
 
     Args:
         error: the error of its last run, or empty if it had none. None if its log was not read.

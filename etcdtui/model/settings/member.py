@@ -74,6 +74,11 @@ class MemberSettings:
     writable: Mapping[str, str] = field(default_factory=dict)
     """Configuration files, TLS files and their directories that others can write, with the octal mode."""
 
+    @property
+    def wrong_values(self) -> list[SettingProblem]:
+        """The problems that lie in the value of a setting, and that no other finding reports better."""
+        return [problem for problem in self.problems if problem.settings and problem.flaw is None]
+
     def with_problems(self, *added: SettingProblem) -> MemberSettings:
         return replace(self, problems=(*self.problems, *added))
 

@@ -91,7 +91,7 @@ def from_references(incident: Incident, row: EndpointRow) -> Iterator[Difference
     member_settings = incident.settings(row)
     references = incident.references(row)
     if not references and not is_running(row):
-        # Without a quorum nobody serves, but etcd has accepted the settings of a member that runs.
+        # Without a quorum no member serves, but etcd has accepted the settings of a member that runs.
         references = [other for other in incident.rows if is_running(other) and incident.is_member(other)]
     others = [other for other in references if _is_model(incident.settings(other))]
     if not others or not member_settings.values or (len(others) < 2 and incident.serves(row)):
@@ -114,9 +114,7 @@ def from_references(incident: Incident, row: EndpointRow) -> Iterator[Difference
 
 def _is_model(settings: MemberSettings) -> bool:
     """A member that runs may have been given the same wrong edit for its next start."""
-    return settings.is_complete and not any(
-        problem.settings and not problem.flaw for problem in settings.problems
-    )
+    return settings.is_complete and not settings.wrong_values
 
 
 def _value(incident: Incident, row: EndpointRow, name: str) -> str | None:

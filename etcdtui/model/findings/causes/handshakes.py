@@ -199,7 +199,7 @@ def _rejection(incident: Incident, row: EndpointRow, group: LogGroup) -> Rejecti
 
 
 def _probed(incident: Incident, links: Sequence[Link], logged: Sequence[Rejection]) -> Iterator[Rejection]:
-    """A probe uses today's CA file, and etcd that of its start. So only a wrong name adds to the logs."""
+    """etcd may still use an older CA file than the probe. So only a wrong name adds to the logs."""
     rows = {row.name: row for row in incident.rows}
     for link in sorted(links, key=lambda link: link.target):
         error = tls_errors.recognize(link.detail)
@@ -221,7 +221,7 @@ def _advise(incident: Incident, rejections: Sequence[Rejection], failing: Endpoi
 
 
 def _culprit(incident: Incident, rejection: Rejection, failing: EndpointRow | None) -> EndpointRow | None:
-    """Return the member to repair. If two disagree, it is the one that fails."""
+    """Return the member to repair. If two members disagree, the failing member is repaired."""
     error = rejection.error
     if error.repair is tls_errors.MATCH_SCHEME:
         return rejection.reporter if rejection.is_incoming else rejection.remote

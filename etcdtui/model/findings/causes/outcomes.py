@@ -1,4 +1,4 @@
-"""Refines what has happened to each failing member with the evidence from its node."""
+"""Refines the fate of each failing member with the evidence from its node."""
 
 from __future__ import annotations
 
@@ -43,7 +43,8 @@ def fits(incident: Incident, row: EndpointRow, problem: Finding | Code) -> bool:
 def with_asides(incident: Incident, findings: tuple[Finding, ...]) -> tuple[Finding, ...]:
     """Mark the problems that explain no failure, and say so in their note."""
     failing = [row for row in incident.rows if incident.is_member(row) and not incident.serves(row)]
-    known = (row for row in failing if row.reading.answered or row.name in polled_outcomes(incident.state))
+    silent = polled_outcomes(incident.state)
+    known = (row for row in failing if row.reading.answered or row.name in silent)
     outcomes = {row.name: outcome(incident, row) for row in known}
     remark = f"This does not explain the failure of {sanitize(name_list(outcomes), 200)}"
 

@@ -13,7 +13,7 @@ from etcdtui.model.findings.causes.exits import may_start
 from etcdtui.model.findings.causes.incident import Cause, Incident
 from etcdtui.model.findings.causes.settings import blame, is_edited, is_named
 from etcdtui.model.findings.codes import Code
-from etcdtui.model.findings.rules import Trait, has_trait
+from etcdtui.model.findings.rules import EXITED, Trait, has_trait
 from etcdtui.model.findings.startup_errors import Failure, recognize
 from etcdtui.model.health import Step
 from etcdtui.model.observed.evidence import parse_address
@@ -127,7 +127,7 @@ def rejected(incident: Incident, row: EndpointRow) -> Cause | None:
         return replace(may_start(incident, row, reason), explains=related)
 
     # etcd exits at the first wrong setting, but all of them have to be corrected.
-    problems = [problem for problem in settings.problems if problem.settings and problem.flaw is None]
+    problems = settings.wrong_values
     facts = [problem.text for problem in problems] or [_value_of(incident, row, name) for name in suspects]
     subject = sanitize(" or ".join(suspects)) or "the settings"
 
@@ -148,13 +148,13 @@ def rejected(incident: Incident, row: EndpointRow) -> Cause | None:
         steps=tuple(steps),
         needs_restart=True,
         explains=related,
-        proof="etcd has exited with this error at its last start",
+        proof=EXITED,
         facts=tuple(filter(None, facts)),
     )
 
 
 def _suspects(settings: MemberSettings, failure: Failure, error: str) -> list[str]:
-    """Return the settings whose value the error quotes, or else those that it names or implies."""
+    """Return the settings at fault. A setting whose value the error quotes is preferred."""
     named = [flag_name(word) for word in _NAME_IN_ERROR.findall(error)]  # text of etcd
     candidates = [name for name in named if is_setting(name) or name in settings.values]
     candidates += failure.settings or ()

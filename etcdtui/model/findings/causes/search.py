@@ -62,7 +62,7 @@ class Search:
         return able < quorum_of(len(voters)) and not quorum_status(state).has_quorum
 
     def _fits(self, result: Cause | Finding, *rows: EndpointRow) -> bool:
-        """Return whether a result can explain what has happened to one of its members, if it has any."""
+        """Return whether a result can explain the fate of one of its members, if it has any."""
         problem, affected = (result.code, result.rows) if isinstance(result, Cause) else (result, rows)
         return not affected or any(fits(self.incident, row, problem) for row in affected)
 
