@@ -12,6 +12,7 @@ from urllib.parse import urlsplit
 
 from etcdtui.errors import ConfigError
 from etcdtui.model.cluster import DEFAULT_TIMEOUT
+from etcdtui.model.cluster_names import shorten
 
 DEMO = "demo"
 """Name of the built-in profile for the local cluster that ``etcdtui demo`` starts."""
@@ -139,6 +140,16 @@ class Profile:
     on_finding: OnFinding = field(default_factory=OnFinding)
     config_file: Path | None = field(default=None, compare=False)
     """The file that defines the profile. This is not a configuration key."""
+
+    @property
+    def is_ad_hoc(self) -> bool:
+        """Whether it was made from arguments or by a search, and is not in the configuration."""
+        return self.config_file is None and not isinstance(self, LocalProfile)
+
+    @property
+    def short_name(self) -> str:
+        """The name to show and to type. Untrusted text."""
+        return shorten(self.name) if self.is_ad_hoc else self.name
 
 
 @dataclass(frozen=True, slots=True, kw_only=True)

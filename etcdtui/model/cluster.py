@@ -9,6 +9,7 @@ from functools import cached_property
 from typing import TYPE_CHECKING, NamedTuple
 
 import etcdtui
+from etcdtui.model.cluster_names import shorten
 from etcdtui.model.distributions import Server
 from etcdtui.model.location import Location
 from etcdtui.model.state.unfinished import OperationRecord
@@ -499,7 +500,7 @@ class ClusterState:
     """The polled state of a cluster at one point in time. Compared by identity, never by value."""
 
     name: str
-    """The cluster's display name, which is the name of its profile."""
+    """The name of the cluster's profile, or else the arguments that select it. Screens show `short_name`."""
     rows: tuple[EndpointRow, ...] = ()
     members: tuple[Member, ...] = ()
     members_known: bool = False
@@ -561,11 +562,18 @@ class ClusterState:
     """The stopped nodes whose member has lost its data. None before the first `Session.check_data`."""
     outdated_records: tuple[OperationRecord, ...] = ()
     """The records and interrupted plans that have left nothing half done. They are only advice."""
+    is_ad_hoc: bool = False
+    """Whether the cluster has no profile."""
 
     def __post_init__(self) -> None:
         if self.place != self.location.uid:
             object.__setattr__(self, "location", self.location.with_place(self.place))
             object.__setattr__(self, "place", self.location.uid)
+
+    @property
+    def short_name(self) -> str:
+        """The name to show and to type. Untrusted text."""
+        return shorten(self.name) if self.is_ad_hoc else self.name
 
     def timeout_sentence(self) -> str:
         """Describe `timed_out`. Empty if nothing has timed out."""

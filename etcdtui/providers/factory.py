@@ -78,6 +78,7 @@ def open_provider(
         ProviderError: if the local cluster does not exist.
     """
     provider = adapt(_open(profile, environ, ask, prompter))
+    provider.is_ad_hoc = profile.is_ad_hoc
     if isinstance(provider, LoggedIn):
         provider.sources = _sources(profile)
     return provider

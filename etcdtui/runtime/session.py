@@ -128,6 +128,7 @@ class Session:
 
         self._latest = ClusterState(
             provider.name,
+            is_ad_hoc=provider.is_ad_hoc,
             refresh=refresh,
             timeout=timeout,
             pending=("the first poll",),

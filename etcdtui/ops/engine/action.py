@@ -357,6 +357,7 @@ def make_plan(
         action=action,
         title=title,
         cluster_name=request.state.name,
+        is_ad_hoc=request.state.is_ad_hoc,
         cluster_id=request.state.cluster_id,
         steps=with_time_for(steps, max(size, largest_database(request.state))),
         notes=notes_of(consequences),

@@ -35,6 +35,7 @@ import msgspec
 from etcdtui import exit_codes
 from etcdtui.errors import PlanStale, UsageError, os_errors
 from etcdtui.model.cluster import ClusterState
+from etcdtui.model.cluster_names import shorten
 from etcdtui.model.identity import Identity, was_recreated
 from etcdtui.model.location import Location
 from etcdtui.model.notes import Note, NoteKind, StepResult
@@ -261,6 +262,8 @@ class Plan:
     """If a stale plan was planned again: how the cluster differed from the state that it had left."""
     starts_over: bool = False
     """Whether others have replaced the data since the stale plan, so that an undo leaves its steps alone."""
+    is_ad_hoc: bool = False
+    """Whether the cluster has no profile."""
 
     def __post_init__(self) -> None:
         object.__setattr__(self, "location", self.location.with_place(self.place))
@@ -269,6 +272,16 @@ class Plan:
         object.__setattr__(self, "subject", self.subject if self.origin and self.subject else self.title)
         object.__setattr__(self, "notes", self.notes or notes_of(self.consequences))
         object.__setattr__(self, "consequences", tuple(line for note in self.notes for line in _lines(note)))
+
+    @property
+    def short_name(self) -> str:
+        """The cluster's name to show and to type. Untrusted text."""
+        return shorten(self.cluster_name) if self.is_ad_hoc else self.cluster_name
+
+    @property
+    def accepted_names(self) -> tuple[str, ...]:
+        """The names that confirm the plan."""
+        return self.short_name, self.cluster_name
 
     @property
     def new_cluster_id(self) -> int | None:

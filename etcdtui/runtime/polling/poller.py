@@ -171,6 +171,7 @@ class Poller:
     def _view(self, not_before: float = NEVER, waited: float | None = None) -> ClusterState:
         base = ClusterState(
             self._provider.name,
+            is_ad_hoc=self._provider.is_ad_hoc,
             nodes=self._observer.mark_terminating(self._state.known.nodes),
             provider_note=self._observer.note(),
             location=self._observer.location(),

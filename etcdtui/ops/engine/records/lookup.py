@@ -70,6 +70,7 @@ def has_inherited_volumes(entry: StoredPlan, state: ClusterState) -> bool:
 
 def moved_to(plan: Plan, state: ClusterState) -> Plan:
     """Give a plan that `belongs_to` a cluster its present name and location, which the checks compare."""
+    plan = replace(plan, is_ad_hoc=state.is_ad_hoc)
     if plan.cluster_name == state.name and not was_recreated(plan.location.uid, state.location):
         return plan
     return replace(plan, cluster_name=state.name, location=state.location, place=state.location.uid)
