@@ -96,7 +96,7 @@ async def console(profile: Profile, root: Path, name: str) -> None:
     app = EtcdtuiApp(session, prepare=opening.prepare, begin="bootstrap")
     try:
         async with app.run_test(size=SIZE, notifications=True) as pilot:
-            await until(pilot, lambda: "Run (y)" in screen_text(app), 60)
+            await until(pilot, lambda: "y: run" in screen_text(app), 60)
             await pilot.press("y")
             await until(pilot, lambda: "▶ start all members" in screen_text(app)
                         or "▶ apply the StatefulSet" in screen_text(app)

@@ -47,7 +47,7 @@ async def scenes(lab: Lab, session: Session, prompter: ConsolePrompter) -> None:
 
         await select(pilot, lambda: on("n1"))
         await pilot.press("x")
-        await shows(app, pilot, "Run (y)")
+        await shows(app, pilot, "y: run")
         keep(app, "ssh-review")
         await pilot.press("escape")
         await pilot.press("v")

@@ -33,6 +33,9 @@ def output(line: str) -> str:
     is_change = any(line.startswith(f"etcdtui {change} ") for change in CHANGES)
     runs_plan = is_change and "--dry-run" not in words
     argv = [sys.executable, "-m", *words, *(["--yes"] if runs_plan else [])]
+    if runs_plan and words[1] == "restore":
+        # An operator confirms the outage at the prompt.
+        argv += ["--waive", "quorum-after-loss"]
     done = subprocess.run(argv, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
     print(f"$ {line}\n{done.stdout}exit code {done.returncode}", flush=True)
 

@@ -54,6 +54,8 @@ class Topic(StrEnum):
     """A warning of the interrupted plan, which a resumed plan repeats and marks as old."""
     AGE = "age"
     """Gives the age of a record that a step relies on. A brief review shows it too."""
+    ROUTINE = "routine"
+    """Is always true of the action, or repeats another line. A brief review omits it."""
     LOSS = "loss"
     """States which data the plan gives up. The review leads with it."""
     OUTAGE = "outage"
@@ -91,6 +93,10 @@ Notes = Sequence[Note | str]
 
 def effect(text: str, *, lines: Sequence[str] = (), topic: Topic = Topic.NONE) -> Note:
     return Note(NoteKind.EFFECT, text, None, tuple(lines), topic)
+
+
+def routine(text: str) -> Note:
+    return effect(text, topic=Topic.ROUTINE)
 
 
 def warning(text: str, command: Command | None = None, *, topic: Topic = Topic.NONE) -> Note:

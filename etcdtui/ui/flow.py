@@ -348,8 +348,10 @@ class ActionFlow:
 
     def _decided(self, plan: Plan, answer: Approval | None, options: Callable[[], None] | None) -> None:
         self._review = None
-        if answer is None:
+        if answer is None or answer.is_declined:
             self.busy = False
+            if answer is not None:
+                self._app.say("Cancelled: the plan was not started")
             return
         if answer.options and options is not None:
             options()

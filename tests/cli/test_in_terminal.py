@@ -6,6 +6,7 @@ import pytest
 
 from etcdtui.exit_codes import FAILED, INVALID, REFUSED
 from tests.examples.conftest import local, prod, shell, single
+from tests.examples.shell import OUTAGE_PROMPT
 from tests.support.sshd import profile_of, sshds
 
 __all__ = ["local", "prod", "shell", "single"]
@@ -34,6 +35,26 @@ def test_only_a_plan_that_can_run_asks(shell, single):
     waived = shell.run("etcdtui stop n1 prod --waive quorum-after-loss")
     assert "ACCEPTED RISK: stopping n1" in waived and "[y/N] y" in waived
     assert single.is_down(single.urls()[0])
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("command", ["restart n1", "settings set snapshot-count=5000", "restore b.db"])
+def test_intended_outage_is_confirmed_with_the_name(shell, single, command):
+    shell.run("etcdtui snapshot save prod --yes --file b.db")
+    line = f"etcdtui {command} prod"
+    assert "--waive quorum-after-loss" in shell.run(f"{line} --yes", REFUSED)
+    assert "REFUSED" in shell.run(f"{line} --dry-run </dev/null", REFUSED)
+    assert "REFUSED" not in shell.run(f"{line} --dry-run", REFUSED)
+    assert "REFUSED" not in shell.run(f"{line} --dry-run --waive quorum-after-loss </dev/null")
+
+    shell.answers[OUTAGE_PROMPT] = "y"
+    assert "cancelled: that is not the cluster's name" in shell.run(line, INVALID)
+
+    shell.answers[OUTAGE_PROMPT] = "prod"
+    output = shell.run(line)
+    assert "Data loss:" in output and "Writes:" in output and "refused" not in output.lower()
+    assert '"quorum-after-loss"' in shell.cli("audit", "-o", "json").stdout
+    single.assert_serves(1)
 
 
 @pytest.mark.slow

@@ -22,6 +22,7 @@ from tests.support.waiting import wait_until
 
 SIZE = (80, 24)
 HEALTHY = "3 of 3 voters healthy"
+OUTAGE_PROMPT = r"To confirm the outage, type the cluster name \(prod\):"
 _EXIT = re.compile(r"\[exit (\d+)\]$")
 
 
@@ -40,7 +41,7 @@ class Shell:
         }
         self.replacements = {}
         """Maps the manual's hosts, versions and IDs to the lab's."""
-        self.answers = {r"\[y/N\]": "y"}
+        self.answers = {r"\[y/N\]": "y", OUTAGE_PROMPT: "prod"}
         """By a pattern for the end of the prompt."""
         self.enter = lambda line: line
         """Returns the command that runs a line on the operator's machine."""

@@ -92,8 +92,8 @@ def test_object_storage(shell, single, tmp_path, request):
     assert f"revision {single.revision()}" in shell.run("etcdtui snapshot verify s3://bucket/prod/NAME.db")
 
     for line in (
-        "etcdtui restore s3://bucket/prod/NAME.db prod --waive quorum-after-loss",
-        "etcdtui restore s3://bucket/prod/NAME.db.age prod --identity key.txt --waive quorum-after-loss",
+        "etcdtui restore s3://bucket/prod/NAME.db prod",
+        "etcdtui restore s3://bucket/prod/NAME.db.age prod --identity key.txt",
     ):
         single.etcdctl("put", "/kept", "later")
         shell.run(line)
@@ -106,7 +106,7 @@ def test_object_storage(shell, single, tmp_path, request):
 
 def test_restore_and_cleanup(shell, prod):
     save_and_overwrite(shell, prod)
-    shell.run("etcdtui restore snapshot.db prod --waive quorum-after-loss")
+    shell.run("etcdtui restore snapshot.db prod")
     prod.assert_serves()
 
     listed = shell.table("etcdtui cleanup prod")
@@ -127,7 +127,7 @@ def test_variants_of_restore(shell, local):
     prod = local()
     shell.run("etcdtui restore snapshot.db prod --dry-run", REFUSED)
     prod.assert_serves()
-    shell.run("etcdtui restore snapshot.db prod --waive quorum-after-loss --waive snapshot-of-cluster")
+    shell.run("etcdtui restore snapshot.db prod --waive snapshot-of-cluster")
     prod.assert_serves(kept="elsewhere")
 
 

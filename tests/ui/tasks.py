@@ -105,9 +105,9 @@ def do_tasks(cli: Cli, profile: str, size: tuple[int, int], etcdctl: Callable[..
         tmux.press(":", *"snap", "Enter", then="Snapshots  2")
         tmux.shows("1d00h")
         tmux.press("j", "R", then="Enter: review")
-        tmux.press("Enter", then="Enter: confirm")
+        tmux.press("Enter", then="Enter twice")
         name = tmux.text().partition("type the cluster name (")[2].partition(")")[0]
-        tmux.press(*name, "Enter", then="Enter: override and run")
+        tmux.press(*name, "Enter", then="Enter: run")
         tmux.press("Enter")
         tmux.shows("Restored", timeout=90)
         assert etcdctl("get", "/app/config", "--print-value-only").strip() == CONFIG

@@ -35,6 +35,7 @@ from etcdtui.model.views.member_names import MemberNames
 from etcdtui.ops.engine.action import Kind
 from etcdtui.ops.engine.answers import Answer
 from etcdtui.ops.engine.consent import NO_CONSENT, Consent, waivable
+from etcdtui.ops.engine.outage import intended_outages
 from etcdtui.ops.engine.plan import Outcome, Plan, Result, Waiver, plan_object, read_file
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.review import leading_warnings
@@ -101,15 +102,19 @@ def _decide_and_offer(args: argparse.Namespace, session: Session, plan: Plan) ->
         return 0
     verdicts = session.verdicts(plan)
     failed = [verdict for verdict in verdicts if not verdict.ok]
-    name = sanitize(plan.cluster_name)
     # The consent on the command line was meant for the first plan.
     print("\nNext:", _review(args, session, plan, verdicts, NO_CONSENT), file=sys.stderr)
     if not all(verdict.overridable for verdict in failed):
         return 0
-    question = f"Type {name} to override, or press Enter to skip:" if failed else "[y/N]"
+    outages = intended_outages(plan, verdicts, session.state())
+    purpose = "confirm the outage" if failed == outages else "override"
+    question = (
+        f"Type {sanitize(plan.short_name)} to {purpose}, or press Enter to skip:" if failed else "[y/N]"
+    )
     print(f"{_named(session, plan.title)}? {question} ", end="", file=sys.stderr, flush=True)
     answer = sys.stdin.readline().strip()
-    if answer != name if failed else answer.lower() not in ("y", "yes"):
+    is_confirmed = answer in plan.accepted_names if failed else answer.lower() in ("y", "yes")
+    if not is_confirmed:
         print(f"{offer.action} was skipped", file=sys.stderr)
         return 0
     return _run_plan(args, session, plan, Consent.to_review(verdicts))
@@ -128,21 +133,37 @@ def decide(args: argparse.Namespace, session: Session, plan: Plan, **details: An
         return _dry_run(args, session, plan, verdicts, **details)
     if (args.yes or not can_ask()) and not _refusals(args, plan, verdicts):
         refuse_unreviewed(session.provider, plan)
+    consent = consent_of(args)
     if not args.yes:
-        if can_ask():
-            _refuse_before_asking(args, session, plan, verdicts, **details)
-        review = partial(_review, args, session, plan, verdicts, _valid_consent(args, plan))
-        print(review(Detail.BRIEF if can_ask() else Detail.STEPS), file=sys.stderr)
-        cluster = "" if has_selector(args) else f"{session.profile}: "
-        question = sanitize(cluster) + _named(session, plan.title)
-        confirm(question, "--yes or --dry-run", "cancelled", review(is_at_prompt=True))
+        consent = _ask(args, session, plan, verdicts, **details)
     elif not _refusals(args, plan, verdicts):
         for warning in leading_warnings(plan):
             # The text of a loss may be unclear without the review's heading.
             heading = "data loss: " if warning.topic is Topic.LOSS else ""
             text = _named(session, warning.sentence(target_arguments(args)))
             print(f"warning: {heading}{text}", file=sys.stderr)
-    return _run_plan(args, session, plan, consent_of(args), **details)
+    return _run_plan(args, session, plan, consent, **details)
+
+
+def _ask(
+    args: argparse.Namespace, session: Session, plan: Plan, verdicts: Sequence[Answer], **details: Any
+) -> Consent:
+    """Show the review and its prompt, and return the consent. Raises GuardRefused or UsageError."""
+    if can_ask():
+        _refuse_before_asking(args, session, plan, verdicts, **details)
+    consent = _valid_consent(args, plan)
+    review = partial(_review, args, session, plan, verdicts, consent)
+    print(review(Detail.BRIEF if can_ask() else Detail.STEPS), file=sys.stderr)
+
+    # Any other refusal has ended the command above, or there is no terminal to ask.
+    if outages := _refusals(args, plan, verdicts):
+        question = f"To confirm the outage, type the cluster name ({sanitize(plan.short_name)}):"
+        confirm(question, "--yes or --dry-run", "cancelled", review(), plan.accepted_names)
+        return dataclasses.replace(consent, waived=consent.waived.union(waivable(outages)))
+
+    cluster = "" if has_selector(args) else f"{plan.short_name}: "
+    confirm(sanitize(cluster) + _named(session, plan.title), "--yes or --dry-run", "cancelled", review())
+    return consent
 
 
 def _named(session: Session, text: str) -> str:
@@ -155,9 +176,10 @@ def _refuse_before_asking(
 ) -> None:
     """Raise GuardRefused if the plan would be refused after a yes."""
     consent = consent_of(args)
-    if consent.names_other_cluster(plan.cluster_name):
-        raise GuardRefused(f"refused: wrong cluster name: use --override {sanitize(plan.cluster_name)}")
-    if not _refusals(args, plan, verdicts):
+    if consent.names_other_cluster(plan.accepted_names):
+        raise GuardRefused(f"refused: wrong cluster name: use --override {sanitize(plan.short_name)}")
+    outages = intended_outages(plan, verdicts, session.state())
+    if all(refusal in outages for refusal in _refusals(args, plan, verdicts)):
         return
 
     print(_review(args, session, plan, verdicts, consent, Detail.REFUSAL), file=sys.stderr)
@@ -192,12 +214,19 @@ def _review(
     verdicts: Sequence[Answer],
     consent: Consent,
     detail: Detail = Detail.STEPS,
-    *,
-    is_at_prompt: bool = False,
 ) -> str:
     detail = Detail.COMMANDS if args.verbose else detail
-    target = target_arguments(args)
-    return format_review(plan, verdicts, session.state(), target, detail, consent, is_at_prompt=is_at_prompt)
+    stream = sys.stdout if args.dry_run else sys.stderr
+    return format_review(
+        plan,
+        verdicts,
+        session.state(),
+        target_arguments(args),
+        detail,
+        consent,
+        can_confirm=can_ask() and not args.yes,
+        columns=os.get_terminal_size(stream.fileno()).columns if stream.isatty() else 0,
+    )
 
 
 def _dry_run(
@@ -233,7 +262,7 @@ def _refusals(args: argparse.Namespace, plan: Plan, verdicts: Sequence[Answer]) 
 def _valid_consent(args: argparse.Namespace, plan: Plan) -> Consent:
     """Return the consent of the flags, or none if they name another cluster, which the runner refuses."""
     consent = consent_of(args)
-    return NO_CONSENT if consent.names_other_cluster(plan.cluster_name) else consent
+    return NO_CONSENT if consent.names_other_cluster(plan.accepted_names) else consent
 
 
 def _display(args: argparse.Namespace, names: MemberNames) -> PlanLines | LivePlan:
@@ -340,7 +369,7 @@ def _stopped(
 
 def _hint(result: Result) -> str:
     if result.outcome is Outcome.REFUSED and result.overridable:
-        return f" ({how_to_waive(result.waivable, result.plan.cluster_name)})"
+        return f" ({how_to_waive(result.waivable, result.plan.short_name)})"
     if result.loses_data:
         return " (to give up the data, add --accept-data-loss)"
     if result.outcome is Outcome.UNKNOWN and not result.can_resume:

@@ -79,11 +79,11 @@ class Page:
         room = min(self.columns, MAX_WIDTH)
         start = " " * indent + (f"{sanitize(label)} " if label else "")
         margin = " " * (indent + 2 if label else indent)
-        lines = _wrap(sanitize(text), room - width(start), room - len(margin))
+        lines = wrap(sanitize(text), room - width(start), room - len(margin))
 
         if max_lines and len(lines) > max_lines:
             # Wrap again, to leave room for the ellipsis.
-            lines = _wrap(sanitize(text), room - width(start) - 1, room - len(margin) - 1)[:max_lines]
+            lines = wrap(sanitize(text), room - width(start) - 1, room - len(margin) - 1)[:max_lines]
             lines[-1] += "…"
 
         self._add(start + lines[0], self._paint(start, label_style) + self._highlight(lines[0], style))
@@ -118,7 +118,7 @@ def terminal_page() -> Page:
     return Page(shutil.get_terminal_size().columns, color=has_color())
 
 
-def _wrap(text: str, first_room: int, room: int) -> list[str]:
+def wrap(text: str, first_room: int, room: int) -> list[str]:
     lines = [""]
     for match in _WORD.finditer(text.strip()):
         word = match["word"]

@@ -6,7 +6,7 @@ import contextlib
 import os
 import sys
 import unicodedata
-from collections.abc import Callable, Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from typing import Any, TextIO
 
 from etcdtui.debug_log import suppress
@@ -93,21 +93,23 @@ def can_ask() -> bool:
     return sys.stdin.isatty() and sys.stderr.isatty()
 
 
-def confirm(question: str, instead: str, refused: str, details: str = "") -> None:
+def confirm(question: str, instead: str, refused: str, details: str = "", names: Sequence[str] = ()) -> None:
     """Ask for confirmation. Raises UsageError if there is no terminal or the answer is no.
 
     Args:
         instead: the options that skip the prompt.
         refused: the error message if the answer is no.
         details: printed if the answer is ``d``, before the question is repeated.
+        names: if given, the answer must be one of them instead of ``y``, and `question` is the whole prompt.
     """
     if not can_ask():
         raise UsageError("no terminal for the prompt", f"use {instead}")
     while True:
-        print(f"{question}? [y/N] ", end="", file=sys.stderr, flush=True)
-        answer = sys.stdin.readline().strip().lower()
-        if answer in ("y", "yes"):
+        print(f"{question} " if names else f"{question}? [y/N] ", end="", file=sys.stderr, flush=True)
+        answer = sys.stdin.readline().strip()
+        is_confirmed = answer in names if names else answer.lower() in ("y", "yes")
+        if is_confirmed:
             return
-        if answer != "d" or not details:
-            raise UsageError(refused)
+        if answer.lower() != "d" or not details:
+            raise UsageError(f"{refused}: that is not the cluster's name" if names and answer else refused)
         print(details, file=sys.stderr)

@@ -2,19 +2,28 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 from enum import IntEnum, auto
 
 from etcdtui.cli.consent import how_to_waive
+from etcdtui.cli.output.page import MAX_WIDTH, wrap
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.text import plural, sanitize, upper_first
 from etcdtui.model.views.member_names import MemberNames
 from etcdtui.ops.engine.answers import Answer
 from etcdtui.ops.engine.consent import NO_CONSENT, Consent, waivable
+from etcdtui.ops.engine.outage import intended_outages
 from etcdtui.ops.engine.plan import Plan
-from etcdtui.ops.engine.review import MAX_LISTED_STEPS, command_lines, summary
+from etcdtui.ops.engine.review import MAX_LISTED_STEPS, command_lines, lists_steps, summary
 
-_PREFIXES = {"refused": "REFUSED: ", "warning": "warning: ", "task": "  next: ", "passed": "ok: "}
+_PREFIXES = {
+    "refused": "REFUSED: ",
+    "accepted": "ACCEPTED RISK: ",
+    "outage": "outage: ",
+    "warning": "warning: ",
+    "task": "  next: ",
+    "passed": "ok: ",
+}
 _MAX_BRIEF_CALL = 155
 """Two rows of a small terminal. The command line of etcd alone can take ten."""
 
@@ -36,44 +45,82 @@ def format_review(
     detail: Detail,
     consent: Consent = NO_CONSENT,
     *,
-    is_at_prompt: bool = False,
+    can_confirm: bool = False,
+    columns: int = 0,
 ) -> str:
-    """Return the review, safe to print. `target` has the arguments that select the cluster."""
+    """Return the review, safe to print.
+
+    Args:
+        target: the arguments that select the cluster.
+        can_confirm: whether the command would ask the operator to confirm an intended outage.
+        columns: the width at which sentences are wrapped; 0 for a pipe. Commands stay whole.
+    """
     is_brief = detail <= Detail.BRIEF
     members = MemberNames.of(state)
-    lines = [members.shown(sanitize(plan.title))]
-    prefixes = _PREFIXES
-    if (is_brief or is_at_prompt) and all(map(consent.allows, verdicts)):
-        # A prompt follows, so the plan must not look refused.
-        prefixes = {**_PREFIXES, "refused": "ACCEPTED RISK: "}
+    lines = _wrapped("", members.shown(sanitize(plan.title)), columns)
 
-    for remark in summary(plan, verdicts, target, state):
-        if not (is_brief and remark.is_detail):
-            prefix = remark.label or prefixes.get(remark.kind, "  ")
-            suffix = f" [{remark.check}]" if remark.check else ""
-            lines.append(prefix + members.shown(remark.text) + suffix)
-            lines += [f"    {line}" for line in remark.lines]
+    for remark in summary(plan, verdicts, target, state, consent, can_confirm=can_confirm):
+        if is_brief and remark.is_detail:
+            continue
+        text = members.shown((remark.with_members(members) if is_brief else remark).text)
+        suffix = f" [{remark.check}]" if remark.check else ""
+        lines += _wrapped(remark.label or _PREFIXES.get(remark.kind, "  "), text + suffix, columns)
+        lines += [f"    {line}" for line in remark.lines]
     if legend := members.legend():
         lines.append(legend)
 
-    omits_steps = detail is Detail.REFUSAL or (is_brief and len(plan.steps) > MAX_LISTED_STEPS)
-    for number, step in enumerate(() if omits_steps else plan.steps, 1):
-        call = sanitize(step.call, _MAX_BRIEF_CALL if is_brief else 0)
-        lines += [f"{number}. {members.shown(sanitize(step.title))}", f"     {call}"]
-        lines += [f"       {line}" for line in command_lines(step) if detail is Detail.COMMANDS]
-    if detail is Detail.REFUSAL:
-        lines.append(f"{plural(len(plan.steps), 'step')}; --dry-run shows the details")
-    elif is_brief:
-        lines.append(f"{plural(len(plan.steps), 'step')}; answer d for the details")
-    elif detail is Detail.STEPS and any(step.commands for step in plan.steps):
-        lines.append("To see the exact commands, add --verbose")
-
-    if waived := waivable(filter(consent.allows, verdicts)):
-        lines.append(f"Waived: {sanitize(', '.join(waived))}")
-    failed = [verdict for verdict in verdicts if not consent.allows(verdict)]
-    if all(verdict.overridable or verdict.loses_data for verdict in failed):
-        if names := waivable(failed):
-            lines.append(upper_first(how_to_waive(names, plan.cluster_name)))
-        if any(verdict.loses_data for verdict in failed):
-            lines.append("To give up the data, add --accept-data-loss")
+    lines += _step_lines(plan, members, detail)
+    outages = intended_outages(plan, verdicts, state) if can_confirm else []
+    lines += _consent_lines(plan, verdicts, consent, outages, detail)
     return "\n".join(lines)
+
+
+def _wrapped(prefix: str, text: str, columns: int) -> list[str]:
+    if not columns:
+        return [prefix + text]
+    room = min(columns, MAX_WIDTH) - len(prefix)
+    first, *further = wrap(text, room, room)
+    return [prefix + first, *(" " * len(prefix) + line for line in further)]
+
+
+def _step_lines(plan: Plan, members: MemberNames, detail: Detail) -> Iterator[str]:
+    count = plural(len(plan.steps), "step")
+    if detail is Detail.REFUSAL:
+        yield f"{count}; --dry-run shows the details"
+        return
+
+    if detail is Detail.BRIEF:
+        if len(plan.steps) == 1:
+            yield f"  {sanitize(plan.steps[0].call, _MAX_BRIEF_CALL)}"
+        elif len(plan.steps) <= MAX_LISTED_STEPS and lists_steps(plan):
+            for number, step in enumerate(plan.steps, 1):
+                yield f"{number}. {members.briefly(sanitize(step.title))}"
+        yield f"{count}; answer d for the details"
+        return
+
+    for number, step in enumerate(plan.steps, 1):
+        yield f"{number}. {members.shown(sanitize(step.title))}"
+        yield f"     {sanitize(step.call)}"
+        if detail is Detail.COMMANDS:
+            yield from (f"       {line}" for line in command_lines(step))
+    if detail is Detail.STEPS and any(step.commands for step in plan.steps):
+        yield "To see the exact commands, add --verbose"
+
+
+def _consent_lines(
+    plan: Plan, verdicts: Sequence[Answer], consent: Consent, outages: Sequence[Answer], detail: Detail
+) -> Iterator[str]:
+    """Yield the checks that are waived, and the flags that would let the plan run."""
+    if waived := waivable(filter(consent.allows, verdicts)):
+        yield f"Waived: {sanitize(', '.join(waived))}"
+
+    failed = [verdict for verdict in verdicts if not consent.allows(verdict)]
+    if failed and all(verdict in outages for verdict in failed):
+        if detail is not Detail.BRIEF:
+            checks = sanitize(",".join(waivable(failed)))
+            yield f"The outage needs the cluster's name at the prompt, or --waive {checks}"
+    elif all(verdict.overridable or verdict.loses_data for verdict in failed):
+        if names := waivable(failed):
+            yield upper_first(how_to_waive(names, plan.short_name))
+        if any(verdict.loses_data for verdict in failed):
+            yield "To give up the data, add --accept-data-loss"

@@ -1,8 +1,8 @@
 """Shows a node under its member's name, if the two differ: ``stop etcd2 (n2)``.
 
 Tables and findings name members. Plans name nodes, because a node keeps its name while etcd is down, and so
-their stored form and their JSON do too. The member's name is added for display, and the node's is never
-removed: a text may also mean it as an address.
+their stored form and their JSON do too. The member's name is added for display, and the node's
+usually stays: a text may also mean it as an address.
 """
 
 from __future__ import annotations
@@ -10,6 +10,7 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field
+from functools import partial
 
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.text import QUOTED, sanitize
@@ -43,6 +44,10 @@ class MemberNames:
         """Return a text with the member's name before each node's. A second call changes nothing."""
         return _WORD.sub(self._with_member, text) if self.by_node else text
 
+    def briefly(self, text: str) -> str:
+        """Return a text with the members' names in place of the nodes'. It must not mean a node's address."""
+        return _WORD.sub(partial(self._with_member, keeps_node=False), text) if self.by_node else text
+
     def legend(self) -> str:
         """List the pairs that `shown` leaves alone; empty if there are none."""
         pairs = [f"{member} ({node})" for node, member in self.by_node.items() if self._is_ambiguous(node)]
@@ -52,14 +57,16 @@ class MemberNames:
         """Return whether a node's name could also be an ordinary word, a number, or another member."""
         return node.isalpha() or node.isdecimal() or node in self.by_node.values()
 
-    def _with_member(self, word: re.Match[str]) -> str:
+    def _with_member(self, word: re.Match[str], *, keeps_node: bool = True) -> str:
         node = word["name"]
         if node not in self.by_node or self._is_ambiguous(node):
             return word[0]
 
         member = self.by_node[node]
         is_paired = word.string.endswith((f"{member} (", f"{member} on "), 0, word.start())
-        return node if is_paired else f"{member} ({node})"
+        if is_paired:
+            return node
+        return f"{member} ({node})" if keeps_node else member
 
 
 SAME_NAMES = MemberNames()

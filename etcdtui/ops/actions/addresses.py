@@ -9,7 +9,7 @@ from dataclasses import dataclass, replace
 from etcdtui.errors import AlreadyDone, GuardRefused, NodeError, UsageError
 from etcdtui.model.bootstrap.plan import HostsBootstrap
 from etcdtui.model.cluster import ClusterState, Node
-from etcdtui.model.notes import Note, task
+from etcdtui.model.notes import Note, routine, task
 from etcdtui.model.settings.effective import hosts_of, listen_addresses, with_hosts
 from etcdtui.model.settings.member import MemberSettings
 from etcdtui.model.state.advertised import parse_ip
@@ -314,7 +314,7 @@ def _with_quorum(
     notes = (
         f"restarted one at a time: {sanitize(', '.join(change.node for change in restarted))}; "
         "the members keep their IDs and data",
-        "if a member does not come back, its files are restored and the plan stops",
+        routine("if a member does not come back, its files are restored and the plan stops"),
     )
     rows = tuple(row for row in map(state.row_of_node, moves) if row is not None)
     return make_plan(

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from etcdtui.model.notes import Note, task, warning
+from etcdtui.model.notes import Note, routine, task, warning
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.ops.arguments.backups import SaveSnapshot, SaveToStore
 from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, make_plan, option
@@ -31,6 +31,7 @@ def plan_save(request: Request) -> Plan:
     )
 
     args: SaveSnapshot | SaveToStore
+    access: Note | str
     if recipient or is_address(location):
         args = SaveToStore(member, state.name, keep, days, location, recipient, spares_named=spares_named)
         target = location
@@ -44,7 +45,7 @@ def plan_save(request: Request) -> Plan:
         target = str(path)
         location = str(path.parent)
         args = SaveSnapshot(member, state.name, keep, days, target, spares_named=spares_named)
-        access = "the file contains all keys and values; only its owner can read it"
+        access = routine("the file contains all keys and values; only its owner can read it")
     call = f"Maintenance.Snapshot of {sanitize(row.endpoint)} > {target}"
     step = Step.of(args, f"save a snapshot of {sanitize(row.name)}", call)
     v2_warning = save_snapshot.v2_warning(request.reader(row.endpoint), row) if request.reader else ""
@@ -63,9 +64,9 @@ def plan_save(request: Request) -> Plan:
     )
 
 
-def _describe_retention(location: str, keep: int, days: int, *, spares_named: bool) -> str:
+def _describe_retention(location: str, keep: int, days: int, *, spares_named: bool) -> Note | str:
     if not keep and not days:
-        return "older snapshots are kept"
+        return routine("older snapshots are kept")
     age = f" if older than {days} days" if days else ""
     exception = ", except those that were given a name" if spares_named else ""
     return f"deletes this cluster's snapshots in {location} beyond the last {max(keep, 1)}{age}{exception}"

@@ -8,7 +8,7 @@ from dataclasses import replace
 
 from etcdtui.errors import AlreadyDone, GuardRefused, UsageError
 from etcdtui.model.cluster import ClusterState, State
-from etcdtui.model.notes import Note, effect
+from etcdtui.model.notes import Note, effect, routine
 from etcdtui.model.releases.upgrade import (
     DOWNGRADE_COMPAT_FLAG,
     Gate,
@@ -99,7 +99,7 @@ def plan_rolling_restart(request: Request) -> Plan:
     rolling = rolling_steps.plan_order(request.state, _pause(request))
     notes = (
         *rolling_steps.order_notes(rolling),
-        effect("if a step fails, the plan stops and the other nodes are not changed"),
+        routine("if a step fails, the plan stops and the other nodes are not changed"),
     )
     names = name_list(node.name for _, node in rolling.pairs)
     return make_plan(
@@ -438,8 +438,8 @@ def plan_move_leader(request: Request) -> Plan:
         raise UsageError(f"{name} is a learner: it cannot lead", "promote it first")
     step = rolling_steps.move_step(leader, row, is_exact=True)
     notes = (
-        effect(f"{name} leads instead of {sanitize(leader.name)}, in a new term"),
-        effect("writes pause briefly during the transfer; nothing is restarted"),
+        routine(f"{name} leads instead of {sanitize(leader.name)}, in a new term"),
+        routine("writes pause briefly during the transfer; nothing is restarted"),
     )
     closing = f"Moved leadership from {sanitize(leader.name)} to {name}"
     return make_plan(request, MOVE_LEADER.id, step.title, (step,), notes, (leader, row), closing=closing)

@@ -53,6 +53,8 @@ class Answer:
     """Whether the precondition passes with a warning."""
     check: Check = field(default_factory=lambda: Check(""))
     """The precondition that has answered. The engine fills it in."""
+    is_outage: bool = False
+    """Whether it refuses only because the cluster would stop serving, and not because of a doubt."""
 
     def yields(self, *, override: bool, accept_data_loss: bool) -> bool:
         """Return whether the plan may run with these decisions of the operator."""

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from dataclasses import dataclass
 
 from etcdtui.ops.engine.answers import Answer
@@ -35,8 +35,9 @@ class Consent:
     def is_given(self) -> bool:
         return bool(self.override or self.waived or self.accept_data_loss)
 
-    def names_other_cluster(self, cluster: str) -> bool:
-        return self.override is not None and (not self.override or self.override != cluster)
+    def names_other_cluster(self, names: Collection[str]) -> bool:
+        """Return whether the typed name is none of a cluster's names."""
+        return self.override is not None and (not self.override or self.override not in names)
 
     def waives(self, check: str) -> bool:
         return self.override is not None or check in self.waived

@@ -30,6 +30,7 @@ from etcdtui.ops.arguments.rolling import MoveLeader
 from etcdtui.ops.engine.answers import Answer
 from etcdtui.ops.engine.cancelling import left_down
 from etcdtui.ops.engine.executors import only_reads
+from etcdtui.ops.engine.outage import restarts_only_voter
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.safety.closing import gives_up_quorum
 
@@ -47,7 +48,7 @@ def impact(plan: Plan, verdicts: Sequence[Answer], state: ClusterState | None) -
     if only_reads(plan.steps):
         return {topic: notes for topic, notes in stated.items() if notes}
     if any(map(_protects_data, verdicts)):
-        stated[Topic.LOSS].insert(0, warning("possible, as the refusal explains"))
+        stated[Topic.LOSS].insert(0, warning("possible, as explained above"))
     return {
         Topic.LOSS: stated[Topic.LOSS] or [_loss(plan)],
         Topic.OUTAGE: stated[Topic.OUTAGE] or [_writes(plan, state)],
@@ -82,6 +83,8 @@ def _writes(plan: Plan, state: ClusterState | None) -> Note:
     if gives_up_quorum(plan, state):
         return warning("stop, and still fail after the plan")
     if number := _first_step_without_quorum(plan, state):
+        if restarts_only_voter(plan, state):
+            return warning("stop while the only voter restarts, and so do reads")
         return warning(f"stop at step {number}, until a quorum serves again")
     if state.alarms:
         return warning("already fail: an alarm is active")

@@ -9,9 +9,13 @@ from typing import Literal, NamedTuple
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import Note, NoteKind, Topic
 from etcdtui.model.text import plural, sanitize
+from etcdtui.model.views.member_names import MemberNames
 from etcdtui.ops.arguments.base import Trait
+from etcdtui.ops.arguments.purposes import Purpose
 from etcdtui.ops.engine.answers import Answer
+from etcdtui.ops.engine.consent import NO_CONSENT, Consent
 from etcdtui.ops.engine.impact import LABELS, impact
+from etcdtui.ops.engine.outage import intended_outages
 from etcdtui.ops.engine.plan import Plan, Step
 
 MAX_LISTED_STEPS = 5
@@ -29,7 +33,7 @@ _LABEL_WIDTH = max(map(len, LABELS.values())) + 2
 class Remark(NamedTuple):
     """One statement of a review. Its texts are safe to print on a terminal."""
 
-    kind: Literal["refused", "warning", "effect", "task", "passed"]
+    kind: Literal["refused", "accepted", "outage", "warning", "effect", "task", "passed"]
     text: str
     lines: tuple[str, ...] = ()
     """See `Note.lines`."""
@@ -40,14 +44,26 @@ class Remark(NamedTuple):
     check: str = ""
     """For a refusal that can be waived: the name of its check."""
 
+    def with_members(self, names: MemberNames) -> Remark:
+        """Name members in place of their nodes, for a brief review. Other remarks may mean an address."""
+        return self._replace(text=names.briefly(self.text)) if self.label else self
+
 
 def summary(
-    plan: Plan, verdicts: Sequence[Answer], target: Sequence[str] = (), state: ClusterState | None = None
+    plan: Plan,
+    verdicts: Sequence[Answer],
+    target: Sequence[str] = (),
+    state: ClusterState | None = None,
+    consent: Consent = NO_CONSENT,
+    *,
+    can_confirm: bool = True,
 ) -> list[Remark]:
     """Return refusals, the plan's impact, warnings, effects, tasks and passed checks.
 
     Args:
         target: the arguments that select the cluster in suggested commands.
+        consent: the refusals that the operator has already waived.
+        can_confirm: whether someone is there to confirm an intended outage. For a script, it is a refusal.
     """
 
     def remark(note: Note, label: str = "", *, is_detail: bool = False) -> Remark:
@@ -57,31 +73,51 @@ def summary(
     def notes_of(kind: NoteKind) -> list[Note]:
         return [note for note in dict.fromkeys(plan.notes) if note.kind is kind and note.topic not in LABELS]
 
-    remarks = [_refusal(verdict) for verdict in verdicts if not verdict.ok]
+    outages = intended_outages(plan, verdicts, state) if can_confirm else []
+    failed = [verdict for verdict in verdicts if not verdict.ok]
+    remarks = [_failure(verdict, consent, is_intended=verdict in outages) for verdict in failed]
+
     # A controller that reverts the plan's changes puts all three answers in doubt.
     remarks += [remark(note) for note in leading_warnings(plan) if note.topic is Topic.OWNER]
     for topic, (first, *further) in impact(plan, verdicts, state).items():
-        remarks.append(remark(first, f"{LABELS[topic]}:".ljust(_LABEL_WIDTH)))
+        answer = remark(first, f"{LABELS[topic]}:".ljust(_LABEL_WIDTH))
+        states_outage = outages and topic is Topic.OUTAGE
+        remarks.append(answer._replace(kind="warning") if states_outage else answer)
         remarks += [remark(note, " " * _LABEL_WIDTH) for note in further]
-    remarks += map(remark, notes_of(NoteKind.WARNING))
+    remarks += [remark(note, is_detail=note.topic is Topic.ROUTINE) for note in notes_of(NoteKind.WARNING)]
     remarks += [Remark("warning", sanitize(v.reason)) for v in verdicts if v.ok and v.warning]
-    answers = sum(note.topic in LABELS for note in plan.notes)
-    for number, note in enumerate((*notes_of(NoteKind.EFFECT), *notes_of(NoteKind.TASK)), answers):
-        is_essential = number < _MAX_STATEMENTS or note.lines or note.topic in (Topic.OWNER, Topic.AGE)
+
+    room = _MAX_STATEMENTS - sum(note.topic in LABELS for note in plan.notes)
+    for note in (*notes_of(NoteKind.EFFECT), *notes_of(NoteKind.TASK)):
+        if note.topic is Topic.ROUTINE:
+            remarks.append(remark(note, is_detail=True))
+            continue
+        is_essential = room > 0 or note.lines or note.topic in (Topic.OWNER, Topic.AGE)
         remarks.append(remark(note, is_detail=not (is_essential or plan.has(Trait.EDITS_KEYS))))
+        room -= 1
+
     if passed := len(passed_checks(verdicts)):
-        remarks.append(Remark("passed", f"{plural(passed, 'safety check')} passed"))
+        remarks.append(Remark("passed", f"{plural(passed, 'safety check')} passed", is_detail=True))
     return list(dict.fromkeys(remarks))
 
 
-def _refusal(verdict: Answer) -> Remark:
-    check = verdict.check.name if verdict.overridable else ""
-    return Remark("refused", sanitize(verdict.reason), check=sanitize(check))
+def _failure(verdict: Answer, consent: Consent, *, is_intended: bool) -> Remark:
+    reason = sanitize(verdict.reason)
+    check = sanitize(verdict.check.name) if verdict.overridable else ""
+    if is_intended:
+        # The line about writes states the outage.
+        return Remark("outage", reason, is_detail=True, check=check)
+    return Remark("accepted" if consent.allows(verdict) else "refused", reason, check=check)
 
 
 def leading_warnings(plan: Plan) -> list[Note]:
     """Return the warnings that a plan puts before its main effect. They are shown even without a review."""
     return list(takewhile(lambda note: note.kind is NoteKind.WARNING, plan.notes))
+
+
+def lists_steps(plan: Plan) -> bool:
+    """Return whether a brief review lists the steps. Those of a restore are always the same."""
+    return not plan.pursues(Purpose.FROM_SNAPSHOT) or plan.mode.continues
 
 
 def passed_checks(verdicts: Sequence[Answer]) -> list[str]:

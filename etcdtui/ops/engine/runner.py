@@ -439,8 +439,8 @@ class _Run:
         self.log.write(Phase.LOCK, result=text)
 
     def _check_override(self) -> None:
-        if self.consent.names_other_cluster(self.plan.cluster_name):
-            text = f"wrong cluster name: type {sanitize(self.plan.cluster_name)!r}"
+        if self.consent.names_other_cluster(self.plan.accepted_names):
+            text = f"wrong cluster name: type {sanitize(self.plan.short_name)!r}"
             self.log.write(Phase.REFUSED, result=text)
             raise _PlanStopped(Outcome.REFUSED, text, overridable=True)
 

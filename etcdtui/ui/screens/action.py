@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import shlex
 import threading
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, NamedTuple, cast
@@ -14,18 +13,17 @@ from textual.content import Content
 from textual.widgets import Button, Input, Label, Static
 
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.text import plural, sanitize, upper_first
-from etcdtui.model.views.member_names import MemberNames
+from etcdtui.model.text import sanitize, upper_first
 from etcdtui.ops.engine.answers import Answer
 from etcdtui.ops.engine.cancelling import FIRST, End
 from etcdtui.ops.engine.consent import NO_CONSENT, Consent
 from etcdtui.ops.engine.impact import impact
+from etcdtui.ops.engine.outage import intended_outages
 from etcdtui.ops.engine.plan import Outcome, Plan, Result
-from etcdtui.ops.engine.review import MAX_LISTED_STEPS, command_lines, passed_checks, summary
 from etcdtui.suggestions import Command
 from etcdtui.ui.rendering.result_lines import TONES, result_lines
+from etcdtui.ui.rendering.review_lines import review_lines
 from etcdtui.ui.rendering.spans import Line, Span, cut
-from etcdtui.ui.rendering.step_groups import grouped_steps
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.screens.plan_panel import PlanPanel
 from etcdtui.ui.widgets.listing import Entry
@@ -146,74 +144,15 @@ class Approval(NamedTuple):
     consent: Consent = NO_CONSENT
     options: bool = False
     """Return to the form instead of running the plan."""
-
-
-_REMARK_STYLES = {
-    "refused": ("✖ refused: ", "bad", "bad"),
-    "warning": ("▲ warning: ", "warn", "warn"),
-    "effect": ("▸ ", "title", ""),
-    "task": ("▸ next: ", "title", ""),
-    "passed": ("✔ ", "ok", ""),
-}
-"""By kind of remark: its prefix, the tone of the prefix, and the tone of the text."""
-_MAX_BRIEF_CALL = 200
-"""Cells of a call without the details. The command line of etcd alone can fill a small terminal."""
-_DIFF_TONES = {"+ ": "ok", "- ": "bad"}
-
-
-def review_lines(
-    plan: Plan,
-    verdicts: Sequence[Answer],
-    state: ClusterState | None,
-    key: str,
-    *,
-    details: bool,
-    target: str = "",
-) -> list[Line]:
-    """Return a plan as text. The steps come last, because a long plan can fill the whole panel.
-
-    Args:
-        key: the key that shows the details.
-        details: whether to list all notes, the checks that passed, and the exact commands of each step.
-        target: the quoted arguments that select the cluster.
-    """
-    lines: list[Line] = []
-    remarks = summary(plan, verdicts, shlex.split(target), state)
-    shown = [remark for remark in remarks if details or not remark.is_detail]
-    hidden = len(remarks) - len(shown)
-    for remark in shown:
-        prefix, prefix_tone, tone = _REMARK_STYLES[remark.kind]
-        if remark.label:
-            lines.append((Span(remark.label, "title"), Span(remark.text, tone or "strong", hangs=True)))
-        else:
-            lines.append((Span(prefix, prefix_tone), Span(remark.text, tone)))
-        quoted = (Span(line, _DIFF_TONES.get(line[:2], ""), is_verbatim=True) for line in remark.lines)
-        lines += [(Span("    "), span) for span in quoted]
-    if details:
-        lines += [(Span(f"  {reason}", "dim"),) for reason in passed_checks(verdicts)]
-    if state is not None and (legend := MemberNames.of(state).legend()):
-        lines.append((Span(legend, "dim", is_verbatim=True),))
-    ids = ", ".join(f"{i:x}" for i in plan.member_ids)
-    heading = Span(f"{plural(len(plan.steps), 'step')} on cluster {sanitize(plan.cluster_name)}", "dim")
-    more = f"{plural(hidden, 'more note')} and " if hidden else ""
-    hint = (Span(" · ", "dim"), Span(key, "key"), Span(f": show {more}the exact commands", "dim"))
-    if len(plan.steps) > MAX_LISTED_STEPS and not details:
-        return [*lines, (heading, *hint), *grouped_steps(plan.steps, state.rows if state else ())]
-    has_more = hidden or (not details and any(step.commands for step in plan.steps))
-    lines.append((heading, Span(f" · member {ids}" if ids else "", "dim"), *(hint if has_more else ())))
-    for n, step in enumerate(plan.steps, 1):
-        lines.append((Span(f"{n}. ", "dim"), Span(sanitize(step.title))))
-        call = sanitize(step.call) if details else cut(sanitize(step.call), _MAX_BRIEF_CALL)
-        lines.append((Span("   "), Span(call, "learner", is_verbatim=True)))
-        if details:
-            lines += [(Span("     "), Span(line, "dim", is_verbatim=True)) for line in command_lines(step)]
-    return lines
+    is_declined: bool = False
+    """The operator has pressed the button that cancels."""
 
 
 class Review(PlanPanel[Approval]):
     """Shows a plan for approval; returns None if cancelled."""
 
     DEFAULT_CSS = """
+    Review #panel-title { height: auto; max-height: 2; text-wrap: wrap; }
     Review #buttons { height: 1; padding: 0 1; }
     Review Button { border: none; height: 1; min-width: 14; margin: 0 2 0 0; background: $background; }
     Review Button:focus { background: $cursor; text-style: bold; border: none; }
@@ -252,8 +191,8 @@ class Review(PlanPanel[Approval]):
         yield Static("", id="question")
         yield Input(id="override", placeholder="type here", compact=True)
         with Horizontal(id="buttons"):
-            yield Button("Cancel (Esc)", id="cancel", compact=True)
-            yield Button("Run (y)", id="run", compact=True)
+            yield Button("Cancel", id="cancel", compact=True)
+            yield Button("Run", id="run", compact=True)
 
     def on_mount(self) -> None:
         self.query_one("#override", Input).cursor_blink = False
@@ -276,15 +215,34 @@ class Review(PlanPanel[Approval]):
         return any(v.loses_data for v in self._verdicts)
 
     @property
-    def _answer(self) -> str:
+    def is_intended(self) -> bool:
+        """Return whether all failed checks are about an outage that belongs to the action."""
+        outages = intended_outages(self.plan, self._verdicts, self._state)
+        return all(verdict.ok or verdict in outages for verdict in self._verdicts)
+
+    def _answer(self, name: str) -> str:
         """Return the text to type. The cluster name alone is typed too routinely to give up data."""
-        return f"lose data of {self.plan.cluster_name}" if self.loses_data else self.plan.cluster_name
+        return f"lose data of {name}" if self.loses_data else name
+
+    @property
+    def _run_label(self) -> str:
+        if self.loses_data:
+            return "Lose data and run"
+        return "Run" if self.is_intended else "Override and run"
+
+    @property
+    def _question(self) -> str:
+        answer = sanitize(self._answer(self.plan.short_name))
+        if self.loses_data:
+            return f'Give up the only copy of this data? Then type "{answer}":'
+        purpose = "confirm the outage" if self.is_intended else "override"
+        return f"To {purpose}, type the cluster name ({answer}):"
 
     @property
     def allowed(self) -> bool:
         """Return whether the plan can run now."""
         typed = self.query_one("#override", Input).value
-        overridden = self.overridable and typed == self._answer
+        overridden = self.overridable and typed in map(self._answer, self.plan.accepted_names)
         return self.ready and (overridden or not self.refused)
 
     def show_state(self, state: ClusterState, verdicts: Sequence[Answer]) -> None:
@@ -301,8 +259,10 @@ class Review(PlanPanel[Approval]):
             return
         old = self._verdicts
         before = self.overridable
+        was_intended = self.is_intended
         self._verdicts = tuple(verdicts)
-        if not all(map(Consent.to_review(old).allows, verdicts)):
+        is_covered = all(map(Consent.to_review(old).allows, verdicts))
+        if not is_covered or (was_intended and not self.is_intended):
             # The operator has typed the name for other risks.
             self.query_one("#override", Input).value = ""
             force = True
@@ -310,22 +270,16 @@ class Review(PlanPanel[Approval]):
         self.set_class(self.overridable, "-override")
         run = self.query_one("#run", Button)
         run.display = not self.refused or self.overridable
-        run.label = "Override and run" if self.overridable else "Run (y)"
+        run.label = self._run_label
         if self.overridable:
-            answer = sanitize(self._answer)
-            question = f"To override, type the cluster name ({answer}):"
-            if self.loses_data:
-                run.label = "Lose data and run"
-                question = f'Give up the only copy of this data? Then type "{answer}":'
-            self.query_one("#question", Static).update(Content(question))
-            self.hint("Enter: confirm, then Enter again to run · Esc: cancel")
+            self.query_one("#question", Static).update(Content(self._question))
+            # The field for the cluster name takes all letters while it has the focus.
+            self.hint("Enter twice: run · Esc: cancel · Tab, then d: details")
             if force or not before:
                 self.query_one("#override").focus()
         else:
-            hint = "y: run · Esc: cancel · jk: scroll · d: details"
-            if self.refused:
-                hint = "This check cannot be overridden · Esc: close"
-            self.hint(f"{hint} · o: options" if self._options else hint)
+            keys = "This check cannot be overridden · Esc: close" if self.refused else "y: run · Esc: cancel"
+            self.hint(f"{keys} · d: details" + (" · o: options" if self._options else ""))
             if before or self.refused:
                 self.query_one("#cancel").focus()
         run.disabled = not self.allowed
@@ -344,7 +298,7 @@ class Review(PlanPanel[Approval]):
         self.on_input_changed()
         if self.overridable and self.allowed:
             self.query_one("#run").focus()
-            self.hint(f"Enter: {'lose data' if self.loses_data else 'override'} and run · Esc: cancel")
+            self.hint(f"Enter: {self._run_label.lower()} · Esc: cancel")
 
     def on_input_changed(self) -> None:
         """Enable the Run button if the cluster name is correct."""
@@ -359,7 +313,8 @@ class Review(PlanPanel[Approval]):
         if event.button.id == "run":
             self.action_run()
         else:
-            self.action_close()
+            # Enter presses this button, perhaps to run the plan.
+            self.dismiss(Approval(is_declined=True))
 
     def action_details(self) -> None:
         """Show or hide the minor notes, the checks that passed, and the exact commands."""
@@ -367,13 +322,10 @@ class Review(PlanPanel[Approval]):
         self._draw()
 
     def _draw(self) -> None:
-        # The field for the cluster name takes all letters while it has the focus.
-        key = "Tab, then d" if self.overridable else "d"
-        self.show(
-            review_lines(
-                self.plan, self._verdicts, self._state, key, details=self._details, target=self._target
-            )
+        lines = review_lines(
+            self.plan, self._verdicts, self._state, details=self._details, target=self._target
         )
+        self.show(lines)
 
     def action_options(self) -> None:
         """Return to the form."""

@@ -1,5 +1,6 @@
 """The review above a prompt is brief, and the answer `d` prints the rest."""
 
+import contextlib
 import io
 import sys
 
@@ -46,15 +47,31 @@ def test_review_names_the_member_and_quotes_calls_and_diffs():
     ]
 
 
-@pytest.mark.parametrize(
-    ("is_at_prompt", "waived", "label"),
-    [(True, "risk", "ACCEPTED RISK"), (True, "other", "REFUSED"), (False, "risk", "REFUSED")],
-)
-def test_full_review_at_a_prompt_does_not_look_refused_after_a_waiver(is_at_prompt, waived, label):
+@pytest.mark.parametrize("detail", [Detail.BRIEF, Detail.STEPS])
+def test_only_a_check_that_is_not_waived_looks_refused(detail):
     plan = Plan("p", "test", "test", "lab", None, (Step("node.stop", {}, "stop", "run"),))
-    verdicts = (Answer(ok=False, reason="no quorum", overridable=True, check=Check("risk")),)
-    consent = Consent(waived=frozenset({waived}))
+    verdicts = [Answer(ok=False, reason=name, overridable=True, check=Check(name)) for name in ("one", "two")]
 
-    review = format_review(plan, verdicts, simple(), (), Detail.STEPS, consent, is_at_prompt=is_at_prompt)
-    (line,) = (line for line in review.splitlines() if "no quorum" in line)
-    assert line.startswith(label)
+    review = format_review(plan, verdicts, simple(), (), detail, Consent(waived=frozenset({"one"})))
+
+    assert review.splitlines()[1:3] == ["ACCEPTED RISK: one [one]", "REFUSED: two [two]"]
+
+
+def test_sentences_wrap_between_words_and_commands_stay_whole():
+    call = "run " * 20
+    notes = (effect("word " * 12),)
+    plan = Plan("p", "test", "test", "lab", None, (Step("node.stop", {}, "stop", call),), notes=notes)
+
+    lines = format_review(plan, (), simple(), (), Detail.STEPS, columns=40).splitlines()
+
+    assert [line.count("word") for line in lines if "word" in line] == [7, 5]
+    assert lines[-1].strip() == call.strip()
+
+
+@pytest.mark.parametrize(("typed", "error"), [("lab", None), ("y", "not the cluster's name"), ("", "^no$")])
+def test_prompt_for_a_name_takes_no_other_answer(monkeypatch, typed, error):
+    monkeypatch.setattr(printing, "can_ask", lambda: True)
+    monkeypatch.setattr(sys, "stdin", io.StringIO(f"d\n{typed}\n"))
+
+    with pytest.raises(UsageError, match=error) if error else contextlib.nullcontext():
+        printing.confirm("Type it:", "--yes", "no", "details", ("lab",))

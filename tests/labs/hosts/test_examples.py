@@ -135,7 +135,7 @@ def test_nodes_with_a_sudo_password(shell, hosts, prod):
 
     shell.run("etcdtui snapshot save prod --file snapshot.db")
     prod.etcdctl("put", "/kept", "later")
-    shell.run("etcdtui restore snapshot.db prod --waive quorum-after-loss")
+    shell.run("etcdtui restore snapshot.db prod")
     prod.assert_serves()
 
     archives = hosts["n2"].run("ls", "/var/lib/etcd")

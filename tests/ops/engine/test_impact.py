@@ -42,7 +42,7 @@ def restarts(*numbers):
         (simple(), [step(StopNode, 2), *restarts(3)], "stop at step 2"),
         (simple(), [step(StopAll), step(StartAll)], "stop at step 1"),
         (simple(), [step(RemoveMember, 3), step(StopNode, 3), step(RemoveMember, 2)], "continue"),
-        (simple(1), [step(RestartNode, 1)], "stop at step 1"),
+        (simple(1), [step(RestartNode, 1)], "stop while the only voter restarts"),
         (simple(1), [step(Defragment, 1)], "stop at step 1"),
         (simple(1), [step(AddMember, 2, learner=False)], "stop at step 1"),
         (simple(2), [step(PromoteMember, 3), *restarts(2)], "continue"),

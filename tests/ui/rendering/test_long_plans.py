@@ -47,7 +47,7 @@ async def test_review_shows_the_calls_on_request(passes, hint, keys):
         app.push_screen(
             Review(replace(session.prepare("scale"), steps=STEPS), [verdict(passes, "quorum", True)])
         )
-        assert "call 1" not in await shows(app, pilot, f"· {hint}: show the exact commands", "Esc: cancel")
+        assert "call 1" not in await shows(app, pilot, f"· {hint}: details", "Esc: cancel")
         await pilot.press(*keys)
         await shows(app, pilot, "call 1", "script 1", "call 3")
 

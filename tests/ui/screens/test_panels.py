@@ -51,11 +51,11 @@ async def test_action_is_reviewed_run_and_reported() -> None:
         await pilot.press("j", "x")
         text = await shows(app, pilot, "Stop n2?", "Cancel", "Run")
         assert session.prepared == [("stop-node", IDS[1])]
-        assert (
-            "kill -TERM 4711" in text and "an election follows" in text and "✔ 1 safety check passed" in text
-        )
-        assert session.executed == []
+        assert "an election follows" in text and "safety check" not in text
         await focused(app, pilot, "cancel")
+        await pilot.press("d")
+        await shows(app, pilot, "kill -TERM 4711", "✔ 1 safety check passed")
+        assert session.executed == []
         await pilot.press("y")
         await shows(app, pilot, "Done", "so it ended")
         assert session.executed == [("stop-node", None)]
@@ -75,10 +75,10 @@ async def test_result_message_does_not_capture_keys() -> None:
         assert on_main(app)
         await pilot.press("j", "x")
         # Esc must close the review, not the result message. Otherwise the next key could run the plan.
-        text = await shows(app, pilot, "Stop n2?", "y: run", "Cancel (Esc)", "Run (y)")
+        text = await shows(app, pilot, "Stop n2?", "y: run", "Esc: cancel")
         assert "so it ended" not in text and "quorum holds:" not in text
         await pilot.press("d")
-        await shows(app, pilot, "quorum holds: 2 of 3 voters remain")
+        await shows(app, pilot, "✔ 1 safety check passed", "quorum holds: 2 of 3 voters remain")
         await pilot.press("escape")
         await until(pilot, lambda: on_main(app))
 
@@ -112,6 +112,8 @@ async def test_review_defaults_to_cancel(keys: list[str]) -> None:
         await pilot.press(*keys)
         await until(pilot, lambda: on_main(app))
         assert session.executed == []
+        if keys == ["enter"]:
+            await shows(app, pilot, "Cancelled: the plan was not started")
         await pilot.press("x")
         await shows(app, pilot, "Stop n1?")
 
@@ -182,7 +184,7 @@ async def test_open_review_updates_when_the_cluster_changes() -> None:
     session = ScriptedSession(healthy())
     async with console(session) as (app, pilot):
         await pilot.press("x")
-        await shows(app, pilot, "✔ 1 safety check passed")
+        await shows(app, pilot, "y: run")
         session.verdict = (NO,)
         await feed(pilot, session, leader_killed())
         await shows(app, pilot, "✖ refused")

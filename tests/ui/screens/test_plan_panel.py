@@ -16,9 +16,9 @@ PLAN = Plan("p", "test", "remove n3", "demo", None, (STEP,), notes=(effect("edit
 async def test_review_quotes_commands_and_files_as_they_are():
     async with console(ScriptedSession(on_other_hosts())) as (app, pilot):
         app.push_screen(Review(PLAN, []))
-        await shows(app, pilot, "remove etcd3 (n3)?", "1. stop etcd3 (n3)", "y: run")
+        await shows(app, pilot, "remove etcd3 (n3)?", "docker stop n3", "y: run")
         await pilot.press("d")
-        await shows(app, pilot, "+ name: n3", "docker stop n3", "docker wait n3")
+        await shows(app, pilot, "+ name: n3", "1. stop etcd3 (n3)", "docker stop n3", "docker wait n3")
 
 
 async def test_result_still_names_a_removed_member():

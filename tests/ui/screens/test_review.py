@@ -8,7 +8,7 @@ from etcdtui.errors import GuardRefused
 from etcdtui.model.notes import effect
 from etcdtui.ui.screens.action import Review
 from tests.ui.pilot import console, screen_text, shows, until
-from tests.ui.scripted import ScriptedSession, healthy, quorum_lost
+from tests.ui.scripted import ScriptedSession, healthy, quorum_lost, verdict
 
 
 async def test_minor_notes_are_behind_d():
@@ -16,7 +16,7 @@ async def test_minor_notes_are_behind_d():
     plan = replace(session.prepare("scale"), notes=tuple(effect(f"note {n}") for n in range(5)))
     async with console(session, (80, 24)) as (app, pilot):
         app.push_screen(Review(plan, (), session.state()))
-        text = await shows(app, pilot, "Data loss:", "Writes:", "Undo:", "2 more notes", "y: run")
+        text = await shows(app, pilot, "Data loss:", "Writes:", "Undo:", "d: details", "y: run")
         assert "note 4" not in text
         await pilot.press("d")
         await shows(app, pilot, "note 4")
@@ -43,3 +43,22 @@ async def test_refusal_stays_until_escape(words):
         await shows(app, pilot, "Refused", "the end")
         await pilot.press("escape")
         await until(pilot, lambda: "the end" not in screen_text(app))
+
+
+async def test_intended_outage_is_confirmed_and_a_later_doubt_is_refused():
+    session = ScriptedSession(healthy())
+    plan = replace(session.prepare("scale"), action="restore")
+    doubt = verdict(False, "quorum unknown", True)
+    outage = replace(doubt, reason="0 of 3 voters", is_outage=True)
+    async with console(session, (80, 24)) as (app, pilot):
+        app.push_screen(review := Review(plan, (outage,), session.state()))
+        text = await shows(app, pilot, "To confirm the outage, type the cluster name (demo)", "Enter twice")
+        assert "refused" not in text and "verride" not in text
+        await pilot.press("y")
+        assert not review.allowed
+        await pilot.press("backspace", *"demo", "enter")
+        await shows(app, pilot, "Enter: run")
+
+        review.show_verdicts((doubt,))
+        await shows(app, pilot, "✖ refused: quorum unknown", "To override")
+        assert not review.allowed

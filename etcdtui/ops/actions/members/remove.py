@@ -8,7 +8,7 @@ from dataclasses import replace
 
 from etcdtui.errors import GuardRefused, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Node
-from etcdtui.model.notes import Note, task, warning
+from etcdtui.model.notes import Note, routine, task, warning
 from etcdtui.model.state.quorum import transferee
 from etcdtui.model.text import plural, sanitize
 from etcdtui.model.unknown import Unknown, attempt
@@ -135,7 +135,7 @@ def _removal_sentences(
             if target is not None
             else f"{name} is the leader and no other voter can take over"
         )
-    consequences.append("the node can rejoin only as a new member with an empty data directory")
+    consequences.append(routine("the node can rejoin only as a new member with an empty data directory"))
     if row.node is None:
         consequences.append("its node is not managed by this profile: stop its etcd manually")
     elif planner_for(provider).is_out_of_reach(row.node):

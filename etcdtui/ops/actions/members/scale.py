@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from etcdtui.errors import AlreadyDone, GuardRefused, ProviderError, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow
+from etcdtui.model.notes import routine
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.actions.members import pod_plans as membership_plans
 from etcdtui.ops.actions.members import steps as members_steps
@@ -145,7 +146,7 @@ def _shrink(request: Request, wanted: int, count: int) -> Scaling:
     notes = (
         members_steps.size_note(wanted),
         f"removed: {join_names(_reason(state, row) for row in rows)}",
-        "each member is removed, its node stopped and decommissioned, and its data archived",
+        routine("each member is removed, its node stopped and decommissioned, and its data archived"),
     )
     return Scaling(steps, notes, removed=[row.name for row in rows], rows=rows, dangerous=True)
 

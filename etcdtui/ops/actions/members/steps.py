@@ -9,7 +9,7 @@ from typing import Any, NamedTuple, TypeVar
 
 from etcdtui.errors import GuardRefused, ProviderError, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member
-from etcdtui.model.notes import Note, effect, warning
+from etcdtui.model.notes import Note, effect, routine, warning
 from etcdtui.model.releases.versions import learner_fault, parse_version
 from etcdtui.model.settings.versions import learners_allowed
 from etcdtui.model.state.membership import MIN_CONNECTED
@@ -185,7 +185,7 @@ class Scaling(NamedTuple):
 
 # -- joining -------------------------------------------------------------------------------
 
-ONE_AT_A_TIME = "members are added one at a time, each once the previous one is a healthy voter"
+ONE_AT_A_TIME = routine("members are added one at a time, each once the previous one is a healthy voter")
 
 
 def join_notes(
@@ -208,8 +208,10 @@ def joining_notes(state: ClusterState, *, learner: bool) -> tuple[Note | str, ..
     """Describe how a new member affects the quorum until it has caught up."""
     if learner:
         return (
-            "the new member joins as a learner, which does not count for quorum, "
-            "and is promoted once in sync",
+            routine(
+                "the new member joins as a learner, which does not count for quorum, "
+                "and is promoted once in sync"
+            ),
         )
     notes = [f"{reason}: it joins as a voter"] if (reason := why_learners_unsupported(state)) else []
     if sum(not member.is_learner for member in state.members) == 1:

@@ -7,7 +7,7 @@ from dataclasses import replace
 
 from etcdtui.errors import AlreadyDone, NodeError, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState, State
-from etcdtui.model.notes import Note, Notes, Topic, effect, suggestion, warning
+from etcdtui.model.notes import Note, Notes, Topic, effect, routine, suggestion, warning
 from etcdtui.model.releases.versions import kill_defects, parse_version
 from etcdtui.model.state.quorum import after_losing, is_healthy_voter, quorum_of, quorum_status
 from etcdtui.model.text import name_list, sanitize
@@ -109,9 +109,11 @@ def budget_note(state: ClusterState, row: EndpointRow, then: str = "then") -> No
     after = after_losing(state, [row])
     if is_down(state, row):
         return effect(f"{sanitize(row.name)} is already down: {quorum_status(state).sentence()}")
-    text = f"{then} {after.healthy} of {after.voters} voters are healthy"
+    text = f"{then} {after.healthy} of {after.voters} voters healthy"
     if not after.has_quorum:
-        return warning(f"{then} the cluster rejects writes")
+        # In a cluster of one, the review's line about writes says no less.
+        topic = Topic.ROUTINE if after.voters == 1 else Topic.NONE
+        return warning(f"{then} the cluster rejects writes", topic=topic)
     return effect(f"{text}, failure tolerance {after.failure_tolerance}")
 
 
@@ -221,8 +223,8 @@ def plan_stop_node(request: Request) -> Plan:
 
     consequences: Notes = (
         budget_note(request.state, row),
-        leadership_sentence(row),
-        *(in_place or [f"{sanitize(node.name)} stays stopped until it is started"]),
+        routine(leadership_sentence(row)),
+        *(in_place or [routine(f"{sanitize(node.name)} stays stopped until it is started")]),
         _start_again(request.state, [node]),
     )
     steps = (stop_step(request.provider, row, node, guards),)
@@ -256,13 +258,16 @@ def plan_restart_node(request: Request) -> Plan:
     pods.require_restartable(provider, node.name)
 
     quorum = loss([(row, node)], "restarting")
-    consequences: list[Note | str] = [budget_note(request.state, row, "in between"), leadership_sentence(row)]
+    consequences: list[Note | str] = [
+        budget_note(request.state, row, "in between"),
+        routine(leadership_sentence(row)),
+    ]
     if planner.restarts_in_place(node):
         steps = [restart_step(provider, row, node, (quorum,))]
     else:
         guards = (NodeRunning(node.name), quorum)
         steps = [stop_step(provider, row, node, guards), start_step(provider, row, node, guard=False)]
-        consequences.append(f"if the start fails, {name} stays stopped")
+        consequences.append(routine(f"if the start fails, {name} stays stopped"))
     return make_plan(
         request,
         RESTART_NODE.id,
@@ -338,8 +343,8 @@ def plan_kill_node(request: Request) -> Plan:
         *_kill_risks(request.state, row),
         budget_note(request.state, row),
         *_return_after_kill(node),
-        _election_sentence(request.state, row),
-        "the process cannot shut down cleanly; it replays its write-ahead log at the next start",
+        routine(_election_sentence(request.state, row)),
+        routine("the process cannot shut down cleanly; it replays its write-ahead log at the next start"),
         _start_again(request.state, [node]),
     )
     closing = f"Killed {sanitize(node.name)}"
@@ -377,8 +382,8 @@ def plan_stop_all(request: Request) -> Plan:
         effect(
             f"{sanitize(state.name)} rejects reads and writes until a quorum runs again", topic=Topic.OUTAGE
         ),
-        planner.stop_order,
-        "data directories are not changed",
+        routine(planner.stop_order),
+        routine("data directories are not changed"),
         _start_again(state, state.nodes),
     )
     names = name_list(node.name for _, node in pairs)

@@ -171,12 +171,14 @@ def plan_restore(request: Request) -> Plan:
         *(warning(f"{record.sentence()}: this restore replaces it") for record in request.state.unfinished),
         *alarm_notes(admin.alarms),
         *restore_notes(rebuild.new_cluster_id, pairs),
-        recovery_steps.bump_note(bool(bump) and recovery_steps.tools_can_bump(provider, names)),
+        recovery_steps.bump_note(recovery_steps.tools_can_bump(provider, names))
+        if bump
+        else RESTART_WATCHERS,
     )
     change = f"{path.name} into a new cluster on {name_list(names)}"
     size = max(source.status.size, largest(held.values()))
     plan = make_plan(
-        request, RESTORE.id, f"restore {change}", steps, notes, (), dangerous=True, size=size,
+        request, RESTORE.id, f"restore {path.name}", steps, notes, (), dangerous=True, size=size,
         closing=f"Restored {change}",
     )  # fmt: skip
     clusters = recovery_steps.held_clusters(pairs, held)
@@ -267,7 +269,7 @@ RESTORE = Action(
     id="restore",
     title="Restore a snapshot",
     help="Rebuild the cluster from a snapshot; writes since then are lost",
-    examples=("restore snapshot.db prod --dry-run", "restore snapshot.db prod --waive quorum-after-loss"),
+    examples=("restore snapshot.db prod --dry-run", "restore snapshot.db prod"),
     scope=Scope.CLUSTER,
     offered=is_managed,
     plan=plan_restore,

@@ -14,7 +14,7 @@ from etcdtui.errors import AlreadyDone, EtcdtuiError, NodeError, UsageError
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.exit_reason import last_run
 from etcdtui.model.cluster import EndpointRow
-from etcdtui.model.notes import Note, effect, warning
+from etcdtui.model.notes import Note, effect, routine, warning
 from etcdtui.model.redaction import without_secrets
 from etcdtui.model.settings import values
 from etcdtui.model.settings.member import MemberSettings
@@ -182,7 +182,7 @@ def _plan(request: Request, action: str, title: str, closing: str, changes: Chan
         *map(warning, values.change_warnings(changes, max((s.db_size for s in state.answers), default=0))),
         *profile_notes,
         *alarm_notes,
-        effect(
+        routine(
             "if a member does not come back with the new values, its files are restored and the plan stops"
         ),
     )

@@ -30,7 +30,8 @@ def check_quorum_after_loss(args: QuorumAfterLoss, state: ClusterState) -> Answe
         return allow(f"{text}, failure tolerance {after.failure_tolerance}")
     if all(is_down(state, row) for row in voting):
         return allow(f"{names} {'is' if len(voting) == 1 else 'are'} already down: no vote is lost")
-    return refuse(_describe_quorum_loss(args.doing, names, voting, after, state), overridable=True)
+    reason = _describe_quorum_loss(args.doing, names, voting, after, state)
+    return Answer(ok=False, reason=reason, overridable=True, is_outage=True)
 
 
 def lost_rows(args: Loss, state: ClusterState) -> tuple[EndpointRow, ...]:

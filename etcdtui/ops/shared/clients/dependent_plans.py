@@ -6,7 +6,7 @@ from collections.abc import Collection, Iterator, Sequence
 from dataclasses import replace
 
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.notes import Note, Topic, effect, task, unchecked, warning
+from etcdtui.model.notes import Note, NoteKind, Topic, effect, task, unchecked, warning
 from etcdtui.model.state.dependents import Dependent, Readiness
 from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.base import Trait
@@ -209,5 +209,5 @@ def _after_rebuild(
         rejoin = control_planes(provider).tasks_after_removal(min(started), lost)
         tasks += map(task, (control_planes(provider).task_after_rebuild(min(started)), *rejoin))
         replaced |= {Topic.SCALE_BACK} if stopped or rejoin else set()
-    kept = [note for note in plan.notes if note.topic not in replaced]
+    kept = [note for note in plan.notes if note.topic not in replaced or note.kind is NoteKind.WARNING]
     return [*kept, *(replace(note, topic=Topic.REBUILD) for note in tasks)]

@@ -11,7 +11,7 @@ from functools import partial
 
 from etcdtui.errors import EtcdtuiError, GuardRefused, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow
-from etcdtui.model.notes import Note, effect, warning
+from etcdtui.model.notes import Note, routine, warning
 from etcdtui.model.observed.facts import CertificateFact, Role, Unchecked, shared_problems
 from etcdtui.model.settings.member import SettingProblem
 from etcdtui.model.settings.setting import Changes
@@ -113,7 +113,7 @@ def check_restart(
         for problem in shared_problems(clients, state.wall_time)
         if problem.is_fatal
     )
-    return tuple(warnings) or (effect(f"the {checked} allow a restart"),)
+    return tuple(warnings) or (routine(f"the {checked} allow a restart"),)
 
 
 def _ask_etcd(

@@ -146,10 +146,12 @@ def bump_note(is_bumped: bool | Unknown) -> Note:
     if isinstance(is_bumped, Unknown):
         reason = sanitize(is_bumped.reason, 200)
         text = f"not checked: whether the restore tool has --bump-revision ({reason}); the summary will tell"
-    elif is_bumped:
-        text = "the revision is bumped (--bump-revision --mark-compacted), so that watchers notice"
-    else:
-        text = "the revision is not bumped: restart all clients with watches afterwards"
+        return warning(text, topic=Topic.UNCERTAIN_BUMP)
+    if not is_bumped:
+        text = "this etcd version cannot bump the revision: restart all clients with watches afterwards"
+        return warning(text, topic=Topic.UNCERTAIN_BUMP)
+
+    text = "the revision is bumped (--bump-revision --mark-compacted), so that watchers notice"
     return effect(text, topic=Topic.UNCERTAIN_BUMP)
 
 

@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from etcdtui.errors import UsageError
-from etcdtui.model.notes import Note, effect, task, warning
+from etcdtui.model.notes import Note, effect, routine, task, warning
 from etcdtui.model.redaction import without_secrets
 from etcdtui.model.releases.versions import Version, parse_version
 from etcdtui.model.text import name_list, sanitize
@@ -64,7 +64,7 @@ def given_commands(request: Request) -> Commands:
 def failure_notes(commands: Commands) -> Iterator[Note]:
     """Describe when the plan stops, and how to go back."""
     if not commands.install:
-        yield effect(
+        yield routine(
             "if a step fails, the plan stops; undoing it switches the node back to its previous version"
         )
         return

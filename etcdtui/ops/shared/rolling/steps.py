@@ -7,7 +7,7 @@ from dataclasses import dataclass, replace
 
 from etcdtui.errors import GuardRefused, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, State
-from etcdtui.model.notes import Note, effect, warning
+from etcdtui.model.notes import Note, Topic, effect, routine, warning
 from etcdtui.model.releases.upgrade import downgrade_target
 from etcdtui.model.releases.versions import Version, minor_version
 from etcdtui.model.state.quorum import quorum_status, transferee
@@ -67,6 +67,7 @@ class RollingPlan:
     transferee: EndpointRow | None
     """The voter that takes over leadership while the leader restarts, or None if no voter can."""
     stable_for: float = MIN_HEALTHY_PERIOD
+    has_one_member: bool = False
 
 
 def plan_order(state: ClusterState, stable_for: float = MIN_HEALTHY_PERIOD) -> RollingPlan:
@@ -103,7 +104,7 @@ def plan_order(state: ClusterState, stable_for: float = MIN_HEALTHY_PERIOD) -> R
     )
     pairs.sort(key=lambda pair: (_rank(state, pair[0]), pair[1].name))
     broken = frozenset(row.member.id for row, _ in pairs if row.member and not is_healthy(state, row))
-    return RollingPlan(tuple(pairs), exclude, broken, transferee(state), stable_for)
+    return RollingPlan(tuple(pairs), exclude, broken, transferee(state), stable_for, len(state.members) == 1)
 
 
 def _rank(state: ClusterState, row: EndpointRow) -> int:
@@ -292,18 +293,22 @@ def order_notes(rolling: RollingPlan) -> Iterator[Note]:
     if not rolling.pairs:
         yield effect("no node is restarted")
         return
+
+    # With one member there is no order, and the review's line about writes states the outage.
+    topic = Topic.ROUTINE if rolling.has_one_member else Topic.NONE
     text = f"one node at a time: {', '.join(sanitize(node.name) for _, node in rolling.pairs)}"
-    yield effect(f"{text}; the cluster must be healthy for {rolling.stable_for:g} s in between")
+    yield effect(f"{text}; the cluster must be healthy for {rolling.stable_for:g} s in between", topic=topic)
     leader = next((row for row, _ in rolling.pairs if row.state is State.LEADER), None)
     if leader is not None and rolling.transferee is not None:
-        yield effect(
+        yield routine(
             f"{sanitize(leader.name)} is the leader and comes last: leadership is transferred to "
             f"{sanitize(rolling.transferee.name)} first"
         )
     elif leader is not None:
         yield warning(
             f"{sanitize(leader.name)} is the leader and no other voter can take over: "
-            "the cluster rejects writes while it is restarted"
+            "the cluster rejects writes while it is restarted",
+            topic=topic,
         )
 
 

@@ -47,8 +47,7 @@ def start(site: Site) -> None:
 
 
 def setting(site: Site) -> None:
-    waiver = " --waive quorum-after-loss" if site.installation.size == 1 else ""
-    site.shell.run(f"etcdtui settings set quota-backend-bytes=3GiB prod{waiver}")
+    site.shell.run("etcdtui settings set quota-backend-bytes=3GiB prod")
 
     site.assert_serves()
     for name in site.machines:
@@ -79,7 +78,7 @@ def restore(site: Site) -> None:
     site.shell.run("etcdtui snapshot save prod --file restored.db")
     site.judge.etcdctl("put", "/kept", "later")
 
-    site.shell.run("etcdtui restore restored.db prod --waive quorum-after-loss")
+    site.shell.run("etcdtui restore restored.db prod")
     site.assert_serves()
 
 

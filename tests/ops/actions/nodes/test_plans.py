@@ -141,7 +141,7 @@ def test_move_leader_requires_a_voter_that_is_not_the_leader() -> None:
 def test_review_warns_when_the_target_is_the_leader() -> None:
     text = " / ".join(make("stop-node", simple(3), "n1").consequences)
     assert "n1 is the leader: on SIGTERM it transfers leadership" in text
-    assert "then 2 of 3 voters are healthy, failure tolerance 0" in text
+    assert "then 2 of 3 voters healthy, failure tolerance 0" in text
     text = " / ".join(make("kill-node", simple(3), "n1").consequences)
     assert "writes stop for about a second until a new one is elected" in text
     assert "no election is needed" in " / ".join(make("kill-node", simple(3), "n2").consequences)

@@ -103,7 +103,7 @@ async def test_revoke_is_reviewed(api: EtcdWriter) -> None:
     async with opened(api, "leases") as (app, pilot):
         await shows(app, pilot, "Leases  103", "/doomed")
         await pilot.press("D")
-        await shows(app, pilot, "deletes 1 key", "/doomed", "Run (y)")
+        await shows(app, pilot, "deletes 1 key", "/doomed", "y: run")
         await pilot.press("y")
         await shows(app, pilot, "Revoked lease", "undelete")
         await until(pilot, lambda: len(app.screen_stack[1].items) == 102)

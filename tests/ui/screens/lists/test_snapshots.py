@@ -67,7 +67,7 @@ async def test_snapshot_is_browsed_compared_and_restored_without_a_path(tmp_path
         # A key that is newer than the snapshot has no value to bring back.
         await shows(app, pilot, "2 marked")
         await pilot.press("a", "slash", *"gone", "enter", "enter")
-        await shows(app, pilot, "bring back 1 key", "Run (y)")
+        await shows(app, pilot, "bring back 1 key", "y: run")
         await pilot.press("y")
         await until(pilot, lambda: api.get(b"/app/gone", 20) and not app.busy)
         assert api.get(b"/app/config", 20).value == b'{"mode": "new"}'

@@ -1,0 +1,57 @@
+"""Only an outage that belongs to the action is confirmed. Every other refusal stays one."""
+
+from dataclasses import replace
+
+import pytest
+
+from etcdtui.ops.actions.nodes.start_stop import KILL_NODE, RESTART_NODE, STOP_ALL, STOP_NODE
+from etcdtui.ops.arguments.nodes import QuorumAfterLoss
+from etcdtui.ops.engine.action import Request
+from etcdtui.ops.engine.answers import refuse
+from etcdtui.ops.engine.outage import intended_outages
+from etcdtui.ops.engine.review import summary
+from etcdtui.ops.shared.checks.quorum import check_quorum_after_loss
+from tests.ops.worlds import PlanningProvider, simple
+
+
+def planned(action, state):
+    plan = action.plan(Request(state, PlanningProvider(), state.rows[0]))
+    (loss,) = filter(None, (check.args_of(QuorumAfterLoss) for check in plan.steps[0].guards))
+    return plan, check_quorum_after_loss(loss, state)
+
+
+@pytest.mark.parametrize(
+    ("action", "voters", "is_intended"),
+    [
+        (RESTART_NODE, 1, True),
+        (RESTART_NODE, 2, False),
+        (STOP_NODE, 1, False),
+        (KILL_NODE, 1, False),
+        (STOP_ALL, 3, False),
+    ],
+)
+def test_outage_is_intended_if_it_is_unavoidable_and_ends(action, voters, is_intended):
+    state = simple(voters)
+    plan, verdict = planned(action, state)
+
+    assert not verdict.ok
+    assert bool(intended_outages(plan, [verdict], state)) == is_intended
+
+
+def test_doubt_about_the_quorum_is_a_refusal_also_in_a_restore():
+    state = replace(simple(3), members_error="timed out")
+    plan, verdict = planned(STOP_ALL, state)
+
+    assert not verdict.ok and verdict.overridable
+    assert not intended_outages(replace(plan, action="restore"), [verdict], state)
+
+
+def test_review_states_the_outage_beside_another_refusal():
+    state = simple(3)
+    plan, outage = planned(STOP_ALL, state)
+    verdicts = [outage, refuse("another cluster", overridable=True)]
+
+    remarks = summary(replace(plan, action="restore"), verdicts, (), state)
+
+    assert [remark.text for remark in remarks if remark.kind == "refused"] == ["another cluster"]
+    assert [remark.label.strip() for remark in remarks if remark.kind == "warning"] == ["Writes:"]
