@@ -41,10 +41,12 @@ profiles:
   # --- local: etcd processes on this machine, started by the console ---
   lab:
     kind: local
-    # The next nine keys are valid in every profile. Defaults of refresh, timeout and read_only: `ui`.
+    # The next ten keys are valid in every profile. Defaults of refresh, timeout and read_only: `ui`.
     description: five members on this machine
     # `etcdtui launch labs` opens all clusters of this group.
     groups: [labs]
+    # Earlier names, whose snapshots, plans and CA are used too. `etcdtui adopt` writes this key.
+    former_names: [old-lab]
     refresh: 500ms
     timeout: 1s
     read_only: false

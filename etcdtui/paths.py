@@ -237,6 +237,7 @@ def discard_unwritable(stream: IO[str] | None) -> None:
         os.close(nowhere)
 
 
-def pki_dir(profile: str) -> Path:
-    """Return the directory for the CA of a profile's cluster."""
-    return data_dir() / "pki" / profile.replace("/", "_")
+def pki_dir(profile: str, *former_names: str) -> Path:
+    """Return the directory for the CA of a profile's cluster: the first that exists, or else its own."""
+    directories = [data_dir() / "pki" / name.replace("/", "_") for name in (profile, *former_names)]
+    return next(filter(may_contain, directories), directories[0])

@@ -21,6 +21,7 @@ from etcdtui.cli.parsing.parser import build_parser
 from etcdtui.debug_log import log_error, suppress
 from etcdtui.deferred_imports import resume_collecting
 from etcdtui.errors import EtcdtuiError, UsageError
+from etcdtui.model.cluster_names import with_short_name
 from etcdtui.model.text import sanitize
 from etcdtui.paths import discard_unwritable, save_crash
 from etcdtui.suggestions import Invocation
@@ -167,6 +168,8 @@ def _report_exit(args: Sequence[str], code: int, text: str, steps: Sequence[str]
         with suppress(OSError, ValueError):
             print("Error:", sanitize(text), file=sys.stderr, flush=True)
         return code
+
+    shown = with_short_name(text, Output.cluster or "") if Output.shortens_cluster else text
     with suppress(OSError):
         if wants_json(args) and not Output.printed:
             procedure: dict[str, Any] = {"procedure": list(steps)} if steps else {}
@@ -174,9 +177,9 @@ def _report_exit(args: Sequence[str], code: int, text: str, steps: Sequence[str]
         elif steps:
             print(*steps, sep="\n", flush=True)
         elif code == 0:
-            print(f"unchanged: {sanitize(text)}")
+            print(f"unchanged: {sanitize(shown)}")
     if code:
-        print_error(text)
+        print_error(shown)
     return code
 
 

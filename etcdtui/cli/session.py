@@ -57,6 +57,7 @@ def opened(
     ask = ask_password(new=new)
     provider = open_provider(profile, ask=ask, prompter=terminal_prompter())
     Output.cluster = provider.name
+    Output.shortens_cluster = provider.is_ad_hoc and bool(set(",/@") & set(provider.name))
     # A timer's command must not use up a result that is meant for the operator.
     if sys.stderr.isatty() or args.command == "plans":
         for result in lost_terminal.take_missed(provider.name):

@@ -98,7 +98,7 @@ def choose(args: argparse.Namespace, config: Config, environ: Mapping[str, str] 
     remember_invocation(args)
     if not has_selector(args):
         is_default = profile.name == config.default
-        announce_cluster(args, config, profile.name, AS_DEFAULT if is_default else FROM_VARIABLE)
+        announce_cluster(args, config, profile.short_name, AS_DEFAULT if is_default else FROM_VARIABLE)
     if args.ssh_transport:
         from etcdtui.config.remote import SshProfile
 

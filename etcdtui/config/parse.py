@@ -195,6 +195,7 @@ class _Common(TypedDict):
     name: str
     description: str
     groups: tuple[str, ...]
+    former_names: tuple[str, ...]
     refresh: float | None
     timeout: float | None
     read_only: bool
@@ -219,6 +220,7 @@ def profile(name: str, tree: Tree) -> Profile:
         name=name,
         description=tree.raw_text("description"),
         groups=tree.names("groups", "a group, or a list of them"),
+        former_names=tree.texts("former_names", "a name, or a list of them", one=True),
         refresh=tree.seconds("refresh"),
         timeout=tree.seconds("timeout"),
         read_only=tree.boolean("read_only"),

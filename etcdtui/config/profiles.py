@@ -128,6 +128,8 @@ class Profile:
     description: str = ""
     groups: tuple[str, ...] = ()
     """Group names for opening several clusters together with ``etcdtui launch GROUP``."""
+    former_names: tuple[str, ...] = ()
+    """Earlier names of the cluster, whose snapshots, plans and CA are used too."""
     refresh: float | None = None
     """Poll interval in seconds. None uses the UI setting."""
     timeout: float | None = None
@@ -145,6 +147,11 @@ class Profile:
     def is_ad_hoc(self) -> bool:
         """Whether it was made from arguments or by a search, and is not in the configuration."""
         return self.config_file is None and not isinstance(self, LocalProfile)
+
+    @property
+    def names(self) -> tuple[str, ...]:
+        """`name`, followed by `former_names`."""
+        return self.name, *self.former_names
 
     @property
     def short_name(self) -> str:

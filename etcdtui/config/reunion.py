@@ -1,10 +1,11 @@
-"""Merges two sets of state files that an earlier version has kept for one cluster."""
+"""Merges two sets of a cluster's state files, after it got a profile or an earlier version split them."""
 
 from __future__ import annotations
 
+import glob
 import json
 import sqlite3
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from contextlib import closing
 from pathlib import Path
 from typing import Any
@@ -23,20 +24,43 @@ def merge_files(source: str, target: str) -> bool:
     if len(ids) > 1:
         return False
 
+    for file in _copy_state(source, target, _MERGERS):
+        file.unlink(missing_ok=True)
+    return True
+
+
+def copy_files(source: str, target: str) -> None:
+    """Add the state of one `record_name` to another. The source may still be in use. Raises OSError."""
+    _copy_state(source, target, {"held": _with_more_data, "requests": _newer, "defrag": _newer})
+
+
+def copy_host_files(source: str, target: str) -> None:
+    """Copy the last processes and the hints of a profile's hosts. Raises OSError."""
+    for directory, pattern in (("processes", ".*.json"), ("hints", ".json")):
+        prefix = paths.of_profile(directory, source, "")
+        for file in prefix.parent.glob(glob.escape(prefix.name) + pattern):
+            copy = paths.of_profile(directory, target, file.name.removeprefix(prefix.name))
+            if not copy.exists() or copy.stat().st_mtime < file.stat().st_mtime:
+                paths.replace_file(copy, paths.read_private(file))
+
+
+def _copy_state(source: str, target: str, mergers: Mapping[str, Callable[[Any, Any], Any]]) -> list[Path]:
+    """Return the source's files that are no longer needed."""
     # Read everything first, so that an unreadable file changes nothing.
     merged = {}
-    for directory, merge in _MERGERS.items():
+    for directory, merge in mergers.items():
         files = [paths.of_profile(directory, name, ".json") for name in (target, source)]
         if files[1].exists():
             merged[directory] = _merge_records(files, merge)
 
-    _merge_history(
-        paths.of_profile("history", source, ".sqlite"), paths.of_profile("history", target, ".sqlite")
-    )
+    history = paths.of_profile("history", source, ".sqlite")
+    _copy_history(history, paths.of_profile("history", target, ".sqlite"))
+    copied = [Path(f"{history}{suffix}") for suffix in ("", "-wal", "-shm")]
+
     for directory, record in merged.items():
         paths.replace_file(paths.of_profile(directory, target, ".json"), json.dumps(record))
-        paths.of_profile(directory, source, ".json").unlink()
-    return True
+        copied.append(paths.of_profile(directory, source, ".json"))
+    return copied
 
 
 def _cluster_id(name: str) -> int | Unknown:
@@ -62,6 +86,8 @@ def _newer(_older: Any, newer: Any) -> Any:
 
 def _with_more_data(older: Any, newer: Any) -> Any:
     """The split may have hidden a loss."""
+    if older["cluster_id"] != newer["cluster_id"] and older["cluster_id"] and newer["cluster_id"]:
+        return newer
     return max(newer, older, key=lambda held: max(held["revisions"].values(), default=0))
 
 
@@ -81,7 +107,7 @@ _MERGERS = {
 }
 
 
-def _merge_history(source: Path, target: Path) -> None:
+def _copy_history(source: Path, target: Path) -> None:
     if not source.exists():
         return
 
@@ -93,9 +119,6 @@ def _merge_history(source: Path, target: Path) -> None:
                 _copy_table(database, table)
     except sqlite3.Error as error:
         raise OSError(f"{source}: {error}") from None
-
-    for suffix in ("", "-wal", "-shm"):
-        Path(f"{source}{suffix}").unlink(missing_ok=True)
 
 
 def _copy_table(database: sqlite3.Connection, table: str) -> None:

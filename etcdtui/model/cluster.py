@@ -564,6 +564,8 @@ class ClusterState:
     """The records and interrupted plans that have left nothing half done. They are only advice."""
     is_ad_hoc: bool = False
     """Whether the cluster has no profile."""
+    former_names: tuple[str, ...] = ()
+    """The names under which it may have snapshots and plans from before its profile."""
 
     def __post_init__(self) -> None:
         if self.place != self.location.uid:
@@ -574,6 +576,11 @@ class ClusterState:
     def short_name(self) -> str:
         """The name to show and to type. Untrusted text."""
         return shorten(self.name) if self.is_ad_hoc else self.name
+
+    @property
+    def names(self) -> tuple[str, ...]:
+        """`name`, followed by `former_names`."""
+        return self.name, *self.former_names
 
     def timeout_sentence(self) -> str:
         """Describe `timed_out`. Empty if nothing has timed out."""

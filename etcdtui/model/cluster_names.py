@@ -1,11 +1,13 @@
 """The short name of a cluster without a profile, for screens and typed confirmations.
 
-Its long name is made of the arguments that select it. Files, alerts and JSON have that one.
+Files, alerts and JSON have the long name, which is made of the arguments that select the cluster.
 """
 
 from __future__ import annotations
 
 import re
+
+from etcdtui.model.text import QUOTED
 
 _ALREADY_SHORT = 16
 MAX_LENGTH = 24
@@ -36,6 +38,20 @@ def shorten(name: str) -> str:
 
     ending = "/".join((_count_others(places), *details))
     return _without_domain(place, MAX_LENGTH - len(ending)) + ending or name
+
+
+def shorten_stored(name: str) -> str:
+    """Shorten the name in a record, which may be a profile's. Such a name has no comma and no slash."""
+    return shorten(name) if {",", "/"} & set(name) else name
+
+
+def with_short_name(text: str, name: str) -> str:
+    """Return a text for the screen. Commands, the values of flags and paths keep the long name."""
+    if not name or name not in text:
+        return text
+
+    pattern = rf"{QUOTED.pattern}|--[\w-]+ \S+|(?<![^\s(])(?P<name>{re.escape(name)})(?=[.,:;?)]*(?:\s|$))"
+    return re.sub(pattern, lambda match: shorten(name) if match["name"] else match[0], text)
 
 
 def _count_others(places: list[str]) -> str:

@@ -66,6 +66,8 @@ class Identity(NamedTuple):
     has_distinct_peers: bool = False
     """Whether its peer URLs, and so its ID, are unlikely to be shared with another installation."""
     processes: tuple[Process, ...] = ()
+    former_names: tuple[str, ...] = ()
+    """A record with one of these names is compared as if it had `name`."""
 
     @classmethod
     def of(cls, state: ClusterState) -> Identity:
@@ -79,13 +81,19 @@ class Identity(NamedTuple):
             location = replace(location, addresses=tuple(sorted({*location.addresses, *reached})))
 
         cluster_id = f"{state.cluster_id:x}" if state.cluster_id else ""
-        return cls(state.name, cluster_id, location, is_distinct, processes_of(state))
+        return cls(state.name, cluster_id, location, is_distinct, processes_of(state), state.former_names)
+
+    def renamed(self, name: str) -> Identity:
+        return self._replace(name=name, location=self.location.renamed(self.name, name))
 
     def owns(self, record: Identity) -> bool:
         return self.relation(record) is Relation.SAME
 
     def relation(self, record: Identity) -> Relation:
         """Return a record's relation to this cluster."""
+        if record.name in self.former_names:
+            record = record.renamed(self.name)
+
         if self.cluster_id and record.cluster_id and self.cluster_id != record.cluster_id:
             return Relation.OTHER
         if share_uid(self.location, record.location):

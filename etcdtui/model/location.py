@@ -39,6 +39,14 @@ class Location:
             tuple(sorted({*newer.sites, *unseen})), tuple(sorted(addresses)), newer.uid or self.uid
         )
 
+    def renamed(self, old: str, new: str) -> Location:
+        """Return it under another profile name, which is part of an address with a relative host."""
+        addresses = []
+        for kind, address in self.addresses:
+            plain = address.removesuffix(f" of {old}")
+            addresses.append((kind, address if plain == address else f"{plain} of {new}"))
+        return Location(self.sites, tuple(addresses), self.uid)
+
     def with_place(self, place: str) -> Location:
         """Add the `place` of a stored plan or state. Earlier versions stored the UID only there."""
         if not place or place == self.uid:

@@ -69,6 +69,8 @@ class Provider(ABC):
     name: str
     is_ad_hoc: bool = False
     """Whether the cluster has no profile."""
+    former_names: tuple[str, ...] = ()
+    """See `Profile.former_names`."""
     kind: str
     """``local``, ``endpoints``, ``ssh`` or ``kube``; for display and the audit log only."""
     observer: Observer
@@ -119,6 +121,7 @@ class ReadOnlyProvider(Provider):
     def __init__(self, whole: Provider) -> None:
         self.name = whole.name
         self.is_ad_hoc = whole.is_ad_hoc
+        self.former_names = whole.former_names
         self.kind = whole.kind
         self.lock_key = whole.lock_key
         self.observer = whole.observer

@@ -79,6 +79,7 @@ def open_provider(
     """
     provider = adapt(_open(profile, environ, ask, prompter))
     provider.is_ad_hoc = profile.is_ad_hoc
+    provider.former_names = profile.former_names
     if isinstance(provider, LoggedIn):
         provider.sources = _sources(profile)
     return provider
@@ -140,6 +141,7 @@ def open_for_console(
         profile.directory, nodes=profile.nodes, name=profile.name, launch=False, binary=profile.binary
     )
     provider.keep_running = profile.keep_running
+    provider.former_names = profile.former_names
     if not any(node.pid is not None for node in provider.nodes()):
         # Fail now, before the console takes over the terminal.
         provider.require_etcd()

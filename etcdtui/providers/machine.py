@@ -48,9 +48,3 @@ def qualified(address: str, host: str, profile: str) -> str:
     if host in ("", "::1") or (":" not in host and is_loopback(f"//{host}")):
         return f"{address} on {this_machine()}"
     return f"{address} of {profile}" if is_relative(host) else address
-
-
-def requalified(address: str, old_profile: str, new_profile: str) -> str:
-    """Return a `qualified` address as it is after its profile was renamed."""
-    plain = address.removesuffix(f" of {old_profile}")
-    return address if plain == address else f"{plain} of {new_profile}"

@@ -2,12 +2,14 @@
 
 from __future__ import annotations
 
+import shlex
 import threading
 from collections.abc import Callable, Iterable
 from dataclasses import replace
 from typing import TYPE_CHECKING, cast
 
-from etcdtui.config.profiles import LocalProfile, Profile, UiSettings
+from etcdtui.config.load import find_file, load
+from etcdtui.config.profiles import EndpointsProfile, LocalProfile, Profile, UiSettings
 from etcdtui.config.remote import KubeProfile, SshProfile
 from etcdtui.debug_log import log_error, suppress
 from etcdtui.errors import EtcdtuiError, ProviderError, UsageError
@@ -94,6 +96,7 @@ class Fleet:
         operator: answers prompts for clusters that the operator has opened. None disables prompts.
         configured: whether the configuration defines any clusters.
         finish: registers cleanup functions that run when the console exits.
+        config: the argument of ``--config``, if any.
     """
 
     def __init__(
@@ -104,10 +107,12 @@ class Fleet:
         finish: Callable[[Callable[[], str]], object] = lambda _: None,
         *,
         configured: bool = True,
+        config: str | None = None,
     ) -> None:
         self._settings = settings
         self._operator = operator or NoPrompter()
         self._finish = finish
+        self._config = config
         self._clusters: dict[str, _Cluster] = {}
         self.configured = configured
         self._started = False
@@ -181,6 +186,42 @@ class Fleet:
         cluster.adopted = True
         cluster.prompter.opened = True
         session.subscribe(lambda state: self._seen(cluster, state))
+
+    def short_name(self, name: str) -> str:
+        """Return the name to show for a cluster. It is the long one if two clusters would look the same."""
+        with self._lock:
+            names = {cluster.profile.name: cluster.profile.short_name for cluster in self._clusters.values()}
+        short = names.pop(name, name)
+        return name if short in names.values() else short
+
+    def save_as(self, session: Session, name: str) -> list[str]:
+        """Save a listed cluster as a profile, and list that too. Return the warnings.
+
+        Raises UsageError or ConfigError.
+        """
+        from etcdtui.runtime import adoption  # noqa: PLC0415  # slow to import
+
+        adoption.check_name(name)
+        file, _ = find_file(self._config)
+        config = load(file, required=False)
+        is_taken = name != session.profile and name in self._clusters
+        if is_taken or name in config.profiles:
+            raise UsageError(f"a cluster is already named {name}", "use another name")
+
+        cluster = self._clusters[session.profile]
+        prepared = adoption.prepare(file, name, cluster.profile, session.provider, session.state(), config)
+        _, warnings = prepared.save()
+        self.configured = True
+        if name == session.profile:
+            self.remove(name)
+        self.add([prepared.written.profile])
+        return warnings
+
+    def remove(self, name: str) -> None:
+        """Take a cluster off the list. The caller must close its session."""
+        with self._lock:
+            self._clusters.pop(name, None)
+            self.changes += 1
 
     def open(self, name: str) -> Session:
         """Return a cluster's running session, and allow it to prompt the operator.
@@ -272,8 +313,7 @@ class Fleet:
     def _split(self, cluster: _Cluster, candidates: Iterable[Candidate]) -> None:
         """Replace a profile that matches several clusters with one profile per cluster."""
         profile = cast("KubeProfile | SshProfile", cluster.profile)
-        with self._lock:
-            self._clusters.pop(profile.name, None)
+        self.remove(profile.name)
         if cluster.session is not None:
             cluster.session.close()
         if isinstance(profile, SshProfile):
@@ -289,6 +329,7 @@ class Fleet:
     def _use(self, cluster: _Cluster, provider: Provider) -> None:
         """Create a session for the cluster and start polling."""
         session = Session.of(provider, cluster.profile, self._settings(cluster.profile))
+        session.target = shlex.join(self._target(cluster.profile))
         session.subscribe(lambda state: self._seen(cluster, state))
         session.start_background_tasks()
         # Alerts measure how long a problem has lasted.
@@ -302,6 +343,12 @@ class Fleet:
         else:
             session.start()
 
+    def _target(self, profile: Profile) -> list[str]:
+        """Return the arguments that select a cluster in a suggested command."""
+        if profile.is_ad_hoc:
+            return _found_with(profile)
+        return [profile.name, *(["--config", self._config] if self._config else [])]
+
     def _seen(self, cluster: _Cluster, state: ClusterState) -> None:
         if not state.pending or (cluster.problem and not state.answers):
             self._report(cluster, summarize(cluster.profile.name, state, cluster.problem))
@@ -314,6 +361,25 @@ class Fleet:
                 self.changes += 1
             if summary.condition in _TROUBLE and old.condition not in _TROUBLE:
                 self.on_trouble(summary)
+
+
+def _found_with(profile: Profile) -> list[str]:
+    """Return the flags that select a cluster which the search has found."""
+    if isinstance(profile, EndpointsProfile):
+        return ["--endpoints", ",".join(profile.endpoints)]
+    if isinstance(profile, SshProfile) and profile.this_host:
+        return ["--this-host", *(["--container", ",".join(profile.container)] if profile.container else [])]
+    if not isinstance(profile, KubeProfile):
+        return [profile.name]
+
+    values = {
+        "--context": profile.context,
+        "--namespace": profile.namespace,
+        "--statefulset": profile.statefulset,
+        "--selector": profile.selector,
+    }
+    flags = [word for flag, value in values.items() if value for word in (flag, value)]
+    return [*flags, "--static-pods"] if profile.static_pods else flags
 
 
 def _runs(provider: Provider) -> bool:

@@ -129,6 +129,7 @@ class Session:
         self._latest = ClusterState(
             provider.name,
             is_ad_hoc=provider.is_ad_hoc,
+            former_names=provider.former_names,
             refresh=refresh,
             timeout=timeout,
             pending=("the first poll",),
@@ -140,6 +141,7 @@ class Session:
         self._replacement = ReplacementDetector()
 
         self._is_started = False
+        self._is_closed = False
         self._has_first_event = False
         self._may_be_twin = False
         self._has_reported_interrupted = False
@@ -197,6 +199,11 @@ class Session:
 
     def close(self) -> None:
         """End all tasks, and close the connections and the provider. A step that fails skips no other."""
+        # A second call would store an outdated state.
+        if self._is_closed:
+            return
+        self._is_closed = True
+
         self.tasks.close()
         with contextlib.ExitStack() as in_reverse:
             in_reverse.callback(self.tasks.close, CLOSE_TIMEOUT)

@@ -28,7 +28,9 @@ def _half_replaced(provider: Provider) -> str:
     from etcdtui.ops.engine.resume import interrupted_plans
     from etcdtui.runtime.polling.unfinished import was_seen_repaired
 
-    state = ClusterState(provider.name, location=provider.observer.location())
+    state = ClusterState(
+        provider.name, location=provider.observer.location(), former_names=provider.former_names
+    )
     for plan in interrupted_plans(PlanStore(paths.plans_dir()), state):
         if was_seen_repaired(paths.plans_dir(), plan.id):
             continue

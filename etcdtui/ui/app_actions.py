@@ -212,6 +212,8 @@ class AppActions(Console):
             self.flow.continue_plan(command.arguments[0], undo=command.name == "undo")
         elif offer.id == "undelete":
             self.action_undelete(offer.words[1:])
+        elif offer.id == "adopt":
+            self.action_adopt(*offer.words[1:])
         elif offer.id == "health":
             self.action_health(compare_data=len(offer.words) > 1)
         else:
@@ -387,7 +389,11 @@ class AppActions(Console):
         ]
         if self.fleet is not None:
             entries += [
-                Command(f"Cluster: {sanitize(summary.name)}", partial(self.action_clusters, summary.name))
+                Command(
+                    f"Cluster: {sanitize(self.fleet().short_name(summary.name))}",
+                    partial(self.action_clusters, summary.name),
+                    synonyms=summary.name,
+                )
                 for summary in self.fleet().summaries()
             ]
         return entries
@@ -563,13 +569,30 @@ class AppActions(Console):
         if name:
             screen.call_after_refresh(screen.open, name)
 
+    def action_adopt(self, name: str = "") -> None:
+        """Ask for a name, save the cluster as a profile, and switch to that profile."""
+        from etcdtui.ui.screens.adopt import AdoptPanel
+
+        if self.fleet is None or not self.session.state().is_ad_hoc:
+            self.say(f"This cluster already has the profile {self.session.profile}")
+        elif self.busy:
+            self.refuse("The cluster cannot be saved as a profile while a plan is running")
+        else:
+            self.push_screen(AdoptPanel(self.fleet(), self.session, name, self._open_adopted))
+
+    def _open_adopted(self, session: Session) -> None:
+        previous = self.last_cluster
+        self.open_cluster(session)
+        self.last_cluster = previous
+
     def _notify_trouble(self, summary: Summary) -> None:
         """Notify the user of a problem in another cluster, unless the cluster list is open."""
         from etcdtui.ui.screens.lists.clusters import ClustersScreen
 
         if summary.name != self.session.profile and not isinstance(self.screen, ClustersScreen):
             problem = summary.finding or summary.condition.value
-            self.say(f"{summary.name}: {problem}. {format_key(self.keys['clusters'])}: clusters", "error")
+            name = self.fleet().short_name(summary.name) if self.fleet else summary.name
+            self.say(f"{name}: {problem}. {format_key(self.keys['clusters'])}: clusters", "error")
 
     def open_cluster(self, session: Session) -> None:
         """Switch the console to another cluster."""

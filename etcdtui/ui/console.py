@@ -9,6 +9,7 @@ from textual.events import Event as InputEvent
 from textual.events import Key
 from textual.screen import Screen
 
+from etcdtui.model.cluster_names import with_short_name
 from etcdtui.model.text import sanitize
 from etcdtui.model.views.member_names import MemberNames
 from etcdtui.runtime.session import Session
@@ -53,7 +54,8 @@ class Console(InputApp[int]):
 
     def say(self, text: str, severity: Any = "information") -> None:
         """Show a notification; the text is not parsed as markup."""
-        self.notify(sanitize(text), severity=severity, markup=False)
+        cluster = MemberNames.of(self.session.state()).cluster
+        self.notify(with_short_name(sanitize(text), cluster), severity=severity, markup=False)
 
     def tell(self, title: str, *lines: str) -> None:
         """Show the result of an action until Esc is pressed, a panel opens, or a few seconds have passed."""

@@ -71,6 +71,7 @@ KEYS: tuple[Key, ...] = (
     Key("page_down", "ctrl+d", "screen.go('page_down')", "half a page down", "Move"),
     Key("page_up", "ctrl+u", "screen.go('page_up')", "half a page up", "Move"),
     Key("clusters", "f", "app.clusters", "all clusters", "Console", footer="clusters"),
+    Key("adopt", UNBOUND, "app.adopt", "save as a profile", "Console"),
     Key("help", "question_mark", "app.help", "help", "Console", footer="help"),
     Key("palette", "colon,ctrl+p", "app.run_command", "run by name", "Console", footer="commands"),
     Key("quit", "q", "app.quit", "quit", "Console", footer="quit"),

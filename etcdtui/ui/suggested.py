@@ -21,6 +21,7 @@ VIEWS: Mapping[str, str] = {
     "snapshot list": "snapshots",
     "undelete": "undelete",
     "cleanup": "leftovers",
+    "adopt": "adopt",
 }
 """The ID of the key that opens a command's view, by the command's name."""
 COMPARE_DATA = ("--data",)
@@ -73,6 +74,8 @@ class Offers(NamedTuple):
         if view in self.keys and not (view == "leftovers" and words):
             if not words or command.name in _PLAN_COMMANDS:
                 return Offer(view, (view,), format_key(self.keys[view]))
+            if view == "adopt":
+                return Offer(view, (view, *words)) if len(words) == 1 else None
             is_known = (
                 undelete_options(words) if view == "undelete" else (view, words) == ("health", COMPARE_DATA)
             )

@@ -2,7 +2,8 @@
 
 import pytest
 
-from etcdtui.model.cluster import ClusterState
+from etcdtui.model.cluster import ClusterState, Node
+from etcdtui.model.views.member_names import MemberNames
 
 
 @pytest.mark.parametrize(
@@ -36,3 +37,27 @@ def test_short_name(name: str, short: str) -> None:
 def test_name_of_a_profile_is_never_shortened() -> None:
     name = "etcd.payments.eu-central-1.prod"
     assert ClusterState(name).short_name == name
+
+
+HOSTS = "op@10.0.0.11,op@10.0.0.12"
+
+
+@pytest.mark.parametrize(
+    ("text", "shown"),
+    [
+        (f"{HOSTS}: no member responds", "10.0.0.11+1: no member responds"),
+        (f"Saved a snapshot of {HOSTS}.", "Saved a snapshot of 10.0.0.11+1."),
+        (f"run `etcdtui resume --ssh {HOSTS} --yes`", None),
+        (f"etcdtui resume --ssh {HOSTS}", None),
+        (f"saved in /pki/{HOSTS}", None),
+        (f"{HOSTS},op@10.0.0.13 is another cluster", None),
+    ],
+)
+def test_sentences_are_shortened_but_not_commands_or_paths(text: str, shown: str | None) -> None:
+    assert MemberNames.of(ClusterState(HOSTS, is_ad_hoc=True)).shown(text) == (shown or text)
+
+
+def test_single_host_keeps_its_address_in_sentences() -> None:
+    host = "etcd-a.eu-central-1.example.net"
+    state = ClusterState(host, nodes=(Node(host),), is_ad_hoc=True)
+    assert MemberNames.of(state).shown(f"cannot reach {host}") == f"cannot reach {host}"

@@ -153,3 +153,17 @@ def test_states_that_were_split_without_evidence_are_reunited(
     assert len(read("findings")["targets"]["url"]) == 1 + is_one
     with history("prod") as database:
         assert len(database.execute("SELECT * FROM events").fetchall()) == 1 + is_one
+
+
+def test_record_under_a_former_name_belongs_to_the_profile() -> None:
+    record = Identity("etcd-a", "c1", at("etcd-a:22 of etcd-a", n1="a"))
+    profile = Identity("prod", "c1", at("etcd-a:22 of prod", n1="a"))
+    assert profile.relation(record) is Relation.UNSURE
+    assert profile._replace(former_names=("etcd-a",)).owns(record)
+
+
+def test_former_name_does_not_claim_the_records_of_another_cluster() -> None:
+    profile = Identity("prod", "c1", at("etcd-a:22 of prod", n1="a"), former_names=("etcd-a",))
+    behind_other_bastion = Identity("etcd-a", "c1", at("gate:22 etcd-a:22 of etcd-a", n1="x"))
+    other_id = Identity("etcd-a", "c2", at("etcd-a:22 of etcd-a", n1="a"))
+    assert profile.relation(behind_other_bastion) is profile.relation(other_id) is Relation.OTHER

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 import argparse
 import contextlib
-import os
-import re
+import shlex
 import sys
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
@@ -16,15 +15,14 @@ from etcdtui.cli.commands import cronjob
 from etcdtui.cli.output.printing import manifests, print_error
 from etcdtui.cli.session import opened
 from etcdtui.cli.target import by_name, choose, kubeconfig_path, read_config
-from etcdtui.config.draft import HOSTS, KUBE, Draft, draft_of, without_empty
+from etcdtui.config.draft import HOSTS, KUBE, Draft, draft_of
 from etcdtui.config.load import find_file
-from etcdtui.config.profiles import DEMO, NAME, NAME_HAS, Config, EndpointsProfile, Profile, TlsPaths
+from etcdtui.config.profiles import DEMO, Config, EndpointsProfile, Profile
 from etcdtui.config.remote import KubeProfile, SshProfile
 from etcdtui.config.writer import as_yaml, check_writable, save, saved_keys, with_profile
 from etcdtui.debug_log import suppress
 from etcdtui.errors import ConfigError, ProviderError, UsageError
 from etcdtui.model.bootstrap.plan import Discovery, HostsBootstrap, Tls, problems, sentence
-from etcdtui.model.cluster import ClusterState
 from etcdtui.model.settings import etcd_config
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ops.actions.access import auth
@@ -32,8 +30,7 @@ from etcdtui.providers.base import Prompter, Provider
 from etcdtui.providers.factory import DEFAULT_STATEFULSET_NAME, open_provider
 from etcdtui.providers.kube.connection.kubeconfig import namespace_of
 from etcdtui.providers.setup.bootstrap import PreflightResult
-from etcdtui.runtime import console_signals
-from etcdtui.user_files import user_path
+from etcdtui.runtime import adoption, console_signals
 
 NAMESPACE = "default"
 """Namespace to use if neither the profile nor its context sets one."""
@@ -257,69 +254,28 @@ def render_command(args: argparse.Namespace) -> int:
 def adopt(args: argparse.Namespace) -> int:
     file = find_file(args.config)[0]
     config = read_config(args, required=False)
-    if not re.fullmatch(NAME, args.name) or args.name == DEMO:
-        raise UsageError(f"invalid profile name {sanitize(args.name)!r}", NAME_HAS)
+    adoption.check_name(args.name)
     if args.name in config.profiles and not args.overwrite:
         text = f"{file}: profile {args.name} already exists"
         raise UsageError(text, "use another name or --overwrite")
     profile = choose(args, config)
     if not isinstance(profile, SshProfile | KubeProfile | EndpointsProfile):
         raise UsageError("no cluster specified", "use --this-host, --ssh, --context or --endpoints")
+
     with opened(args, config) as session:
         state = session.settled()
-        mapping = mapping_of(profile, session.provider, state)
-    if not state.members_known:
-        why = sanitize(state.members_error or state.provider_error) or "no endpoint is responding"
-        raise UsageError(f"cannot read the member list: {why}")
-    written = with_profile(file, args.name, mapping, replace=args.overwrite)
-    sys.stdout.write(as_yaml({args.name: mapping}))
+        prepared = adoption.prepare(file, args.name, profile, session.provider, state, config)
+    sys.stdout.write(as_yaml({args.name: prepared.keys}))
     versions = sorted({s.version for s in state.answers})
     summary = f"{plural(len(state.members), 'member')}, etcd {', '.join(map(sanitize, versions))}"
     if args.dry_run:
         print_error(f"{summary}; profile not saved")
         return 0
-    backup = save(written)
+
+    backup, warnings = prepared.save()
+    for warning in warnings:
+        print_error(f"warning: {warning}")
     backup_note = f"; backup: {backup}" if backup else ""
-    print_error(f"{summary}; saved to {file}{backup_note}; open it with `etcdtui launch {args.name}`")
+    launch = ["etcdtui", "launch", args.name, *(["--config", args.config] if args.config else [])]
+    print_error(f"{summary}; saved to {file}{backup_note}; open it with `{shlex.join(launch)}`")
     return 0
-
-
-def mapping_of(profile: Profile, provider: Provider, state: ClusterState) -> dict[str, Any]:
-    """Return the config keys of a profile, both given and detected. Passwords are omitted."""
-    detected = dict(provider.observer.profile_keys())
-    out: dict[str, Any] = {"kind": profile.kind}
-    if isinstance(profile, SshProfile):
-        out |= {"hosts": list(profile.hosts), "jump": list(profile.jump), "etcd_user": profile.etcd_user}
-    elif isinstance(profile, KubeProfile):
-        out |= {
-            "context": profile.context,
-            "kubeconfig": str(profile.kubeconfig or _kubeconfig()),
-            "tls_secret": profile.tls_secret,
-            "password_secret": profile.password_secret,
-            "helper_image": profile.helper_image,
-            "user": profile.user,
-        }
-    elif isinstance(profile, EndpointsProfile):
-        given = {_address(endpoint) for endpoint in profile.endpoints}
-        answering = [row.endpoint for row in state.rows if row.endpoint and row.reading.answered]
-        more = [endpoint for endpoint in answering if _address(endpoint) not in given]
-        out |= {"endpoints": list(dict.fromkeys([*profile.endpoints, *more])), "user": profile.user}
-    tls = getattr(profile, "tls", None)
-    return without_empty({**out, **detected, "tls": _tls(tls) if tls else {}})
-
-
-def _address(endpoint: str) -> str:
-    """Return host:port for comparison. etcdctl endpoints may omit the scheme, but member URLs have one."""
-    return endpoint.split("://")[-1].rstrip("/")
-
-
-def _kubeconfig() -> str:
-    """Return the only path in ``KUBECONFIG``, if any, so that the profile also works in other shells."""
-    named = [part for part in os.environ.get("KUBECONFIG", "").split(os.pathsep) if part]
-    return str(user_path(named[0]).absolute()) if len(named) == 1 else ""
-
-
-def _tls(files: TlsPaths) -> dict[str, str]:
-    given = {"ca": files.ca, "cert": files.cert, "key": files.key}
-    paths = {key: str(user_path(path).absolute()) for key, path in given.items() if path}
-    return without_empty({**paths, "server_name": files.server_name})

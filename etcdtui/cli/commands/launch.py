@@ -256,6 +256,7 @@ def _fleet(
         prompter,
         cleanup.finish,
         configured=bool(config.profiles),
+        config=args.config,
     )
     cleanup.close(fleet.close)
     return fleet

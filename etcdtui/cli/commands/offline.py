@@ -16,6 +16,7 @@ from etcdtui.cli.target import default_keys
 from etcdtui.config.load import find_file, load
 from etcdtui.config.yaml_tree import did_you_mean
 from etcdtui.errors import ConfigError, UsageError
+from etcdtui.model.cluster_names import shorten_stored
 from etcdtui.model.text import plural, sanitize
 from etcdtui.ui.themes import available_themes
 
@@ -106,7 +107,7 @@ def _cells(record: Mapping[str, Any], max_call: int) -> list[str]:
     cells = [
         record.get("time"),
         who.get("user") if isinstance(who, dict) else "",
-        record.get("cluster"),
+        shorten_stored(str(record.get("cluster") or "")),
         record.get("action"),
         f"{record.get('step')}/{record.get('total')}",
         record.get("phase"),

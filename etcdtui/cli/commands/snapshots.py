@@ -7,7 +7,7 @@ import os
 import re
 import sys
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from contextlib import AbstractContextManager, nullcontext
 from fnmatch import fnmatchcase
 from functools import partial
@@ -20,22 +20,29 @@ from etcdtui.cli.output.results import Output, print_json, print_outcome
 from etcdtui.cli.output.table import Heading, print_table
 from etcdtui.cli.session import opened
 from etcdtui.cli.target import (
-    AS_DEFAULT,
-    announce_cluster,
     by_name,
+    choose,
     choose_several,
+    has_selector,
     profile_names,
     read_config,
 )
 from etcdtui.config.profiles import Config, Snapshots
 from etcdtui.errors import GuardRefused, UsageError
 from etcdtui.model.cluster import ClusterState
+from etcdtui.model.cluster_names import shorten_stored
 from etcdtui.model.releases.versions import minor_version
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import plural, sanitize, si_bytes
 from etcdtui.ops.shared.backups import retention, save_snapshot
 from etcdtui.ops.shared.backups.address import is_address
-from etcdtui.ops.shared.backups.snapshots import default_location, origin_of, snapshot_status
+from etcdtui.ops.shared.backups.snapshots import (
+    Saved,
+    default_location,
+    listed_locations,
+    origin_of,
+    snapshot_status,
+)
 from etcdtui.ops.shared.backups.store import SnapshotStore
 from etcdtui.runtime.diagnosis import held_before
 from etcdtui.runtime.identify import note_process
@@ -198,56 +205,74 @@ def _progress(expected: int, *, is_shown: bool) -> AbstractContextManager[Callab
 
 
 def list_snapshots(args: argparse.Namespace) -> int:
-    store = SnapshotStore.at(_location(args))
-    saved, damaged = store.listing()
-    kept = retention.reasons(saved)
+    stores = [SnapshotStore.at(location) for location in _locations(args)]
+    objects = []
+    for store in stores:
+        saved, damaged = store.listing()
+        if args.output == "json":
+            objects += _as_objects(store, saved)
+            sys.stderr.writelines(f"etcdtui: warning: {line}\n" for line in damaged)
+        elif saved or damaged or store is stores[-1]:
+            _print_saved(args, saved)
+            former = "" if store is stores[-1] else " from before this profile, which never deletes them"
+            print(f"{store.storage}: {plural(len(saved), 'snapshot')}{former}")
+            sys.stdout.writelines(f"{line}\n" for line in damaged)
+
     if args.output == "json":
-        names = ("cluster", "cluster_id", "member", "time", "revision", "keys", "size", "sha256")
-        print_json([
-            {"file": f"{store.storage}{item.path.name}", "encrypted": bool(item.origin.stored)}
-            | {name: getattr(item.origin, name) for name in names}
-            | {"kept": kept.get(item.path, "")}
-            for item in saved
-        ])  # fmt: skip
-        sys.stderr.writelines(f"etcdtui: warning: {line}\n" for line in damaged)
-        return 0
-    if saved:
-        rows = (
-            (
-                sanitize(item.path.name),
-                time.strftime("%Y-%m-%d %H:%M", time.localtime(item.origin.time)),
-                str(item.origin.revision or ""),
-                si_bytes(item.origin.size),
-                sanitize(item.origin.cluster, 40),
-                sanitize(item.origin.member, 40),
-                kept.get(item.path, ""),
-            )
-            for item in saved
-        )
-        headings = _HEADINGS if kept else _HEADINGS[:-1]
-        print_table(args, headings, (row[: len(headings)] for row in rows))
-    print(f"{store.storage}: {plural(len(saved), 'snapshot')}")
-    print("".join(f"{line}\n" for line in damaged), end="")
+        print_json(objects)
     return 0
 
 
-def _location(args: argparse.Namespace) -> str:
-    """Return the given directory or address, or else the profile's snapshot location."""
+def _as_objects(store: SnapshotStore, saved: Sequence[Saved]) -> list[dict[str, Any]]:
+    kept = retention.reasons(saved)
+    names = ("cluster", "cluster_id", "member", "time", "revision", "keys", "size", "sha256")
+    return [
+        {"file": f"{store.storage}{item.path.name}", "encrypted": bool(item.origin.stored)}
+        | {name: getattr(item.origin, name) for name in names}
+        | {"kept": kept.get(item.path, "")}
+        for item in saved
+    ]
+
+
+def _print_saved(args: argparse.Namespace, saved: Sequence[Saved]) -> None:
+    if not saved:
+        return
+
+    kept = retention.reasons(saved)
+    rows = (
+        (
+            sanitize(item.path.name),
+            time.strftime("%Y-%m-%d %H:%M", time.localtime(item.origin.time)),
+            str(item.origin.revision or ""),
+            si_bytes(item.origin.size),
+            sanitize(shorten_stored(item.origin.cluster), 40),
+            sanitize(item.origin.member, 40),
+            kept.get(item.path, ""),
+        )
+        for item in saved
+    )
+    headings = _HEADINGS if kept else _HEADINGS[:-1]
+    print_table(args, headings, (row[: len(headings)] for row in rows))
+
+
+def _locations(args: argparse.Namespace) -> list[str]:
+    """Return the given directory or address, or else the `listed_locations` of the cluster."""
     word = args.place or ""
     config = read_config(args)
+    if word and has_selector(args):
+        raise UsageError(f"{sanitize(word)} cannot be combined with flags that select a cluster")
     if is_address(word) or "/" in word or word in (".", ".."):
-        return word
+        return [word]
     if word and word not in profile_names(config) and os.path.isdir(word):  # noqa: PTH112  # never raises
-        return word
+        return [word]
 
-    if not word and config.default:
-        announce_cluster(args, config, config.default, AS_DEFAULT)
-    profile = by_name(word, config) if (word := word or config.default) else None
-    if profile is None:
+    if word:
+        return listed_locations(by_name(word, config))
+    if not (config.default or has_selector(args) or os.environ.get("ETCDCTL_ENDPOINTS")):
         raise UsageError(
             "no profile, directory or address given", "name one, as in `etcdtui snapshot list prod`"
         )
-    return default_location(profile.snapshots, profile.name)
+    return listed_locations(choose(args, config))
 
 
 def verify(args: argparse.Namespace) -> int:

@@ -33,7 +33,7 @@ from etcdtui.ops.actions.undelete.selection import Selection
 from etcdtui.ops.shared.backups.address import is_address
 from etcdtui.ops.shared.backups.files import readable as readable_file
 from etcdtui.ops.shared.backups.files import verified_keys
-from etcdtui.ops.shared.backups.snapshots import directory_for, list_snapshots
+from etcdtui.ops.shared.backups.snapshots import newest_saved
 from etcdtui.ops.shared.keys.compare import Moment, OldValueSource, TracksRecreation, differences
 from etcdtui.ops.shared.keys.deleted_keys import DeletedKeysFile, is_deleted_keys_file
 from etcdtui.ops.shared.keys.key_map import KeyMap
@@ -444,6 +444,6 @@ def _explaining_compaction(session: Session) -> Iterator[None]:
     except EtcdError as error:
         if not was_compacted(error):
             raise
-        saved = [str(snapshot.path) for snapshot in list_snapshots(directory_for(session.profile))]
-        hint = f"the newest snapshot here: --from {saved[-1]}" if saved else "use a snapshot: --from FILE"
+        saved = newest_saved((session.profile, *session.state().former_names))
+        hint = f"the newest snapshot here: --from {saved.path}" if saved else "use a snapshot: --from FILE"
         raise UsageError("the cluster has compacted its history of that moment", hint) from None

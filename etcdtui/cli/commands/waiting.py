@@ -100,7 +100,7 @@ def _until(
 
 def _reply(condition: str, stop: threading.Event, session: Session) -> Reply:
     missing: list[str] = []
-    state = _until(condition, session, missing, stop, f"{sanitize(session.profile)}: ")
+    state = _until(condition, session, missing, stop, f"{sanitize(session.state().short_name)}: ")
     if missing:
         return Reply(exit_codes.INTERRUPTED, f"not {condition}: {'; '.join(missing)}")
     return Reply(0, f"{condition}: {judge(state).seen}")

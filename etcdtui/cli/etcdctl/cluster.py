@@ -139,10 +139,14 @@ class Cluster:
                 by_address |= {_address(url): url for member in members for url in member.clientURLs}
         for url in self._asked:
             if _address(url) not in by_address:
-                name = self.profile.name
+                name = self.profile.short_name
                 others = ", ".join(map(sanitize, by_address.values()))
                 raise LineError(f"{url} is not an endpoint of {name}: omit --endpoints, or use {others}")
         return tuple(by_address[_address(url)] for url in self._asked)
+
+    def is_named(self, typed: str | None) -> bool:
+        """Return whether the value of ``--override`` is the cluster's long or short name."""
+        return typed in (self.provider.name, self.profile.short_name)
 
     def _own_endpoints(self) -> tuple[str, ...]:
         profile = self.profile
@@ -235,7 +239,7 @@ class Cluster:
     def check_writable(self) -> None:
         """Raise LineError if the profile is read-only."""
         if self.read_only:
-            raise LineError(f"{self.profile.name} is read-only", REFUSED)
+            raise LineError(f"{self.profile.short_name} is read-only", REFUSED)
 
     def close(self) -> None:
         for connection in self._connections.values():

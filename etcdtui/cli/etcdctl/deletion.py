@@ -63,8 +63,8 @@ def holds_kubernetes(cluster: Cluster, root: bytes = KUBERNETES) -> bool:
 
 def _refuse_everything(cluster: Cluster, override: str | None, ranges: Sequence[KeyRange]) -> None:
     """Refuse to delete all keys or all of Kubernetes. The usual cause is an empty variable in a script."""
-    name = cluster.provider.name
-    if override == name:
+    name = cluster.profile.short_name
+    if cluster.is_named(override):
         return
     if any(span.contains(KUBERNETES) for span in ranges) and holds_kubernetes(cluster):
         raise LineError(f"this deletes all Kubernetes objects; override with --override={name}", REFUSED)
@@ -147,7 +147,7 @@ def _confirm_size(cluster: Cluster, ranges: Sequence[KeyRange]) -> None:
             _ask(f"The keys cannot be counted: {sanitize(reason(error))}", "Delete the whole range")
             return
     if len(groups) > 1 or sum(groups.values()) > MAX_UNCONFIRMED_KEYS:
-        _ask(_summary("This deletes", groups), f"Delete them from {sanitize(cluster.profile.name)}")
+        _ask(_summary("This deletes", groups), f"Delete them from {sanitize(cluster.profile.short_name)}")
 
 
 def _ask(facts: str, question: str) -> None:

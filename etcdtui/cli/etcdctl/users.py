@@ -42,8 +42,10 @@ def auth(args: argparse.Namespace) -> int:
 
 def _enable(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> None:
     expect(words, 0, "auth enable command does not accept any arguments")
-    name = cluster.provider.name
-    if args.override != name and any(deletion.holds_kubernetes(cluster, root) for root in ROOTS):
+    name = cluster.profile.short_name
+    if not cluster.is_named(args.override) and any(
+        deletion.holds_kubernetes(cluster, root) for root in ROOTS
+    ):
         raise LineError(f"this locks Kubernetes out; override with --override={name}", REFUSED)
     try:
         cluster.change("AuthEnable", "AuthEnable")
@@ -74,8 +76,10 @@ def _status(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> Non
 
 def _keep_clients(cluster: Cluster, args: argparse.Namespace, change: AccessChange) -> None:
     """Refuse a change that may take permissions from Kubernetes or Patroni."""
-    if args.override == (name := cluster.provider.name):
+    if cluster.is_named(args.override):
         return
+
+    name = cluster.profile.short_name
     with explained():
         try:
             client = cluster.first(lambda api: client_at_risk(cast(EtcdReader, api), change, cluster.timeout))

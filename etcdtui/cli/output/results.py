@@ -30,6 +30,8 @@ class Output:
     """Whether the command has already printed its JSON."""
     action = ""
     cluster: str | None = None
+    shortens_cluster = False
+    """Whether `cluster` has no profile, and is no single address that an error may be about."""
     as_etcdctl = False
     """Whether errors are printed in etcdctl's format."""
     announces_cluster = False

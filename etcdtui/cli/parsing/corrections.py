@@ -12,15 +12,22 @@ from itertools import pairwise
 
 from etcdtui.cli.output.results import Output
 from etcdtui.cli.parsing.parser import build_parser
-from etcdtui.cli.target import all_profiles, profile_names
+from etcdtui.cli.target import all_profiles, has_selector, profile_names
 from etcdtui.config.load import find_file, load
 from etcdtui.config.profiles import Config
 from etcdtui.errors import ConfigError, EtcdtuiError, UsageError
 from etcdtui.model.redaction import MASK
+from etcdtui.model.text import sanitize
 from etcdtui.user_files import user_path
 
 _YES = ("-y", "--yes")
 _PASSWORD_FLAGS = ("--password", "--new-user-password")
+_NOUNS = {"profile", "profiles", "cluster", "clusters", "context", "contexts", "connection", "connections"}
+_ADDING = {"add", "create", "new", "save", "import", "register", "init"}
+_EDITING = {"edit", "set", "rename", "remove", "rm", "delete"}
+_OPENING = {"use", "open", "switch", "connect"}
+_PROFILE_WORDS = {*_NOUNS, *_ADDING, *_EDITING, *_OPENING, "config", "list", "ls", "show", "get"}
+"""The words of a guessed command for profiles."""
 
 
 def correction(words: Sequence[str]) -> UsageError | None:
@@ -33,6 +40,9 @@ def correction(words: Sequence[str]) -> UsageError | None:
     if typed is not None and _profile_of(typed) in names:
         return None
 
+    if typed is None and words[0] not in names and (error := _profile_command(words)):
+        return error
+
     unconfirmed = [word for word in words if word not in _YES]
     if typed is None and (parsed := _parse(unconfirmed)):
         return UsageError(f"{parsed.command} asks for no confirmation", f"run {shown(unconfirmed)}")
@@ -44,18 +54,48 @@ def correction(words: Sequence[str]) -> UsageError | None:
     return None
 
 
+def _profile_command(words: Sequence[str]) -> UsageError | None:
+    """Return the right command for a guess such as `profile add prod` or `list-clusters`."""
+    count = 1 if "-" in words[0] or not _PROFILE_WORDS.intersection(words[1:2]) else 2
+    guess = {part for word in words[:count] for part in word.split("-")}
+    is_about_profiles = guess & _NOUNS or ("config" in guess and guess & (_ADDING | _EDITING))
+    # `cluster health` is about etcd.
+    if not is_about_profiles or not guess <= _PROFILE_WORDS or guess == {"cluster"}:
+        return None
+
+    problem = f"unknown command {sanitize(' '.join(words[:count]))!r}"
+    if guess & {"cluster", "clusters"} and guess & {"create", "new", "init"}:
+        return UsageError(
+            problem, "`etcdtui bootstrap` creates a cluster, and `etcdtui adopt` saves a profile"
+        )
+    if guess & _EDITING:
+        return UsageError(problem, "edit the profiles in the file that `etcdtui config path` prints")
+    if guess & _OPENING:
+        return UsageError(problem, "`etcdtui launch NAME` opens a profile")
+    if not guess & _ADDING:
+        return UsageError(problem, "`etcdtui status --all` lists the profiles, and `etcdtui adopt` saves one")
+
+    line = ["adopt", *words[count:]]
+    if (parsed := _parse(line)) and has_selector(parsed):
+        return UsageError(problem, f"run {shown(line)}")
+    name = sanitize(parsed.name) if parsed else "NAME"
+    return UsageError(
+        problem, f"run {shown(['adopt', name, '--ssh', 'HOST'])}, or use --endpoints or --context"
+    )
+
+
 def snapshot_correction(words: Sequence[str]) -> UsageError | None:
     """Return an error with the path of a snapshot that was given only by its name, as it is listed."""
     names = [word for word in words if word.endswith((".db", ".age")) and "/" not in word]
     missing = [name for name in names if not os.path.lexists(name)]
     if not missing or "save" in words[:2]:
         return None
-    from etcdtui.ops.shared.backups.snapshots import default_location
+    from etcdtui.ops.shared.backups.snapshots import listed_locations
 
     config = _config(words)
     for profile in all_profiles(config):
-        path = user_path(default_location(profile.snapshots, profile.name)) / missing[0]
-        if os.path.lexists(path):
+        candidates = (user_path(location) / missing[0] for location in listed_locations(profile))
+        if path := next(filter(os.path.lexists, candidates), None):
             line = [str(path) if word == path.name else word for word in words]
             # `snapshot verify` and `delete` take no profile.
             if line[:2] in (["snapshot", "verify"], ["snapshot", "delete"]) and profile.name in line:

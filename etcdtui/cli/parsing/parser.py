@@ -362,7 +362,7 @@ def _snapshots(commands: Subparsers) -> None:
         metavar="PROFILE|ADDRESS",
         help="a profile, a directory, or a folder in object storage",
     )
-    add_config(listed)
+    add_target(listed, timeout=False, named=False)
     add_table_output(listed)
     listed.set_defaults(command="snapshot list")
     verify = add_command(verbs, "verify", "verify a snapshot")

@@ -12,6 +12,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 
 from etcdtui.model.cluster import ClusterState
+from etcdtui.model.cluster_names import with_short_name
 from etcdtui.model.text import QUOTED, sanitize
 
 _WORD = re.compile(
@@ -29,18 +30,27 @@ class MemberNames:
     """The members' names by node, where they differ. All are safe to print."""
 
     by_node: Mapping[str, str] = field(default_factory=dict)
+    cluster: str = ""
+    """The long name of a cluster without a profile, which is shown shortened."""
 
     @classmethod
     def of(cls, state: ClusterState) -> MemberNames:
         pairs = ((row.node.name, row.name) for row in state.rows if row.node is not None)
-        return cls({sanitize(node): sanitize(member) for node, member in pairs if node != member})
+        by_node = {sanitize(node): sanitize(member) for node, member in pairs if node != member}
+
+        # The name of a single host or endpoint may be meant as an address.
+        addresses = {row.endpoint.split("://")[-1] for row in state.rows} | {
+            node.name for node in state.nodes
+        }
+        return cls(by_node, sanitize(state.name) if state.is_ad_hoc and state.name not in addresses else "")
 
     def updated(self, newer: MemberNames) -> MemberNames:
         """Add newer names. The result of a plan still names a member that it has removed."""
-        return MemberNames({**self.by_node, **newer.by_node})
+        return MemberNames({**self.by_node, **newer.by_node}, newer.cluster)
 
     def shown(self, text: str) -> str:
         """Return a text with the member's name before each node's. A second call changes nothing."""
+        text = with_short_name(text, self.cluster)
         return _WORD.sub(self._with_member, text) if self.by_node else text
 
     def legend(self) -> str:

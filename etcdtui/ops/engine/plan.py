@@ -301,7 +301,7 @@ class Plan:
         if self.is_elsewhere(state):
             return False
         if self.cluster_id is None or state.cluster_id is None:
-            return self.cluster_name == state.name
+            return self.cluster_name in state.names
         return state.cluster_id in (self.cluster_id, self.new_cluster_id)
 
     def performs(self, *actions: str) -> bool:

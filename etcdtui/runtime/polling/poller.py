@@ -172,6 +172,7 @@ class Poller:
         base = ClusterState(
             self._provider.name,
             is_ad_hoc=self._provider.is_ad_hoc,
+            former_names=self._provider.former_names,
             nodes=self._observer.mark_terminating(self._state.known.nodes),
             provider_note=self._observer.note(),
             location=self._observer.location(),

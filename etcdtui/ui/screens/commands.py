@@ -76,6 +76,7 @@ SYNONYMS: Mapping[str, str] = {
     "unfinished": "resume undo unfinished",
     "theme": "colors colours skin",
     "clusters": "ns namespaces context ctx profiles fleet",
+    "adopt": "add new rename name bookmark connection",
     "help": "keys shortcuts",
     "copy": "clipboard yank",
     "screenshot": "svg picture",
@@ -151,8 +152,12 @@ def _name(command: Command) -> str:
     return "" if command.id in _UNNAMED else command.id.removesuffix("-node")
 
 
-def _distance(word: str, command: Command) -> float | None:
-    """Score how well a typed word matches a command. 0 is an exact match, None is no match."""
+def _distance(word: str, command: Command, *, is_name: bool) -> float | None:
+    """Score how well a typed word matches a command. 0 is an exact match, None is no match.
+
+    Args:
+        is_name: whether the word is the name of any command, and so no abbreviation.
+    """
     title = command.title.lower()
     synonyms = command.synonyms.lower()
     names = re.findall(r"[\w-]+", title)  # text of the search
@@ -170,7 +175,7 @@ def _distance(word: str, command: Command) -> float | None:
             any(name.startswith(word) for name in others),
             word in title,  # text of the search
             word in command.help.lower(),
-            re.search(".*".join(map(re.escape, word)), title),  # text of the search
+            not is_name and re.search(".*".join(map(re.escape, word)), title),  # text of the search
         ),
         2,
     ):
@@ -181,9 +186,10 @@ def _distance(word: str, command: Command) -> float | None:
 
 def search(commands: Sequence[Command], typed: str) -> list[Command]:
     """Return the commands that match all typed words, best match first."""
+    names = set(map(_name, commands))
     ranked = []
     for place, command in enumerate(commands):
-        distances = [_distance(word, command) for word in typed.lower().split()]
+        distances = [_distance(word, command, is_name=word in names) for word in typed.lower().split()]
         if None not in distances:
             is_exact = bool(distances) and typed.lower().strip() in (command.title.lower(), _name(command))
             ranked.append((-1 if is_exact else sum(d for d in distances if d is not None), place, command))

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -41,3 +42,57 @@ def test_adopted_tls_files_are_found_from_another_directory(cli, tmp_path, monke
         assert cli("adopt", "new", "--endpoints", cluster.urls[0], *flags.split()).returncode == 0
         monkeypatch.chdir("/")
         assert cli("put", "a", "1", "new").stdout == "OK\n"
+
+
+def test_earlier_snapshots_are_listed_and_never_deleted_by_the_profile(cli: Cli, tmp_path: Path) -> None:
+    cli = replace(cli, apart=False)
+    with running(tmp_path / "kv", 1) as cluster, running(tmp_path / "other", 1) as other:
+        url = cluster.urls[0]
+        # The third has another name, and the fourth is of another cluster.
+        for endpoints in (url, url, f"{url},{url}", other.urls[0]):
+            assert cli("snapshot", "save", "--endpoints", endpoints).returncode == 0
+        earlier = {
+            item["file"]
+            for endpoints in (url, f"{url},{url}")
+            for item in cli.json("snapshot", "list", "--endpoints", endpoints, "-o", "json")
+        }
+        assert len(earlier) == 3
+
+        assert cli("adopt", "prod", "--endpoints", url).returncode == 0
+        assert cli("adopt", "prod", "--endpoints", url, "--overwrite").returncode == 0
+        for _ in range(2):
+            assert cli("snapshot", "save", "prod", "--keep", "1").returncode == 0
+
+    listed = {item["file"] for item in cli.json("snapshot", "list", "prod", "-o", "json")}
+    assert earlier < listed and len(listed) == 4
+    assert "2 snapshots from before this profile" in cli("snapshot", "list", "prod").stdout
+
+
+def test_override_takes_the_short_and_the_long_name_and_no_other(cli: Cli, tmp_path: Path) -> None:
+    cli = replace(cli, apart=False)
+    with running(tmp_path / "kv", 1) as cluster:
+        address = cluster.urls[0].removeprefix("http://")
+        long = f"{address},{address}"
+        delete = ("del", "", "--prefix", "--endpoints", long)
+        assert f"--override={address}+1" in cli(*delete).stderr
+        assert cli(*delete, "--override", address).returncode == 3
+        assert [cli(*delete, "--override", name).returncode for name in (long, f"{address}+1")] == [0, 0]
+
+
+@pytest.mark.parametrize(
+    ("guess", "hint"),
+    [
+        ("profile add", "`etcdtui adopt NAME --ssh HOST`"),
+        ("profile add prod --ssh etcd-a", "`etcdtui adopt prod --ssh etcd-a`"),
+        ("add-cluster prod", "`etcdtui adopt prod --ssh HOST`"),
+        ("config add", "`etcdtui adopt NAME"),
+        ("profiles", "`etcdtui status --all`"),
+        ("profile rm prod", "`etcdtui config path`"),
+        ("use-context prod", "`etcdtui launch NAME`"),
+        ("cluster create", "`etcdtui bootstrap`"),
+        ("cluster-health", "etcdtui --help-all"),
+    ],
+)
+def test_guessed_profile_command_leads_to_the_right_one(cli: Cli, guess: str, hint: str) -> None:
+    done = cli.here(*guess.split())
+    assert done.returncode == 2 and hint in one_line(done)

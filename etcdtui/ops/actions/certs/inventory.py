@@ -73,7 +73,7 @@ class Leaf:
 
 def store_directory(provider: Provider) -> Path:
     """Return the directory on this machine for the cluster's CA. Bootstrapping uses the same."""
-    return paths.pki_dir(provider.name)
+    return paths.pki_dir(provider.name, *provider.former_names)
 
 
 def read_public(path: Path) -> PublicFile:

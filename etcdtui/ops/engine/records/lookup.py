@@ -14,7 +14,6 @@ from etcdtui.model.location import Location
 from etcdtui.ops.arguments.purposes import Purpose
 from etcdtui.ops.engine.plan import Plan
 from etcdtui.ops.engine.records.store import StoredPlan
-from etcdtui.providers.machine import requalified
 
 
 def belongs_to(entry: StoredPlan, state: ClusterState) -> bool:
@@ -53,8 +52,7 @@ def is_same_place(plan: Plan, name: str, location: Location) -> bool:
     # Without sites, an address can be a forwarded port that leads to another cluster each time.
     if not planned.sites or (sites_differ(planned, location) and not location.uid):
         return False
-    addresses = tuple((kind, requalified(old, plan.cluster_name, name)) for kind, old in planned.addresses)
-    return share_address(Location(addresses=addresses), location)
+    return share_address(planned.renamed(plan.cluster_name, name), location)
 
 
 def has_inherited_volumes(entry: StoredPlan, state: ClusterState) -> bool:

@@ -30,7 +30,7 @@ import msgspec
 
 from etcdtui import paths
 from etcdtui.config.etcdctl_environment import tool_environment
-from etcdtui.config.profiles import Snapshots
+from etcdtui.config.profiles import Profile, Snapshots
 from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError, os_errors
 from etcdtui.etcd.storage.database import DAMAGED, Database, read_file
@@ -263,6 +263,13 @@ def directory_for(cluster: str) -> Path:
 def default_location(settings: Snapshots, cluster: str) -> str:
     """Return the directory or address for a cluster's snapshots, unless the operator names another."""
     return settings.to or str(directory_for(cluster))
+
+
+def listed_locations(profile: Profile) -> list[str]:
+    """Return the directories of a profile's former names, and last its own location."""
+    own = default_location(profile.snapshots, profile.name)
+    former = {str(directory_for(name)) for name in profile.former_names} - {own}
+    return [*sorted(former), own]
 
 
 class Checksum:
@@ -540,6 +547,16 @@ def list_snapshots(directory: Path) -> tuple[Saved, ...]:
     with os_errors(SnapshotError, directory):
         files = sorted(directory.glob("*.db"))
     return oldest_first(Saved(path, origin) for path in files if (origin := origin_of(path)) is not None)
+
+
+def newest_saved(names: Iterable[str], cluster: Identity | None = None) -> Saved | None:
+    """Return the newest snapshot in the default directories of these names, of `cluster` if it is given."""
+    candidates = []
+    for name in names:
+        saved = list_snapshots(directory_for(name))
+        # Each directory has its own sequence numbers.
+        candidates += [item for item in saved if cluster is None or item.origin.is_of(cluster)][-1:]
+    return max(candidates, key=lambda item: item.origin.time, default=None)
 
 
 def oldest_first(snapshots: Iterable[Saved]) -> tuple[Saved, ...]:

@@ -8,6 +8,7 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Any, NamedTuple
 
+from etcdtui.model.cluster_names import shorten_stored, with_short_name
 from etcdtui.model.text import sanitize
 from etcdtui.ui.rendering.spans import Line, Span
 from etcdtui.ui.screens.lists.base import ListAction, ListColumn, ListScreen
@@ -91,6 +92,15 @@ def clock(record: Mapping[str, Any], time_format: str = "%Y-%m-%d %H:%M:%S") -> 
         return sanitize(text, 19)
 
 
+def _cluster(change: AuditedChange) -> str:
+    return shorten_stored(str(change.records[0].get("cluster") or "-"))
+
+
+def _short_title(change: AuditedChange) -> str:
+    name = str(change.records[0].get("cluster") or "")
+    return change.title if shorten_stored(name) == name else with_short_name(change.title, name)
+
+
 def _operator(change: AuditedChange) -> str:
     return _user(change.records[0])
 
@@ -162,8 +172,8 @@ class ChangeScreen(Panel[None]):
 _COLUMNS: tuple[ListColumn[AuditedChange], ...] = (
     ListColumn("time", "time", 19, lambda change: clock(change.records[0]), tone=lambda _: "dim"),
     ListColumn("outcome", "outcome", 13, _outcome, tone=lambda c: _SIGNS.get(c.outcome, ("", ""))[1]),
-    ListColumn("cluster", "cluster", 8, lambda change: str(change.records[0].get("cluster") or "-"), rank=1),
-    ListColumn("change", "change", 30, lambda change: change.title),
+    ListColumn("cluster", "cluster", 8, _cluster, rank=1),
+    ListColumn("change", "change", 30, _short_title),
     ListColumn("operator", "operator", 8, _operator, rank=2),
 )
 

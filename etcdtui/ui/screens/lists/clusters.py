@@ -4,10 +4,12 @@ from __future__ import annotations
 
 from collections import Counter
 from collections.abc import Callable, Sequence
+from dataclasses import replace
 from typing import TYPE_CHECKING, Any
 
 from textual.binding import Binding
 
+from etcdtui.config.profiles import DEMO
 from etcdtui.model.text import sanitize
 from etcdtui.model.views.fleet import COLUMNS, GLYPHS, Condition, Summary, cells
 from etcdtui.model.views.tables import Cell, ColumnLayout
@@ -28,7 +30,7 @@ FIRST_STEPS = (
     ("etcdtui launch --endpoints URL", "a cluster by its client URL"),
     ("etcdtui launch --ssh HOST", "via a host in /etc/hosts or ~/.ssh/config"),
     ("etcdtui launch --context CTX", "in Kubernetes"),
-    ("etcdtui adopt NAME ...", "save one of these as a profile"),
+    ("etcdtui adopt NAME ...", "save one as a profile; when open, :adopt"),
 )
 """Ways to open a cluster, each with a description. Shown if no cluster is configured."""
 
@@ -64,6 +66,8 @@ class ClustersScreen(ListScreen[Summary, None]):
         self._wait = Wait()
         """Name of the cluster that is being opened, or empty."""
         self._drawn: object = None
+        self._suggested: str | None = ""
+        """The cluster that the list has selected. None once the operator has moved the cursor."""
         self._numbers: dict[str, int] = {}
         """The number key of each cluster. It does not change with the order."""
 
@@ -81,20 +85,26 @@ class ClustersScreen(ListScreen[Summary, None]):
     def _show_changes(self) -> None:
         if self._fleet.changes == self._drawn:
             return
-        self._drawn, is_first, everything = self._fleet.changes, not self.items, self._fleet.summaries()
+        self._drawn = self._fleet.changes
+        everything = self._fleet.summaries()
+        if self._suggested and (self.selected is None or self.selected.name != self._suggested):
+            self._suggested = None
+
         self._numbers = {summary.name: place for place, summary in enumerate(everything, 1)}
         self.notes = self._first_steps()
         self.show_items(sorted(everything, key=lambda summary: summary.rank))
-        if is_first:
-            # Without profiles, Enter opens the first offer, wherever its condition has sorted it.
-            self.select(
-                self.session.profile or ("" if self._fleet.configured else next(iter(self._numbers), ""))
-            )
+        if self._suggested is not None and self.shown and not self.opening:
+            # The order changes while the clusters connect. Without profiles, the first offer is the best.
+            names = [summary.name for summary in (self.shown if self._fleet.configured else everything)]
+            first = next((name for name in names if name != DEMO), DEMO)
+            self._suggested = self.session.profile or first
+            self.select(self._suggested)
 
     def columns(self) -> Sequence[ListColumn[Summary]]:
         def column(at: int, layout: ColumnLayout) -> ListColumn[Summary]:
             def cell(summary: Summary) -> Cell:
-                return cells(summary, self._numbers.get(summary.name, 0))[at]
+                shown = replace(summary, name=self._fleet.short_name(summary.name))
+                return cells(shown, self._numbers.get(summary.name, 0))[at]
 
             return ListColumn(
                 layout.key, layout.title, layout.width, lambda s: cell(s).text, tone=lambda s: cell(s).tone,
@@ -141,6 +151,7 @@ class ClustersScreen(ListScreen[Summary, None]):
 
     def _set_opening(self, name: str) -> None:
         self.opening = name
+        name = self._fleet.short_name(name)
         for line in self.query(WaitLine):
             line.end(self._wait)
             if name:

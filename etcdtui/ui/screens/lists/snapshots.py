@@ -52,7 +52,7 @@ class SnapshotsScreen(ListScreen[Backup, None]):
 
     def __init__(self, session: Session) -> None:
         super().__init__(session)
-        default = [str(directory_for(name)) for name in (session.profile, session.state().name)]
+        default = [str(directory_for(name)) for name in (session.profile, *session.state().names)]
         self._places = list(dict.fromkeys(filter(None, (*default, session.snapshots.to))))
         self._last_added = ""
         """The location that the operator has typed last. It is reported if it has no snapshots."""

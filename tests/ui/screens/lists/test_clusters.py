@@ -2,17 +2,22 @@
 
 from __future__ import annotations
 
+import sqlite3
 import threading
 from collections.abc import Iterator
-from contextlib import ExitStack
+from contextlib import ExitStack, closing
 from pathlib import Path
 
 import pytest
 
+from etcdtui import paths
+from etcdtui.config.load import load
 from etcdtui.config.profiles import EndpointsProfile, LocalProfile, Profile, UiSettings
 from etcdtui.errors import UsageError
+from etcdtui.model.state.events import Severity
 from etcdtui.model.views.fleet import Condition, Summary
 from etcdtui.runtime.fleet import Fleet, NoCluster
+from etcdtui.runtime.monitoring.history import history_file
 from etcdtui.runtime.session import Session
 from etcdtui.ui.app import EtcdtuiApp
 from etcdtui.ui.prompter import ConsolePrompter
@@ -180,3 +185,68 @@ def test_opening_without_a_prompter_reports_the_missing_password(fleet: Fleet) -
     opened = fleet.open("shop")
     assert fleet.open("shop") is opened
     assert {s.condition for s in fleet.summaries() if s.name == "locked"} == {Condition.CONNECTING}
+
+
+async def test_cursor_follows_the_first_cluster_until_it_is_moved(monkeypatch: pytest.MonkeyPatch) -> None:
+    fleet = Fleet([], lambda _: UiSettings())
+    conditions = dict.fromkeys(("demo", "prod", "shop"), Condition.CONNECTING)
+    monkeypatch.setattr(fleet, "summaries", lambda: [Summary(*pair) for pair in conditions.items()])
+    app = EtcdtuiApp(Session(NoCluster(), profile=""), fleet=lambda: fleet, from_list=True)
+
+    async def selected_after(text: str, **changes: Condition) -> str:
+        conditions.update(changes)
+        fleet.changes += 1
+        await shows(app, pilot, text)
+        return app.screen.selected.name
+
+    async with app.run_test(size=(80, 24)) as pilot:
+        assert await selected_after("3 connecting") == "prod"
+        assert await selected_after("1 warning", shop=Condition.WARNING) == "shop"
+        await pilot.press("j")
+        assert await selected_after("1 no quorum", prod=Condition.NO_QUORUM) == "demo"
+
+
+def test_suggested_commands_select_a_discovered_cluster_by_its_flags(fleet: Fleet, clusters) -> None:
+    assert fleet.open("shop").target == f"--endpoints {clusters['shop'].urls[0]}"
+
+
+async def test_adopt_switches_to_the_profile_and_its_records_follow(clusters, tmp_path: Path) -> None:
+    url = clusters["shop"].urls[0]
+    name = f"{url},{url}".replace("http://", "")
+    file = tmp_path / "config.yaml"
+    file.write_text("profiles:\n  taken: {kind: local}\n")
+    process = paths.of_profile("processes", name, ".n1.json")
+    paths.save_record(process, "{}")
+
+    profile = EndpointsProfile(name=name, endpoints=(url,))
+    fleet = Fleet([profile], lambda _: UiSettings(refresh=0.2), config=str(file))
+    old = fleet.open(name)
+    app = EtcdtuiApp(old, fleet=lambda: fleet)
+    try:
+        async with app.run_test(size=(80, 24), notifications=True) as pilot:
+            await shows(app, pilot, "1 of 1 voters healthy")
+            old.note(Severity.OK, "before the profile")
+            await until(pilot, lambda: old.history and _has_event(name))
+            await pilot.press("colon", *"adopt")
+            assert "Take over" not in await shows(app, pilot, "Save as a profile")
+            await pilot.press("enter")
+            await shows(app, pilot, "No password is saved")
+            await pilot.press(*"taken", "enter")
+            await shows(app, pilot, "already named taken")
+            await pilot.press("ctrl+u", *"prod", "enter")
+            await shows(app, pilot, "Saved the profile prod", "1 of 1 voters healthy")
+
+            assert app.session.target == f"prod --config {file}"
+            assert [summary.name for summary in fleet.summaries()] == ["prod"]
+            assert set(load(file, required=True).profiles) == {"taken", "prod"}
+            assert _has_event("prod") and _has_event(name)
+            assert paths.of_profile("processes", "prod", ".n1.json").exists() and process.exists()
+            await pilot.press("colon", *"adopt again", "enter")
+            await shows(app, pilot, "already has the profile prod")
+    finally:
+        fleet.close()
+
+
+def _has_event(name: str) -> bool:
+    with closing(sqlite3.connect(history_file(name))) as database:
+        return bool(database.execute("SELECT 1 FROM events WHERE text = 'before the profile'").fetchall())
