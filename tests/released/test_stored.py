@@ -100,7 +100,7 @@ def test_ssh_hints_are_found_for_their_host(release):
 
 def test_rotation_keeps_its_progress_and_cas(release, tmp_path, monkeypatch):
     monkeypatch.setenv("XDG_DATA_HOME", str(tmp_path))
-    provider, stored = SimpleNamespace(name="p"), read(release / "rotation.json")
+    provider, stored = SimpleNamespace(name="p", former_names=()), read(release / "rotation.json")
     store_directory(provider).mkdir(parents=True)
     shutil.copy(release / "rotation.json", store_directory(provider))
     rotation = Rotation.load(provider)

@@ -262,8 +262,8 @@ class Plan:
     """If a stale plan was planned again: how the cluster differed from the state that it had left."""
     starts_over: bool = False
     """Whether others have replaced the data since the stale plan, so that an undo leaves its steps alone."""
-    is_ad_hoc: bool = False
-    """Whether the cluster has no profile."""
+    is_ad_hoc: bool = field(default=False, compare=False)
+    """Whether the cluster has no profile. It is not stored; `lookup.moved_to` sets it for a stored plan."""
 
     def __post_init__(self) -> None:
         object.__setattr__(self, "location", self.location.with_place(self.place))
@@ -343,7 +343,9 @@ class Plan:
         return any(step.has(traits) for step in self.steps)
 
     def to_json(self) -> dict[str, Any]:
-        return {**asdict(self), "refusals": [_stored_refusal(refusal) for refusal in self.refusals]}
+        values = asdict(self)
+        del values["is_ad_hoc"]
+        return {**values, "refusals": [_stored_refusal(refusal) for refusal in self.refusals]}
 
     @classmethod
     def from_json(cls, data: Mapping[str, Any]) -> Plan:
