@@ -53,7 +53,7 @@ def _execute(args: argparse.Namespace, session: Session, plan: Plan) -> None:
             print(waiver.sentence(), file=sys.stderr)
 
     if result.outcome is not Outcome.DONE:
-        hint = f"; override with --override={plan.cluster_name}" if result.overridable else ""
+        hint = f"; override with --override={plan.short_name}" if result.overridable else ""
         hint = "; or give the data up with --accept-data-loss" if result.loses_data else hint
         raise LineError(f"{result.message}{hint}", OF_OUTCOME[result.outcome])
 

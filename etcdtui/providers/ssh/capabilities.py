@@ -504,7 +504,8 @@ class SshHostAccess(_Part):
         from etcdtui.providers.ssh.host_setup import Setup
 
         host = self._configurable_host(node.name)
-        keys = [Path(ca_key)] if ca_key else sorted(paths.pki_dir(self._provider.name).glob("ca*-key.pem"))
+        pki = paths.pki_dir(*self._provider.profile.names)
+        keys = [Path(ca_key)] if ca_key else sorted(pki.glob("ca*-key.pem"))
         setup = Setup(
             self._provider.joining, host, _advertising(host, node), taken, self._provider.host_tls, keys
         )

@@ -81,7 +81,7 @@ def compact_columns(columns: Sequence[Column], sheet: Sheet, wanted: Sequence[st
 
 def _identity(state: ClusterState) -> Line:
     versions = sorted({sanitize(s.version) for s in state.answers})
-    parts: list[Sequence[Span]] = [[Span(f" {sanitize(state.name, 24)} ", "badge")]]
+    parts: list[Sequence[Span]] = [[Span(f" {sanitize(state.short_name, 24)} ", "badge")]]
     if state.cluster_id is not None:
         parts.append([Span(f"{state.cluster_id:x}", "dim")])
     if versions:

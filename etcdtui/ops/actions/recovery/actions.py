@@ -74,19 +74,18 @@ def newest(request: Request) -> str | None:
     if request.state.data_loss is not None:
         return _last_before_loss(request, request.state.data_loss)
     try:
-        saved = snapshots.list_snapshots(snapshots.directory_for(request.state.name))
+        saved = snapshots.newest_saved(request.state.names, Identity.of(request.state))
     except snapshots.SnapshotError:
         return None
-    cluster = Identity.of(request.state)
-    ours = [entry for entry in saved if entry.origin.is_of(cluster)]
-    return str(ours[-1].path) if ours else None
+    return str(saved.path) if saved else None
 
 
 def _last_before_loss(request: Request, loss: DataLoss) -> str | None:
     """Return the last snapshot of the lost data. Later ones can be snapshots of the emptied store."""
     state = request.state
     candidates = list[snapshots.Saved]()
-    for place in filter(None, (request.snapshot_settings.to, str(snapshots.directory_for(state.name)))):
+    directories = (str(snapshots.directory_for(name)) for name in state.names)
+    for place in filter(None, (request.snapshot_settings.to, *directories)):
         # Planning a restore downloads its snapshot, which a diagnosis must not do.
         if not is_address(place):
             with suppress(snapshots.SnapshotError):
