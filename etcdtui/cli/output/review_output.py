@@ -94,7 +94,7 @@ def _step_lines(plan: Plan, members: MemberNames, detail: Detail) -> Iterator[st
             yield f"  {sanitize(plan.steps[0].call, _MAX_BRIEF_CALL)}"
         elif len(plan.steps) <= MAX_LISTED_STEPS and lists_steps(plan):
             for number, step in enumerate(plan.steps, 1):
-                yield f"{number}. {members.briefly(sanitize(step.title))}"
+                yield f"{number}. {members.shown(members.briefly(sanitize(step.title)))}"
         yield f"{count}; answer d for the details"
         return
 
