@@ -11,6 +11,7 @@ from etcdtui.etcd.storage.wal import (
     STATE,
     added_members,
     commit_record,
+    find_damage,
     read_wal,
 )
 from etcdtui.model.wire import decode, encode
@@ -81,6 +82,7 @@ def test_record_replaces_a_torn_write(seed):
     record = commit_record(file, NAME, generator.randrange(len(records) - 1))
     assert (record.offset, record.last_index) == (len(synced), len(records) - 1)
     assert read_wal(file, NAME)[0][2:] == (2, len(records) - 1)
+    assert find_damage(file) is None
 
 
 def test_value_of_zeros_is_not_a_torn_write():
@@ -111,3 +113,12 @@ def test_added_members_are_those_of_the_final_log_after_the_applied_index(seed):
         records.append((ENTRY, encode((1, kind), (2, term), (3, len(log)), (4, data))))
     applied = generator.randint(0, len(log))
     assert added_members(file_of(wal_of(records)), applied) == list(filter(None, log[applied:]))
+
+
+def test_only_damage_before_later_frames_is_reported():
+    start = wal_of([entry(2, 1), entry(2, 2)])
+    whole = wal_of([entry(2, index) for index in range(1, 5)])
+    assert find_damage(file_of(start + b"\xff" * 8 + whole[len(start) + 8 :])) == len(start)
+    assert find_damage(file_of(whole)) is None
+    assert find_damage(file_of(whole, 0)) is None
+    assert find_damage(file_of(whole + b"\xff" * 100)) is None

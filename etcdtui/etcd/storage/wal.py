@@ -62,10 +62,7 @@ def read_wal(file: File, name: str) -> tuple[tuple[int, int, int, int], int]:
     index = first_index(name) - 1
     committed = 0
     filled = file.filled()
-    start = _find_frame_before(file, filled)
-    if start and _lacks_a_sector(file, start):
-        # Verifying this frame needs the checksum of the one before it.
-        start = _find_frame_before(file, start)
+    start = _start_of_last_frames(file)
     for kind, data, *_ in _complete_frames(file, start):
         fields = integer_fields(data)
         if kind == ENTRY:
@@ -85,6 +82,30 @@ def read_wal(file: File, name: str) -> tuple[tuple[int, int, int, int], int]:
     if not member:
         raise ValueError(f"{name} has no member ID")
     return (cluster, member, term, max(index, 0)), committed
+
+
+def find_damage(file: File) -> int | None:
+    """Return the offset at which damage hides later frames from `read_wal`, or None.
+
+    A torn write and garbage after the last frame do not count, because etcd drops them.
+    """
+    start = _start_of_last_frames(file)
+    end = max((frame.end for frame in _complete_frames(file, start)), default=start)
+    if _lacks_a_sector(file, end):
+        return None
+
+    rest = file.read(end, min(file.size, max(end, file.filled()) + CHUNK) - end)
+    offsets = (end + match.start() - 8 for match in RECORD_START.finditer(rest))
+    has_later_frame = any(at > end and at % 8 == 0 and _read_frame(file, at) for at in offsets)
+    return end if has_later_frame else None
+
+
+def _start_of_last_frames(file: File) -> int:
+    start = _find_frame_before(file, file.filled())
+    if start and _lacks_a_sector(file, start):
+        # Verifying this frame needs the checksum of the one before it.
+        return _find_frame_before(file, start)
+    return start
 
 
 def commit_record(file: File, name: str, committed: int) -> CommitRecord | None:

@@ -29,7 +29,14 @@ from etcdtui.providers.local.cluster_file import (
 from etcdtui.providers.local.node import LocalNode, describe_exit, search_process
 from etcdtui.providers.local.ports import port_of
 from etcdtui.providers.offline.conflicts import KEEP_ONE, rival_clusters
-from etcdtui.providers.offline.data_dir import LocalFiles, find_gap, inspect, is_outvoted
+from etcdtui.providers.offline.data_dir import (
+    DataDamaged,
+    LocalFiles,
+    StoredData,
+    find_gap,
+    inspect,
+    is_outvoted,
+)
 from etcdtui.suggestions import Command
 
 _VERSION_TIMEOUT = 1.0
@@ -208,7 +215,7 @@ class LocalCluster:
 
             lost = self._lost_data(names, alone=node is not None)
             if node is None and len(result.ran_before) < len(self.nodes):
-                lost |= self._old_data(lost, result.ran_before)
+                lost |= self._unusable_data(lost, result.ran_before)
             # An etcd without a run file is adopted, not started. Its files changed while they were read.
             lost = {name: why for name, why in lost.items() if not search_process(self.node(name).data_dir)}
 
@@ -272,17 +279,26 @@ class LocalCluster:
                 return {empty_node: NodeError(f"{empty_node} {text}", hint) for empty_node in empty}
         return {}
 
-    def _old_data(self, lost: Collection[str], run: Collection[str]) -> dict[str, NodeError]:
+    def _unusable_data(self, lost: Collection[str], run: Collection[str]) -> dict[str, NodeError]:
+        """Return an error for each stopped node whose data is damaged, or too old to vote."""
+        data_by_node = {}
+        damaged: dict[str, NodeError] = {}
+        for name in self.nodes.keys() - lost:
+            with suppress(ProviderError):
+                try:
+                    data_by_node[name] = inspect(name, LocalFiles(self.node(name).data_dir))
+                    data_by_node[name].require_whole_wal(name)
+                except DataDamaged as error:
+                    if name not in run:
+                        damaged[name] = error
+        return self._old_data(data_by_node, run) | damaged
+
+    def _old_data(self, data_by_node: Mapping[str, StoredData], run: Collection[str]) -> dict[str, NodeError]:
         """Return an error for each node that could help elect a leader that lacks acknowledged writes.
 
         This happens if the disks of a quorum were rolled back. A quorum that includes the node with all
         writes may start.
         """
-        data_by_node = {}
-        for name in self.nodes.keys() - lost:
-            with suppress(ProviderError):
-                data_by_node[name] = inspect(name, LocalFiles(self.node(name).data_dir))
-
         quorum = quorum_of(len(self.nodes))
         for keeper, data in data_by_node.items():
             if is_outvoted(data, data_by_node.values(), quorum):

@@ -32,7 +32,14 @@ from etcdtui.etcd.storage.database import (
     read_database,
     read_root,
 )
-from etcdtui.etcd.storage.wal import CommitRecord, added_members, commit_record, read_ids, read_wal
+from etcdtui.etcd.storage.wal import (
+    CommitRecord,
+    added_members,
+    commit_record,
+    find_damage,
+    read_ids,
+    read_wal,
+)
 from etcdtui.model.state.space import time_for
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.model.untrusted import gunzip
@@ -60,6 +67,11 @@ class DataDamaged(NodeError):
     def __init__(self, message: str, hint: str, *, is_database: bool) -> None:
         super().__init__(message, hint)
         self.is_database = is_database
+
+
+def _damaged(node: str, path: str, reason: str, *, is_database: bool) -> DataDamaged:
+    hint = f"keep that directory, and run {Command('diagnose')}: the fix depends on the other members"
+    return DataDamaged(f"{node}: {sanitize(path)}/member is damaged: {reason}", hint, is_database=is_database)
 
 
 @dataclass(frozen=True, slots=True)
@@ -105,6 +117,8 @@ class StoredData:
     """The IDs of the members that have never published their client URLs."""
     clock_offset: float | None = field(default=0.0, compare=False)
     """See `DataFiles.clock_offset`."""
+    is_wal_damaged: bool = False
+    """Whether damage hides the entries after `raft_index`. Only the end of the WAL is examined."""
 
     @property
     def latest_revision(self) -> int:
@@ -135,6 +149,12 @@ class StoredData:
     def recovered_index(self) -> int:
         """The raft index of the last entry that a recovery from this data keeps."""
         return self.commit.last_index if self.commit is not None else self.committed
+
+    def require_whole_wal(self, node: str) -> None:
+        """Raise DataDamaged if etcd cannot read the WAL to its end. A recovery can still use the rest."""
+        if self.is_wal_damaged:
+            reason = f"its WAL cannot be read after raft index {self.raft_index}"
+            raise _damaged(node, self.path, reason, is_database=False)
 
     def sentence(self) -> str:
         if self.empty:
@@ -282,6 +302,7 @@ def inspect(node: str, files: DataFiles, *, wal_members: bool = False) -> Stored
     try:
         wal = _open(files, logs[-1], listing[logs[-1]][0])
         log, committed = read_wal(wal, logs[-1])
+        is_wal_damaged = find_damage(wal) is not None
         if DATABASE not in listing:
             raise ValueError(f"there is no {DATABASE}")
         size, modified = listing[DATABASE]
@@ -294,9 +315,7 @@ def inspect(node: str, files: DataFiles, *, wal_members: bool = False) -> Stored
         committed = max(committed, database.applied)
         commit = commit_record(wal, logs[-1], committed) if log[-1] > committed else None
     except DAMAGED as error:
-        hint = f"keep that directory, and run {Command('diagnose')}: the fix depends on the other members"
-        message = f"{node}: {sanitize(files.path)}/member is damaged: {error}"
-        raise DataDamaged(message, hint, is_database=is_database) from None
+        raise _damaged(node, files.path, str(error), is_database=is_database) from None
     latest = max(modified, listing[logs[-1]][1])
     unapplied = log[-1] - database.applied
     writes = max(0, unapplied)
@@ -311,7 +330,7 @@ def inspect(node: str, files: DataFiles, *, wal_members: bool = False) -> Stored
         files.path, *log, database.revision, max(0, unapplied), size, latest,
         database.members, database.peers, database.removed,
         unapplied < 0, committed, commit=commit, unapplied_writes=writes, start=start, absent=absent,
-        clock_offset=files.clock_offset,
+        clock_offset=files.clock_offset, is_wal_damaged=is_wal_damaged,
     )  # fmt: skip
 
 

@@ -157,6 +157,7 @@ def _check_data(provider: Provider, state: ClusterState, name: str) -> StartChec
         return StartCheck(name)
     try:
         held = provider.inspector.inspect_data(name)
+        held.require_whole_wal(name)
     except NotOffered as error:
         return _check_out_of_reach(provider, state, name, Unknown(error.message))
     except DataDamaged as error:
