@@ -17,7 +17,10 @@ from etcdtui.ops.engine.plan import Outcome
 from etcdtui.providers.local.cluster_file import SpecFile
 from etcdtui.providers.local.demo import open_demo
 from etcdtui.providers.local.provider import LocalProvider
+from etcdtui.providers.offline.data_dir import DataDamaged
 from etcdtui.runtime.session import Session
+from etcdtui.ui.rendering.footer import useful_keys
+from etcdtui.ui.rendering.headline import headline
 from tests.providers.local.support import node, wait_healthy
 from tests.support.consoles import cluster, console, do, done, prepare, ready
 from tests.support.etcd import etcdctl
@@ -328,3 +331,35 @@ def test_unreadable_data_is_not_lost_in_any_session(tmp_path: Path) -> None:
         stop(session, "n1", "n2")
         assert session.execute(prepare(session, "start-all")).exit_code == 6
         assert (keys(provider, "n1"), node(provider, "n3").pid) == (1, None)
+
+
+@pytest.mark.slow
+def test_member_with_a_damaged_wal_is_replaced_instead_of_started(tmp_path: Path) -> None:
+    with cluster(tmp_path / "c") as provider:
+        wait_healthy(provider)
+        put(provider, "n1", 10)
+        provider.shutdown(everything=True)
+        (wal,) = data(provider, "n2").glob("member/wal/*.wal")
+        with wal.open("r+b") as stream:
+            stream.seek(stream.read(1 << 20).index(b"key1"))
+            stream.write(b"\xff" * 200)
+
+        with contextlib.closing(open_demo(tmp_path / "c")) as again, console(again, tmp_path) as session:
+            try:
+                assert [node.name for node in again.nodes() if node.pid] == ["n1", "n3"]
+                assert "its WAL cannot be read after raft index" in again.notes[0]
+                ready(session, answering=2)
+                with pytest.raises(DataDamaged, match="its WAL cannot be read"):
+                    prepare(session, "start-node", "n2")
+
+                session.diagnosis.watch_remedies()
+                wait_until(lambda: session.state().damaged_data, "the damage is in the state")
+                state = session.state()
+                assert headline(state).remedy == "replace-member"
+                assert "start-node" not in useful_keys(state, state.find("n2"))
+
+                replaced = done(do(session, "replace-member", "n2"))
+                assert keys(again, "n2") == 10, replaced.message
+                wait_until(lambda: not session.state().damaged_data, "the damage is forgotten")
+            finally:
+                again.shutdown(everything=True)

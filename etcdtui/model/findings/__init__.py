@@ -139,6 +139,7 @@ _CHECKS: tuple[_Check, ...] = (
     availability.quorum,
     availability.members,
     startup.failures,
+    startup.damaged_data,
     certificates.certificates,
     settings.settings,
     settings.permissions,

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable, Iterator
 
-from etcdtui.model.cluster import ClusterState, EndpointRow, RunState
+from etcdtui.model.cluster import ClusterState, Damage, EndpointRow, RunState
 from etcdtui.model.findings.base import critical, names, warning
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.consistency import replace_manually
@@ -53,6 +53,18 @@ def failures(state: ClusterState) -> Iterator[Finding]:
         elif row.node.run_state is RunState.FAILED and (crash := _CRASH.search(message)):  # text of etcd
             text = f"{names([row])} crashed: {_quote(message, crash.start())}"
             yield warning(Code.CRASHED, text, Remedy("start-node", row.key), row=row, manual="read its log")
+
+
+def damaged_data(state: ClusterState) -> Iterator[Finding]:
+    """Report the stopped members whose files are damaged, unless their etcd has reported a failure."""
+    for damage in state.damaged_data:
+        row = state.row_of_node(damage.node)
+        if row and row.node and row.node.run_state.has_ended and not (row.activity or reported_failure(row)):
+            yield from explain_damage(state, row, damage)
+
+
+def explain_damage(state: ClusterState, row: EndpointRow, damage: Damage) -> Iterator[Finding]:
+    return explain(state, row, DAMAGED_DATABASE if damage.is_database else UNREADABLE_DATA, damage.message)
 
 
 def _is_failed_pod_in_outage(state: ClusterState, row: EndpointRow) -> bool:

@@ -10,7 +10,7 @@ from typing import NoReturn
 
 from etcdtui.config.profiles import Snapshots
 from etcdtui.errors import EtcdtuiError, GuardRefused, ManagedElsewhere, NotOffered, OptionNeeded, UsageError
-from etcdtui.model.cluster import ClusterState
+from etcdtui.model.cluster import ClusterState, Damage
 from etcdtui.model.findings.preconditions import PRECONDITIONS, withhold_unsafe
 from etcdtui.model.health import Finding, Instruction, Remedy, Step
 from etcdtui.model.text import duration, sanitize
@@ -25,6 +25,7 @@ from etcdtui.ops.reach import plan_within_reach
 from etcdtui.ops.registry import ACTIONS, actions_for
 from etcdtui.ops.shared.nodes.restart_check import without_trials
 from etcdtui.providers.base import Provider
+from etcdtui.providers.offline.data_dir import DataDamaged
 from etcdtui.runtime.diagnosis.failed_fixes import FailedFix
 from etcdtui.suggestions import Command, is_plain_word
 from etcdtui.tasks import run_all
@@ -189,6 +190,22 @@ class RemedyPlanner:
             except (EtcdtuiError, OSError) as error:
                 refused[candidate] = error
         return None
+
+    def find_damage(self, refused: dict[Remedy, Exception]) -> Iterator[Damage]:
+        """Plan the start of each stopped member, if any is known to be damaged. Adds to `refused`."""
+        state = self._request.state
+        if not state.damaged_data and not any(isinstance(error, DataDamaged) for error in refused.values()):
+            return
+
+        for row in state.rows:
+            is_member = row.member is not None or not state.members_known
+            if not (is_member and row.node and row.node.run_state.has_ended):
+                continue
+            start = Remedy("start-node", row.key)
+            if start not in refused:
+                self.first_possible([start], refused)
+            if isinstance(error := refused.get(start), DataDamaged):
+                yield Damage(row.node.name, error.message, error.is_database)
 
 
 def _commands(step: Step) -> Iterator[Remedy]:

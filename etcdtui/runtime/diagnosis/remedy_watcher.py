@@ -7,7 +7,7 @@ from collections.abc import Callable, Hashable, Iterator
 from typing import TYPE_CHECKING
 
 from etcdtui.errors import OptionNeeded
-from etcdtui.model.cluster import ClusterState
+from etcdtui.model.cluster import ClusterState, Damage
 from etcdtui.model.findings import findings as polled_findings
 from etcdtui.model.health import Remedy
 from etcdtui.providers.moment import one_moment
@@ -26,14 +26,14 @@ class RemedyWatcher:
 
     Args:
         planner: returns the planner for a state.
-        publish: receives the `Remedy.key` of all remedies that were refused.
+        publish: receives the `Remedy.key` of all remedies that were refused, and the damage that was found.
     """
 
     def __init__(
         self,
         tasks: Tasks,
         planner: Callable[[ClusterState], RemedyPlanner],
-        publish: Callable[[frozenset[str]], None],
+        publish: Callable[[frozenset[str], tuple[Damage, ...]], None],
     ) -> None:
         self._planner = planner
         self._publish = publish
@@ -54,6 +54,11 @@ class RemedyWatcher:
             self._planned_for, self._state, self._planned_at = (candidates, rows), state, time.monotonic()
             self._worker.wake(again=True)
 
+    def plan_again(self, state: ClusterState) -> None:
+        """Like `update`, also if the problems look the same. Files can change without a sign in a poll."""
+        self._planned_for = None
+        self.update(state)
+
     def _plan(self) -> None:
         state = self._state
         reasons = dict[Remedy, Exception]()
@@ -61,11 +66,12 @@ class RemedyWatcher:
         with one_moment():
             for candidates in _candidates(state):
                 planner.first_possible(candidates, reasons)
+            damage = tuple(planner.find_damage(reasons))
 
         # The console asks for a missing option.
         refused = {remedy.key for remedy, error in reasons.items() if not isinstance(error, OptionNeeded)}
-        if refused != state.refused_remedies or state is not self._state:
-            self._publish(frozenset(refused))
+        if refused != state.refused_remedies or damage != state.damaged_data or state is not self._state:
+            self._publish(frozenset(refused), damage)
 
 
 def _candidates(state: ClusterState) -> Iterator[tuple[Remedy, ...]]:

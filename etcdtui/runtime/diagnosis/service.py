@@ -10,7 +10,7 @@ from dataclasses import replace
 from functools import partial
 from typing import TYPE_CHECKING
 
-from etcdtui.model.cluster import ClusterState
+from etcdtui.model.cluster import ClusterState, Damage
 from etcdtui.runtime.diagnosis.facts import FactsWatcher
 from etcdtui.runtime.polling.poller import Poller
 from etcdtui.tasks import Tasks
@@ -23,6 +23,7 @@ if TYPE_CHECKING:
     from etcdtui.model.observed.evidence import Evidence
     from etcdtui.model.observed.facts import CertificateFact, ClusterFacts
     from etcdtui.runtime.diagnosis.remedies import RemedyPlanner
+    from etcdtui.runtime.diagnosis.remedy_watcher import RemedyWatcher
     from etcdtui.runtime.diagnosis.watching import EarlyResults
     from etcdtui.runtime.open_cluster import OpenCluster
 
@@ -40,6 +41,7 @@ class DiagnosisService:
         self._poller = poller
         self._plans_dir = plans_dir
         self._facts = FactsWatcher(session, lambda facts: poller.configure(facts=facts))
+        self._remedies: RemedyWatcher | None = None
 
     def watch_facts(self) -> None:
         """Keep `ClusterState.facts` up to date from now on. Call it once."""
@@ -50,13 +52,13 @@ class DiagnosisService:
         return self._facts.certificates()
 
     def watch_remedies(self) -> None:
-        """Keep `ClusterState.refused_remedies` up to date from now on. Call it once."""
+        """Keep `ClusterState.refused_remedies` and `damaged_data` up to date from now on. Call it once."""
         from etcdtui.runtime.diagnosis.remedy_watcher import RemedyWatcher
 
-        def publish(refused: frozenset[str]) -> None:
-            self._poller.configure(refused_remedies=refused)
+        def publish(refused: frozenset[str], damage: tuple[Damage, ...]) -> None:
+            self._poller.configure(refused_remedies=refused, damaged_data=damage)
 
-        watcher = RemedyWatcher(self._session.tasks, self._remedy_planner, publish)
+        self._remedies = watcher = RemedyWatcher(self._session.tasks, self._remedy_planner, publish)
         watcher.update(self._session.state())
         self._session.subscribe(watcher.update)
 
@@ -164,6 +166,10 @@ class DiagnosisService:
 
         self._session.fresh(compare_all=True)
         state = self._session.settled()
+        if self._remedies is not None:
+            self._remedies.plan_again(state)
+        # The sources read the data again.
+        state = replace(state, damaged_data=())
         if early is not None and early.outline == outline(state):
             facts = early.facts
             evidence = early.evidence

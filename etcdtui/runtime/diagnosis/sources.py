@@ -17,7 +17,7 @@ from etcdtui.config.state_file import read_record
 from etcdtui.debug_log import suppress
 from etcdtui.errors import DeadlineExceeded, EtcdtuiError, ProviderError, UsageError
 from etcdtui.model.clues.ranking import clues_of
-from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Node, RunState, State
+from etcdtui.model.cluster import ClusterState, Damage, EndpointRow, Member, Node, RunState, State
 from etcdtui.model.findings import (
     api_servers,
     availability,
@@ -246,8 +246,7 @@ def _data(session: OpenCluster, state: ClusterState, row: EndpointRow) -> Iterab
     try:
         check = check_start(session.whole_provider, state, node.name)
     except DataDamaged as error:
-        failure = startup.DAMAGED_DATABASE if error.is_database else startup.UNREADABLE_DATA
-        yield from startup.explain(state, row, failure, error.message)
+        yield from startup.explain_damage(state, row, Damage(node.name, error.message, error.is_database))
         return
     has_files = check.held is not None and not check.held.empty
     # Intact data that cannot start at all is held back by a setting, which has its own check.

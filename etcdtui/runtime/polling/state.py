@@ -12,6 +12,7 @@ from etcdtui.model.cluster import (
     DEFAULT_TIMEOUT,
     Alarm,
     BackupState,
+    Damage,
     DataLoss,
     EndpointStatus,
     Member,
@@ -123,6 +124,7 @@ class Settings(NamedTuple):
     emptied_nodes: frozenset[str] | None = None
     backups: BackupState | None = None
     refused_remedies: frozenset[str] = frozenset()
+    damaged_data: tuple[Damage, ...] = ()
 
     @property
     def poll_timeout(self) -> float:
@@ -141,6 +143,7 @@ class SettingChanges(TypedDict, total=False):
     emptied_nodes: frozenset[str] | None
     backups: BackupState | None
     refused_remedies: frozenset[str]
+    damaged_data: tuple[Damage, ...]
 
 
 class Pending(NamedTuple):

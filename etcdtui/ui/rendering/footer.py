@@ -6,6 +6,7 @@ from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, RunState, State
+from etcdtui.model.health import Remedy
 from etcdtui.model.state.availability import Absence
 from etcdtui.model.text import sanitize
 from etcdtui.ui.keymap import KEYS, format_key
@@ -33,6 +34,8 @@ def useful_keys(state: ClusterState, row: EndpointRow | None) -> list[str]:
         if state.data_loss is None and not any(record.replaces_data for record in state.unfinished)
         if other.node and other.node.run_state.has_ended and (other.member or not state.members_known)
     ]
+    refused = state.refused_remedies
+    startable = [other for other in stopped if Remedy("start-node", other.key).key not in refused]
     role = row.state if row else State.UNKNOWN
     node = row.node.run_state if row and row.node else RunState.UNKNOWN
     # A member that still runs may have the only copy of the data.
@@ -42,7 +45,7 @@ def useful_keys(state: ClusterState, row: EndpointRow | None) -> list[str]:
     applies = {
         "health": True,
         "stop-node": may_stop and bool(row and row.node and row.node.can_stop),
-        "start-node": bool(row and row.node and row.node.can_start) and row in stopped,
+        "start-node": bool(row and row.node and row.node.can_start) and row in startable,
         "promote": has_quorum and role is State.LEARNER,
         "free-space": any(alarm.kind == "NOSPACE" for alarm in state.alarms or ()),
         "bootstrap": not (

@@ -217,7 +217,7 @@ def test_lost_disks_get_the_same_advice_everywhere(cli: Cli, console: Open) -> N
     # The demo selects the leader, and n1 may still have named a lost one in the first poll.
     screen.press("g")
     screen.press("Down")
-    screen.wait_for("▸ n2 has no data.*recover the quorum")
+    screen.wait_for("▸ n2 has no usable data.*recover the quorum")
     assert "start" not in screen.picture.splitlines()[-1]
     other = Cli(cli.root / "other", cli.env)
     found = other("diagnose", "--local", "--dir", str(drill_directory(cli)), "--watch=0.6s", "-o", "json")

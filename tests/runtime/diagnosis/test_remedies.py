@@ -8,12 +8,15 @@ from dataclasses import replace
 from etcdtui.config.profiles import Snapshots
 from etcdtui.model.cluster import Alarm
 from etcdtui.model.findings import findings
+from etcdtui.providers.offline.data_dir import DataDamaged
 from etcdtui.runtime.diagnosis.remedies import RemedyPlanner
 from etcdtui.runtime.diagnosis.remedy_watcher import RemedyWatcher
 from etcdtui.tasks import Tasks
 from etcdtui.ui.rendering.finding_lines import finding_lines
+from etcdtui.ui.rendering.footer import useful_keys
 from etcdtui.ui.rendering.headline import headline
 from tests.ops.remedy_states import Endpoints
+from tests.ops.worlds import simple
 from tests.support.timeouts import scaled_timeout
 from tests.ui.scripted import IDS, healthy
 
@@ -25,7 +28,7 @@ def test_header_drops_a_remedy_that_the_planner_refuses():
         planned.append(state)
         return RemedyPlanner(state, Endpoints(), Snapshots())
 
-    watcher = RemedyWatcher(Tasks("test"), planner, refused.put)
+    watcher = RemedyWatcher(Tasks("test"), planner, lambda keys, _damage: refused.put(keys))
     corrupt = replace(healthy(), alarms=(Alarm(IDS[1], "CORRUPT"),))
     for state in (healthy(), corrupt, replace(corrupt, seq=99)):
         watcher.update(state)
@@ -34,3 +37,31 @@ def test_header_drops_a_remedy_that_the_planner_refuses():
     assert (headline(corrupt).remedy, headline(shown).remedy) == ("replace-member", "")
     text = "".join(span.text for line in finding_lines(findings(shown), str) for span in line)
     assert "manual    stop n2, run `etcdctl member remove" in text
+
+
+def test_diagnosis_makes_the_console_notice_damage_without_another_change():
+    published, errors = queue.Queue(), []
+
+    class Planner(RemedyPlanner):
+        """Does not prove that a start reads the files; tests/ops/test_lost_data_real.py does."""
+
+        def plan(self, remedy):
+            if errors and remedy.action == "start-node":
+                raise errors[0]
+            return remedy
+
+    def planner(state):
+        return Planner(state, Endpoints(), Snapshots())
+
+    watcher = RemedyWatcher(Tasks("test"), planner, lambda *result: published.put(result))
+    stopped = simple(down=(3,))
+    row = stopped.find("n3")
+    assert headline(stopped).remedy == "start-node" and "start-node" in useful_keys(stopped, row)
+    watcher.update(stopped)
+
+    errors.append(DataDamaged("n3: no meta page", "", is_database=True))
+    watcher.plan_again(stopped)
+    refused, damage = published.get(timeout=scaled_timeout(10))
+    shown = replace(stopped, refused_remedies=refused, damaged_data=damage)
+    assert headline(shown).remedy == "replace-member" and "start-node" not in useful_keys(shown, row)
+    assert headline(replace(simple(), damaged_data=damage)) == headline(simple())
