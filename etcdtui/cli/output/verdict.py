@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from etcdtui import exit_codes
-from etcdtui.model.cluster import ClusterState, Route
+from etcdtui.model.cluster import ClusterState, EndpointRow, Route
 from etcdtui.model.health import sentence_of
-from etcdtui.model.state.availability import Absence, reason_of
+from etcdtui.model.state.availability import Absence, is_spare, reason_of
 from etcdtui.model.state.quorum import cut_off, views
 from etcdtui.model.text import sanitize
 from etcdtui.model.verdict import judge
@@ -26,7 +26,7 @@ def problems(state: ClusterState) -> list[str]:
     if lost := [sanitize(row.name) for row in cut_off(state)]:
         messages.append(f"{', '.join(lost)} cut off from the leader: {sanitize(views(state))}")
     messages += [
-        f"{sanitize(row.name)} is {row.state.value} ({sanitize(reason_of(state, row))})"
+        _describe_missing(state, row)
         for row, absence in verdict.missing
         if absence is not Absence.LEADERLESS and not (row.is_pending and state.timed_out)
     ]
@@ -39,6 +39,11 @@ def problems(state: ClusterState) -> list[str]:
     if state.timed_out:
         messages.append(sanitize(state.timeout_sentence()))
     return messages
+
+
+def _describe_missing(state: ClusterState, row: EndpointRow) -> str:
+    condition = "not a member" if is_spare(state, row) else row.state.value
+    return f"{sanitize(row.name)} is {condition} ({sanitize(reason_of(state, row))})"
 
 
 def _inconsistencies(state: ClusterState) -> list[str]:

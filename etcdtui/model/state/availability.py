@@ -78,6 +78,13 @@ def is_unreachable(row: EndpointRow) -> bool:
     return row.node is not None and row.node.unreachable and not row.reading.answered
 
 
+def is_spare(state: ClusterState, row: EndpointRow) -> bool:
+    """Return whether a row's node certainly has no member. A silent member without a node may be its own."""
+    if not state.members_known or row.node is None or row.member is not None:
+        return False
+    return all(other.node or other.reading.answered for other in state.rows if other.member)
+
+
 def service_of(state: ClusterState) -> Service:
     quorum = quorum_status(state)
     if quorum.confirmed or (quorum.known and quorum.has_quorum):

@@ -318,11 +318,12 @@ def _go_forward(request: Request, record: OperationRecord, copies: Mapping[str, 
     new = [copy for copy in copies.values() if copy.is_new]
     stopped = [copy.node for copy in new if not copy.node.run_state.has_process]
     steps = (_end_step(record, adopts=True), *_start_steps(request, stopped), CLEAR_ALARMS)
+    former_members = max(copy.archive.members for copy in copies.values())
     notes: Notes = (
         effect("the writes that its operator has given up stay in the archives", topic=Topic.LOSS),
         *(f"{sanitize(copy.node.name)} has the new data: {copy.current.sentence()}" for copy in new),
         RESTART_WATCHERS,
-        *(scale_back_tasks(request.state) if record.voters == 1 else (_DIAGNOSE,)),
+        *(scale_back_tasks(request.state, former_members) if record.voters == 1 else (_DIAGNOSE,)),
     )
     return _Way("start the new cluster", "Started the new cluster", steps, notes)
 

@@ -385,3 +385,16 @@ def test_cluster_is_rebuilt_from_a_snapshot() -> None:
     # The undo archives the restored data and has no undo of its own.
     assert restored.undo is not None
     assert (restored.undo.args["shelf"], restored.undo.undo) == ("p1-restored", None)
+
+
+def test_scaling_back_does_not_count_spare_nodes() -> None:
+    lost = seen(3, down=(2, 3))
+    spare = replace(lost.nodes[1], name="n4")
+    with_spare = replace(lost, nodes=(*lost.nodes, spare))
+    (listed,) = actions.scale_back_tasks(with_spare)
+    (stored,) = actions.scale_back_tasks(replace(with_spare, members_known=False), 3)
+    assert listed.command == stored.command == Command("scale", ("3",))
+
+    without_hosts = hidden(lost, 2, 3)
+    (short,) = actions.scale_back_tasks(replace(without_hosts, nodes=(*without_hosts.nodes, spare)))
+    assert "back to 3 voters, add 1 host " in short.text
