@@ -30,6 +30,7 @@ _ROUTINE = re.compile(
     r"|recommended permission|isn't recommended to use default name|strongly discouraged"
     r"|transport is closing|client disconnected|code = Canceled desc = context canceled|; CANCEL"
     r"|(?:lease_revoke|revoke).*lease not found|compaction:.*has been compacted"
+    r"|skipped (?:attributes update of|updating attributes of|removing already) removed (?:member|peer)"
     r"|schema version: missing|found invalid file.*(?:lost\+found|tmp)"
     r"|^Failed to start \S|\.service:? (?:Failed with result|failed\.)|entered failed state"
 )
@@ -43,6 +44,9 @@ _TOPICS = {
     LogTopic.CLOCK: re.compile(r"clock drift|clock difference"),
     LogTopic.NO_SPACE: re.compile(
         r"database space exceeded|NOSPACE|exceeded backend quota|: no space\b(?! left)"
+    ),
+    LogTopic.PEER_REMOVED: re.compile(
+        r"stream from .*(?:because|since) it was removed|message from removed member"
     ),
     LogTopic.PEERS: re.compile(
         r"TCP streaming connection|became inactive|prober detected unhealthy|health check for peer"

@@ -108,3 +108,12 @@ def test_damaged_lines_never_raise():
         groups = group_warnings(lines)
         assert len(groups) <= MAX_GROUPS and sum(group.times for group in groups) <= len(lines)
         last_change(read_starts(lines))
+
+
+def test_removal_of_a_member_has_its_topic_and_its_replay_is_left_out():
+    lines = [
+        zap("12:00:00", "rejected stream from remote peer because it was removed"),
+        zap("12:00:01", "skipped attributes update of removed member"),
+        zap("12:00:01", "skipped removing already removed peer"),
+    ]
+    assert [group.topic for group in group_warnings(lines)] == [LogTopic.PEER_REMOVED]

@@ -106,3 +106,18 @@ def test_evidence_is_short_and_on_the_first_screen(capsys, problems, shown):
     assert f"{30 - shown} more" in output[positions[-1]] and bool(result.exit_code) == bool(problems)
     evidence = report_items(report, str)[-1]
     assert "clue 29" not in str(evidence.summary) and "clue 29" in str(evidence.page)
+
+
+@pytest.mark.parametrize(
+    ("topic", "text", "times", "is_shown"),
+    [
+        (LogTopic.PEER_DOWN, "lost TCP streaming connection (remote-peer-id=2bf855566b12b479)", 90, False),
+        (LogTopic.PEER_REMOVED, "rejected stream (remote-peer-id-from=2bf855566b12b479)", 2, False),
+        (LogTopic.PEER_REMOVED, "rejected stream (remote-peer-id-from=2bf855566b12b479)", 90, True),
+        (LogTopic.PEER_DOWN, "failed to find remote peer (remote-peer-id=2bf855566b12b479)", 90, True),
+        (LogTopic.PEER_DOWN, "lost TCP streaming connection (remote-peer-id=3)", 2, True),
+        (LogTopic.OTHER, "lease 2bf855566b12b479 failed", 2, True),
+    ],
+)
+def test_removal_is_no_evidence_unless_the_former_member_keeps_connecting(topic, text, times, is_shown):
+    assert bool(lines(healthy(warnings=(group(text, times, topic),)))) == is_shown

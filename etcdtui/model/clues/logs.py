@@ -17,6 +17,9 @@ SETTLING_PERIOD = 15.0
 """Seconds after a member's start during which its peers still log their earlier errors."""
 MIN_PORT_CHECKS = 30
 """Fewer can be etcdtui's own probes. A rejected peer retries several times a second."""
+MIN_STRANGER_WARNINGS = 30
+"""A removal causes fewer. A process that keeps connecting without being a member causes more."""
+_MEMBER_ID = re.compile(r"\b[\da-f]{12,16}\b")
 _EXPLAINED_BY = {
     LogTopic.CLOCK: {Code.CLOCK_SKEW},
     LogTopic.EXPIRY: {Code.CERTIFICATE_EXPIRED, Code.CERTIFICATE_NOT_YET_VALID, Code.TLS_EXPIRY_LOGGED},
@@ -43,9 +46,27 @@ def log_clues(state: ClusterState, evidence: Evidence, codes: Collection[str]) -
                 or (group.topic in _OF_RESTARTS and are_all_up and node.our_time(group.last) < settled_at)
                 or (group.topic is LogTopic.PEER_DOWN and is_any_stopped)
                 or may_be_our_probe(group)
+                or _is_of_removal(state, group, node.our_time(group.last))
             ):
                 merged.setdefault(group.key, []).append((name, group))
     return (_clue(state, evidence, groups) for groups in merged.values())
+
+
+def _is_of_removal(state: ClusterState, group: LogGroup, last: float) -> bool:
+    """Return whether the warnings only show that a former member has left. `last` is on our clock."""
+    if group.topic not in (LogTopic.PEER_DOWN, LogTopic.PEERS, LogTopic.PEER_REMOVED):
+        return False
+    if not state.members_known:
+        return False
+
+    known = {f"{state.cluster_id or 0:x}", *(member.hex_id for member in state.members)}
+    if group.topic is not LogTopic.PEER_REMOVED and known.issuperset(_MEMBER_ID.findall(group.text)):
+        return False
+
+    # etcd dials only members, so only a process that connects to it can keep causing these warnings.
+    is_incoming = group.topic is LogTopic.PEER_REMOVED or "failed to find" in group.text  # text of etcd
+    is_ongoing = group.times >= MIN_STRANGER_WARNINGS and state.wall_time - last < ONGOING_PERIOD
+    return not (is_incoming and is_ongoing)
 
 
 def dead_members(state: ClusterState) -> list[Member]:
@@ -79,7 +100,7 @@ def _clue(state: ClusterState, evidence: Evidence, groups: Sequence[tuple[str, L
     return Clue(
         ClueKind.CRASH if latest.topic is LogTopic.CRASH else ClueKind.LOG,
         members,
-        re.sub(r"\b[\da-f]{12,16}\b", lambda match: names.get(match[0], match[0]), latest.text),
+        _MEMBER_ID.sub(lambda match: names.get(match[0], match[0]), latest.text),
         sum(group.times for _, group in groups),
         min(evidence[name].our_time(group.first) for name, group in groups),
         last,

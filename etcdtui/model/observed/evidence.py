@@ -97,6 +97,8 @@ class LogTopic(StrEnum):
     PEERS = "peers"
     PEER_DOWN = "peer down"
     """A peer has closed or refused a connection."""
+    PEER_REMOVED = "peer removed"
+    """A removed member has tried to connect."""
     WAITING = "waiting"
     """A request waits for a leader or a quorum."""
     SLOW = "slow"
