@@ -96,17 +96,24 @@ class Comparison:
         return isinstance(self.copy, OwnWrites) and isinstance(self.kept, Proof)
 
 
-FETCH_COMMANDS = (
-    Command("diff", ("PREFIX",), ("--from", "DIR")),
-    Command("undelete", ("PREFIX",), ("--from", "DIR")),
-)
-"""List and restore the keys of a copy, once it is in DIR on this machine."""
+def fetch_commands(directory: str = "DIR") -> tuple[Command, Command]:
+    """Return the commands that list and restore the keys of a copy on this machine."""
+    flags = ("--from", directory)
+    return Command("diff", ("PREFIX",), flags), Command("undelete", ("PREFIX",), flags)
 
 
-def describe_fetching(place: str, writes: Side = NOT_COMPARED) -> str:
+def describe_fetching(node: str, path: str, writes: Side = NOT_COMPARED, *, is_remote: bool) -> str:
+    """Explain how to get the writes of a copy. `path` is empty if it is unknown."""
+    place = f"the data of {node}"
+    if path:
+        place = f"{node}:{path}" if is_remote else path
     if writes == OWN_ACCESS:
         return f"add them again if needed; an etcd restored from {place}/member/snap/db lists them"
-    diff, undelete = FETCH_COMMANDS
+
+    if path and not is_remote:
+        diff, undelete = fetch_commands(path)
+        return f"to fetch their keys, use {diff} and {undelete}"
+    diff, undelete = fetch_commands()
     return f"to fetch their keys, copy {place} to DIR on this machine, and use {diff} and {undelete}"
 
 

@@ -26,7 +26,7 @@ def cleanup(args: argparse.Namespace) -> int:
         if args.output == "json":
             print_json({"leftovers": [*map(leftover_object, found.leftovers)], "unread": list(found.unread)})
         else:
-            print_listing(args, found, target_arguments(args))
+            print_listing(args, found, target_arguments(args), is_remote=session.provider.observer.is_remote)
 
     for reason in found.unread:
         print_error(sanitize(f"not searched: {reason}"))

@@ -33,7 +33,7 @@ def leftover_object(leftover: Leftover) -> dict[str, object]:
     }
 
 
-def print_listing(args: argparse.Namespace, found: Survey, target: Sequence[str]) -> None:
+def print_listing(args: argparse.Namespace, found: Survey, target: Sequence[str], *, is_remote: bool) -> None:
     """Print a table for each kind, and the commands that remove leftovers."""
     shown = [leftover for leftover in found.leftovers if args.verbose or leftover.kind is not BOOKKEEPING]
     if not shown:
@@ -45,7 +45,7 @@ def print_listing(args: argparse.Namespace, found: Survey, target: Sequence[str]
             print()
         _print_section(args, list(group))
 
-    if steps := list(_next_steps(shown, target)):
+    if steps := list(_next_steps(shown, target, is_remote=is_remote)):
         print()
         for step in steps:
             print_text(args, step)
@@ -86,7 +86,7 @@ def _describe_writes(leftovers: Sequence[Leftover]) -> Iterator[str]:
         yield f"{','.join(group)}: {writes}"
 
 
-def _next_steps(leftovers: Sequence[Leftover], target: Sequence[str]) -> Iterator[str]:
+def _next_steps(leftovers: Sequence[Leftover], target: Sequence[str], *, is_remote: bool) -> Iterator[str]:
     command = Command.action("cleanup")
     if unneeded := [leftover for leftover in leftovers if leftover.is_unneeded]:
         amount = describe_amount(unneeded, "unneeded leftover")
@@ -102,5 +102,5 @@ def _next_steps(leftovers: Sequence[Leftover], target: Sequence[str]) -> Iterato
         yield f"Compare an archive with the cluster, as in {compare.shown(target)}"
 
     if lossy := [leftover for leftover in optional if leftover.is_harmless is False]:
-        place = sanitize(f"{lossy[0].node}:{lossy[0].data_dir}")
-        yield f"Archives with writes of their own need --accept-data-loss; {describe_fetching(place)}"
+        advice = describe_fetching(lossy[0].node, lossy[0].data_dir, is_remote=is_remote)
+        yield f"Archives with writes of their own need --accept-data-loss; {sanitize(advice)}"

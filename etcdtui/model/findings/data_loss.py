@@ -7,11 +7,11 @@ from dataclasses import replace
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, EndpointStatus
 from etcdtui.model.copies import (
-    FETCH_COMMANDS,
     Comparison,
     Proof,
     describe_going_back,
     describe_writes,
+    fetch_commands,
     going_back_commands,
 )
 from etcdtui.model.findings.base import critical, observing, run, warning
@@ -106,7 +106,7 @@ def restored_data(leader: EndpointStatus, revision: int, raft_index: int, ago: f
 
 @observing
 def newer_data(
-    copies: Mapping[str, Comparison], path: str, *, is_archived: bool, is_emptied: bool
+    copies: Mapping[str, Comparison], path: str, *, is_archived: bool, is_emptied: bool, is_remote: bool
 ) -> Iterator[Finding]:
     """Report copies with writes that the serving cluster lacks.
 
@@ -134,9 +134,10 @@ def newer_data(
         )
     else:
         last_step = "take over the operation" if is_archived else f"replace {name_list(copies)}"
+        copy = f", and copy {newest}:{path} to a directory DIR on this machine" if is_remote else ""
         manual = (
-            f"keep the serving cluster, and copy {newest}:{path} to a directory DIR on this machine",
-            run("fetch the keys that you need with", *FETCH_COMMANDS),
+            f"keep the serving cluster{copy}",
+            run("fetch the keys that you need with", *fetch_commands("DIR" if is_remote else path)),
             f"then {last_step}, and {give_up}",
         )
     yield critical(Code.NEWER_DATA_ELSEWHERE, text, manual=manual)

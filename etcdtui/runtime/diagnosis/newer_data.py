@@ -52,6 +52,12 @@ def _compare(reader: CopyReader, nodes: Sequence[str], archive_id: str = "") -> 
     if newer:
         newest = copies[next(iter(newer))].data
         is_emptied = bool(archive_id) and has_begun_empty(reader, newest)
-        yield from newer_data(newer, newest.path, is_archived=bool(archive_id), is_emptied=is_emptied)
+        yield from newer_data(
+            newer,
+            newest.path,
+            is_archived=bool(archive_id),
+            is_emptied=is_emptied,
+            is_remote=reader.provider.observer.is_remote,
+        )
     for name, why in unknown.items():
         yield not_checked("newer data", f"{name}: {why.reason}")

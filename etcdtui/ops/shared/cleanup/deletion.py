@@ -53,7 +53,7 @@ def check_deletions(facts: Facts) -> Answers:
         if not selected:
             losses |= {item: _loss_with(item, facts, pods) for item in found.leftovers if item.data_dir}
 
-    yield from _judge_archives(losses)
+    yield from _judge_archives(losses, is_remote=facts.provider.observer.is_remote)
     yield from judge_discarded(advised(facts, pod, volumes[pod], must_be_known=True) for pod in volumes)
 
     is_proven = not any(losses.values()) and all(isinstance(v.copy, Proof) for v in volumes.values())
@@ -129,7 +129,7 @@ def _is_kept_elsewhere(archive: Leftover, deleted_volumes: Collection[str], fact
     return False
 
 
-def _judge_archives(losses: Mapping[Leftover, _Loss | None]) -> Iterator[Answer | Note]:
+def _judge_archives(losses: Mapping[Leftover, _Loss | None], *, is_remote: bool) -> Iterator[Answer | Note]:
     # The members' archives usually have the same answer.
     lossy: dict[_Loss, list[Leftover]] = {}
     for archive, loss in losses.items():
@@ -144,5 +144,5 @@ def _judge_archives(losses: Mapping[Leftover, _Loss | None]) -> Iterator[Answer 
     ]
     yield from (warning(text, topic=Topic.LOSS) for text in texts)
     loss, (first, *_) = next(iter(lossy.items()))
-    advice = describe_fetching(f"{first.node}:{first.data_dir}", loss.writes)
+    advice = describe_fetching(first.node, first.data_dir, loss.writes, is_remote=is_remote)
     yield refuse(f"{texts[0]}: {advice}", loses_data=True)

@@ -84,10 +84,10 @@ class ArchiveNote(Struct, frozen=True):
         if self.proof:
             return "no writes of its own"
         when = datetime.fromtimestamp(min(max(0, self.cluster.time), MAX_UNIX_TIME), UTC)
-        day = f"{when.day} {when:%B}"
+        moment = f"{when.day} {when:%B %H:%M:%S} UTC"
         if self.given_up_by:
-            return f"{self.writes} that the {self.given_up_by} of {day} gave up"
-        return f"{self.writes} that the cluster lacked on {day}"
+            return f"{self.writes} that the {self.given_up_by} of {moment} gave up"
+        return f"{self.writes} that the cluster lacked on {moment}"
 
 
 def _is_removed(copy: Store, cluster: Store) -> bool:

@@ -153,10 +153,9 @@ def _recover_from(node: str) -> str:
     return f"to keep them, run {stop}, then {recover}"
 
 
-def _fetch_from(copy: Directory) -> str:
-    if isinstance(copy.copy, Unknown):
-        return describe_fetching(f"the data of {copy.node}")
-    return describe_fetching(f"{copy.node}:{copy.copy.data.path}")
+def _fetch_from(facts: Facts, copy: Directory) -> str:
+    path = "" if isinstance(copy.copy, Unknown) else copy.copy.data.path
+    return describe_fetching(copy.node, path, is_remote=facts.provider.observer.is_remote)
 
 
 def _against_cluster(facts: Facts, copy: Directory) -> Discarded:
@@ -172,7 +171,9 @@ def advised(facts: Facts, node: str, comparison: Comparison, *, must_be_known: b
         return discarded
 
     goes_back = comparison.can_go_back or _has_only_copy(facts.state, node)
-    way_out = _recover_from(node) if goes_back else _fetch_from(facts.reader(CopyReader).directory(node))
+    way_out = (
+        _recover_from(node) if goes_back else _fetch_from(facts, facts.reader(CopyReader).directory(node))
+    )
     return discarded._replace(way_out=way_out, other_loss=describe_going_back(comparison.kept, node))
 
 
@@ -302,7 +303,7 @@ def _unless_given_up(facts: Facts, copy: Directory, discarded: Discarded) -> Dis
     """An earlier review has named the loss. Only deleting the data needs another consent."""
     is_deleted = any(step.node == copy.node and step.has(Trait.DELETES_DATA) for step in facts.plan.steps)
     if not is_deleted and is_given_up(copy.copy, facts.state.cluster_id):
-        remark = f"you have given up these writes before, and they stay archived; {_fetch_from(copy)}"
+        remark = f"you have given up these writes before, and they stay archived; {_fetch_from(facts, copy)}"
         return discarded._replace(way_out="", remark=remark)
     return discarded
 
@@ -357,7 +358,7 @@ def _of_operation(facts: Facts, record: OperationRecord) -> Iterator[Discarded]:
             yield discarded
             continue
 
-        way_out = _fetch_from(archive)
+        way_out = _fetch_from(facts, archive)
         if isinstance(archive.copy, DataCopy) and has_begun_empty(reader, archive.copy.data):
             way_out = (
                 f"to keep them, run {Command('take-over')} without {Option('dismiss', command='take-over')}"

@@ -61,7 +61,10 @@ def refusal(check, leftover, now=COMPACTED, *, state=SERVING, thorough=None, mom
     selected = Selected(leftover.kind.name, leftover.path, leftover.data_dir)
     plan = left("-", Step.of(RemoveLeftovers("n2", (selected,)), "", "")).entry.plan
     provider = SimpleNamespace(
-        name="p", orchestration=None, leftovers=SimpleNamespace(find=lambda _node: Survey((leftover,)))
+        name="p",
+        observer=SimpleNamespace(is_remote=True),
+        orchestration=None,
+        leftovers=SimpleNamespace(find=lambda _node: Survey((leftover,))),
     )
 
     request = SimpleNamespace(state=state, provider=provider, reader=object())

@@ -83,6 +83,7 @@ class Evidence:
         )
         provider = SimpleNamespace(
             name="p",
+            observer=SimpleNamespace(is_remote=True),
             leftovers=SimpleNamespace(find=lambda node, **_: self.found if node == "n4" else self.elsewhere),
             inspector=SimpleNamespace(logs=SimpleNamespace(log_from=lambda *_: given(self.log))),
             orchestration=SimpleNamespace(replicas=parts, volumes=parts),

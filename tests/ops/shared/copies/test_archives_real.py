@@ -296,7 +296,7 @@ def test_repeated_value_hides_no_loss_and_consent_is_asked_once(tmp_path):
             plan = prepare(session, "replace-member", "n2")
             both = "n2 has 21 writes that the cluster lacks, and the cluster has 30 writes that n2 lacks"
             assert losses(plan) == [both]
-            loses(session.execute(plan), "`etcdtui undelete PREFIX --from DIR`")
+            loses(session.execute(plan), "`etcdtui undelete PREFIX --from /")
             (finding,) = (f for f in session.diagnosis.run().findings if f.code is Code.NEWER_DATA_ELSEWHERE)
             assert finding.manual[0].startswith("keep the serving cluster")
 

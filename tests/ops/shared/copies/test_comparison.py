@@ -10,7 +10,15 @@ from msgspec import structs
 from etcdtui import paths
 from etcdtui.errors import NodeError, StepCancelled
 from etcdtui.etcd.storage.access import AccessRules
-from etcdtui.model.copies import NOT_COMPARED, Comparison, Conflict, Outcome, OwnWrites, Proof
+from etcdtui.model.copies import (
+    NOT_COMPARED,
+    Comparison,
+    Conflict,
+    Outcome,
+    OwnWrites,
+    Proof,
+    describe_fetching,
+)
 from etcdtui.model.leftovers import ARCHIVE, Leftover
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.shared.copies import comparison
@@ -237,9 +245,13 @@ def archive(writes, operation="", mark=MARK):
     ("writes", "operation", "phrase"),
     [
         (Proof.RAFT, "", "no writes of its own"),
-        (OwnWrites(444, "revision"), "restore", "444 revisions that the restore of 2 January gave up"),
-        (OwnWrites(), "recovery", "writes that the recovery of 2 January gave up"),
-        (OwnWrites(1), "", "1 write that the cluster lacked on 2 January"),
+        (
+            OwnWrites(444, "revision"),
+            "restore",
+            "444 revisions that the restore of 2 January 14:26:40 UTC gave up",
+        ),
+        (OwnWrites(), "recovery", "writes that the recovery of 2 January 14:26:40 UTC gave up"),
+        (OwnWrites(1), "", "1 write that the cluster lacked on 2 January 14:26:40 UTC"),
     ],
 )
 def test_note_keeps_the_answer(writes, operation, phrase):
@@ -310,3 +322,14 @@ def test_stored_proof_does_not_hold_if_the_record_of_recoveries_is_unreadable():
 
     file.unlink()
     assert stored_note(harmless)
+
+
+def test_restores_of_one_day_are_described_differently():
+    marks = (MARK, structs.replace(MARK, time=MARK.time + 20))
+    assert len({stored_note(archive(OwnWrites(1), "restore", mark)).phrase() for mark in marks}) == 2
+
+
+def test_only_a_remote_archive_has_to_be_copied():
+    assert "copy n2:/old to DIR" in describe_fetching("n2", "/old", is_remote=True)
+    local = describe_fetching("n2", "/old", is_remote=False)
+    assert "--from /old`" in local and "copy" not in local

@@ -309,8 +309,8 @@ ARCHIVE_N4 = Step.of(ArchiveOldData("n4"), "", "")
         (Comparison(Proof.SAME_ENTRY), ""),
         (Comparison(UNREAD), ""),
         (Comparison(OwnWrites(1), Proof.SAME_ENTRY), "recover-quorum --node=n4"),
-        (Comparison(OwnWrites(1), OwnWrites(60)), "copy n4:/data to DIR"),
-        (Comparison(OwnWrites(1), UNREAD), "copy n4:/data to DIR"),
+        (Comparison(OwnWrites(1), OwnWrites(60)), "undelete PREFIX --from /data"),
+        (Comparison(OwnWrites(1), UNREAD), "undelete PREFIX --from /data"),
     ],
 )
 def test_going_back_to_a_former_member_is_advised_only_if_it_loses_nothing(comparison, expected):
