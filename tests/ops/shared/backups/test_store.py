@@ -17,10 +17,13 @@ import pytest
 from etcdtui.errors import EtcdError, UsageError
 from etcdtui.ops.shared.backups.credentials import options
 from etcdtui.ops.shared.backups.files import local_file, readable
+from etcdtui.ops.shared.backups.save_snapshot import path_for
 from etcdtui.ops.shared.backups.snapshots import SnapshotError, origin_of, snapshot_status
 from etcdtui.ops.shared.backups.store import SnapshotStore, _in_background
 from tests.cli.command import Cli
 from tests.cli.conftest import cli
+from tests.model.build import member as member_of
+from tests.model.build import snapshot, up
 from tests.ops.shared.backups.conftest import SavedMember, names, save
 from tests.support.object_storage import BUCKET, SECRET, ObjectStorage
 from tests.support.timeouts import scaled_timeout
@@ -333,3 +336,9 @@ def test_failed_background_write_is_raised(failing: bytes) -> None:
         for block in (b"a", b"b", b"c"):
             write(block)
     assert written[-1] == failing
+
+
+def test_generated_name_has_the_member_and_no_polled_revision(tmp_path: Path) -> None:
+    state = snapshot([up(1, revision=40)], [member_of(1, name="../n 1")])
+    path = path_for(state, state.rows[0], tmp_path)
+    assert path.parent == tmp_path and path.name.split("-")[2] == "___n_1"
