@@ -23,6 +23,7 @@ class PlanLines:
         self._last = ""
         self._plan_title = ""
         self._has_bar = False
+        self._last_result = ""
 
     def show(self, progress: Progress) -> None:
         """Print new progress. If stdout is not a terminal, skip lines that differ only in their numbers."""
@@ -34,6 +35,8 @@ class PlanLines:
         self._plan_title = progress.plan_title
 
         text = sanitize(progress.text)
+        if progress.phase is StepPhase.DONE:
+            self._last_result = text
         if not (progress.is_routine and progress.phase is StepPhase.RUN):
             # That text quotes the step's command.
             text = self._names.shown(text)
@@ -56,7 +59,9 @@ class PlanLines:
 
     def summarize(self, result: Result, target: Sequence[str] = ()) -> None:
         summary = result.summary
-        lines = [f"done: {sanitize(result.message)}"] if result.outcome is Outcome.DONE else []
+        message = sanitize(result.message)
+        is_news = result.outcome is Outcome.DONE and message != self._last_result
+        lines = [f"done: {message}"] if is_news else []
         lines.append(f"summary: {summary.sentence()}")
         lines += [f"  {text}" for text in summary.details]
         lines += [note.labelled(target) for note in (*summary.warnings, *summary.tasks)]

@@ -9,8 +9,9 @@ from collections.abc import Iterable, Iterator
 
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import Note, NoteKind, Topic, task, warning
+from etcdtui.model.state.availability import Service, service_of
 from etcdtui.model.state.quorum import is_responding, is_unknown, quorum_status
-from etcdtui.model.text import plural, sanitize, upper_first
+from etcdtui.model.text import name_list, plural, sanitize, upper_first
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.recovery import REVISION_BUMP
 from etcdtui.ops.engine.cancelling import stopped_nodes
@@ -98,11 +99,18 @@ def _interruption(result: Result) -> str:
 def _describe_cluster(state: ClusterState) -> Iterator[str]:
     quorum = quorum_status(state)
     leader = state.leader_row
+    running = [node.name for node in state.nodes if node.run_state.has_process]
+    has_figures = quorum.known and bool(state.answers)
+    if running and not has_figures and stopped_nodes(state) and service_of(state) is Service.NO_QUORUM:
+        yield f"No quorum: only {name_list(running)} {'is' if len(running) == 1 else 'are'} running"
+        return
     if not state.answers:
         is_stopped = state.nodes and all(node.run_state.has_ended for node in state.nodes)
         yield "All nodes are stopped" if is_stopped else "No member responds"
         return
-    if quorum.confirmed or quorum.is_uncertain or not quorum.known:
+    if not (quorum.known or quorum.confirmed):
+        yield "The member list has not been read yet"
+    elif quorum.confirmed or quorum.is_uncertain:
         yield upper_first(quorum.sentence())
     elif quorum.responding < quorum.quorum:
         yield f"No quorum: {quorum.responding} of {quorum.voters} voters responding"

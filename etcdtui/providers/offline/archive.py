@@ -337,7 +337,7 @@ class NodeData(ABC):
         if output.code == OCCUPIED:
             return None
         if output.code == NOTHING:
-            return StepResult(f"{self.node}: holds no data")
+            return StepResult(f"{self.node} had no data to archive")
         if output.code:
             raise self._error(f"{self.data_dir} cannot be moved to {archive.data}: {_reason(output)}")
         return StepResult(f"{self.node}: its data is in {archive.path}", archive=archive.path)

@@ -91,7 +91,7 @@ def test_kill_the_leader_then_restart_and_start(demo: Cli) -> None:
     killed = demo("kill", first, "demo", "--yes")
     assert killed.returncode == 0, killed.stderr
     done, summary, task = killed.stdout.splitlines()[-3:]
-    assert done.startswith("done: ")
+    assert done.startswith("[1/1] done: ") and killed.stdout.count("done: ") == 1
     assert summary.startswith(f"summary: Killed {first}. 2 of 3 voters ") and f"leader {first}" not in summary
     assert task == f"next: start it again: `etcdtui start {first} demo`"
     assert states(demo)[first] == "down"

@@ -109,3 +109,12 @@ def test_steps_and_summary_name_the_member_and_keep_the_command(capsys):
     plain.summarize(result)
     printed = capsys.readouterr().out
     assert "run: docker stop n2\n" in printed and "summary: Stopped etcd2 (n2)." in printed
+
+
+@pytest.mark.parametrize(("message", "count"), [("stopped", 1), ("nothing was left to do", 2)])
+def test_result_of_the_last_step_is_printed_once(capsys, message, count):
+    plan = Plan("p", "stop-node", "stop n2", "prod", None, ())
+    plain = PlanLines()
+    plain.show(Progress(0, 1, StepPhase.DONE, "stopped"))
+    plain.summarize(Result(plan, Outcome.DONE, message, summary=Summary("Stopped n2.")))
+    assert capsys.readouterr().out.count("done: ") == count

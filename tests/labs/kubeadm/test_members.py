@@ -43,7 +43,7 @@ def as_root(node, command):
 
 
 def tasks(output):
-    return output.partition("\ndone: ")[2]
+    return output.partition("\nsummary: ")[2]
 
 
 def assert_pod_is_ready(cluster, node, name, containing):

@@ -103,7 +103,7 @@ def test_printed_commands_lead_from_a_recovered_quorum_to_three_control_planes(c
     output = cli.done("recover-quorum", *YES)
     assert_serves(cluster, {"acknowledged"}, survivor)
 
-    scale, delete, print_join, reset, _ = re.findall(r"`(.*?)`", output.partition("\ndone: ")[2])
+    scale, delete, print_join, reset, _ = re.findall(r"`(.*?)`", output.partition("\nsummary: ")[2])
     cli.done(*scale.split()[1:], "--yes")
     assert_serves(cluster, {"acknowledged"}, survivor, wiped)
     survivor.run("env", f"KUBECONFIG={ADMIN}", "sh", "-c", delete)

@@ -5,14 +5,14 @@ from types import SimpleNamespace
 
 import pytest
 
-from etcdtui.model.cluster import Alarm
+from etcdtui.model.cluster import Alarm, RunState
 from etcdtui.model.notes import StepResult, Topic, archived, suggestion, task, warning
 from etcdtui.ops.engine.plan import Outcome, Plan, Result, Rollback, Step
 from etcdtui.ops.engine.plan_migration import notes_of
 from etcdtui.ops.shared.recovery.steps import bump_note
 from etcdtui.ops.shared.summary import summarize
 from etcdtui.suggestions import Command
-from tests.ops.worlds import silent, simple
+from tests.ops.worlds import node, picture, silent, simple, url
 
 HEALTHY = simple()
 DIAGNOSE = "check the cluster: `etcdtui diagnose prod`"
@@ -111,3 +111,9 @@ def test_watchers_must_restart_unless_the_revision_is_known_to_be_safe():
     assert summary(result).next_steps == ()
     (todo,) = summary(result, before=simple(down=(1, 2, 3))).next_steps
     assert todo.startswith("restart all clients with watches")
+
+
+def test_summary_names_the_only_node_that_runs_while_the_members_are_unknown():
+    nodes = (node(1), node(2, RunState.STOPPED), node(3, RunState.STOPPED))
+    waiting = picture((), nodes, {url(number): silent() for number in (1, 2, 3)}, known=False)
+    assert summary(ended("start-node", "start n1"), waiting).cluster == "No quorum: only n1 is running."

@@ -92,7 +92,7 @@ def test_failed_node_rejoins_after_its_data_is_archived(tmp_path: Path) -> None:
         operation = provider.plan_archive_old_data("n3", "now")
         assert operation.summary == f"move {tmp_path}/n3/member to {tmp_path}/aside/n3-now/n3/"
         assert operation.run().archive == f"{tmp_path}/aside/n3-now"
-        assert provider.plan_archive_old_data("n3").run().text == "n3: holds no data"
+        assert provider.plan_archive_old_data("n3").run().text == "n3 had no data to archive"
         join(provider, place)
         assert set(members(provider)) == {"n1", "n2", "n3"}
         # Repeating the step, as after a console crash, is a no-op.

@@ -118,7 +118,7 @@ def plan_start_all(request: Request) -> Plan:
     consequences = (
         *left,
         start_sentence(state, down),
-        order,
+        *([order] if len(wanted) > 1 else []),
         *(note for node in down for note in checks[node.name].notes()),
     )
     names = name_list(node.name for node in down)

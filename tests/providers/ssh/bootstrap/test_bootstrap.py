@@ -340,7 +340,7 @@ def test_zombie_etcd_is_not_running() -> None:
     state, words, _ = describe(
         parse_probe(text), DetectedService(manager=ServiceManager.PROCESS), SshHost(pid_file="/p"), ""
     )
-    assert (state, words) == (RunState.STOPPED, "etcd is not running, and its command line is unknown")
+    assert (state, words) == (RunState.STOPPED, "no process was found, and its command line is unknown")
 
 
 def test_missing_data_dir_is_both_a_warning_and_a_finding() -> None:

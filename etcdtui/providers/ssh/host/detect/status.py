@@ -331,7 +331,7 @@ def _process(
         directories = detected.data_dir or ", ".join(detected.found.directories)
         return RunState.STOPPED, [f"no unit; data in {directories}"], None
     unknown = "" if detected.argv else ", and its command line is unknown"
-    return RunState.STOPPED, [f"etcd is not running{unknown}"], None
+    return RunState.STOPPED, [f"no process was found{unknown}"], None
 
 
 _MANIFEST = {"aside": "its manifest was moved out", "absent": Mismatch("its manifest is missing")}
