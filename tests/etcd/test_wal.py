@@ -119,6 +119,7 @@ def test_only_damage_before_later_frames_is_reported():
     start = wal_of([entry(2, 1), entry(2, 2)])
     whole = wal_of([entry(2, index) for index in range(1, 5)])
     assert find_damage(file_of(start + b"\xff" * 8 + whole[len(start) + 8 :])) == len(start)
+    assert find_damage(file_of(start[:-12] + bytes(24) + whole[len(start) + 12 :])) == len(start)
     assert find_damage(file_of(whole)) is None
     assert find_damage(file_of(whole, 0)) is None
     assert find_damage(file_of(whole + b"\xff" * 100)) is None

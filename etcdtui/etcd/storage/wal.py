@@ -90,14 +90,24 @@ def find_damage(file: File) -> int | None:
     A torn write and garbage after the last frame do not count, because etcd drops them.
     """
     start = _start_of_last_frames(file)
-    end = max((frame.end for frame in _complete_frames(file, start)), default=start)
-    if _lacks_a_sector(file, end):
+    frames = list(_complete_frames(file, start))
+    end = frames[-1].end if frames else start
+    if end + 8 > file.size or not any(file.read(end, min(CHUNK - end % CHUNK, file.size - end))):
+        return None
+    if _lacks_a_sector(file, end) and not _has_wrong_last_checksum(file, frames):
         return None
 
     rest = file.read(end, min(file.size, max(end, file.filled()) + CHUNK) - end)
     offsets = (end + match.start() - 8 for match in RECORD_START.finditer(rest))
     has_later_frame = any(at > end and at % 8 == 0 and _read_frame(file, at) for at in offsets)
     return end if has_later_frame else None
+
+
+def _has_wrong_last_checksum(file: File, frames: list[_Frame]) -> bool:
+    if len(frames) < 2 or frames[-1].kind == CRC:
+        return False
+    previous, last = frames[-2:]
+    return crc32c()(previous.checksum, file.read(*last.data_range)) != last.checksum
 
 
 def _start_of_last_frames(file: File) -> int:

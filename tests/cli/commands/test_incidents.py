@@ -399,10 +399,10 @@ def test_damaged_log(demo):
     succeed(demo, "stop", "n2", "demo")
     log = next((demo.demo / "n2" / "member" / "wal").glob("*.wal"))
     data = bytearray(log.read_bytes())
-    data[200:260] = bytes(60)
+    data[200:500] = b"\xff" * 300
     log.write_bytes(data)
-    assert demo("start", "n2", "demo", "--yes").returncode == 3
-    demo("start", "n2", "demo", "--yes", "--override", "demo")
+    started = demo("start", "n2", "demo", "--yes", "--override", "demo")
+    assert started.returncode == 1 and "its WAL cannot be read" in started.stderr
     resolve_incident("The WAL of a member is damaged.", demo, "demo", message="n2")
 
 

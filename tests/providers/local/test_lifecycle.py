@@ -340,10 +340,16 @@ def test_launch_is_undone_when_a_node_cannot_start(tmp_path: Path) -> None:
 @pytest.mark.parametrize("version", OLD_TOO)
 def test_damaged_data_is_reported_with_the_etcd_error(tmp_path: Path, version: str) -> None:
     with demo(tmp_path, 1, version, launch=False) as provider:
-        for name in ("wal/0000000000000000-0000000000000000.wal", "snap/db"):
+        for name in ("snap/db", "wal/0000000000000000-0000000000000000.wal"):
             file = tmp_path / "n1" / "member" / name
             file.parent.mkdir(parents=True)
             file.write_text("garbage")
+        provider.launch(EXIT_TIMEOUT)
+        assert "member is damaged" in provider.notes[-1]
+        assert node(provider, "n1").run_state is RunState.STOPPED
+
+        # Without a WAL, only etcd reads the database.
+        file.unlink()
         with pytest.raises(NodeError, match=r"^n1: etcd exited with \d: .*invalid database"):
             provider.launch(EXIT_TIMEOUT)
         assert node(provider, "n1").run_state is RunState.FAILED

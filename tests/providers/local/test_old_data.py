@@ -39,6 +39,6 @@ def test_rolled_back_nodes_are_not_started_as_a_quorum(
 
     monkeypatch.setattr(cluster, "inspect", inspect)
     open_demo(tmp_path, launch=False)
-    data = cluster.LocalCluster(tmp_path, None)._old_data((), run.split())
+    data = cluster.LocalCluster(tmp_path, None)._unusable_data((), run.split())
     assert {name: error.hint for name, error in data.items()} == left
     assert all("could elect a leader that lacks acknowledged writes" in str(error) for error in data.values())
