@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.health import Instruction, Manual, Remedy, Step
-from etcdtui.model.state.availability import Absence, is_unreachable, presumed_voters
+from etcdtui.model.state.availability import Absence, presumed_voters
 from etcdtui.model.state.quorum import quorum_of
 from etcdtui.model.state.unfinished import OperationRecord
 from etcdtui.model.text import name_list, sanitize
@@ -140,25 +140,28 @@ def to_regain_member(missing: Missing) -> NextStep:
 
 def to_use_nodes(state: ClusterState, row: EndpointRow) -> NextStep:
     """Return the step for a node without a member. A recovery leaves one member beside stopped nodes."""
-    if is_unreachable(row):
-        target = row.name if is_plain_word(row.name) else row.key
-        command = Command.action("replace-member", target)
-        rejoin = Instruction("to use it again, once it responds, run", (command,))
-        retire = "if it is gone for good, take it out of the profile"
-        return NextStep(lossless=(rejoin,), last_resort="" if _pod_machine(row) else retire)
-
     replace_member = Remedy("replace-member", row.key)
     stopped = [node for node in state.nodes if node.run_state.has_ended]
     only_one_runs = len(stopped) == len(state.nodes) - 1
 
     if len(state.members) == 1 and stopped and only_one_runs:
         voters = len(state.nodes)
-        if voters > 2 and voters % 2 == 0:
+        if voters > 2 and voters % 2 == 0 and not _pod_machine(row):
             # The last voter would add no failure tolerance, so its node is probably a spare.
             voters -= 1
         scale = Remedy("scale", options=(("voters", str(voters)),))
         return NextStep(remedies=(scale, replace_member))
     return NextStep(remedies=(replace_member,))
+
+
+def to_use_unreachable_node(row: EndpointRow) -> Manual:
+    """Return the steps for a node without a member whose machine does not respond."""
+    target = row.name if is_plain_word(row.name) else row.key
+    command = Command.action("replace-member", target)
+    rejoin = Instruction("to use it again, once it responds, run", (command,))
+    if _pod_machine(row):
+        return (rejoin,)
+    return rejoin, "if it is gone for good, take it out of the profile"
 
 
 def _pod_machine(row: EndpointRow) -> str:
