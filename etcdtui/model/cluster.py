@@ -445,6 +445,15 @@ NO_ANSWER = "no endpoint answers"
 """The `members_error` if no endpoint responded to the member list request."""
 
 
+class Damage(NamedTuple):
+    """Damage in the files of a stopped node."""
+
+    node: str
+    message: str
+    """Untrusted text."""
+    is_database: bool
+
+
 class RevisionGap(NamedTuple):
     """Proof that two members have different revisions after applying the same raft entries."""
 
@@ -561,6 +570,8 @@ class ClusterState:
     """The stopped nodes whose member has lost its data. None before the first `Session.check_data`."""
     outdated_records: tuple[OperationRecord, ...] = ()
     """The records and interrupted plans that have left nothing half done. They are only advice."""
+    damaged_data: tuple[Damage, ...] = ()
+    """The stopped nodes whose start the planner refuses for damaged files. Only a console asks it."""
 
     def __post_init__(self) -> None:
         if self.place != self.location.uid:

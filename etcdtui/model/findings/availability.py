@@ -11,9 +11,16 @@ from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.metrics import peers_see
 from etcdtui.model.findings.rules import Trait, has_trait, ranked
 from etcdtui.model.health import Finding, HealthReport, Remedy
-from etcdtui.model.next_step import Missing, to_regain_member, to_use_nodes
+from etcdtui.model.next_step import Missing, to_regain_member, to_use_nodes, to_use_unreachable_node
 from etcdtui.model.state.advertised import advertises_loopback, peer_hosts
-from etcdtui.model.state.availability import Absence, Service, presumed_voters, unseen_members
+from etcdtui.model.state.availability import (
+    Absence,
+    Service,
+    is_spare,
+    is_unreachable,
+    presumed_voters,
+    unseen_members,
+)
 from etcdtui.model.state.events import Severity
 from etcdtui.model.state.membership import predict_promote
 from etcdtui.model.state.quorum import quorum_of, quorum_status, runs, views
@@ -190,6 +197,10 @@ def members(state: ClusterState) -> Iterator[Finding]:
         elif state.members_known and row.member is None and _start(row):
             # The check "nodes" reports it. After a recovery it is empty, and must not just be started.
             continue
+        elif is_spare(state, row) and is_unreachable(row) and row.endpoint:
+            text = f"{names([row])} is not in the member list, and cannot be reached"
+            manual = to_use_unreachable_node(row)
+            results.append(warning(Code.NODE_WITHOUT_MEMBER, text, row=row, manual=manual))
         elif row.state in (State.DOWN, State.UNKNOWN, State.NOT_PERMITTED) and row.endpoint:
             results.append(_not_responding(state, row))
     if hidden:

@@ -412,7 +412,7 @@ RULES = (
          Trait.PLANNED_MEMBER),
     Rule("nodes",
          "a node runs no member of this cluster",
-         "A membership change was interrupted or made manually.", "op-guide/runtime-configuration/",
+         "Its member was removed, as in a recovery, or never added.", "op-guide/runtime-configuration/",
          Trait.GUESS | Trait.WEAK | Trait.PLANNED_MEMBER),
     Rule("leftovers",
          "a fence, gate or update strategy of etcdtui will block a start or a rollout",

@@ -12,7 +12,7 @@ _WORDS = {
     Absence.FROZEN: ("is frozen", "resume it{}"),
     Absence.BLOCKED: ("cannot run", "repair it{}"),
     Absence.UNREACHABLE: ("cannot be reached", "bring it{} back"),
-    Absence.NO_DATA: ("has no data and must not start", ""),
+    Absence.NO_DATA: ("has no usable data and must not start", ""),
 }
 """A member's condition and its repair, unless it is just down."""
 

@@ -483,7 +483,7 @@ def force_new_cluster(
         replace(maintenance_steps.verify_writes_step(request.plan_id), final=True),
     )
     stops = planner_for(provider).stop_for_rebuild([*others, (row, node)], healthy=False)
-    notes = _sole_member_notes(request, node, others, survivor)
+    notes = _sole_member_notes(request, node, others, survivor, data)
     keeps_id = survivor.new_cluster_id is None
     return Recovery(
         stops, steps, notes, new_cluster_id, survivor.size, (row,) if row and keeps_id else (), keeps_id
@@ -551,7 +551,7 @@ def _writes_lost_by_recovery(
 
 
 def _sole_member_notes(
-    request: Request, node: Node, others: Sequence[Pair], survivor: SoleMember
+    request: Request, node: Node, others: Sequence[Pair], survivor: SoleMember, data: StoredData | None
 ) -> tuple[Note | str, ...]:
     name = sanitize(node.name)
     rest = name_list(other.name for _, other in others)
@@ -570,15 +570,21 @@ def _sole_member_notes(
         recovery_steps.bump_note(recovery_steps.tools_can_bump(request.provider, [node.name]))
         if survivor.tool
         else RESTART_WATCHERS,
-        *scale_back_tasks(request.state),
+        *scale_back_tasks(request.state, data.members if data else 0),
         "alternatively, the restore action creates a new cluster on all nodes from a snapshot",
     )
 
 
-def scale_back_tasks(state: ClusterState) -> Iterator[Note]:
-    """Yield the task to regain the cluster's size. It has a command only if enough nodes are reachable."""
-    count = max(len(state.voters), len(state.nodes))
-    if missing := count - sum(not node.unreachable for node in state.nodes):
+def scale_back_tasks(state: ClusterState, stored_members: int = 0) -> Iterator[Note]:
+    """Yield the task to regain the cluster's size. It has a command only if enough nodes are reachable.
+
+    Args:
+        stored_members: the number of members in the data from before the recovery; 0 if it is unknown.
+    """
+    count = len(state.voters) if state.members_known and len(state.voters) > 1 else stored_members
+    count = count or len(state.nodes)
+    missing = count - sum(not node.unreachable for node in state.nodes)
+    if missing > 0:
         first = f"add {plural(missing, 'host')} or bring the lost ones back empty"
         yield task(f"before you scale back to {count} voters, {first}", topic=Topic.SCALE_BACK)
     elif count > 1:

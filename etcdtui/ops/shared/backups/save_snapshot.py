@@ -92,9 +92,12 @@ def status_of(row: EndpointRow) -> EndpointStatus:
 
 
 def path_for(state: ClusterState, row: EndpointRow, directory: str | Path | None) -> Path:
-    """Return the path for a new snapshot. Its name has the cluster ID, the time and the polled revision."""
-    status = status_of(row)
-    return file_for(state, status.cluster_id, f"r{status.revision}", directory)
+    """Return the path for a new snapshot. Its name has the cluster ID, the time and the member.
+
+    The revision is not known before the snapshot has been read.
+    """
+    member = re.sub(r"[^A-Za-z0-9_-]", "_", row.name)[:40]
+    return file_for(state, status_of(row).cluster_id, member, directory)
 
 
 def file_for(state: ClusterState, cluster_id: int | None, label: str, directory: str | Path | None) -> Path:
