@@ -145,9 +145,23 @@ def to_use_nodes(state: ClusterState, row: EndpointRow) -> NextStep:
     only_one_runs = len(stopped) == len(state.nodes) - 1
 
     if len(state.members) == 1 and stopped and only_one_runs:
-        scale = Remedy("scale", options=(("voters", str(len(state.nodes))),))
+        voters = len(state.nodes)
+        if voters > 2 and voters % 2 == 0 and not _pod_machine(row):
+            # The last voter would add no failure tolerance, so its node is probably a spare.
+            voters -= 1
+        scale = Remedy("scale", options=(("voters", str(voters)),))
         return NextStep(remedies=(scale, replace_member))
     return NextStep(remedies=(replace_member,))
+
+
+def to_use_unreachable_node(row: EndpointRow) -> Manual:
+    """Return the steps for a node without a member whose machine does not respond."""
+    target = row.name if is_plain_word(row.name) else row.key
+    command = Command.action("replace-member", target)
+    rejoin = Instruction("to use it again, once it responds, run", (command,))
+    if _pod_machine(row):
+        return (rejoin,)
+    return rejoin, "if it is gone for good, take it out of the profile"
 
 
 def _pod_machine(row: EndpointRow) -> str:
