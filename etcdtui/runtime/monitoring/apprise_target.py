@@ -13,7 +13,7 @@ from etcdtui import paths
 from etcdtui.model.redaction import without_parts_of
 from etcdtui.model.text import sanitize
 from etcdtui.runtime.monitoring import opsgenie
-from etcdtui.runtime.monitoring.payload import Answer, Payload
+from etcdtui.runtime.monitoring.payload import Answer, Payload, disarmed
 
 _TIMEOUT = 60.0
 _MAP = "map"
@@ -47,7 +47,8 @@ class AppriseTarget:
         return answer._replace(text=f"{self._service}: {answer.text}")
 
     def _send(self, apprise: ModuleType, payload: Payload) -> Answer:
-        key = f"etcdtui-{_digest(payload['cluster'], payload['finding'])}"
+        # Earlier releases have derived the key from the disarmed names, and their incidents may be open.
+        key = f"etcdtui-{_digest(disarmed(payload['cluster']), disarmed(payload['finding']))}"
         notifier = apprise.Apprise()
         if not notifier.add(self._url):
             return Answer(is_ok=False, text="Apprise does not accept the URL; check its format")

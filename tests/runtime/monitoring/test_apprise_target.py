@@ -207,6 +207,15 @@ def test_opsgenie_close_that_is_rejected_is_a_failed_delivery(alert_api):
     assert (answer.is_ok, answer.text) == (False, "jira: HTTP 429")
 
 
+@pytest.mark.parametrize(
+    ("cluster", "digest"), [("prod", "db50e43336c764658be24d96"), ("admin@prod", "6f07ee488559444cffeae5d9")]
+)
+def test_alert_that_0_4_0_has_opened_is_closed(alert_api, cluster, digest):
+    alert_api.open[f"etcdtui-{digest}"] = "old"
+    send(target_for("opsgenie://key"), "quorum", is_active=False, cluster=cluster)
+    assert not alert_api.open
+
+
 def test_profile_name_reaches_an_on_call_service_unchanged(calls, alert_api):
     send(target_for("opsgenie://key"), "quorum", is_active=True, cluster="admin@prod")
     alert = json.loads(calls[0].partition(" ")[2])
