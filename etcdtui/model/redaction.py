@@ -47,6 +47,11 @@ _LOGGED_VARIABLES = (
 )
 """etcd logs every ``ETCD_`` variable, also those of the scripts that share its environment file."""
 
+_DISCOVERY_URL = re.compile(
+    r"""(?P<name>--discovery|ETCD_DISCOVERY|discovery-url)["'=:,\s]++(?P<value>https?://[^\s"'\\]+)"""
+)
+"""Its path is a token."""
+
 _SECRET_WORD = re.compile(
     "pass|pwd|token|secret|credential|(?:access|api|encryption).?key|authorization|bearer|basic|--user"
 )
@@ -101,6 +106,18 @@ def without_logins(text: str) -> str:
     return without_secrets(_HOST_PASSWORD.sub(f":{MASK}@", text))
 
 
+def without_variables(text: str, mask: str = MASK) -> str:
+    """Like `without_secrets`, for a command or a file that starts etcd. Unknown variables are masked too."""
+
+    def hide(match: re.Match[str]) -> str:
+        return match[0] if is_harmless(match["name"]) else f"{match['name']}={mask}"
+
+    # The quotes are around the whole assignment, or around its value.
+    for before, value in (('(?<=")', _IN_QUOTES), ("(?<=')", "[^']*"), (r"""(?<![\w"'])""", _SHELL_WORD)):
+        text = re.sub(rf"{before}(?P<name>ETCD_\w+)={value}", hide, text)
+    return without_secrets(text, mask)
+
+
 def without_parts_of(url: str, text: str) -> str:
     """Mask each longer part of a URL. A chat service can have its token in any part, even in the host."""
     for part in re.findall(r"[^/:@?&=]{6,}", url):
@@ -120,6 +137,9 @@ def without_secrets(text: str, mask: str = MASK) -> str:
     if "variable" in text:  # text of etcd
         for pattern in _LOGGED_VARIABLES:
             text = pattern.sub(hide, text)
+
+    if "discovery" in text.lower():  # text of etcd
+        text = _DISCOVERY_URL.sub(hide, text)
 
     if "@" in text:
         text = _URL_LOGIN.sub(f"{mask}@", text)

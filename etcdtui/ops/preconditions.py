@@ -126,7 +126,7 @@ from etcdtui.ops.shared.nodes.preconditions import (
     check_stops,
 )
 from etcdtui.ops.shared.nodes.proposed import show_proposals
-from etcdtui.ops.shared.nodes.remembered import check_remembered_commands
+from etcdtui.ops.shared.nodes.remembered import check_remembered_commands, check_secrets
 from etcdtui.ops.shared.nodes.restart_check import check_restarts
 from etcdtui.ops.shared.recovery.checks import check_quorum_lost
 from etcdtui.ops.shared.recovery.disk_space import check_restore_space
@@ -154,6 +154,7 @@ TAKE_DATA_OUT_OF_SERVICE = (
 )
 DELETE_VOLUMES = (DiscardData, ReplaceVolume, DecommissionNode, SetSize)
 _START_PODS = (StartNode, StartAll, RestartNode, KillNode)
+_START_PROCESS = (StartNode, Reconfigure, RestartWithVersion)
 _CHANGE_VERSION = (SwitchVersion, RestartWithVersion)
 _ALL_STEPS = ()
 
@@ -218,6 +219,7 @@ PRECONDITIONS = (
     Precondition(
         "remembered-command", (StartNode,), check_remembered_commands, Repeat.NEVER, is_slow=_always
     ),
+    Precondition("remembered-command", _START_PROCESS, check_secrets, Repeat.NEVER),
     Precondition("proposed-command", (StartNode,), show_proposals, Repeat.NEVER),
     Precondition("complete-leader", (StartNode,), check_election, Repeat.NEVER),
     Precondition("has-quorum", (AddMember, PromoteMember, RemoveMember), check_quorum_returns, Repeat.NEVER),

@@ -6,7 +6,13 @@ import pytest
 
 from etcdtui.etcd.log_groups import group_warnings
 from etcdtui.etcd.starts import read_starts
-from etcdtui.model.redaction import is_harmless, may_be_secret, public_value, without_secrets
+from etcdtui.model.redaction import (
+    is_harmless,
+    may_be_secret,
+    public_value,
+    without_secrets,
+    without_variables,
+)
 from etcdtui.model.settings.setting import Setting, describe
 from etcdtui.model.settings.values import TYPES
 
@@ -63,6 +69,8 @@ def test_json_stays_valid(fields):
         "- --discovery-password\n- s3cret",
         "proxy http://user:a/b@s3cret@proxy:3128",
         "https://s3cret@git.example/repo",
+        "etcd --discovery https://discovery.etcd.io/s3cret",
+        '{"discovery-url":"https://discovery.etcd.io/s3cret"}',
     ],
 )
 def test_secret_in_other_text_is_hidden(text):
@@ -87,6 +95,14 @@ def test_secret_in_other_text_is_hidden(text):
 )
 def test_harmless_text_is_kept(text):
     assert without_secrets(text) == text
+
+
+@pytest.mark.parametrize(
+    "word", ["ETCD_SK=s3cret", "'ETCD_SK=a s3cret'", '"ETCD_SK=a s3cret"', 'ETCD_SK="a s3cret"']
+)
+def test_unknown_variable_is_hidden_in_a_command(word):
+    hidden = without_variables(f"{word} ETCD_NAME=n1 etcd")
+    assert "s3cret" not in hidden and hidden.endswith(" ETCD_NAME=n1 etcd")
 
 
 def test_only_known_settings_show_their_value():

@@ -12,9 +12,11 @@ FORCE_NEW_CLUSTER = "force-new-cluster"
 FORCE_NEW_CONFIG_SUFFIX = f".{FORCE_NEW_CLUSTER}"
 """Suffix of the temporary configuration file for a start with ``--force-new-cluster``."""
 _FLAG = re.compile(r"--?[A-Za-z]")
+_FREE_TEXT = ("discovery-password", "discovery-token")
+"""The value of these flags can look like another flag."""
 
 
-def _split(argv: Sequence[str]) -> Iterator[tuple[str, str, list[str]]]:
+def split_arguments(argv: Sequence[str]) -> Iterator[tuple[str, str, list[str]]]:
     """Yield the name, the value and the words of each argument. The name is empty if it is not a flag."""
     rest = list(argv[1:])
     while rest:
@@ -22,7 +24,7 @@ def _split(argv: Sequence[str]) -> Iterator[tuple[str, str, list[str]]]:
         name, equals, value = word.lstrip("-").partition("=")
         if not _FLAG.match(word):
             yield "", "", [word]
-        elif equals or not rest or _FLAG.match(rest[0]):
+        elif equals or not rest or (_FLAG.match(rest[0]) and name not in _FREE_TEXT):
             yield name, value if equals else "true", [word]
         else:
             yield name, rest[0], [word, rest.pop(0)]
@@ -30,7 +32,7 @@ def _split(argv: Sequence[str]) -> Iterator[tuple[str, str, list[str]]]:
 
 def parse_flags(argv: Sequence[str]) -> dict[str, str]:
     """Return the flags after the binary: ``--name=x``, ``--name x``, ``-name x``. The last value wins."""
-    return {name: value for name, value, _ in _split(argv) if name}
+    return {name: value for name, value, _ in split_arguments(argv) if name}
 
 
 def of_argv(argv: Sequence[str], where: str) -> tuple[Setting, ...]:
@@ -41,7 +43,7 @@ def changed_flags(argv: Sequence[str], changes: Changes) -> list[str]:
     """Apply changes to a command line. New flags are appended."""
     out = list(argv[:1])
     left = dict(changes)
-    for name, _, words in _split(argv):
+    for name, _, words in split_arguments(argv):
         if name not in changes:
             out += words
         elif (value := left.pop(name, None)) is not None:

@@ -13,6 +13,7 @@ from typing import Any
 
 from etcdtui import __version__
 from etcdtui.model.notes import Note, Topic, archived, effect, task, warning
+from etcdtui.model.redaction import without_variables
 from etcdtui.renamed import current_name_of
 from etcdtui.suggestions import Command
 
@@ -102,6 +103,12 @@ def _without_commands(step: Json) -> Json:
     return {**step, "commands": [], "undo": step.get("undo") and _without_commands(step["undo"])}
 
 
+def _without_secrets(step: Json) -> Json:
+    """Earlier releases have stored the whole command of a manually started process."""
+    call = without_variables(step["call"]) if "start `" in step["call"] else step["call"]
+    return {**step, "call": call, "undo": step.get("undo") and _without_secrets(step["undo"])}
+
+
 def saved_plan(data: Json) -> Json:
     """Return the plan in a plan file of any format. Raises KeyError, TypeError or ValueError."""
     plan = dict(data["plan"])
@@ -149,6 +156,8 @@ def _options(plan: Json) -> dict[str, Any]:
 
 def interrupted_plan(data: Json) -> Json:
     """Return the JSON of a stored plan of any format. Raises KeyError, TypeError or ValueError."""
+    plan = {**data["plan"], "steps": [_without_secrets(step) for step in data["plan"]["steps"]]}
+    data = {**data, "plan": plan, "before": [_without_secrets(step) for step in data["before"]]}
     if data.get("version") != __version__:
         # Another version has other scripts. The review must not show them, nor the runner expect them.
         plan = {**data["plan"], "steps": [_without_commands(step) for step in data["plan"]["steps"]]}

@@ -125,6 +125,9 @@ class HostAccess(Protocol):
     def later_runs(self, node: str) -> LaterRuns:
         """Search the log and the disks of a node that has `Node.remembered_at`. Raises ProviderError."""
 
+    def missing_secrets(self, node: str) -> tuple[str, ...]:
+        """Return the flags and variables that a remembered command lacks. Does not contact the host."""
+
     def proposal(self, node: str) -> Proposal | None:
         """Return None if a node's command is known, or cannot be proposed. Does not contact the host."""
 

@@ -410,6 +410,9 @@ class SshHostAccess(_Part):
 
         return read_traces(self._host(node))
 
+    def missing_secrets(self, node: str) -> tuple[str, ...]:
+        return self._host(node).etcd.left_out
+
     def proposal(self, node: str) -> Proposal | None:
         host = self.hosts().get(node)
         if host is None or host.etcd.found is None:

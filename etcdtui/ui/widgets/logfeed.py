@@ -5,12 +5,13 @@ from __future__ import annotations
 import re
 import threading
 from collections import Counter, deque
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING, Protocol, runtime_checkable
 
 from etcdtui.errors import EtcdtuiError
 from etcdtui.etcd.starts import parse_time
 from etcdtui.model.monitoring.log_line import stamp_of
+from etcdtui.model.redaction import without_secrets
 from etcdtui.model.text import sanitize
 from etcdtui.providers.parts.reading import Logs
 from etcdtui.tasks import Tasks
@@ -87,14 +88,19 @@ class LogFeed:
     def _is_closed(self) -> bool:
         return self._closed or self._tasks.closed.is_set()
 
+    def _add(self, lines: Iterable[str]) -> None:
+        """etcd logs its flags and variables at each start."""
+        public = [without_secrets(line) for line in lines]
+        with self._lock:
+            self._lines.extend(public)
+
     def _read(self) -> None:
         try:
             if self.previous and isinstance(self._source, HasPrevious):
                 self._read_previous(self._source)
                 return
             before = self._existing_lines()
-            with self._lock:
-                self._lines.extend(before)
+            self._add(before)
             self.is_loading = False
             self._follow(before)
             self.error = "end of log"
@@ -105,8 +111,7 @@ class LogFeed:
 
     def _read_previous(self, source: HasPrevious) -> None:
         lines = source.log_previous(self._node, MAX_HISTORY_LINES)
-        with self._lock:
-            self._lines.extend(lines)
+        self._add(lines)
         self.error = "end of previous run" if lines else "no previous run"
 
     def _existing_lines(self) -> list[str]:
@@ -129,8 +134,7 @@ class LogFeed:
             if skip:
                 shown[line] -= 1
                 continue
-            with self._lock:
-                self._lines.extend([*gap, line])
+            self._add([*gap, line])
             if self._is_closed():
                 return
 

@@ -232,6 +232,18 @@ class Grown(Source):
         return end
 
 
+async def test_secrets_in_the_log_are_masked() -> None:
+    source = Source(("unrecognized environment variable ETCD_S3_SK=s3cret",))
+    source.more.append("etcd --discovery-password=s3cret")
+    got: list[str] = []
+    with Tasks("test") as tasks:
+        feed = LogFeed(tasks, source, "n1")
+        while len(got) < 2 and not feed.error:
+            got += feed.take()
+            await asyncio.sleep(0.01)
+    assert got == ["unrecognized environment variable ETCD_S3_SK=***", "etcd --discovery-password=***"]
+
+
 def test_lines_written_between_tail_and_follow_appear_once_or_as_a_gap() -> None:
     old = [f"line {n}" for n in range(TAIL_LINES)]
 

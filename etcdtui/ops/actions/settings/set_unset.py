@@ -15,7 +15,7 @@ from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.exit_reason import last_run
 from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.notes import Note, effect, warning
-from etcdtui.model.redaction import without_secrets
+from etcdtui.model.redaction import without_variables
 from etcdtui.model.settings import values
 from etcdtui.model.settings.member import MemberSettings
 from etcdtui.model.settings.pasted import split_assignments
@@ -214,7 +214,7 @@ def diff_notes(edits: Mapping[str, Sequence[FileEdit]]) -> Iterator[Note]:
 
 def _diff(edit: FileEdit) -> Iterable[str]:
     """Return only the changed lines. Other lines may hold passwords, and the review is stored in the plan."""
-    before, after = (without_secrets(text, "(hidden)").splitlines() for text in (edit.before, edit.after))
+    before, after = (without_variables(text, "(hidden)").splitlines() for text in (edit.before, edit.after))
     lines = list(difflib.unified_diff(before, after, n=0, lineterm=""))
     return (f"{line[0]} {line[1:].strip()}" for line in lines[2:] if not line.startswith("@@"))
 

@@ -8,7 +8,7 @@ from functools import partial
 
 from etcdtui.model.cluster import Node
 from etcdtui.model.notes import Topic, effect
-from etcdtui.model.text import duration, name_list
+from etcdtui.model.text import duration, name_list, sanitize
 from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.nodes import StartNode
@@ -47,6 +47,20 @@ def check_remembered_commands(facts: Facts) -> Answers:
             yield _unsearched(node, found)
         else:
             yield from _contradictions(facts, node, found)
+
+
+def check_secrets(facts: Facts) -> Answers:
+    """Refuse to start a remembered command that lacks secret flags or variables."""
+    if (hosts := facts.provider.host_access) is None:
+        return
+
+    started = {step.node for step in facts.steps if step.has(Trait.STARTS | Trait.RESTARTS)}
+    for node in facts.state.nodes:
+        is_remembered = node.name in started and node.remembered_at is not None
+        if is_remembered and (missing := hosts.missing_secrets(node.name)):
+            text = f"{node.name} would start without {sanitize(', '.join(missing), 300)}"
+            advice = "To keep them, start etcd on its host yourself"
+            yield refuse(f"{text}: secret values are not remembered. {advice}", overridable=True)
 
 
 def _age(node: Node) -> str:

@@ -15,10 +15,10 @@ from typing import Any, Final
 from etcdtui.debug_log import suppress
 from etcdtui.errors import ManagedElsewhere, NodeError, ProviderError
 from etcdtui.model.cluster import RunState
-from etcdtui.model.formats import newer
 from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.model.settings.effective import ReadFile, read_settings
 from etcdtui.model.settings.environment import read_environment_file
+from etcdtui.model.settings.secret_values import public_command
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.model.untrusted import read_json
@@ -54,7 +54,7 @@ from etcdtui.providers.ssh.host.detect.status import describe, is_restarting
 from etcdtui.providers.ssh.host.detect.supervision import KNOWN_UNITS, Action, Supervisor, supervisor_named
 from etcdtui.providers.ssh.host.detect.survey import FULL_PROBE, IF_ROOTLESS
 from etcdtui.providers.ssh.host.detect.unit import environment_files, unit_variables
-from etcdtui.providers.ssh.host.last_process import LastProcess
+from etcdtui.providers.ssh.host.last_process import LastProcess, is_known_record, left_out_fields
 
 
 def exclude_others(
@@ -475,7 +475,7 @@ class Host:
             if self.etcd.found is not None:
                 self._detection = replace(self._detection, etcd=replace(self.etcd, found=None))
         command = {"argv": list(argv), "log": log_file, "uid": uid, "cwd": self.etcd.cwd, **more}
-        self.keep("", {**command, "saved_at": time.time()})
+        self.keep("", {**command, **left_out_fields(self.etcd.left_out), "saved_at": time.time()})
 
     def keep(self, what: str, values: Mapping[str, Any]) -> None:
         """Save values as a JSON record in the login account's home. Raises NodeError on failure."""
@@ -840,7 +840,7 @@ class _Detector:
         return self._files[path]
 
     def _stopped_process(self, probe: ProbeResult, detected: DetectedService) -> DetectedService:
-        """Return the saved command, unless etcd has run with other data since."""
+        """Return the saved command, unless etcd has run with other data or further secrets since."""
         if not (saved := self._read_saved_command()):
             return self._recorded(detected, self._last_seen(probe, detected))
 
@@ -852,7 +852,14 @@ class _Detector:
         if not (values := self._last_seen(probe, found)):
             return recorded
         seen = self._recorded(detected, values)
-        return recorded if (seen.data_dir, seen.wal_dir) == (recorded.data_dir, recorded.wal_dir) else seen
+        has_same_data = (seen.data_dir, seen.wal_dir) == (recorded.data_dir, recorded.wal_dir)
+        saved_secrets = public_command(recorded.argv, recorded.env).left_out
+        if has_same_data and set(seen.left_out) <= {*saved_secrets, *recorded.left_out}:
+            return recorded
+
+        # A console that has watched the process still has its secrets in memory.
+        watched = public_command(detected.argv, detected.env)
+        return detected if seen.left_out and watched == (seen.argv, seen.env, seen.left_out) else seen
 
     def _last_seen(self, probe: ProbeResult, detected: DetectedService) -> dict[str, Any]:
         """Return a process that has exited without etcdtui, unless the host has been set up differently."""
@@ -879,7 +886,7 @@ class _Detector:
                 pid_file=self.configured.pid_file, argv=argv, uid=int(raw["uid"]), log_file=log,
                 settings=settings, cwd=cwd, env=env, supervisor=supervisor,
                 service=str(raw.get("service", "")), label=str(raw.get("label", "")),
-                contained=raw.get("contained") is True,
+                contained=raw.get("contained") is True, left_out=tuple(map(str, raw.get("left_out", ()))),
                 recorded_at=float(raw.get("seen_at") or raw.get("saved_at") or 0),
             )  # fmt: skip
         return detected
@@ -899,7 +906,7 @@ _MANIFEST_EXISTS = ("present", "aside", "hidden")
 def _values_of(record: str) -> dict[str, Any]:
     with suppress(ValueError):
         values = read_json(record)
-        return values if isinstance(values, dict) and not newer(values) else {}
+        return values if is_known_record(values) else {}
     return {}
 
 

@@ -1,21 +1,27 @@
-"""Remembers a manually started etcd on the operator's machine. Once it has exited, its host has no trace."""
+"""Remembers a manually started etcd on the operator's machine. Once it has exited, its host has no trace.
+
+The record has only the names of secret flags and variables. Their values are saved on the host, by an action.
+"""
 
 from __future__ import annotations
 
 import json
 import time
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from pathlib import Path
-from typing import Any
+from typing import Any, TypeGuard
 
 from etcdtui import paths
 from etcdtui.debug_log import suppress
 from etcdtui.model.formats import newer
 from etcdtui.model.settings.arguments import parse_flags
+from etcdtui.model.settings.secret_values import public_command
 from etcdtui.model.untrusted import read_json
 from etcdtui.providers.ssh.host.detect.detection import DetectedService, ServiceManager
 
 _MAX_SIZE = 1024 * 1024
+INCOMPLETE_FORMAT = 2
+"""The format of a command with `left_out`. Earlier releases ignore it, instead of starting without them."""
 
 
 class LastProcess:
@@ -36,8 +42,11 @@ class LastProcess:
 
         if not running.binary:
             # Without root, the binary, directory and environment of another account's process are hidden.
-            if self.values(machine).get("argv") == list(running.argv):
-                return
+            known = self.values(machine)
+            with suppress(KeyError, TypeError, AttributeError):
+                if public_command(known["argv"], {}).argv == public_command(running.argv, {}).argv:
+                    self._save(known)
+                    return
             if not _is_self_contained(running):
                 self.forget()
                 return
@@ -52,8 +61,17 @@ class LastProcess:
             "env": dict(running.env),
             "pids": sorted(pids),
         }
-        if self._path is not None and not values.items() <= self.values(machine).items():
-            paths.save_record(self._path, json.dumps({**values, "seen_at": time.time()}))
+        self._save(values)
+
+    def _save(self, values: dict[str, Any]) -> None:
+        command = public_command(values["argv"], values["env"])
+        left_out = [*values.get("left_out", ()), *command.left_out]
+        public = {**values, "argv": list(command.argv), "env": command.env, **left_out_fields(left_out)}
+
+        stored = self.values(values["machine"])
+        is_unchanged = public.items() <= stored.items() and left_out == stored.get("left_out", [])
+        if self._path is not None and not is_unchanged:
+            paths.save_record(self._path, json.dumps({"seen_at": time.time(), **public}))
 
     def follows(self, saved: dict[str, Any], machine: str) -> bool:
         """Return whether the process was first seen after this command had been saved on the host.
@@ -71,7 +89,7 @@ class LastProcess:
 
         with suppress(OSError, ValueError):
             values = read_json(paths.read_private(self._path, _MAX_SIZE).decode())
-            if isinstance(values, dict) and not newer(values) and values.get("machine") == machine:
+            if is_known_record(values) and values.get("machine") == machine:
                 return values
         return {}
 
@@ -79,6 +97,17 @@ class LastProcess:
         if self._path is not None:
             with suppress(OSError):
                 self._path.unlink(missing_ok=True)
+
+
+def left_out_fields(names: Sequence[str]) -> dict[str, Any]:
+    """Return the fields that mark a stored command as incomplete; none for a whole command."""
+    return {"format": INCOMPLETE_FORMAT, "left_out": list(names)} if names else {}
+
+
+def is_known_record(values: object) -> TypeGuard[dict[str, Any]]:
+    if not isinstance(values, dict):
+        return False
+    return not newer(values) or (values["format"] == INCOMPLETE_FORMAT and "left_out" in values)
 
 
 def _is_self_contained(running: DetectedService) -> bool:

@@ -12,6 +12,7 @@ from etcdtui.model.cluster import Member
 from etcdtui.model.redaction import MASK, is_harmless
 from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER, changed_flags
 from etcdtui.model.settings.effective import split_urls
+from etcdtui.model.settings.secret_values import is_credential, is_secret
 from etcdtui.model.settings.tls import FILE_KINDS
 from etcdtui.model.state.advertised import is_loopback
 from etcdtui.model.state.membership import hardening_changes
@@ -45,6 +46,8 @@ class Draft(NamedTuple):
     """False if etcd's defaults stand in for unknown settings."""
     has_served: bool = False
     """Whether the member is known to have served with these settings."""
+    left_out: tuple[str, ...] = ()
+    """The names of the source's secret settings, which are not in `settings`."""
 
     @property
     def tls_files(self) -> list[str]:
@@ -121,6 +124,9 @@ def _from_launch(
         config_file=config_file,
         is_complete=launch.is_complete,
         has_served=start is not None and start.logs_flags and start.ready_at is not None,
+        left_out=tuple(
+            name for name, value in settings.items() if value == MASK or is_credential(name, value)
+        ),
     )
 
 
@@ -138,7 +144,7 @@ def _as_flags(settings: Mapping[str, str], cwd: str) -> dict[str, str]:
     """A file of variables also has some that are not etcd's, and they would be unknown flags."""
     flags = {}
     for name, value in settings.items():
-        if not value or not is_harmless(name) or _LEFT_OUT.fullmatch(name):
+        if not value or not is_harmless(name) or is_secret(name, value) or _LEFT_OUT.fullmatch(name):
             continue
         if name in FILE_KINDS:
             flags[name] = _absolute(value, cwd)

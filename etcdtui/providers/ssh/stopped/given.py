@@ -13,6 +13,7 @@ from etcdtui.model.cluster import ClusterState, EndpointRow, Member
 from etcdtui.model.releases.versions import minor_version
 from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER, parse_flags
 from etcdtui.model.settings.effective import read_settings
+from etcdtui.model.settings.secret_values import is_credential
 from etcdtui.model.text import sanitize
 from etcdtui.providers.offline.data_dir import stored_ids
 from etcdtui.providers.ssh.host.detect.detection import Found, ServiceManager
@@ -171,6 +172,12 @@ def _parse(line: str) -> tuple[str, ...]:
         raise UsageError(
             f"{option}: {FORCE_NEW_CLUSTER} would split the cluster", "recover the quorum instead"
         )
+    for name, value in parse_flags(argv).items():
+        if is_credential(name, value):
+            raise UsageError(
+                f"{option} is stored in the plan, so it cannot have the secret --{sanitize(name)}",
+                "use a --config-file on the host, or start etcd there yourself",
+            )
     return argv
 
 

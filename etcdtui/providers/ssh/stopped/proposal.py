@@ -79,6 +79,8 @@ def propose(host: Host, copy: DataCopy, found: Found, around: Surroundings) -> D
     warnings = found.warnings
     if not draft.is_complete:
         warnings += ("its other settings are unknown, so etcd's defaults apply",)
+    if draft.left_out and not draft.config_file:
+        warnings += (f"the command leaves out these secret settings: {', '.join(draft.left_out)}",)
     if draft.program not in ("", binary.path) and (rejected := list(_rejections([binaries[draft.program]]))):
         warnings += (f"another binary is used, because {rejected[0]}",)
     argv = draft.argv(binary.path)

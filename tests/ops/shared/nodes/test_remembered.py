@@ -11,6 +11,7 @@ import pytest
 from etcdtui.errors import NodeError
 from etcdtui.model.notes import effect
 from etcdtui.ops.arguments.nodes import StartNode
+from etcdtui.ops.arguments.recovery import RestoreNode
 from etcdtui.ops.engine.answers import Answer
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.preconditions import Facts, review
@@ -30,18 +31,20 @@ RESTORED = replace(
 )
 
 
-def reviewed(found, own=OWN, age=3 * 3600):
+def reviewed(found, own=OWN, age=3 * 3600, missing=(), more_steps=()):
     def later_runs(_node):
         if isinstance(found, Exception):
             raise found
         return found
 
     provider = SimpleNamespace(
-        host_access=SimpleNamespace(later_runs=later_runs, proposal=lambda _node: None),
+        host_access=SimpleNamespace(
+            later_runs=later_runs, proposal=lambda _node: None, missing_secrets=lambda _node: missing
+        ),
         inspector=SimpleNamespace(inspect_data=lambda _node: own),
     )
     state = with_node(seen(3, down=(3,)), 3, remembered_at=age and time.time() - age, peer_urls=(peer(3),))
-    plan = Plan("p", "start-node", "", "lab", 1, (Step.of(StartNode("n3"), "", ""),))
+    plan = Plan("p", "start-node", "", "lab", 1, (*more_steps, Step.of(StartNode("n3"), "", "")))
     table = [entry for entry in all_preconditions() if entry.name == "remembered-command"]
     return review(table, Facts(plan, plan.steps, SimpleNamespace(state=state, provider=provider)))
 
@@ -68,6 +71,12 @@ def flag_for(refusal: Answer) -> str:
 )
 def test_start_needs_a_flag_only_if_the_host_contradicts_the_command(found, own, flags):
     assert list(map(flag_for, reviewed(found, own).refusals)) == flags
+
+
+@pytest.mark.parametrize("more_steps", [(), (Step(RestoreNode.verb, {}, "", ""),)], ids=["start", "restore"])
+def test_start_without_secrets_needs_a_waiver(more_steps):
+    (refusal,) = reviewed(LaterRuns(), missing=("GOPROXY",), more_steps=more_steps).refusals
+    assert flag_for(refusal) == "--waive" and "without GOPROXY" in refusal.reason
 
 
 def test_review_gives_the_age_of_the_command():

@@ -1,5 +1,6 @@
 """A manually started etcd that exits between two commands. Canned probes prove nothing about SSH."""
 
+import json
 import time
 from dataclasses import replace
 from unittest import mock
@@ -8,6 +9,7 @@ import pytest
 
 from etcdtui.config.remote import SshHost
 from etcdtui.errors import ProviderError
+from etcdtui.model.formats import newer
 from etcdtui.providers.ssh.host import host as host_module
 from etcdtui.providers.ssh.host.detect.detection import DetectedService, ServiceManager
 from etcdtui.providers.ssh.host.detect.probe import ProbeResult, Process
@@ -30,13 +32,17 @@ PROCESS = Process(
 def look(tmp_path):
     """Return a function that detects the service as a new command would."""
 
-    def look(*processes, records=None, has_binary=True, config="", probes=1, **probe) -> DetectedService:
+    def look(
+        *processes, records=None, has_binary=True, config="", probes=1, known=None, **probe
+    ) -> DetectedService:
         host = host_module.Host("n1", mock.Mock(), mock.MagicMock(), SshHost())
         host.connection.tasks.submit.return_value = None
         host.last_process = LastProcess(tmp_path / "n1.json")
         host.kept = lambda what="": (records or {}).get(what, {})
         host.exists = lambda _: has_binary
         host.usual_files = mock.Mock(read=lambda _: config.encode())
+
+        host.forget(known)
 
         result = ProbeResult(processes=list(processes), **{"machine_id": "first", **probe})
         with mock.patch.object(host_module._Detector, "_run_probe", return_value=result):
@@ -144,6 +150,55 @@ def test_process_is_forgotten_once_a_unit_has_run_etcd(look):
 def test_damaged_file_is_ignored(look, tmp_path, text):
     (tmp_path / "n1.json").write_text(text)
     assert look().manager is ServiceManager.UNKNOWN
+
+
+WITH_SECRETS = replace(
+    PROCESS, argv=(*ARGV, "--discovery-password", "s3cret"), env={**PROCESS.env, "ETCD_S3_SK": "s3cret"}
+)
+ON_HOST = {"argv": list(WITH_SECRETS.argv), "env": WITH_SECRETS.env, "log": "", "uid": 0}
+
+
+def test_only_the_names_of_secrets_are_remembered(look, tmp_path):
+    look(WITH_SECRETS)
+    text = (tmp_path / "n1.json").read_text()
+    assert "s3cret" not in text
+    assert newer(json.loads(text)), "an earlier release would start it without them"
+
+    exited = look(probes=2)
+    assert (exited.argv, exited.env) == (ARGV, PROCESS.env)
+    assert exited.left_out == ("ETCD_S3_SK", "--discovery-password")
+
+    look(PROCESS)
+    assert look().left_out == ()
+
+
+def test_secrets_come_from_the_host(look):
+    look(WITH_SECRETS)
+    exited = look(records={"": ON_HOST})
+    assert (exited.argv, exited.env, exited.left_out) == (WITH_SECRETS.argv, WITH_SECRETS.env, ())
+
+
+def test_older_command_on_the_host_does_not_hide_missing_secrets(look):
+    running = look(WITH_SECRETS)
+    records = {"": {**ON_HOST, "argv": list(ARGV)}}
+    assert "--discovery-password" in look(records=records, probes=2).left_out
+
+    watched = look(records=records, known=running, probes=2)
+    assert (watched.argv, watched.left_out) == (WITH_SECRETS.argv, ())
+
+
+@pytest.mark.parametrize("seen", [WITH_SECRETS, replace(WITH_SECRETS, exe="", env={})], ids=["root", "user"])
+def test_record_of_0_4_0_works_and_loses_its_secrets_once_etcd_runs(look, tmp_path, seen):
+    file = tmp_path / "n1.json"
+    old = {**ON_HOST, "machine": "first", "binary": PROCESS.exe, "cwd": "/", "pids": [7], "seen_at": 1}
+    file.write_text(json.dumps(old))
+    file.chmod(0o600)
+    exited = look()
+    assert (exited.argv, exited.env, exited.left_out) == (WITH_SECRETS.argv, WITH_SECRETS.env, ())
+
+    look(seen)
+    assert "s3cret" not in file.read_text()
+    assert look().left_out == ("ETCD_S3_SK", "--discovery-password")
 
 
 SAVED = {"argv": ["etcd", "--name=saved"], "log": "", "uid": 0}

@@ -8,7 +8,7 @@ import threading
 import time
 from collections.abc import Callable, Generator, Iterator, Sequence
 from concurrent.futures import Future
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from functools import partial
 from typing import TYPE_CHECKING
 
@@ -124,6 +124,8 @@ class HostCommand:
     argv: Sequence[str]
     root: bool = True
     timeout: float = TIMEOUT
+    stdin: bytes = field(default=b"", repr=False)
+    """The default input. It is never shown."""
 
     @property
     def line(self) -> str:
@@ -133,7 +135,7 @@ class HostCommand:
     def call(self, stdin: bytes = b"") -> CommandResult:
         """Run the command without checking its exit code."""
         send = self.shell.sudo if self.root else self.shell.run
-        return send(self.argv, stdin=stdin, timeout=self.timeout)
+        return send(self.argv, stdin=stdin or self.stdin, timeout=self.timeout)
 
     def run(self, stdin: bytes = b"") -> str:
         """Run the command and return its output, stripped and untrusted. Raises NodeError if it fails."""

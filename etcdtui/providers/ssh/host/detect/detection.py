@@ -139,6 +139,8 @@ class DetectedService:
     """The working directory of the process, or of a stopped unit."""
     env: Mapping[str, str] = field(default_factory=dict)
     """The environment variables of the process that etcd and the Go runtime read."""
+    left_out: tuple[str, ...] = ()
+    """The names of the flags and variables that a remembered command lacks, because they may be secret."""
     supervisor: Supervisor | None = None
     """The supervisor that runs etcd. None for a dedicated unit, a kubeadm static pod or a manual start."""
     service: str = ""
@@ -760,5 +762,5 @@ def _process(
         binary=process.exe if process else known.binary,
         settings=settings, uid=process.uid if process else uid,
         cwd=cwd, env=env, contained=process.contained if process else known.contained,
-        found=None if process else known.found,
+        found=None if process else known.found, left_out=() if process else known.left_out,
     )  # fmt: skip

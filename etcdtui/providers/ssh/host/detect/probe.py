@@ -398,4 +398,4 @@ def _set_property(process: Process, word: str, rest: str) -> None:
         process.above[-1].folder = rest
     elif word == "env":
         key, _, value = rest.partition("=")
-        process.env[key] = value
+        process.env[key] = value.replace("\x01", "\n")

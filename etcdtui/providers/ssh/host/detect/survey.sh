@@ -45,8 +45,9 @@ for p in $processes; do
         if [ "$name" = "$unit" ]; then printf '%s\n' "$shown"
         else systemctl show -p MainPID -- "$name" 2>/dev/null; fi | sed -n 's/^MainPID=/main /p';;
     esac
-    tr '\0' '\n' 2>/dev/null < "/proc/$p/environ" |
-        sed -nE '/[Pp][Aa][Ss][Ss][Ww]/d; s/^(ETCD_|GO[A-Z]+=|SUPERVISOR_(GROUP|PROCESS)_NAME=)/env &/p'
+    # A value can have several lines, such as a key in PEM format.
+    tr '\n\0' '\1\n' 2>/dev/null < "/proc/$p/environ" |
+        sed -nE 's/^(ETCD_|GO[A-Z]+=|(HTTPS?|NO)_PROXY=|(https?|no)_proxy=|SUPERVISOR_(GROUP|PROCESS)_NAME=)/env &/p'
     line exe "$(readlink "/proc/$p/exe" 2>/dev/null)"
     line out "$(readlink "/proc/$p/fd/1" 2>/dev/null)"
     line cwd "$(readlink "/proc/$p/cwd" 2>/dev/null)"

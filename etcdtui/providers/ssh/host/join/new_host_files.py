@@ -15,6 +15,7 @@ from etcdtui.errors import NodeError
 from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER, parse_flags
 from etcdtui.model.settings.config_file import dump, load, regenerate_config
 from etcdtui.model.settings.environment import parse_environment_file, read_environment_file
+from etcdtui.model.settings.secret_values import is_credential
 from etcdtui.model.settings.setting import Changes
 from etcdtui.providers.ssh.host.detect.manifest import etcd_container
 from etcdtui.providers.ssh.host.detect.probe import stopped_manifest
@@ -194,10 +195,14 @@ def _flags_like(pattern: SettingsSource, changes: Changes, name: str) -> dict[st
         ):
             where = place or "an unknown directory"
             raise NodeError(f"{name}: {where} is not a safe location for etcd's data", _manual_setup_hint())
+    # Credentials stay on their host. etcd needs them only for the discovery of a new cluster.
     return {
         key: value
         for key, value in settings.items()
-        if value is not None and key not in _NOT_COPIED and re.fullmatch(r"[\w-]+", key)
+        if value is not None
+        and key not in _NOT_COPIED
+        and re.fullmatch(r"[\w-]+", key)
+        and not is_credential(key, str(value))
     }
 
 

@@ -496,10 +496,13 @@ def _retirement_record(
     host: EtcdHost, before: SettingsSource, files: list[str], ending: str
 ) -> dict[str, Any]:
     detected = host.etcd
+    # With an incomplete command, the host is later set up like its siblings.
+    runs = "" if detected.left_out else str(before.manager)
+    env = dict(detected.env) if before.manager is ServiceManager.PROCESS else {}
     return {
-        "runs": str(before.manager), "unit": before.unit, "enabled": before.enabled,
+        "runs": runs, "unit": before.unit, "enabled": before.enabled,
         "manifest": before.manifest, "files": files, "ending": ending,
-        "argv": list(detected.argv), "log": detected.log_file, "uid": detected.uid,
+        "argv": list(detected.argv), "env": env, "log": detected.log_file, "uid": detected.uid,
         "data_dir": detected.data_dir, "wal_dir": detected.wal_dir, "owner": owner(host.files, before),
         "settings": {"name": host.member_name, **({} if before.manifest else tls_settings(before.settings))},
     }  # fmt: skip

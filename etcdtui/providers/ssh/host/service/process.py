@@ -8,10 +8,12 @@ import time
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from etcdtui.errors import NodeError, OptionNeeded
+from etcdtui.debug_log import suppress
+from etcdtui.errors import NodeError, OptionNeeded, ProviderError
 from etcdtui.model.cluster import RunState
 from etcdtui.model.settings.effective import ReadFile
 from etcdtui.model.settings.environment import of_environment
+from etcdtui.model.settings.secret_values import masked_line, public_command
 from etcdtui.model.settings.setting import Changes
 from etcdtui.model.text import sanitize
 from etcdtui.providers.script import Script, script, script_file
@@ -68,10 +70,20 @@ class PlainProcess(Manager):
             hint = f"correct it with {Option('command', command='start')}"
             raise NodeError(error.message, hint, final=True) from None
 
+        self._keep_secrets()
+
         # The review lists no command for a plain process, so the runner cannot notice an edited one.
         if planned and planned != control.summary:
             result += f"; changed since the review: {control.summary}"
         return result
+
+    def _keep_secrets(self) -> None:
+        """Save secrets that came from memory or from an old record, so that they outlast the next crash."""
+        detected = self.host.etcd
+        if public_command(detected.argv, detected.env).left_out and not self.host.configured.command:
+            # Without the record, a later start asks for consent.
+            with suppress(ProviderError):
+                self.host.record()
 
     def _confirm_start(self, state: RunState) -> ServiceState:
         """Nothing reports the exit of a plain process, so watch it. The detection runs meanwhile."""
@@ -126,7 +138,7 @@ class PlainProcess(Manager):
         self.host.drop_command(stamp)
 
     def reinstate(self, record: Mapping[str, Any], detected: DetectedService) -> None:
-        self.host.keep_command(record["argv"], record["log"], detected.uid)
+        self.host.keep_command(record["argv"], record["log"], detected.uid, env=record.get("env", {}))
         self.host.refresh()
 
 
@@ -198,15 +210,17 @@ def _start_process(host: Host) -> Control:
         raise unknown_command(host)
     etcd_argv = _full_argv(detected)
     variables = [f"{key}={value}" for key, value in detected.env.items()]
-    argv = script(_SPAWN, detected.log_file, detected.pid_file, detected.cwd, *variables, "--", *etcd_argv)
-    prose = f"start `{shlex.join([*variables, *etcd_argv])}`"
+    argv = script(_SPAWN, detected.log_file, detected.pid_file, detected.cwd)
+    # Every account can read arguments, and sudo logs them. The braces keep a truncated line from running.
+    stdin = f"{{ set -- {shlex.join([*variables, '--', *etcd_argv])}; }}".encode("utf-8", "surrogateescape")
+    prose = f"start `{masked_line(etcd_argv, detected.env)}`"
     if detected.cwd and not (detected.data_dir.startswith("/") and etcd_argv[0].startswith("/")):
         prose += f" in {detected.cwd}"
     if root := _runs_as_other_user(host):
         argv = ["sudo", "-u", f"#{detected.uid}", "--", *argv]
         prose += f" as UID {detected.uid}"
     prose += f", with its output in {detected.log_file or '/dev/null'}"
-    return Control(HostCommand(host.shell, argv, root), prose)
+    return Control(HostCommand(host.shell, argv, root, stdin=stdin), prose)
 
 
 def _runs_as_other_user(host: Host) -> bool:

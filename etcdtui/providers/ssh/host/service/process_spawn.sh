@@ -1,4 +1,6 @@
 log=$1 pidfile=$2 folder=$3; shift 3
+eval "$(cat)" # sets the arguments: the variables, "--", and the command
+[ $# -gt 0 ] || { echo 'the command did not arrive' >&2; exit 1; }
 umask 022 # sudo may have another one, with which the login account could not read the PID file
 [ -z "$folder" ] || cd -- "$folder" || exit 1
 while [ "$1" != -- ]; do export "${1?}"; shift; done; shift

@@ -7,7 +7,8 @@ from dataclasses import replace
 from etcdtui.errors import NodeError
 from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER
 from etcdtui.model.settings.config_file import changed_file
-from etcdtui.model.settings.setting import Changes
+from etcdtui.model.settings.secret_values import is_secret
+from etcdtui.model.settings.setting import Changes, flag_name
 from etcdtui.providers.ssh.host.detect.supervision import Action
 from etcdtui.providers.ssh.host.files import Files
 from etcdtui.providers.ssh.host.service.managers import manager_type
@@ -40,8 +41,12 @@ def change_settings(
         if host.configured.command:
             raise NodeError(f"{host.name}: its command line is set in the profile", "change it there")
         argv = command_of(before, changes)
-        # The ETCD_* variables are now flags, and etcd refuses to start if both are set.
-        env = {key: value for key, value in host.etcd.env.items() if not key.startswith("ETCD_")}
+        # The other ETCD_* variables are now flags, and etcd refuses to start if both are set.
+        env = {
+            key: value
+            for key, value in host.etcd.env.items()
+            if not key.startswith("ETCD_") or (is_secret(key, value) and flag_name(key) not in changes)
+        }
         host.keep_command(argv, host.etcd.log_file, host.etcd.uid, env=env)
         host.forget(replace(host.etcd, argv=tuple(argv), settings=settings, env=env))
     else:

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field
 
 from etcdtui.model.settings.arguments import changed_flags, parse_flags
+from etcdtui.model.settings.secret_values import is_secret
 from etcdtui.model.settings.setting import Changes
 from etcdtui.providers.ssh.host.detect.detection import ServiceManager
 
@@ -53,9 +54,13 @@ class SettingsSource:
 
 
 def command_of(source: SettingsSource, changes: Changes) -> list[str]:
-    """Return a process's command line with the changes applied. Environment variables become flags."""
+    """Return a process's command line with the changes applied. Variables become flags, unless secret."""
     given = parse_flags(source.argv)
     if source.config_file:
         return list(source.argv)
-    from_variables = {k: v for k, v in source.settings.items() if k not in given and k not in changes}
+    from_variables = {
+        name: value
+        for name, value in source.settings.items()
+        if name not in given and name not in changes and not is_secret(name, value)
+    }
     return changed_flags(source.argv, {**from_variables, **changes})
