@@ -64,6 +64,12 @@ def test_own_file_gives_a_command_that_works_in_any_directory_and_founds_no_clus
     assert parse_flags(draft.argv("/bin/etcd")) == flags
 
 
+def test_secrets_are_named_instead_of_proposed():
+    text = f"ETCD_NAME=n1\nETCD_DATA_DIR={DATA}\nETCD_VER=v3\nETCD_DISCOVERY_PASSWORD=s3cret\n"
+    (draft,) = drafts_from("/etc/default/etcd", text)
+    assert draft.left_out == ("discovery-password",) and "s3cret" not in repr(draft)
+
+
 def test_configuration_file_with_full_paths_is_used_as_it_is():
     (draft,) = drafts_from("/etc/etcd.yml", f"name: n1\ndata-dir: {DATA}\n")
     assert draft.argv("/bin/etcd") == ("/bin/etcd", "--config-file=/etc/etcd.yml")
