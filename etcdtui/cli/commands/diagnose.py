@@ -39,7 +39,7 @@ def diagnose(args: argparse.Namespace) -> int:
     else:
         from etcdtui.cli.output.diagnosis import print_diagnosis
 
-        print_diagnosis(result, target_arguments(args), as_json=as_json)
+        print_diagnosis(result, target_arguments(args), as_json=as_json, verbose=args.verbose)
     return result.exit_code
 
 

@@ -27,9 +27,11 @@ from etcdtui.model.findings.rules import (
 )
 from etcdtui.model.health import Finding, HealthReport
 from etcdtui.model.observed.network import Link, legend, matrix
+from etcdtui.model.state.availability import is_unreachable
 from etcdtui.model.state.events import Severity
 from etcdtui.model.text import duration, plural, sanitize
 from etcdtui.model.verdict import judge
+from etcdtui.model.views.diagnosis import as_shown, overview_of
 from etcdtui.ops.command_lines import remedy_line
 
 _FIRST_SCREEN = 24
@@ -107,16 +109,42 @@ def _scope(report: HealthReport, has_logs: bool) -> tuple[str, ...]:
     return (*lines, f"not covered: {', '.join(unseen)}")
 
 
-def print_diagnosis(result: Diagnosis, target: list[str], *, as_json: bool) -> None:
+def print_diagnosis(result: Diagnosis, target: list[str], *, as_json: bool, verbose: bool = False) -> None:
     if as_json:
         print_json(objects_of(result, target))
         return
     if result.summary:
         print(result.summary, *result.scope, sep="\n  ")
-    for line in _with_evidence(result, target):
+    shown, folded = (result, "") if verbose else _folded(result)
+    for line in _with_evidence(shown, target):
         print(line)
+    if folded:
+        print(f"--verbose adds {folded}")
     if result.links:
         print("", *matrix_lines(result.links), sep="\n")
+
+
+def _folded(result: Diagnosis) -> tuple[Diagnosis, str]:
+    """While a member is dead, count the minor findings and observations instead of listing them."""
+    overview = overview_of(result.findings)
+    if not overview.folds_background:
+        return result, ""
+
+    risks = {finding.identity for group in overview.risks for finding in group.findings}
+    problems = [finding for finding in as_shown(result.findings) if finding.identity not in risks]
+    # A host that does not respond fails every check, for the reason that its finding has.
+    is_cut_off = any(map(is_unreachable, result.state.rows))
+    skipped = [] if is_cut_off else overview.unchecked
+    clues = tuple(clue for clue in result.clues if not clue.is_minor)
+
+    counts = [overview.background()]
+    if hidden := len(result.clues) - len(clues):
+        counts.append(plural(hidden, "observation"))
+    if is_cut_off and overview.unchecked:
+        checks = ", ".join(dict.fromkeys(sanitize(finding.check) for finding in overview.unchecked))
+        counts.append(f"{plural(len(overview.unchecked), 'skipped check')} ({checks})")
+    shown = result._replace(findings=(*problems, *overview.passed, *skipped), clues=clues)
+    return shown, ", ".join(filter(None, counts))
 
 
 def matrix_lines(links: Sequence[Link]) -> list[str]:

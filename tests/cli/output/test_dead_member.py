@@ -1,4 +1,4 @@
-"""One dead member is one finding on each screen, and scripts get all findings."""
+"""One dead member is one finding on each screen, and JSON keeps all findings."""
 
 from operator import attrgetter
 
@@ -35,41 +35,38 @@ def report_of(state, *more):
     return HealthReport((), (*findings(state), TIP, *more), state.wall_time)
 
 
-def piped(capsys, state, *more):
+def piped(capsys, state, *more, verbose=False):
     result = summarize(report_of(state, *more), (), state, network=False)
-    print_diagnosis(result, [], as_json=False)
+    print_diagnosis(result, [], as_json=False, verbose=verbose)
     return capsys.readouterr().out
 
 
 @pytest.mark.parametrize("state", [KILLED, OFF, ENDPOINTS, OF_FIVE])
-def test_each_screen_has_one_finding(state):
+def test_each_screen_has_one_finding(state, capsys):
     report = report_of(state)
     result = summarize(report, (), state, network=False)
     label = attrgetter("remedy")
     console = [item.summary[0] for item in report_items(report, label)], finding_lines(report.findings, label)
-    screens = ["\n".join(diagnosis_page(result, [], (80, 24)).lines)]
+    screens = [piped(capsys, state), "\n".join(diagnosis_page(result, [], (80, 24)).lines)]
     screens += ("\n".join("".join(span.text for span in line) for line in lines) for lines in console)
     for screen in screens:
         headings = screen.replace("minor warning", "")
         assert headings.count("warning") == 1 and "advice" not in headings and "1 tip" in screen, screen
 
 
-def test_json_and_pipes_keep_all_findings(capsys):
+def test_json_and_verbose_keep_all_findings(capsys):
     result = summarize(report_of(KILLED), (), KILLED, network=False)
     objects = {item["code"]: item for item in objects_of(result, [])}
     assert {"member-down", "no-failure-tolerance", "version-has-issues", "not-hardened"} <= objects.keys()
     lost = objects["no-failure-tolerance"]
     assert (lost["follows"], lost["cause"]) == (None, None) and "one more voter" in lost["details"][-1]
-    assert result.exit_code == 6
-
-    headings = [line.partition(":")[0] for line in piped(capsys, KILLED).splitlines()]
-    assert (headings.count("warning"), headings.count("advice")) == (3, 1)
+    assert result.exit_code == 6 and "advice: " in piped(capsys, KILLED, verbose=True)
 
 
 def test_second_problem_and_unrelated_skipped_check_stay(capsys):
     output = piped(capsys, KILLED, warning(Code.SLOW_DISK, "n1 is slow"), not_checked("logs", "n1: denied"))
     assert "warning: disk latency" in output and "not checked: logs: n1: denied" in output
-    assert "not checked: logs: n3: timeout" in piped(capsys, OFF, not_checked("logs", "n3: timeout"))
+    assert "2 skipped checks (nodes, logs)" in piped(capsys, OFF, not_checked("logs", "n3: timeout"))
 
 
 def test_dead_learner_does_not_explain_the_failure_tolerance():
