@@ -21,6 +21,7 @@ def conflict_with_serving(provider: Provider, node: str, data: StoredData, state
     leader = next((status for status in state.answers if status.is_leader and status.cluster_id), None)
     if leader is None or data.empty:
         return ""
+
     name = sanitize(node)
     serving = {
         status.member_id: row.name for row, status in state.answering if status.leader == leader.member_id

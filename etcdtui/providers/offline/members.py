@@ -26,6 +26,7 @@ class StoredCluster(NamedTuple):
 def read_cluster(node: str, files: DataFiles) -> StoredCluster:
     """Raises ProviderError if the data cannot be read, or DataDamaged."""
     data = inspect(node, files, wal_members=True)
+
     # A member that is only in the WAL has no name yet.
     members = {member_id: Member(member_id, peer_urls=urls) for member_id, urls in data.peers}
     version = b""
@@ -35,6 +36,7 @@ def read_cluster(node: str, files: DataFiles) -> StoredCluster:
             stored = (_parse_member(value) for _, value in bucket_items(root, b"members"))
             members |= {member.id: member for member in stored if member is not None}
             version = dict(bucket_items(root, b"cluster")).get(b"clusterVersion", b"")
+
     return StoredCluster(data, tuple(members.values()), version.decode(errors="replace"))
 
 

@@ -25,6 +25,14 @@ _LEASE_REVOKE = 9
 _ACCESS_CHANGES = {1000, 1011, 1100, 1101, 1103, 1104, 1105, 1200, 1201, 1203, 1204}
 """The fields that enable or disable authentication, or change a user or a role."""
 _HEADER = 100
+_ENTRY_TYPE = 1
+_ENTRY_TERM = 2
+_ENTRY_INDEX = 3
+_ENTRY_DATA = 4
+_STATE_COMMIT = 3
+_SNAPSHOT_INDEX = 1
+_SNAPSHOT_TERM = 2
+"""The fields of the WAL's records."""
 _KEY_OFFSET = 24
 """A request has its first key within this many bytes."""
 TIME_RANGE = 1 << 40
@@ -87,23 +95,25 @@ def read_start(file: File, *, is_only_file: bool) -> LogStart:
     is_whole = filled < MAX_COMPARED_BYTES
     if is_whole:
         file.read(0, filled + 1)  # Fills the cache in one round trip.
+
     log: list[bytes] = []
     committed = 0
     is_restored = False
     for frame in read_frames(file, 0):
         fields = integer_fields(frame.data)
-        if frame.kind == ENTRY and 0 < fields.get(3, 0) <= len(log) + 1:
-            log[fields[3] - 1 :] = [request_of(file.read(*frame.data_range))]
-        elif frame.kind == STATE and fields.get(3, 0) <= len(log):
-            committed = fields.get(3, 0)
-        elif frame.kind == SNAPSHOT and fields.get(1, 0) <= committed:
+        if frame.kind == ENTRY and 0 < fields.get(_ENTRY_INDEX, 0) <= len(log) + 1:
+            log[fields[_ENTRY_INDEX] - 1 :] = [request_of(file.read(*frame.data_range))]
+        elif frame.kind == STATE and fields.get(_STATE_COMMIT, 0) <= len(log):
+            committed = fields.get(_STATE_COMMIT, 0)
+        elif frame.kind == SNAPSHOT and fields.get(_SNAPSHOT_INDEX, 0) <= committed:
             # No leader exists in term 1, so only a restore writes a snapshot in it.
-            is_restored |= fields.get(2) == 1
+            is_restored |= fields.get(_SNAPSHOT_TERM) == 1
         elif frame.kind in (ENTRY, STATE, SNAPSHOT):
             is_whole = False
             break
         if not is_whole and frame.end > CHUNK:
             break
+
     entries = dict(enumerate(log[:committed], 1))
     first = request_id(next(filter(None, entries.values()), b""))
     return LogStart(
@@ -118,20 +128,26 @@ def read_start(file: File, *, is_only_file: bool) -> LogStart:
 def count_writes(file: File, applied: int, last: int) -> int:
     """Return how many of the entries after the index `applied` may be client writes."""
     _, entries = read_tail(file, max(applied, last - MAX_READ_ENTRIES))
-    frames = (frame for index, frame in entries.items() if applied < index <= last)
-    return last - applied - sum(not is_write(request_of(file.read(*frame.data_range))) for frame in frames)
+
+    writes = last - applied
+    for index, frame in entries.items():
+        if applied < index <= last and not is_write(request_of(file.read(*frame.data_range))):
+            writes -= 1
+    return writes
 
 
 def parse_entries(entries: Mapping[int, bytes], own_keys: Collection[bytes]) -> dict[int, LogEntry]:
     """Parse raft entries by index. A write to one of `own_keys` has no effect. Raises one of `DAMAGED`."""
     # Without its tag, a protobuf field is a length and the bytes.
     encoded_keys = [wire.encode((1, key))[1:] for key in own_keys]
+
     parsed = {}
     for index, entry in entries.items():
         header = integer_fields(entry)
         request = request_of(entry)
+
         effect = Effect.NONE
-        if not request and not header.get(1):
+        if not request and not header.get(_ENTRY_TYPE):
             effect = Effect.ELECTION
         elif is_write(request):
             is_own = any(key in request[: _KEY_OFFSET + len(key)] for key in encoded_keys)
@@ -140,20 +156,23 @@ def parse_entries(entries: Mapping[int, bytes], own_keys: Collection[bytes]) -> 
             effect = Effect.REVOKE
         elif _ACCESS_CHANGES & wire.decode(request).keys():
             effect = Effect.ACCESS
-        parsed[index] = LogEntry(index, header.get(2, 0), request_id(request), effect)
+
+        parsed[index] = LogEntry(index, header.get(_ENTRY_TERM, 0), request_id(request), effect)
     return parsed
 
 
 def request_of(entry: bytes) -> bytes:
     """Return the request in a raft entry; empty for an election or a change of the membership."""
     fields = wire.decode(entry)
-    data = fields.get(4)
-    return data if isinstance(data, bytes) and not fields.get(1) else b""
+    data = fields.get(_ENTRY_DATA)
+    return data if isinstance(data, bytes) and not fields.get(_ENTRY_TYPE) else b""
 
 
 def is_write(request: bytes) -> bool:
     fields = wire.decode(request)
-    return bool(_V3_WRITES & fields.keys() if _HEADER in fields else _V2_WRITE.search(request, 0, 48))
+    if _HEADER in fields:
+        return bool(_V3_WRITES & fields.keys())
+    return bool(_V2_WRITE.search(request, 0, 48))
 
 
 def request_id(request: bytes) -> int:

@@ -108,8 +108,8 @@ class DataCopy:
     @property
     def unapplied(self) -> tuple[LogEntry, ...]:
         """The entries of `log` that may change keys, and that the database has not applied."""
-        changes = (entry for entry in self.log[: self.data.replayed])
-        return tuple(entry for entry in changes if entry.effect in (Effect.WRITE, Effect.REVOKE))
+        replayed = self.log[: self.data.replayed]
+        return tuple(entry for entry in replayed if entry.effect in (Effect.WRITE, Effect.REVOKE))
 
     def has_started_before(self, sender: int, start: int, unix_time: float) -> bool:
         """Return whether a `sender_start` is known to be before one of our times."""
@@ -151,6 +151,7 @@ def read_committed(node: str, files: DataFiles, index: int, committed: int) -> d
         earlier = [name for name in logs if first_index(name) <= index]
         if not earlier:
             return {}
+
         name = earlier[-1]
         file = File(partial(files.read, name), name, listing[name][0])
         committed_at_end = committed if name == logs[-1] else 0

@@ -88,35 +88,46 @@ def choose(
     release = parse_version(means.version)
     # Never keep a WAL that is behind the database: before 3.5.36, 3.6.17 and 3.7.4, the member would never
     # start again.
-    sound = release is not None and force_new_cluster_is_safe(release) and not held.ahead
+    can_keep_wal = release is not None and force_new_cluster_is_safe(release) and not held.ahead
     founders = _original_members(name, held, token)
-    if means.tool and means.copies > (1 if sound else 0) and (founders or not sound):
+    prefers_restore = bool(founders) or not can_keep_wal
+    needed_copies = 2 if can_keep_wal else 1
+
+    if means.tool and means.copies >= needed_copies and prefers_restore:
         peer_urls = next((",".join(urls) for member, urls in held.peers if member == held.member_id), "")
         if not peer_urls:
             raise NodeError(f"{node}: its peer URLs were not found in its data", "restore a snapshot instead")
-        kept = token
-        new_cluster_id = None
-        if not founders:
-            kept = new_token
+
+        if founders:
+            members = founders
+            restore_token = token
+            new_cluster_id = None
+        else:
+            members = {name: peer_urls}
+            restore_token = new_token
             new_cluster_id = cluster_id([member_id(peer_urls.split(","), new_token)])
-        flags = restore_flags(name, founders or {name: peer_urls}, kept)
-        undoable = means.copies > 1
-        applies = held.replayed > 0
         return SoleMember(
-            means.tool, tuple(flags), kept, new_cluster_id, undoable, applies, held.commit, held.size
+            tool=means.tool,
+            flags=tuple(restore_flags(name, members, restore_token)),
+            token=restore_token,
+            new_cluster_id=new_cluster_id,
+            undoable=means.copies > 1,
+            applies=held.replayed > 0,
+            commit=held.commit,
+            size=held.size,
         )
-    if sound:
+
+    if can_keep_wal:
         return SoleMember(token=token, undoable=means.copies > 0, commit=held.commit, size=held.size)
-    lacks = "there is no space for a copy of its data"
-    if not means.tool:
+
+    if means.tool:
+        lacks = "there is no space for a copy of its data"
+        hint = "free space, or choose another node"
+    else:
         lacks = sanitize(means.why, 200) or "there is no etcdutl or etcdctl that restores data"
-    text = f"{node}: {lacks}, and etcd {sanitize(means.version, 40) or 'of an unknown version'}"
-    raise NodeError(
-        f"{text} can lose writes when it forces a new cluster",
-        "free space, or choose another node"
-        if means.tool
-        else "install etcdutl of the same version next to the etcd binary",
-    )
+        hint = "install etcdutl of the same version next to the etcd binary"
+    version = sanitize(means.version, 40) or "of an unknown version"
+    raise NodeError(f"{node}: {lacks}, and etcd {version} can lose writes when it forces a new cluster", hint)
 
 
 def _original_members(name: str, held: StoredData, token: str) -> dict[str, str]:
@@ -125,14 +136,17 @@ def _original_members(name: str, held: StoredData, token: str) -> dict[str, str]
     Otherwise the cluster ID must change. A member that was added or removed since the bootstrap would be
     unknown to the new cluster but share its ID, and could overwrite its data.
     """
-    same = {member: member_id(urls, token) for member, urls in held.peers}
-    complete = len(held.peers) == held.members and held.member_id in same and not held.removed
-    if not complete or any(old != new for old, new in same.items()) or cluster_id(same) != held.cluster_id:
+    derived_ids = {member: member_id(urls, token) for member, urls in held.peers}
+    is_complete = len(held.peers) == held.members and held.member_id in derived_ids and not held.removed
+    has_same_ids = all(stored == derived for stored, derived in derived_ids.items())
+    if not is_complete or not has_same_ids or cluster_id(derived_ids) != held.cluster_id:
         return {}
-    return {
-        name if member_key == held.member_id else f"{member_key:x}": ",".join(urls)
-        for member_key, urls in held.peers
-    }
+
+    founders = {}
+    for member, urls in held.peers:
+        member_name = name if member == held.member_id else f"{member:x}"
+        founders[member_name] = ",".join(urls)
+    return founders
 
 
 COMMIT = Script(
@@ -212,9 +226,11 @@ class RecoverableData(NodeData):
         held = inspect_survivor(self.node, self.files_in(path))
         if held.empty:
             raise NodeError(f"{self.node}: {path} holds no data", "choose another node")
+
         means = self.recovery_tools(path)
         new_token = f"recovered-{archive_id}"
-        return choose(self.node, self.member_name, held, self.stored_token(), new_token, means), means
+        sole = choose(self.node, self.member_name, held, self.stored_token(), new_token, means)
+        return sole, means
 
     def plan_copy(
         self, archive_id: str, *, keep: bool = True, bump: int = 0, sole: SoleMember | None = None
@@ -238,16 +254,19 @@ class RecoverableData(NodeData):
         if sole is not None and sole.tool:
             flags = (*sole.flags, *self.bump_flags(sole.tool, bump))
             parts.append(f"restore its database with {shlex.join((sole.tool, *flags))}")
-        return self.operation("; ".join((*parts, f"move the result to {self.destination}")), perform)
+        parts.append(f"move the result to {self.destination}")
+        return self.operation("; ".join(parts), perform)
 
     def copy(self, archive: Archive, archive_id: str, *, keep: bool, bump: int) -> None:
         if self.holds_member():
             return
+
         sole, means = self.choose_method(archive.data, archive_id)
         if sole.token != self.stored_token():
             self.set_token(sole.token)
         if sole.tool:
             sole = replace(sole, flags=(*sole.flags, *self.bump_flags(sole.tool, bump)))
+
         flags = temporary_flags(self.member_name, Place("data"), self.member_settings(), means.version)
         arguments = (
             self.data_dir, archive.data, str(int(keep)), str(int(sole.applies)), means.etcd, sole.tool,

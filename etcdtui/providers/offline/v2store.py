@@ -33,4 +33,7 @@ def judge(node: str, code: int, text: str) -> str:
             "migrate the keys to v3 and delete them, remove --enable-v2 and restart the member once with "
             "--snapshot-count=1 (etcd.io/docs/latest/upgrades/upgrade_3_6)",
         )
-    return f"{node}: {'not checked: ' if code else ''}{sanitize(verdict, 200)}"
+
+    if code:
+        return f"{node}: not checked: {sanitize(verdict, 200)}"
+    return f"{node}: {sanitize(verdict, 200)}"
