@@ -50,8 +50,11 @@ def _read(provider: Provider, node: str, path: str) -> bytes:
 
 def new_files(node: str, args: NewFiles, context: Context) -> dict[str, bytes]:
     """Return the new contents by path."""
-    produce = _renew_with_kubeadm if args.kubeadm else _new_leaves if args.leaves else _new_bundles
-    return produce(node, args, context)
+    if args.kubeadm:
+        return _renew_with_kubeadm(node, args, context)
+    if args.leaves:
+        return _new_leaves(node, args, context)
+    return _new_bundles(node, args, context)
 
 
 # -- leaves ------------------------------------------------------------------------------------
@@ -64,10 +67,12 @@ def _new_leaves(node: str, args: NewFiles, context: Context) -> dict[str, bytes]
         if leaf.original is not None:
             files |= {path: _read(provider, leaf.original, path) for path in (leaf.cert, leaf.key)}
             continue
+
         pair = _supplied(provider, leaf, *leaf.source) if leaf.source else _issued(provider, node, leaf, args)
         files[leaf.cert] = pair.cert
         if leaf.key:
-            files[leaf.key] = (pair.cert if leaf.key == leaf.cert else b"") + pair.key
+            is_one_file = leaf.key == leaf.cert
+            files[leaf.key] = pair.cert + pair.key if is_one_file else pair.key
     return files
 
 
@@ -81,10 +86,12 @@ def _issued(provider: Provider, node: str, leaf: NewLeaf, args: NewFiles) -> Pai
         raise NodeError(
             f"{File(node, leaf.cert)} has another CA than at the review", "make a new plan", final=True
         )
+
     if key.node == HERE:
         sign = partial(sign_with, _read(provider, HERE, key.path))
     else:
         sign = partial(settings_of(provider).sign_with, key.node, key.path)
+
     days = args.days if leaf.days is None else leaf.days
     pair = reissue(old[0], ca, sign, days=days, names=leaf.names, usages=leaf.usages, keep_key=not leaf.key)
     intermediates = old[1:] if old[0].issuer == ca.subject else []
@@ -94,6 +101,7 @@ def _issued(provider: Provider, node: str, leaf: NewLeaf, args: NewFiles) -> Pai
 def _supplied(provider: Provider, leaf: NewLeaf, cert: str, key: str) -> Pair:
     chain = load(_read(provider, HERE, cert))
     content = _read(provider, HERE, key)
+
     is_same = bool(chain) and describe(chain[0]).fingerprint == leaf.fingerprint
     if not is_same or public_key_of(content).pem != public_pem(chain[0]):
         raise NodeError(
@@ -131,9 +139,11 @@ def is_served(_node: str, args: NewFiles, context: Context) -> CheckResult:
         for node, url, path in args.ports
         if load(handshake(provider, url)) != load(_read(provider, node, path))[:1]
     ]
+
     if not waiting:
         urls = " and ".join(sanitize(url) for _, url, _ in args.ports)
         return CheckResult(done=True, text=f"a new handshake gets the new certificate at {urls}")
+
     planner_for(provider).deliver_files(dict(waiting))
     return CheckResult(done=False, text=f"{sanitize(waiting[0][1])} still presents the old certificate")
 
@@ -147,6 +157,7 @@ def change_here(args: ReplaceLocalFiles, context: Context) -> str:
     else:
         files = new_files(HERE, args.args, context)
         result = f"this profile uses the new files; {here.replace_files(name, files, args.backup)}"
+
     context.provider.observer.renew_credentials()
     return result
 
@@ -177,9 +188,7 @@ class Rotation:
                 raise UsageError(f"{file}: {reason}", "upgrade etcdtui")
             record.pop("format", None)
             rotation = cls(**record)
-            if rotation.rounds in (0, 1, 2) and all(
-                load(ca.encode()) for pair in rotation.cas.items() for ca in pair
-            ):
+            if rotation._is_intact():
                 return rotation
         except FileNotFoundError:
             return cls()
@@ -187,15 +196,23 @@ class Rotation:
             pass
         raise UsageError(f"{file} is damaged or unreadable", "delete it to start the rotation again")
 
+    def _is_intact(self) -> bool:
+        if self.rounds not in (0, 1, 2):
+            return False
+        return all(load(old.encode()) and load(new.encode()) for old, new in self.cas.items())
+
     def save(self, provider: Provider) -> None:
         """Store the progress, and the CA bundle for clients. Raises NodeError."""
         directory = store_directory(provider)
         with os_errors(NodeError, directory):
             directory.mkdir(parents=True, exist_ok=True, mode=0o700)
+
+            bundle = list(self.cas.values())
             if self.rounds < 3:
                 paths.replace_file(directory / "rotation.json", json.dumps({"format": 1, **asdict(self)}))
-            bundle = [*self.cas.values(), *(self.cas if self.rounds < 3 else ())]
+                bundle += self.cas.keys()
             paths.replace_file(bundle_file(provider), "".join(bundle))
+
             if self.rounds == 3:
                 (directory / "rotation.json").unlink(missing_ok=True)
 
@@ -209,41 +226,53 @@ def _new_bundles(node: str, args: NewFiles, context: Context) -> dict[str, bytes
     """Return CA files that have the new CAs."""
     provider = context.provider
     rotation = Rotation.load(context.provider)
-    files = {}
     if args.keys:
         # Forget an abandoned rotation of other CAs.
         rotation = Rotation(cas={old: new for old, new in rotation.cas.items() if old in args.old})
+
+    files = {}
     for old, path in args.keys:
         # If this step is repeated, its CA may be in place already.
         key = files_of(provider, node).read_file(node, path) or b""
-        if old not in rotation.cas or public_key_of(key).pem != public_pem(
-            load(rotation.cas[old].encode())[0]
-        ):
-            now = utc_now()
-            until = load(old.encode())[0].not_valid_after_utc
-            ca = make_ca(f"{provider.name[:32]} etcd CA {now:%Y-%m-%d} {secrets.token_hex(2)}", now, until)
-            rotation.cas[old], files[path] = ca.cert.decode(), ca.key
-            rotation.save(provider)
+        if old in rotation.cas and _is_key_of(key, rotation.cas[old]):
+            continue
+
+        now = utc_now()
+        until = load(old.encode())[0].not_valid_after_utc
+        ca = make_ca(f"{provider.name[:32]} etcd CA {now:%Y-%m-%d} {secrets.token_hex(2)}", now, until)
+        rotation.cas[old] = ca.cert.decode()
+        files[path] = ca.key
+        rotation.save(provider)
+
     files |= {path: _read(provider, source, path) for source, path in args.copies}
+
     successors = {load(old.encode())[0]: load(new.encode())[0] for old, new in rotation.cas.items()}
     if not successors:
         raise NodeError(
             f"{store_directory(provider)}: the state of the rotation is gone", "make a new plan", final=True
         )
+
     for path in args.bundles:
         present = load(_read(provider, node, path))
         # The new CA comes first, because openssl and kubeadm sign with the first certificate in a file.
         new = [successor for ca, successor in successors.items() if ca in present or successor in present]
-        others = [ca for ca in present if ca not in new and not (args.drop and ca in successors)]
+        others = [ca for ca in present if ca not in new]
+        if args.drop:
+            others = [ca for ca in others if ca not in successors]
         files[path] = pem(*new, *others)
     return files
+
+
+def _is_key_of(private_key: bytes, ca: str) -> bool:
+    return public_key_of(private_key).pem == public_pem(load(ca.encode())[0])
 
 
 def record_round(args: RecordRound, context: Context) -> str:
     rotation = Rotation.load(context.provider)
     # The state is missing only if the last step is being repeated.
     if rotation.cas:
-        rotation.rounds, rotation.needs_restart = args.round, args.needs_restart
+        rotation.rounds = args.round
+        rotation.needs_restart = args.needs_restart
         rotation.has_restarted_neighbors = args.has_restarted_neighbors
         rotation.save(context.provider)
     return args.message

@@ -92,10 +92,12 @@ def member_rows(request: Request) -> dict[str, EndpointRow]:
             raise GuardRefused(f"{sanitize(row.name)}: no node is known to run it", "add it to the profile")
         if row.node is None or state.is_foreign(row):
             continue
+
         # Without a member list, a spare host is recognized by having no etcd.
         is_spare = row.node.run_state.has_ended and not row.node.peer_urls and not row.node.data_dir
         if row.member is not None or not (state.members_known or is_spare):
             rows[row.node.name] = row
+
     if not rows:
         raise UsageError(f"{sanitize(state.name)}: no member is known", sanitize(state.provider_error))
     return dict(sorted(rows.items()))
@@ -112,6 +114,7 @@ class Inventory:
         self.layouts: dict[str, TlsLayout] = dict(
             zip(names, parallel("certs", tls_layout, names), strict=True)
         )
+
         self.files: dict[File, PublicFile] = {}
         self.leaves: dict[File, Leaf] = {}
         self.member_cas: dict[File, None] = {}
@@ -119,16 +122,8 @@ class Inventory:
         for node, layout in self.layouts.items():
             if layout.refusal is not None:
                 raise layout.refusal
-            self.files |= {self.file(node, path): content for path, content in layout.files.items()}
-            for role, setting in LEAF_SETTINGS.items():
-                if path := layout.paths.get(setting):
-                    key = layout.paths.get(KEY_OF[setting], path)
-                    self._add(self.file(node, path), self.file(node, key), node, role)
-            for cert, key in layout.clients:
-                self._add(self.file(node, cert), self.file(node, key), node, Role.CLIENT)
-            trusted = (layout.paths[setting] for setting in CA_SETTINGS.values() if setting in layout.paths)
-            self.member_cas |= dict.fromkeys(self.file(node, path) for path in trusted)
-            self.client_cas |= dict.fromkeys(self.file(node, path) for path in layout.client_cas)
+            self._add_member(node, layout)
+
         self.copies: dict[File, Leaf] = {}
         """The original of each copy that an installer keeps on another node."""
         for node, layout in self.layouts.items():
@@ -136,6 +131,20 @@ class Inventory:
         for node, layout in self.layouts.items():
             self._add_replicated(node, layout)
         self._add_local_files(request)
+
+    def _add_member(self, node: str, layout: TlsLayout) -> None:
+        self.files |= {self.file(node, path): content for path, content in layout.files.items()}
+
+        for role, setting in LEAF_SETTINGS.items():
+            if path := layout.paths.get(setting):
+                key = layout.paths.get(KEY_OF[setting], path)
+                self._add(self.file(node, path), self.file(node, key), node, role)
+        for cert, key in layout.clients:
+            self._add(self.file(node, cert), self.file(node, key), node, Role.CLIENT)
+
+        trusted = (layout.paths[setting] for setting in CA_SETTINGS.values() if setting in layout.paths)
+        self.member_cas |= dict.fromkeys(self.file(node, path) for path in trusted)
+        self.client_cas |= dict.fromkeys(self.file(node, path) for path in layout.client_cas)
 
     def _add_neighbors(self, node: str, layout: TlsLayout) -> None:
         """Add the other files of each etcd that shares some: they must follow a change of the CA."""
@@ -164,7 +173,8 @@ class Inventory:
         return File(next(name for name, layout in self.layouts.items() if path in layout.files), path)
 
     def _add(self, file: File, key: File, node: str, role: Role) -> None:
-        self.leaves.setdefault(file, Leaf(file, key, self.certificates(file))).uses.append((node, role))
+        leaf = self.leaves.setdefault(file, Leaf(file, key, self.certificates(file)))
+        leaf.uses.append((node, role))
 
     def _add_local_files(self, request: Request) -> None:
         def read(path: Path) -> File:
@@ -177,10 +187,13 @@ class Inventory:
             self.client_cas[read(local_tls.ca)] = None
         if local_tls is not None and local_tls.cert and local_tls.key:
             self._add(read(local_tls.cert), read(local_tls.key), HERE, Role.CLIENT)
+
         for path in sorted(store_directory(request.provider).glob("ca*-key.pem")):
             with suppress(UsageError):
                 read(path)
-        self.given_key = read(Path(given)) if (given := CaKeyOption.of(request).ca_key) else None
+
+        given = CaKeyOption.of(request).ca_key
+        self.given_key = read(Path(given)) if given else None
         if self.given_key and not self.files[self.given_key].public_key:
             raise UsageError(f"{self.given_key}: not a private key in PEM format, or encrypted")
 
@@ -197,12 +210,17 @@ class Inventory:
             files = {name: TlsFile(layout.files[path].certificates) for name, path in cas.items()}
             configs.append((self.rows[node], replace(layout.config, files={**layout.config.files, **files})))
         members = read_tls(self._provider, configs, READ_TIMEOUT)
+
         # If etcdtui has no CA for a member, its clients probably use the known CA files.
         known = self.client_cas or self.member_cas
         for member in members:
             client = member.client
             server = load((member.file("cert-file") or TlsFile()).pem)
-            if not (client and client.ca) and trust_anchor(server, trusted := self.certificates(*known)):
+            if client and client.ca:
+                continue
+
+            trusted = self.certificates(*known)
+            if trust_anchor(server, trusted):
                 member.client = ClientTls(pem(*trusted), ca_file=", ".join(map(str, known)))
         return dict(zip(self.layouts, members, strict=True))
 
@@ -236,12 +254,16 @@ class Inventory:
         cas = list(cas)
         done = {leaf.file for leaf in replaced}
         done |= {file for file, leaf in self.copies.items() if leaf.file in done}
-        others = [
-            (file, chain[0].not_valid_after_utc)
-            for file in self.files
-            if file not in done and (chain := self.certificates(file)) and not describe(chain[0]).is_ca
-            if file in self.leaves or trust_anchor(chain, cas)
-        ]
+
+        others = []
+        for file in self.files:
+            if file in done:
+                continue
+            chain = self.certificates(file)
+            is_leaf = bool(chain) and not describe(chain[0]).is_ca
+            if is_leaf and (file in self.leaves or trust_anchor(chain, cas)):
+                others.append((file, chain[0].not_valid_after_utc))
+
         lines = [f"not renewed: {file} (until {until:%Y-%m-%d})" for file, until in others[:MAX_LISTED]]
         if rest := others[MAX_LISTED:]:
             directories = dict.fromkeys(

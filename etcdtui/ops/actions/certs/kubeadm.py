@@ -40,9 +40,12 @@ def plan_kubeadm_renewal(request: Request) -> Plan:
     if Rotation.load(request.provider).rounds == 1:
         problem = "kubeadm would sign with the new etcd CA, which clients may not trust yet"
         raise GuardRefused(problem, "first run round 2 of the rotation", command=ROTATE_CA)
-    (pkis, left_out), notes = _read_hosts(request), list[Note]()
+
+    pkis, left_out = _read_hosts(request)
     can_recover = quorum_status(request.state).has_quorum or len(pkis) > len(left_out)
+    notes: list[Note] = []
     renewed = {node: _renewable(node, pki, notes) for node, pki in pkis.items()}
+
     steps = [_renew_step(request, node, pkis[node], files) for node, files in renewed.items()]
     steps += _start_steps(request, renewed)
     if can_recover:
@@ -51,30 +54,42 @@ def plan_kubeadm_renewal(request: Request) -> Plan:
         steps += _recovery_steps(request, pkis, servers.known)
     else:
         steps += (_restart_step(request, node, pki) for node, pki in pkis.items() if pki.pods)
+
     if left_out:
         names = sanitize(name_list(left_out), 200)
         until = "" if can_recover else "kubectl fails until most control planes are renewed: "
         notes.append(task(f"{until}run this for {names} too, unless you already have"))
-    outage = "one node at a time" if len(pkis) > 1 else "so its API server is down for a moment"
-    copies = ", ".join(str(File(node, path)) for node, pki in pkis.items() for path in pki.admin_copies)
-    notes = [
-        effect(f"the control plane is restarted, {outage}; etcd and the workloads keep running"),
-        effect("the old files are kept as *.before-ID; the CAs stay the same"),
-        *([effect(f"these copies of admin.conf get its new certificate: {copies}")] if copies else []),
-        *notes,
-        task(
-            f"replace your {'other ' if copies else ''}copies of /etc/kubernetes/admin.conf, such as "
-            "~/.kube/config: they still have the old certificate"
-        ),
-    ]
+    notes = _review_notes(pkis, notes)
     if any(KUBELET in files for files in renewed.values()):
         cause = "its kubelet's certificate may have expired too"
         nodes = f"`{KUBEADM_ADMIN.line('get', 'nodes')}` on a control plane"
         notes.append(task(f"if {nodes} shows a worker as NotReady, {cause}: join it again"))
+
     subject = f"kubeadm's certificates on {sanitize(', '.join(pkis), 200)}"
     title = f"renew {subject}"
     closing = f"Renewed {subject}"
     return make_plan(request, "certs-renew-kubeadm", title, tuple(steps), notes, (), closing=closing)
+
+
+def _review_notes(pkis: Mapping[str, KubeadmPki], particular: list[Note]) -> list[Note]:
+    """Return the notes that every renewal has, around the `particular` ones."""
+    outage = "one node at a time" if len(pkis) > 1 else "so its API server is down for a moment"
+    copies = ", ".join(str(File(node, path)) for node, pki in pkis.items() for path in pki.admin_copies)
+
+    notes = [
+        effect(f"the control plane is restarted, {outage}; etcd and the workloads keep running"),
+        effect("the old files are kept as *.before-ID; the CAs stay the same"),
+    ]
+    if copies:
+        notes.append(effect(f"these copies of admin.conf get its new certificate: {copies}"))
+    notes += particular
+    notes.append(
+        task(
+            f"replace your {'other ' if copies else ''}copies of /etc/kubernetes/admin.conf, such as "
+            "~/.kube/config: they still have the old certificate"
+        )
+    )
+    return notes
 
 
 def _read_hosts(request: Request) -> tuple[dict[str, KubeadmPki], list[str]]:
@@ -87,17 +102,21 @@ def _read_hosts(request: Request) -> tuple[dict[str, KubeadmPki], list[str]]:
     if not nodes:
         problem = f"{sanitize(state.name)}: no member's host is reachable"
         raise GuardRefused(problem, "find the cause", command=Command("diagnose"))
+
     read = parallel("certs", lambda node: control_planes(request.provider).kubeadm(node).read(), nodes)
     pkis = {node: pki for node, pki in zip(nodes, read, strict=True) if pki and "apiserver" in pki.files}
     if not pkis:
         problem = f"{sanitize(request.state.name)}: no member's host has a kubeadm control plane"
         raise UsageError(problem, "renew only etcd's certificates", command=RENEW)
+
     for node, pki in pkis.items():
         if pki.unreadable:
             raise GuardRefused(f"{File(node, pki.unreadable[0])} is not readable", "use an account with sudo")
         if not pki.has_kubeadm:
             raise GuardRefused(f"{sanitize(node)}: kubeadm is not in root's PATH", "install it there")
-    return pkis, [row.name for row in rows if row.node is None or row.node.name not in nodes]
+
+    left_out = [row.name for row in rows if row.node is None or row.node.name not in nodes]
+    return pkis, left_out
 
 
 def _date_problems(file: KubeadmFile) -> tuple[Problem, ...]:
@@ -113,6 +132,7 @@ def _why_cannot_sign(pki: KubeadmPki, name: str) -> str:
         return f"{path}.crt is missing or damaged"
     if fatal := [problem.text for problem in _date_problems(ca) if problem.is_fatal]:
         return f"{path}.crt {fatal[0]}"
+
     if name not in pki.ca_keys:
         return f"{path}.key is missing (external CA)"
     is_own_key = pki.ca_keys[name] in (b"", public_pem(chain[0]).strip())
@@ -131,7 +151,9 @@ def _renewable(node: str, pki: KubeadmPki, notes: list[Note]) -> dict[str, Kubea
             raise GuardRefused(f"{place} is damaged", "restore it, or recreate it with `kubeadm init phase`")
         if name == KUBELET and not problems:
             continue
-        if not (reason := _why_cannot_sign(pki, ca)):
+
+        reason = _why_cannot_sign(pki, ca)
+        if not reason:
             files[name] = file
         elif problems or name == "apiserver":
             problem = f"kubeadm cannot renew {place}: {reason}"
@@ -140,10 +162,9 @@ def _renewable(node: str, pki: KubeadmPki, notes: list[Note]) -> dict[str, Kubea
             raise GuardRefused(problem, "get a new certificate from a valid CA")
         else:
             skipped.setdefault(reason, []).append(name)
-    notes += (
-        effect(f"not renewed on {sanitize(node)}: {', '.join(skipped_names)}: {reason}")
-        for reason, skipped_names in skipped.items()
-    )
+
+    for reason, names in skipped.items():
+        notes.append(effect(f"not renewed on {sanitize(node)}: {', '.join(names)}: {reason}"))
     return files
 
 
@@ -154,6 +175,7 @@ def _renew_step(request: Request, node: str, pki: KubeadmPki, files: Mapping[str
     if KUBELET in files:
         names.append(KUBELET)
         calls.append(f"kubeadm kubeconfig user --org system:nodes, for {files[KUBELET].path}")
+
     paths = (*(path for file in files.values() for path in file.paths), *pki.admin_copies)
     args = NewFiles(kubeadm=tuple(names), paths=paths, backup=request.plan_id)
     title = f"renew the certificates of {sanitize(node)}"
@@ -188,17 +210,20 @@ def _recovery_steps(
     local_tls = request.provider.observer.local_tls()
     if not quorum_status(request.state).has_quorum and not (local_tls and local_tls.cert):
         yield wait_step("wait until etcd responds", HasQuorum(), RECOVERY_WAIT)
+
     ready = {server.node for server in servers if server.is_ready}
     for node in sorted(pkis, key=lambda node: node in ready):
         if pkis[node].pods:
             yield _restart_step(request, node, pkis[node])
         if of_node := [server for server in servers if server.node == node]:
             yield dependents.wait_step(of_node, required=len(servers) == 1)
+
     # An API server with another defect fails the plan only after the others are repaired.
-    if servers[1:] and (broken := [server for server in servers if not server.is_ready]):
+    if len(servers) > 1 and (broken := [server for server in servers if not server.is_ready]):
         yield replace(
             dependents.wait_step(broken, required=True), title="check that all API servers are ready"
         )
+
     for node in pkis:
         call = f"{sanitize(node)}: kubectl --kubeconfig admin.conf get --raw /api/v1/namespaces/kube-system"
         yield Step.of(TryKubectl(node), f"try kubectl on {sanitize(node)}", call, again=True)

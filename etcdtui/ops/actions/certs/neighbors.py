@@ -64,14 +64,18 @@ class _Neighbors(contextlib.ExitStack):
         """Return the IDs of the other voters. Raises NodeError unless all members are healthy neighbors."""
         statuses = {other: place_status if other == place else self.status(other) for other in self._places}
         ours = {at: status for at, status in statuses.items() if status.cluster_id == place_status.cluster_id}
-        with self.api(min(ours, key=lambda at: bool(ours[at].is_learner))) as api:
+
+        preferably_voter = min(ours, key=lambda at: bool(ours[at].is_learner))
+        with self.api(preferably_voter) as api:
             members = api.member_list(CALL_TIMEOUT)
+
         for member in members:
             if member.id not in {status.member_id for status in ours.values()}:
                 name = sanitize(f"{member.label} ({', '.join(member.peer_urls)})")
                 raise NodeError(
                     f"{name}, a peer of {_label(place)}, is not running on a host of this cluster"
                 )
+
         return [
             member.id for member in members if member.id != place_status.member_id and not member.is_learner
         ]
@@ -85,11 +89,14 @@ def restart_steps(
     Args:
         is_offline: whether the certificates have expired, so that no health can be checked.
     """
-    running = {
-        (node, n.service): n for node, layout in layouts.items() for n in layout.neighbors if n.is_running
-    }
+    running = {}
+    for node, layout in layouts.items():
+        for neighbor in layout.neighbors:
+            if neighbor.is_running:
+                running[node, neighbor.service] = neighbor
     if not running:
         return [], []
+
     steps = []
     places = list(running)
     labels = ", ".join(map(_label, places))
@@ -99,10 +106,13 @@ def restart_steps(
             for place, neighbor in running.items():
                 if reason := neighbor.refusal or _config_problem(neighbors.provider(place), place[0]):
                     raise NodeError(f"{_label(place)} cannot be restarted: {sanitize(reason, 300)}")
+
             for place in places:
                 if not is_offline and len(neighbors.other_voters(place, neighbors.status(place))) < 2:
                     notes.append(warning(f"the cluster of {_label(place)} has no quorum during its restart"))
-                (node, unit), service = place, lifecycle_of(neighbors.provider(place))
+
+                node, unit = place
+                service = lifecycle_of(neighbors.provider(place))
                 args = RestartNeighbor(node, unit, () if is_offline else tuple(places))
                 call = joined((service.plan_stop(node), service.plan_start(node)))
                 steps.append(Step.of(args, f"restart {_label(place)}", call, again=True))
@@ -115,11 +125,15 @@ def restart_steps(
 
 
 def _config_problem(provider: Provider, node: str) -> str:
-    return (
-        "; ".join(problem.text for problem in provider.inspector.node_config(node).settings.problems)
-        if provider.inspector.node_config is not None
-        else ""
-    )
+    if provider.inspector.node_config is None:
+        return ""
+
+    problems = provider.inspector.node_config(node).settings.problems
+    return "; ".join(problem.text for problem in problems)
+
+
+def _has_ended(provider: Provider) -> bool:
+    return provider.observer.nodes is not None and provider.observer.nodes()[0].run_state.has_ended
 
 
 def restart(args: RestartNeighbor, context: Context) -> str:
@@ -128,21 +142,22 @@ def restart(args: RestartNeighbor, context: Context) -> str:
     with _Neighbors(context.provider, places) as neighbors:
         provider = neighbors.provider(place)
         # After an interruption, the neighbor may be stopped already.
-        if places and not (
-            provider.observer.nodes is not None and provider.observer.nodes()[0].run_state.has_ended
-        ):
+        if places and not _has_ended(provider):
             _retry(lambda: _hand_over(neighbors, place), QUORUM_WAIT)
+
         stop(lifecycle_of(provider), place[0], STOP_TIMEOUT)
         lifecycle_of(provider).plan_start(place[0]).run()
         if places:
             _retry(lambda: neighbors.status(place), SETTLE_TIMEOUT)
+
     return f"restarted {_label(place)}" + ("; it is healthy" if places else "")
 
 
 def _hand_over(neighbors: _Neighbors, place: Place) -> None:
     """Check that the neighbor's cluster can spare it, and move the leadership away from it."""
     status = neighbors.status(place)
-    if (others := neighbors.other_voters(place, status)) and status.leader == status.member_id:
+    others = neighbors.other_voters(place, status)
+    if others and status.leader == status.member_id:
         with neighbors.api(place) as api:
             api.move_leader(others[0], CALL_TIMEOUT)
 

@@ -60,6 +60,7 @@ def plan_renewal(request: Request) -> Plan:
             f"{Option('from')} installs finished certificates",
             f"omit {Option('ca_key')} and {Option('days')}",
         )
+
     inventory = read_inventory(request)
     leaves = _selected(inventory, options.only)
     if options.from_:
@@ -71,18 +72,21 @@ def plan_renewal(request: Request) -> Plan:
         notes.append(
             effect(f"subjects and existing names and usages are kept; signed with {', '.join(keys)}")
         )
+
     changes = [
         _with_kubeadm(request, inventory, change) for change in leaf_changes(request, inventory, sources)
     ]
     steps, late_checks, unproven = verified_steps(request, inventory, changes)
     steps += late_checks
     steps += copy_steps(request, inventory, sources)
+
     renewed = [inventory.leaves[file] for file in sources]
     is_complete = all(leaf in renewed or _is_valid(leaf) for leaf in inventory.leaves.values())
     all_run = all(row.node and row.node.run_state.may_serve for row in inventory.rows.values())
     if not quorum_status(request.state).has_quorum and is_complete and all_run:
         steps.append(wait_step("wait until the cluster responds", HasQuorum(), RECOVERY_WAIT))
     steps[0] = replace(steps[0], guards=(*steps[0].guards, *guards))
+
     others = inventory.other_certificates(inventory.certificates(*inventory.member_cas), renewed)
     notes = [
         effect(
@@ -98,6 +102,7 @@ def plan_renewal(request: Request) -> Plan:
         notes.append(
             effect("an installer such as Ansible or Helm may put its own copies back: renew those too")
         )
+
     count = plural(len(sources), "certificate")
     return make_plan(
         request, "certs-renew", f"renew {count}", tuple(steps), notes, (), closing=f"Renewed {count}"
@@ -119,6 +124,7 @@ def copy_steps(request: Request, inventory: Inventory, originals: Container[File
         if leaf.file in originals:
             copy = NewLeaf(file.path, leaf.key.path, original=leaf.file.node)
             by_node.setdefault(file.node, []).append(copy)
+
     changes = []
     for node, copies in by_node.items():
         title = f"update the copies of {plural(len(copies), 'certificate')} on {sanitize(node)}"
@@ -140,8 +146,10 @@ def _control_plane_notes(inventory: Inventory) -> Iterator[Note]:
 
 def read_inventory(request: Request) -> Inventory:
     """Return the inventory. Raises UsageError if the members have no certificate files."""
-    if (days := DaysOption.of(request).days) is not None and not 1 <= days <= MAX_DAYS:
+    days = DaysOption.of(request).days
+    if days is not None and not 1 <= days <= MAX_DAYS:
         raise UsageError(f"{Option('days', days)}: expected 1 to {MAX_DAYS}")
+
     inventory = Inventory(request)
     if all(leaf.is_client for leaf in inventory.leaves.values()):
         hint = "for --auto-tls, delete fixtures/ in the data directory and restart the member"
@@ -150,14 +158,16 @@ def read_inventory(request: Request) -> Inventory:
 
 
 def _selected(inventory: Inventory, only: str) -> list[Leaf]:
-    nodes = [
-        node
-        for node, row in inventory.rows.items()
-        if only == row.name or (row.node and row.node.is_named(only))
-    ]
-    if only and not nodes:
+    if not only:
+        return list(inventory.leaves.values())
+
+    nodes = []
+    for node, row in inventory.rows.items():
+        if only == row.name or (row.node and row.node.is_named(only)):
+            nodes.append(node)
+    if not nodes:
         raise UsageError(f"node {sanitize(only)!r} not found", f"available: {', '.join(inventory.rows)}")
-    return [leaf for leaf in inventory.leaves.values() if not only or nodes[0] in dict(leaf.uses)]
+    return [leaf for leaf in inventory.leaves.values() if nodes[0] in dict(leaf.uses)]
 
 
 def _is_valid(leaf: Leaf) -> bool:
@@ -180,11 +190,13 @@ def _issuers(inventory: Inventory, leaves: Iterable[Leaf]) -> dict[File, NewLeaf
                 f"{leaf.file} is damaged, so its names are unknown",
                 f"use {_FROM_DIR}",
             )
+
         ca = inventory.issuer_of(leaf)
         for link in (ca, trust_anchor(leaf.chain, trusted)):
             if link is not None and link.not_valid_after_utc <= utc_now():
                 problem = f"the CA of {leaf.file} expired on {link.not_valid_after_utc:%Y-%m-%d}"
                 raise GuardRefused(problem, "replace the CA", command=ROTATE_CA)
+
         key = inventory.key_of(ca, leaf.file.node) if ca else None
         if ca and key:
             sources[leaf.file] = issued_by(leaf, ca, key, same_ca=True)
@@ -195,6 +207,7 @@ def _issuers(inventory: Inventory, leaves: Iterable[Leaf]) -> dict[File, NewLeaf
             problem = f"{given} is not the key of {issuer}" if given else f"found no key of {issuer}"
             hint = f"give that key with {_CA_KEY_FILE}, or new certificates with {_FROM_DIR}"
             raise InputRefused(problem, f"{hint}; if the key is lost, replace the CA", command=ROTATE_CA)
+
     if given and all(File(*source.ca_key) != given for source in sources.values()):
         raise InputRefused(
             f"{given} is not the key of a CA that issued these certificates", f"omit {Option('ca_key')}"
@@ -211,22 +224,27 @@ def add_repairs(request: Request, inventory: Inventory, sources: Sources) -> lis
         leaf = inventory.leaves[file]
         ca = load(source.ca.encode())[0]
         issuers = trust_path([ca, *leaf.chain[1:]], trusted) or [ca]
+
         for problem in inventory.problems(leaf, leaf.chain, None):
             names = [problem.name] if problem.name else []
             # One name that a CA may not certify would invalidate the whole certificate.
             is_permitted = all(permits(link, name) for link in issuers for name in general_names(names))
             if problem.is_renewable and is_permitted:
                 source.names += names
-                source.usages += [problem.usage] if problem.usage else []
+                if problem.usage:
+                    source.usages += [problem.usage]
                 delay = "; the gateway may need two minutes to reconnect" if problem.breaks_gateway else ""
                 notes.append(effect(f"repairs {file}, which {problem.text}{delay}"))
             else:
                 notes.append(warning(f"the current {file} {problem.text}; check it again afterwards"))
+
         until = renewed_until(leaf.chain[0], DaysOption.of(request).days or 0).timestamp()
-        if text := describe(min(issuers, key=lambda link: link.not_valid_after_utc)).outlived_by(until):
+        first_to_expire = min(issuers, key=lambda link: link.not_valid_after_utc)
+        if text := describe(first_to_expire).outlived_by(until):
             outliving.setdefault(text, []).append(file)
+
     for text, files in outliving.items():
-        subject = f"each of {len(files)} new certificates" if files[1:] else f"the new {files[0]}"
+        subject = f"each of {len(files)} new certificates" if len(files) > 1 else f"the new {files[0]}"
         notes.append(warning(f"{subject} {text}; rotate the CA before then", ROTATE_CA))
     return notes
 
@@ -239,12 +257,12 @@ def leaf_changes(request: Request, inventory: Inventory, sources: Sources) -> li
         # A new key would break the other certificates of the same key.
         keeps_key = source.ca and sum(other.key == key for other in inventory.leaves.values()) > 1
         by_node.setdefault(file.node, []).append(structs.replace(source, key="") if keeps_key else source)
+
     changes = []
     for node, leaves in sorted(by_node.items(), key=lambda item: item[0] == HERE):
         users = (user for leaf in leaves for user, _ in inventory.leaves[File(node, leaf.cert)].uses)
-        title = (
-            f"replace the certificates of {sanitize(', '.join(dict.fromkeys(users)), 200) or 'this profile'}"
-        )
+        owners = sanitize(", ".join(dict.fromkeys(users)), 200) or "this profile"
+        title = f"replace the certificates of {owners}"
         paths = tuple(dict.fromkeys(path for leaf in leaves for path in (leaf.cert, leaf.key) if path))
         args = NewFiles(leaves=tuple(leaves), days=DaysOption.of(request).days or 0)
         changes.append(FileChange(node, title, paths, args=args))
@@ -254,16 +272,17 @@ def leaf_changes(request: Request, inventory: Inventory, sources: Sources) -> li
 def _with_kubeadm(request: Request, inventory: Inventory, change: FileChange) -> FileChange:
     """Let kubeadm renew a node's certificates if it knows all of them and the CA key is on that node."""
     names = inventory.layouts[change.node].kubeadm if change.node else None
-    leaves = change.args.leaves
-    own_key = (change.node, "/etc/kubernetes/pki/etcd/ca.key")
-    if (
-        not names
-        or change.args.days
-        # kubeadm copies the names and usages of the old certificate.
-        or any(leaf.names or leaf.usages for leaf in leaves)
-        or any(leaf.ca_key != own_key or leaf.cert not in names for leaf in leaves)
-    ):
+    if not names or change.args.days:
         return change
+
+    leaves = change.args.leaves
+    # kubeadm copies the names and usages of the old certificate.
+    if any(leaf.names or leaf.usages for leaf in leaves):
+        return change
+    own_key = (change.node, "/etc/kubernetes/pki/etcd/ca.key")
+    if any(leaf.ca_key != own_key or leaf.cert not in names for leaf in leaves):
+        return change
+
     kubeadm = tuple(names[leaf.cert] for leaf in leaves)
     args = structs.replace(change.args, kubeadm=kubeadm, paths=change.paths, backup=request.plan_id)
     return replace(
@@ -279,9 +298,11 @@ def file_steps(request: Request, changes: Iterable[FileChange], tag: str = "") -
             (step,) = change_steps(request, [change], Restart.NONE, tag=tag)
             steps.append(step if change.paths else replace(step, call="TLS handshake", undo=None))
             continue
+
         # etcdtui's own directory is created when it is needed.
         here = files_of(request.provider, HERE)
         here.check_files("this machine", [path for path in change.paths if here.read_file(HERE, path)])
+
         backup = request.plan_id + tag
         listed = sanitize(", ".join(change.paths), 1000)
         title = "restore the previous files here"
@@ -295,14 +316,12 @@ def verified_steps(
     request: Request, inventory: Inventory, changes: Sequence[FileChange]
 ) -> tuple[list[Step], list[Step], list[Note]]:
     """Return the steps with their handshakes, the handshakes that need a quorum first, and warnings."""
-    ports = {
-        (node, url, leaf.cert): change.node
-        for change in changes
-        for leaf in change.args.leaves
-        for node, role in inventory.leaves[File(change.node, leaf.cert)].uses
-        if role in (Role.SERVER, Role.PEER)
-        for url in tls_urls(inventory.rows[node])[role][:1]
-    }
+    ports: dict[Port, str] = {}
+    for change in changes:
+        for leaf in change.args.leaves:
+            for node, role in inventory.leaves[File(change.node, leaf.cert)].uses:
+                if role in (Role.SERVER, Role.PEER) and (urls := tls_urls(inventory.rows[node])[role]):
+                    ports[node, urls[0], leaf.cert] = change.node
 
     def probe(port: Port) -> bytes | None:
         with suppress(EtcdtuiError):
@@ -311,16 +330,20 @@ def verified_steps(
 
     presented = dict(zip(ports, parallel("handshake", probe, ports, 8), strict=True))
     timeout = request.provider.timeouts.new_certificate
+
     verified = []
-    warnings = []
-    later = []
     for change in changes:
         node_ports = tuple(port for port, owner in ports.items() if owner == change.node and presented[port])
         args = structs.replace(change.args, ports=node_ports)
         verified.append(
             replace(change, verifier="certs.served" if node_ports else "", args=args, timeout=timeout)
         )
-    for port in (port for port in ports if not presented[port]):
+
+    warnings = []
+    later = []
+    for port in ports:
+        if presented[port]:
+            continue
         row = inventory.rows[port[0]]
         if presented[port] is None and not row.reading.answered and row.node and row.node.run_state.may_serve:
             # etcd 3.6 closes client connections until it has joined a quorum, which may need the others.
@@ -329,6 +352,7 @@ def verified_steps(
             warnings.append(
                 warning(f"no handshake is possible with {sanitize(port[1])}, so it is not checked")
             )
+
     late_checks = []
     if later:
         title = f"check the certificates of {sanitize(', '.join(dict.fromkeys(port[0] for port in later)))}"
@@ -337,6 +361,7 @@ def verified_steps(
         late_checks.append(
             FileChange(later[0][0], title, producer="", verifier="certs.served", args=args, timeout=wait)
         )
+
     return file_steps(request, verified), file_steps(request, late_checks), warnings
 
 
@@ -348,6 +373,7 @@ def changes_adding_names(request: Request, names: Mapping[str, Sequence[str]]) -
     rows = [row for row in map(request.state.row_of_node, names) if row is not None]
     if not any(urls for row in rows for urls in tls_urls(row).values()):
         return []
+
     inventory = Inventory(request)
     missing = dict[File, list[str]]()
     for leaf in inventory.leaves.values():
@@ -357,6 +383,7 @@ def changes_adding_names(request: Request, names: Mapping[str, Sequence[str]]) -
             missing[leaf.file] = lacking
     if not missing:
         return []
+
     sources = _issuers(inventory, [inventory.leaves[file] for file in missing])
     for file, source in sources.items():
         # The caller's review has no warning about a certificate that outlives its CA.

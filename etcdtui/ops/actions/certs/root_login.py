@@ -33,6 +33,7 @@ def find_ca_key(request: Request, client: ApiClient) -> list[str]:
         inventory = Inventory(request)
     except GuardRefused as error:
         raise _needs_password(error.message) from None
+
     ca = trust_anchor(load(client.certificate)[:1], load(client.trusted))
     if ca is None or (key := inventory.key_of(ca, client.node)) is None:
         raise _needs_password("the key of etcd's CA was not found")
@@ -47,15 +48,18 @@ def dial_as_root(context: Context, node: str, ca_key: Sequence[str]) -> EtcdWrit
     client = provider.inspector.api_client(node) if provider.inspector.api_client is not None else None
     if client is None or row is None or provider.control_planes is None:
         raise NodeError(f"{node}: its API server was not found", "make a new plan", final=True)
+
     chain = load(client.certificate)[:1]
     if (ca := trust_anchor(chain, load(client.trusted))) is None:
         raise NodeError(
             f"{node}: the certificate of its API server has changed", "make a new plan", final=True
         )
+
     if key.node == HERE:
         with os_errors(NodeError, str(key)):
             sign = partial(sign_with, read_user_file(Path(key.path)))
     else:
         sign = partial(settings_of(provider).sign_with, key.node, key.path)
+
     pair = reissue(chain[0], ca, sign, days=1, names=client.names or (), subject=common_name(ROOT))
     return provider.control_planes.dial_as(row.endpoint, pair.cert, pair.key)

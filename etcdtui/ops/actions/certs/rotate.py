@@ -67,31 +67,49 @@ class _Planner:
         rotation = Rotation.load(request.provider)
         stored = {load(old.encode())[0]: load(new.encode())[0] for old, new in rotation.cas.items()}
         trusted = inventory.certificates(*(inventory.member_cas or inventory.client_cas))
-        anchors = (trust_anchor(leaf.chain, trusted) for leaf in inventory.leaves.values() if leaf.chain)
+
         self.new = {old: new for old, new in stored.items() if old in trusted or new in trusted}
         """The new CA for each old CA, if it has been created."""
         if not rotation.rounds:
             # After an undo of round 1, the state may list new CAs whose keys no longer exist.
             self.new = {old: new for old, new in self.new.items() if inventory.key_of(new)}
+
         is_running = bool(self.new and rotation.rounds)
-        self.old = list(self.new if is_running else dict.fromkeys(filter(None, anchors)))
+        if is_running:
+            self.old = list(self.new)
+        else:
+            anchors = (trust_anchor(leaf.chain, trusted) for leaf in inventory.leaves.values() if leaf.chain)
+            self.old = list(dict.fromkeys(filter(None, anchors)))
         if not self.old:
             problem = "no CA file has the issuer of the members' certificates"
             raise UsageError(problem, "list them", command=Command("certs"))
         self.leaves = [leaf for leaf in inventory.leaves.values() if self._old_ca(leaf)]
+
         contents = [inventory.certificates(file) for file in inventory.member_cas]
         is_trusted = all(new in cas for cas in contents for old, new in self.new.items() if old in cas)
-        self.round = 1 if not (is_running and is_trusted) else 2 if self.leaves else rotation.rounds + 1
+        if not is_running or not is_trusted:
+            self.round = 1
+        elif self.leaves:
+            self.round = 2
+        else:
+            self.round = rotation.rounds + 1
+
         self.is_expired = any(ca.not_valid_after_utc <= utc_now() for ca in self.old)
-        self.is_offline = self.is_expired or (
-            any(map(self._cannot_be_renewed, self.leaves)) if self.round == 1 else rotation.needs_restart
-        )
-        """Whether restarted members could not rejoin before they all have new certificates."""
+        self.is_offline = self._must_be_offline(rotation)
+
         self.has_restarted_neighbors = rotation.has_restarted_neighbors
         is_offline = self.is_offline and self.round < 3
         self.neighbor_steps, self.neighbor_notes = neighbors.restart_steps(
             request.provider, inventory.layouts, is_offline=is_offline
         )
+
+    def _must_be_offline(self, rotation: Rotation) -> bool:
+        """Return whether restarted members could not rejoin before they all have new certificates."""
+        if self.is_expired:
+            return True
+        if self.round == 1:
+            return any(self._cannot_be_renewed(leaf) for leaf in self.leaves)
+        return rotation.needs_restart
 
     def _restart_neighbors(self, notes: list[Note]) -> list[Step]:
         notes += self.neighbor_notes
@@ -111,7 +129,8 @@ class _Planner:
         return trust_anchor(leaf.chain, self.old)
 
     def plan(self) -> Plan:
-        return (self._trust_both, self._replace_leaves, self._drop_old)[self.round - 1]()
+        rounds = (self._trust_both, self._replace_leaves, self._drop_old)
+        return rounds[self.round - 1]()
 
     def _trust_both(self) -> Plan:
         request = self.request
@@ -119,27 +138,33 @@ class _Planner:
         if damaged := [leaf.file for leaf in inventory.leaves.values() if not leaf.chain]:
             renew = RENEW.with_option("from", "DIR")
             raise GuardRefused(f"{damaged[0]} is damaged", "first replace it", command=renew)
-        keys = dict[str, list[tuple[str, str]]]()
+
         notes = []
         options = RotateOptions.of(request)
         if not self.new and (options.clients_have_bundle or options.clients_have_certs):
             hint = "to continue one, use the machine and the profile that ran its round 1"
             notes.append(warning(f"this starts a new rotation; {hint}"))
+
+        keys = dict[str, list[tuple[str, str]]]()
         new_keys = {old: key for old, new in self.new.items() if (key := inventory.key_of(new))}
         for number, old in enumerate(ca for ca in self.old if ca not in self.new):
             # Installers keep working if the new key takes the place of the old one.
             key_path = store_directory(request.provider) / f"ca-{request.plan_id}-{number}-key.pem"
-            key = new_keys[old] = inventory.key_of(old) or File(HERE, str(key_path))
+            key = inventory.key_of(old) or File(HERE, str(key_path))
+            new_keys[old] = key
             keys.setdefault(key.node, []).append((pem(old).decode(), key.path))
+
             until = max(utc_now() + CA_LIFETIME, old.not_valid_after_utc)
             subject = sanitize(describe(old).subject, 120)
             notes.append(
                 effect(f"a new CA replaces {subject} and lasts until {until:%F}; its key is written to {key}")
             )
+
         creations = [self._bundle_change(node, keys=own_keys) for node, own_keys in keys.items()]
         for old, key in new_keys.items():
             creations += self._key_copies(old, key, notes)
         steps = file_steps(request, creations, "-ca")
+
         if self.is_offline:
             steps += file_steps(request, self._bundle_changes([*inventory.rows, HERE]))
             expired = "the CA has" if self.is_expired else "certificates that cannot be renewed have"
@@ -149,10 +174,10 @@ class _Planner:
             steps += [*file_steps(request, self._bundle_changes([HERE])), *restarts]
             steps += self._restart_neighbors(notes)
             # If the first restart would be refused, refuse before anything is written.
-            steps[0] = replace(
-                steps[0], guards=next(step.guards for step in restarts if step.is_a(Reconfigure))
-            )
+            first_restart = next(step for step in restarts if step.is_a(Reconfigure))
+            steps[0] = replace(steps[0], guards=first_restart.guards)
             steps += self._restart_clients(notes, "before round 2, or they lose access to etcd")
+
         needs = "the new CA and a certificate from it" if self.is_expired else "both CAs"
         bundle = bundle_file(request.provider)
         after = _next_round(f"give all clients {needs} ({bundle})", "clients_have_bundle")
@@ -168,17 +193,18 @@ class _Planner:
         for file, content in inventory.files.items():
             if content.public_key != public_pem(old) or file == key:
                 continue
+
             pki = inventory.layouts[file.node].config.kubeadm if file.node else None
             is_kubespray = file.node and inventory.layouts[file.node].replicated
-            if file.path == key.path and (
-                is_kubespray or (pki and key.path == f"{pki.directory}/{ETCD_CA}.key")
-            ):
+            is_kubeadm = pki and key.path == f"{pki.directory}/{ETCD_CA}.key"
+            if file.path == key.path and (is_kubespray or is_kubeadm):
                 change = self._bundle_change(file.node)
                 title = f"copy the new CA and its key to {sanitize(file.node)}"
                 args = structs.replace(change.args, copies=(key,))
                 changes.append(replace(change, title=title, paths=(key.path, *change.paths), args=args))
             else:
                 stale.append(str(file))
+
         if stale:
             notes.append(
                 warning(f"the new key is not copied to {', '.join(stale)}: installers cannot sign with those")
@@ -189,9 +215,11 @@ class _Planner:
         """Return the steps that make the API servers read the CA file again. Adds the others to `notes`."""
         dependents = read_dependents(self.request.provider, self.inventory.rows)
         notes += dependents.warnings()
+
         servers = [dependent for dependent in dependents.known if not dependent.is_pod]
         if restarted := labels(server for server in servers if server.can_restart):
             notes.append(effect(f"restarted one at a time, to read the CA file again: {restarted}"))
+
         manual = "".join(f"{server.label} and " for server in servers if not server.can_restart)
         others = f"all {'other ' if servers else ''}clients that read the CA only at startup"
         notes.append(task(f"restart {manual}{others}, such as Kubernetes API servers, {when}"))
@@ -206,11 +234,13 @@ class _Planner:
                 f"give them {bundle_file(request.provider)}, restart clients that read it only at "
                 f"startup (such as kube-apiserver), then add {Option('clients_have_bundle')}",
             )
+
         clients = () if self.is_offline else api_clients(request.provider, request.state)
         for client in clients:
             if client.trusted and not set(self.new.values()) & set(load(client.trusted)):
                 text = f"this would lock out {client.label}: its --etcd-cafile lacks the new CA"
                 raise GuardRefused(text, f"copy {bundle_file(request.provider)} there, and restart it")
+
         sources = {}
         for leaf in self.leaves:
             ca = self.new[self._old_ca(leaf) or self.old[0]]
@@ -220,6 +250,7 @@ class _Planner:
                 )
                 raise GuardRefused(f"found no key of the new CA {sanitize(describe(ca).subject)}", hint)
             sources[leaf.file] = issued_by(leaf, ca, key)
+
         repairs = add_repairs(request, inventory, sources)
         steps, late_checks, notes = verified_steps(
             request, inventory, leaf_changes(request, inventory, sources)
@@ -227,6 +258,7 @@ class _Planner:
         steps += copy_steps(request, inventory, inventory.leaves)
         notes += (_unread(client.label, "cafile") for client in clients if not client.trusted)
         notes += (*repairs, *map(effect, inventory.other_certificates(self.old, self.leaves)))
+
         if self.is_offline:
             # A restarted member cannot join members that trust only the old CA, so health is checked last.
             restarts = [self._bundle_change(node, drop=self.is_expired) for node in inventory.rows]
@@ -236,22 +268,19 @@ class _Planner:
             steps.append(wait_step("wait until all members are healthy", ClusterHealthy(), RECOVERY_WAIT))
             steps += late_checks
             steps += self._restart_clients(notes, "with the new CA")
-            notes.insert(
-                0,
-                warning(
-                    "all members are restarted, and writes fail until most of them are back",
-                    topic=Topic.OUTAGE,
-                ),
-            )
+            outage = "all members are restarted, and writes fail until most of them are back"
+            notes.insert(0, warning(outage, topic=Topic.OUTAGE))
         else:
             steps += late_checks
             notes.insert(0, effect("no member is restarted"))
             if not self.has_restarted_neighbors:
                 steps[:0] = self._restart_neighbors(notes)
+
         if self.is_expired:
             self.round = 3
             title = "replace the certificates and drop the expired CA"
             return self._plan(title, "replaced the certificates and dropped the expired CA", steps, notes)
+
         keys = ", ".join(str(inventory.key_of(ca)) for ca in self.new.values())
         after = _next_round(f"give all clients certificates signed with {keys}", "clients_have_certs")
         return self._plan("replace the certificates", "replaced the certificates", steps, notes, after)
@@ -262,23 +291,23 @@ class _Planner:
                 "round 3 of 3 locks out every client that still has a certificate of the old CA",
                 f"give them certificates of the new CA, then add {Option('clients_have_certs')}",
             )
+
         clients = api_clients(self.request.provider, self.request.state)
         for client in clients:
             if trust_anchor(load(client.certificate)[:1], self.old):
                 text = f"this would lock out {client.label}: its --etcd-certfile is of the old CA"
                 raise GuardRefused(text, "give it a certificate of the new CA")
+
         notes = [effect("clients with a certificate of the old CA are rejected from now on")]
         notes += (_unread(client.label, "certfile") for client in clients if client.user is None)
         others = [ca for ca in self.inventory.certificates(*self.inventory.member_cas) if ca not in self.old]
-        notes += (
-            warning(
-                f"clients that present the old CA as an intermediate are still accepted, because "
-                f"{sanitize(describe(root).subject, 120)} stays trusted"
-            )
-            for root in dict.fromkeys(trust_anchor([ca], others) for ca in self.old)
-            if root is not None
-        )
+        for root in dict.fromkeys(trust_anchor([ca], others) for ca in self.old):
+            if root is not None:
+                subject = sanitize(describe(root).subject, 120)
+                text = "clients that present the old CA as an intermediate are still accepted"
+                notes.append(warning(f"{text}, because {subject} stays trusted"))
         notes += map(warning, self.inventory.other_certificates(self.old, self.inventory.leaves.values()))
+
         steps = [
             *self._rolling(notes, drop=True),
             *file_steps(self.request, self._bundle_changes([HERE], drop=True)),
@@ -294,6 +323,7 @@ class _Planner:
         if not quorum_status(state).has_quorum:
             problem = f"this round restarts the members, but {quorum_status(state).sentence()}"
             raise GuardRefused(problem, "if certificates have expired, first renew them", command=RENEW)
+
         notes += order_notes(plan_order(state))
         return change_steps(
             self.request, [self._bundle_change(node, drop=drop) for node in nodes], Restart.ROLLING
@@ -313,9 +343,17 @@ class _Planner:
             for file in inventory.member_cas | inventory.client_cas
             if (file.node == node or file.path in shared) and ours & set(inventory.certificates(file))
         ]
-        old = tuple(pem(ca).decode() for ca in self.old if keys)
+
+        old: tuple[str, ...] = ()
+        if keys:
+            what = "create the new CA"
+            old = tuple(pem(ca).decode() for ca in self.old)
+        elif drop:
+            what = "drop the old CA"
+        else:
+            what = "trust the new CA"
+
         args = NewFiles(bundles=tuple(bundles), drop=drop, keys=tuple(keys), old=old)
-        what = "create the new CA" if keys else "drop the old CA" if drop else "trust the new CA"
         paths = (*(path for _, path in keys), *bundles)
         return FileChange(node, f"{what} on {sanitize(node) or 'this machine'}", paths, args=args)
 
@@ -330,6 +368,7 @@ class _Planner:
         if any(layout.replicated for layout in self.inventory.layouts.values()):
             notes.append(KUBESPRAY_CLIENTS)
         steps.append(Step.of(args, f"record round {self.round}", f"update {file}", again=True))
+
         return make_plan(
             self.request,
             "certs-rotate-ca",

@@ -43,10 +43,12 @@ def supplied_files(
     directory = Path(RenewOptions.of(request).from_).absolute()
     if not directory.is_dir():
         raise UsageError(f"{sanitize(str(directory), 300)}: not a directory")
+
     paths = sorted(path for path in islice(directory.rglob("*"), MAX_FILES) if path.is_file())
     files = {path: read_public(path) for path in paths if path.stat().st_size < MAX_FILE_BYTES}
     chains = {path: load(file.certificates) for path, file in files.items()}
     chains = {path: chain for path, chain in chains.items() if chain and not describe(chain[0]).is_ca}
+
     sources = {}
     guards = []
     notes = []
@@ -61,6 +63,7 @@ def supplied_files(
             raise InputRefused(
                 f"{sanitize(str(directory), 300)} has no new certificate for {leaf.file}", hint
             )
+
         chain = chains[path]
         name = sanitize(str(path), 300)
         public = keys.setdefault(leaf.key, public_pem(chain[0]))
@@ -69,26 +72,28 @@ def supplied_files(
             raise InputRefused(
                 f"{name} matches none of the unencrypted keys in {sanitize(str(directory), 300)}"
             )
+
         notes.append(effect(f"{leaf.file} is replaced by {name}"))
         known = inventory.problems(leaf, leaf.chain, None) if leaf.chain else []
         for problem in inventory.problems(leaf, chain, time.time()):
             if problem.is_fatal:
                 raise InputRefused(f"{name} cannot replace {leaf.file}: it {problem.text}")
             notes.append(warning(f"{name} {problem.text}"))
+
         added = [problem.text for problem in inventory.problems(leaf, chain, None) if problem not in known]
         if public != public_pem(chain[0]):
             raise InputRefused(f"{name} has a key of its own, but {leaf.key} also serves another certificate")
         reasons = list(_differences(leaf, chain[0])) or added
         guards += [Check.of(CertificateDiffers(f"{name} {text}")) for text in reasons]
+
         source = (str(path), str(key))
         fingerprint = describe(chain[0]).fingerprint
         sources[leaf.file] = NewLeaf(leaf.file.path, leaf.key.path, source=source, fingerprint=fingerprint)
+
     for other in inventory.leaves.values():
-        if (
-            other.file not in sources
-            and other.chain
-            and keys.get(other.key) not in (None, public_pem(other.chain[0]))
-        ):
+        if other.file in sources or not other.chain:
+            continue
+        if keys.get(other.key) not in (None, public_pem(other.chain[0])):
             raise InputRefused(f"{other.file} needs a new certificate too, because its key is replaced")
     return sources, tuple(guards), notes
 
@@ -107,49 +112,51 @@ def _best_match(
     def rank(path: Path) -> tuple[bool, ...]:
         text = str(path.relative_to(directory))
         new = chains[path][0]
-        named = {
-            n
-            for names in members.values()
-            for n in names
-            if re.search(rf"(?<![^\W_]){re.escape(n)}(?![^\W_])", text)
-        }
+        named = {name for names in members.values() for name in names if _mentions(text, name)}
         words = set(re.findall("[a-z]+", text))
         same_file = path.name == PurePath(leaf.file.path).name
         same_subject = old is not None and new.subject == old.subject
-        other_role = not words & roles and bool(words & set().union(*_ROLE_WORDS.values()))
+        has_own_role = bool(words & roles)
+        has_other_role = not has_own_role and bool(words & set().union(*_ROLE_WORDS.values()))
+        fits_role = same_file or not has_other_role
+
         problems = inventory.problems(leaf, chains[path], time.time())
-        is_mine = bool(named & member_names)
         is_valid = not any(problem.is_fatal for problem in problems)
+
+        is_mine = bool(named & member_names)
         # kubespray keeps the client certificates of all hosts on every node.
         is_mine |= same_file and any(name in path.name for name in named)
+        is_for_others = bool(named) and not is_mine
+
         # A client's subject is its etcd user, so a client never gets a certificate only because it is valid.
-        is_related = same_file or same_subject or (not leaf.is_client and (is_mine or is_valid))
-        is_candidate = (
-            is_related and (is_mine or not named) and not (leaf.is_client and other_role and not same_file)
-        )
-        return (
-            is_candidate,
-            not other_role or same_file,
-            is_mine,
-            same_file,
-            is_valid,
-            same_subject,
-            bool(words & roles),
-        )
+        if leaf.is_client:
+            is_related = (same_file or same_subject) and fits_role
+        else:
+            is_related = same_file or same_subject or is_mine or is_valid
+        is_candidate = is_related and not is_for_others
+        return (is_candidate, fits_role, is_mine, same_file, is_valid, same_subject, has_own_role)
 
     best = max(chains, key=rank, default=None)
     return best if best is not None and rank(best)[0] else None
 
 
+def _mentions(path: str, name: str) -> bool:
+    """Return whether a path has a name as a whole word: ``n1`` is in ``n1_peer.pem``, not in ``n10.pem``."""
+    return re.search(rf"(?<![^\W_]){re.escape(name)}(?![^\W_])", path) is not None
+
+
 def _differences(leaf: Leaf, new: x509.Certificate) -> Iterator[str]:
     if not leaf.chain:
         return
+
     old = leaf.chain[0]
     kept = alternative_names(new)
     if lost := [name for name in alternative_names(old) if name not in kept and not is_named(new, name)]:
         yield f"lacks {sanitize(', '.join(lost), 200)}, for which {leaf.file} is valid"
+
     usages = describe(new).usages
     if usages and (dropped := [usage for usage in describe(old).usages if usage not in usages]):
         yield f"lacks the usage {sanitize(', '.join(dropped))}, which {leaf.file} has"
+
     if leaf.is_client and new.subject != old.subject:
         yield f"has another subject than {leaf.file}, and etcd may use the common name as the user"
