@@ -22,9 +22,11 @@ def clean_pem(data: bytes) -> bytes:
     These make TLS libraries skip a block or reject the file.
     """
     text = decode_text(data).replace("\N{NO-BREAK SPACE}", " ")
-    blocks = [block.group().splitlines() for block in _BLOCK.finditer(text)]
-    lines = (line.strip() for block in blocks for line in block)
-    return "".join(f"{line}\n" for line in lines).encode("ascii", "replace") or data
+
+    cleaned = ""
+    for block in _BLOCK.finditer(text):
+        cleaned += "".join(f"{line.strip()}\n" for line in block.group().splitlines())
+    return cleaned.encode("ascii", "replace") or data
 
 
 def load_tls(ca: str = "", cert: str = "", key: str = "", server_name: str = "") -> ClientTls:
@@ -42,6 +44,7 @@ def load_tls(ca: str = "", cert: str = "", key: str = "", server_name: str = "")
     if bool(cert) != bool(key):
         given, absent = (cert, "key") if cert else (key, "certificate")
         raise UsageError(f"{given}: the matching client {absent} is missing", "give both --cert and --key")
+
     client_tls = ClientTls(
         ca=_read(ca, "CA certificates", CERTIFICATE) if ca else b"",
         cert=_read(cert, "a client certificate", CERTIFICATE) if cert else b"",
@@ -50,6 +53,7 @@ def load_tls(ca: str = "", cert: str = "", key: str = "", server_name: str = "")
         ca_file=ca,
         cert_file=cert,
     )
+
     if ca and (reason := ca_error(client_tls.ca.decode("ascii", "replace"))):
         raise CredentialsUnavailable(f"{ca}: its CA certificates are damaged: {reason}")
     if cert:
@@ -81,6 +85,7 @@ def client_context(ca: str | None = None, data: str | None = None, *, verify: bo
 def _read(path: str, what: str, expected: re.Pattern[bytes]) -> bytes:
     with os_errors(CredentialsUnavailable, f"{path}: cannot read {what}"):
         data = clean_pem(read_user_file(user_path(path)))
+
     if _ENCRYPTED.search(data):
         hint = "decrypt it with `openssl pkey -in FILE -out NEWFILE` and chmod 600 the result"
         raise CredentialsUnavailable(f"{path}: the private key is encrypted, which gRPC cannot use", hint)

@@ -59,8 +59,11 @@ def make_ca(common: str, now: datetime.datetime, at_least_until: datetime.dateti
     """Create a self-signed CA."""
     key = ec.generate_private_key(ec.SECP256R1())
     name = common_name(common)
-    builder = _builder(name, key.public_key(), now, max(now + CA_LIFETIME, at_least_until or now))
-    return _pair(_with_purpose(builder, is_ca=True).issuer_name(name).sign(key, hashes.SHA256()), key)
+    until = max(now + CA_LIFETIME, at_least_until or now)
+
+    builder = _builder(name, key.public_key(), now, until)
+    builder = _with_purpose(builder, is_ca=True).issuer_name(name)
+    return _pair(builder.sign(key, hashes.SHA256()), key)
 
 
 def issue(ca: Pair, names: Names, now: datetime.datetime) -> Pair:
@@ -71,6 +74,7 @@ def issue(ca: Pair, names: Names, now: datetime.datetime) -> Pair:
         raise ProviderError(
             "the cluster's CA is damaged or has expired", "replace it", command=Command("certs rotate-ca")
         )
+
     until = min(now + LEAF_LIFETIME, issuer.not_valid_after_utc)
     builder = _builder(common_name(names.common), key.public_key(), now, until, general_names(names.hosts))
     usages = x509.ExtendedKeyUsage(USAGES.values() if names.server else [USAGES["clientAuth"]])
@@ -80,9 +84,14 @@ def issue(ca: Pair, names: Names, now: datetime.datetime) -> Pair:
 
 def renewed_until(old: x509.Certificate, days: int) -> datetime.datetime:
     """Return when a reissued certificate expires. 0 days keeps the old lifetime, but at least a year."""
-    lifetime = datetime.timedelta(days=days or (old.not_valid_after_utc - old.not_valid_before_utc).days)
+    if days:
+        lifetime = datetime.timedelta(days=days)
+    else:
+        old_days = (old.not_valid_after_utc - old.not_valid_before_utc).days
+        lifetime = max(datetime.timedelta(days=old_days), YEAR)
+
     # 9999-12-31 is the usual way to say "never expires", and cannot be extended.
-    return utc_now() + min(lifetime if days else max(lifetime, YEAR), 100 * YEAR)
+    return utc_now() + min(lifetime, 100 * YEAR)
 
 
 def reissue(
@@ -110,11 +119,15 @@ def reissue(
     builder = _builder(
         subject or old.subject, (key or old).public_key(), utc_now(), renewed_until(old, days), all_names
     )
+
     for copied in old.extensions:
-        if isinstance(value := copied.value, x509.ExtendedKeyUsage):
-            value = x509.ExtendedKeyUsage(dict.fromkeys([*value, *(USAGES[usage] for usage in usages)]))
+        value = copied.value
+        if isinstance(value, x509.ExtendedKeyUsage):
+            added = [USAGES[usage] for usage in usages]
+            value = x509.ExtendedKeyUsage(dict.fromkeys([*value, *added]))
         if not isinstance(value, _NOT_COPIED):
             builder = builder.add_extension(value, copied.critical)
+
     return _pair(_signed(builder, ca, sign), key)
 
 
@@ -124,6 +137,7 @@ def sign_with(private_key: bytes, data: bytes) -> bytes:
         key = serialization.load_pem_private_key(private_key, None)
     except (ValueError, TypeError, UnsupportedAlgorithm):
         raise ProviderError("the CA key is damaged or encrypted") from None
+
     if isinstance(key, rsa.RSAPrivateKey):
         return key.sign(data, padding.PKCS1v15(), hashes.SHA256())
     if isinstance(key, ec.EllipticCurvePrivateKey):
@@ -186,16 +200,20 @@ def _signed(builder: x509.CertificateBuilder, ca: x509.Certificate, sign: Signer
     if key_id := extension(ca, x509.SubjectKeyIdentifier):
         authority = x509.AuthorityKeyIdentifier.from_issuer_subject_key_identifier(key_id)
         builder = builder.add_extension(authority, critical=False)
+
     is_rsa = isinstance(ca.public_key(), rsa.RSAPublicKey)
     throwaway = rsa.generate_private_key(65537, 2048) if is_rsa else _key_like(ca)
-    draft = builder.issuer_name(ca.subject).sign(
-        throwaway, None if isinstance(throwaway, ed25519.Ed25519PrivateKey) else hashes.SHA256()
-    )
+    digest = None if isinstance(throwaway, ed25519.Ed25519PrivateKey) else hashes.SHA256()
+    draft = builder.issuer_name(ca.subject).sign(throwaway, digest)
+
+    # RFC 5280: a certificate is a SEQUENCE of the body, the algorithm and a BIT STRING with the signature.
     der = draft.public_bytes(serialization.Encoding.DER)
     body = draft.tbs_certificate_bytes
-    # RFC 5280: a certificate is a SEQUENCE of the body, the algorithm and a BIT STRING with the signature.
-    algorithm = der[der.index(body) + len(body) : -len(_der(0x03, b"\0" + draft.signature))]
-    signed = x509.load_der_x509_certificate(_der(0x30, body + algorithm + _der(0x03, b"\0" + sign(body))))
+    draft_signature = _der(0x03, b"\0" + draft.signature)
+    algorithm = der[der.index(body) + len(body) : -len(draft_signature)]
+    signature = _der(0x03, b"\0" + sign(body))
+    signed = x509.load_der_x509_certificate(_der(0x30, body + algorithm + signature))
+
     try:
         signed.verify_directly_issued_by(ca)
     except (ValueError, TypeError, InvalidSignature):
@@ -205,4 +223,6 @@ def _signed(builder: x509.CertificateBuilder, ca: x509.Certificate, sign: Signer
 
 def _der(tag: int, content: bytes) -> bytes:
     size = len(content).to_bytes((len(content).bit_length() + 7) // 8)
-    return bytes([tag]) + (size if len(content) < 0x80 else bytes([0x80 | len(size)]) + size) + content
+    if len(content) < 0x80:
+        return bytes([tag]) + size + content
+    return bytes([tag, 0x80 | len(size)]) + size + content

@@ -39,14 +39,18 @@ class KubeadmFile(NamedTuple):
             return None
         if self.name in LEAVES.values():
             return Role.KUBERNETES_CA
-        return {KUBELET: Role.KUBELET, "apiserver-etcd-client": Role.API_CLIENT}.get(
-            self.name, Role.KUBERNETES
-        )
+        if self.name == KUBELET:
+            return Role.KUBELET
+        if self.name == "apiserver-etcd-client":
+            return Role.API_CLIENT
+        return Role.KUBERNETES
 
     @property
     def paths(self) -> tuple[str, ...]:
         """The files that a renewal replaces."""
-        return (self.path, self.path.removesuffix("crt") + "key") if self.name in LEAVES else (self.path,)
+        if self.name in LEAVES:
+            return self.path, self.path.removesuffix("crt") + "key"
+        return (self.path,)
 
 
 @dataclass(frozen=True, slots=True)

@@ -36,14 +36,15 @@ def load(data: bytes) -> list[x509.Certificate]:
 
 def describe(certificate: x509.Certificate) -> Certificate:
     usages = list(extension(certificate, x509.ExtendedKeyUsage) or ())
+    if ExtendedKeyUsageOID.ANY_EXTENDED_KEY_USAGE in usages:
+        usages = []
     constraints = extension(certificate, x509.BasicConstraints)
+
     return Certificate(
         subject=certificate.subject.rfc4514_string(),
         issuer=certificate.issuer.rfc4514_string(),
         names=tuple(alternative_names(certificate)),
-        usages=()
-        if ExtendedKeyUsageOID.ANY_EXTENDED_KEY_USAGE in usages
-        else tuple(_USAGE_NAMES.get(usage, usage.dotted_string) for usage in usages),
+        usages=tuple(_USAGE_NAMES.get(usage, usage.dotted_string) for usage in usages),
         not_before=certificate.not_valid_before_utc.timestamp(),
         not_after=certificate.not_valid_after_utc.timestamp(),
         is_ca=constraints is not None and constraints.ca,
@@ -79,6 +80,7 @@ def is_named(certificate: x509.Certificate, host: str) -> bool:
         return False
     if address := parse_ip(host):
         return address in names.get_values_for_type(x509.IPAddress)
+
     host = host.lower().rstrip(".")
     matches = (host, f"*.{host.partition('.')[2]}")
     return any(name.lower().rstrip(".") in matches for name in names.get_values_for_type(x509.DNSName))

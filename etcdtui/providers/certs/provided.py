@@ -25,8 +25,11 @@ def problems_of(
     files: ClientTls, key_file: str, role: Role, hosts: Sequence[str], now: datetime.datetime
 ) -> list[Problem]:
     """Return the problems of a certificate in a cluster that trusts `files.ca`. Each text names the file."""
-    if not (chain := load(files.cert)) or not load(files.ca):
-        return [Problem(f"{files.ca_file if chain else files.cert_file} is damaged, or not a certificate")]
+    chain = load(files.cert)
+    if not chain or not load(files.ca):
+        damaged = files.ca_file if chain else files.cert_file
+        return [Problem(f"{damaged} is damaged, or not a certificate")]
+
     settings = {name: Setting(name, files.ca_file, "") for name in CA_SETTINGS.values()}
     config = NodeConfig(MemberSettings(settings), dict.fromkeys(settings, TlsFile(files.ca)))
     member = MemberTls(
@@ -37,6 +40,7 @@ def problems_of(
         client=files,
         config=config,
     )
+
     problems = list(key_problems(chain[0], public_key_of(files.key), key_file))
     problems += judge(member, role, chain, [], now.timestamp())
     return [replace(problem, text=f"{files.cert_file} {problem.text}") for problem in problems]
@@ -70,12 +74,15 @@ def texts_of(given: ProvidedTls, member: MemberPlan) -> dict[str, str]:
 def host_problems(boot: HostsBootstrap, member: MemberPlan, now: datetime.datetime) -> list[Problem]:
     """Return the problems of a member's certificates, without duplicates."""
     files = files_of(boot.provided, member)
-    problems = []
     # With DNS SRV discovery, the peer certificates must also be valid for the domain.
     domain = boot.discovery.domain.rstrip(".") if boot.discovery.by is Discovery.SRV else ""
     host = member.dialed.strip("[]")
+
+    problems = []
     for kind, role, hosts in (("server", Role.SERVER, [host]), ("peer", Role.PEER, [host, domain])):
-        ca, cert, key = (str(files[f"{kind}{end}.pem"]) for end in ("-ca", "", "-key"))
+        ca = str(files[f"{kind}-ca.pem"])
+        cert = str(files[f"{kind}.pem"])
+        key = str(files[f"{kind}-key.pem"])
         try:
             problems += problems_of(load_tls(ca, cert, key), key, role, hosts, now)
         except UsageError as error:
@@ -87,10 +94,12 @@ def client_errors(boot: HostsBootstrap, client: ClientTls | None, now: datetime.
     """Return the reasons why members would reject etcdtui's client certificate."""
     if boot.tls is not Tls.PROVIDED or not boot.provided.ca or client is None or not client.cert:
         return []
+
     try:
         ca = load_tls(boot.provided.ca)
     except UsageError:
         # `host_problems` reports a damaged CA file.
         return []
+
     files = replace(ca, cert=client.cert, key=client.key, cert_file="tls: your own certificate")
     return [problem.text for problem in problems_of(files, "", Role.CLIENT, (), now) if problem.is_fatal]

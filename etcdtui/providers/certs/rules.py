@@ -34,16 +34,19 @@ def path_problems(path: Chain, usage: str, *, rejects_sha1: bool) -> Iterator[Pr
         subject = f"depends on the CA {sanitize(describe(ca).subject, 120)}, which"
         limits = extension(ca, x509.BasicConstraints)
         key_usage = extension(ca, x509.KeyUsage)
+
         # Version 1 has no extensions, and is accepted only for the trusted CA itself.
         is_ca = limits.ca if limits else ca.version is x509.Version.v1 and ca is path[-1]
         if not is_ca or (key_usage and not key_usage.key_cert_sign):
             yield Problem(f"{subject} may not sign certificates (basicConstraints, keyUsage)")
         if limits and limits.path_length is not None and depth > limits.path_length:
             yield Problem(f"{subject} allows only {limits.path_length} intermediate CAs")
+
         yield from (Problem(f"{subject} {problem.text}") for problem in usage_problems(ca, usage))
         for name in extension(path[0], x509.SubjectAlternativeName) or ():
             if not permits(ca, name):
                 yield Problem(f"{subject} may not certify {sanitize(str(name.value), 120)} (nameConstraints)")
+
         if path[depth].signature_algorithm_oid in SHA1:
             yield Problem("has a SHA-1 signature, which Go rejects since 1.18", rejects_sha1, depth == 0)
 
@@ -53,11 +56,15 @@ def permits(ca: x509.Certificate, name: x509.GeneralName) -> bool:
     constraints = extension(ca, x509.NameConstraints)
     if constraints is None or not isinstance(name, x509.DNSName | x509.IPAddress):
         return True
-    permitted, excluded = (
-        [_is_within(name, subtree) for subtree in subtrees or () if type(subtree) is type(name)]
-        for subtrees in (constraints.permitted_subtrees, constraints.excluded_subtrees)
-    )
+
+    permitted = _matches(name, constraints.permitted_subtrees)
+    excluded = _matches(name, constraints.excluded_subtrees)
     return (not permitted or any(permitted)) and not any(excluded)
+
+
+def _matches(name: x509.GeneralName, subtrees: Iterable[x509.GeneralName] | None) -> list[bool]:
+    """Return whether a name is within each subtree of its own type."""
+    return [_is_within(name, subtree) for subtree in subtrees or () if type(subtree) is type(name)]
 
 
 def _is_within(name: x509.GeneralName, subtree: x509.GeneralName) -> bool:

@@ -44,6 +44,7 @@ _GATEWAY_FAILS = ", so etcd's HTTP API fails: its JSON gateway connects to etcd 
 def inspect(members: Members) -> tuple[CertificateFact, ...]:
     """Return all certificates of a cluster with their problems."""
     peers = [_chain(member, name) for member in members for name in KEY_OF if name.startswith("peer")]
+
     facts: list[CertificateFact] = []
     for member in members:
         client_chains = [_chain(member, name) for name in KEY_OF if not name.startswith("peer")]
@@ -55,14 +56,17 @@ def inspect(members: Members) -> tuple[CertificateFact, ...]:
             servers = [_chain(member, "cert-file"), load(member.served.get(Role.SERVER, ("", b""))[1])]
             fact = CertificateFact(Role.CLIENT_CA, "", None, client.ca_file)
             facts += _ca_facts(fact, TlsFile(client.ca), servers)
+
         for role in LEAF_SETTINGS:
             facts += _leaf_facts(member, role, members)
         for role, setting in CA_SETTINGS.items():
             if (file := member.file(setting)) is not None:
                 fact = CertificateFact(role, member.name, None, member.settings.get(setting))
                 facts += _ca_facts(fact, file, peers if role.is_peer else client_chains)
+
         facts += _crl_facts(member, Role.CRL, "client")
-        facts += _crl_facts(member, Role.PEER_CRL, "peer") if member.peer_hosts and members[1:] else ()
+        if member.peer_hosts and len(members) > 1:
+            facts += _crl_facts(member, Role.PEER_CRL, "peer")
         facts += kubernetes_facts(member)
     return tuple(dict.fromkeys(facts))
 
@@ -94,9 +98,11 @@ def judge(member: MemberTls, role: Role, chain: Chain, members: Members, now: fl
     check = _Check(member, role, chain, [*members, replace(member)])
     if now is None:
         return list(check.problems)
+
     # Dates are judged as for a server: an expired certificate is not worth installing in any role.
     leaf = CertificateFact(Role.SERVER, member.name, describe(chain[0]), problems=check.problems)
     problems = list(leaf.problems_at(now))
+
     for ca in map(describe, check.issuers or chain[1:]):
         subject = f"depends on the CA {sanitize(ca.subject, 120)}, which"
         dates = replace(leaf, certificate=ca, problems=()).problems_at(now)
@@ -128,6 +134,7 @@ def _ca_facts(fact: CertificateFact, file: TlsFile, chains: Iterable[Chain]) -> 
     if not (bundle := load(file.pem)):
         yield replace(fact, problems=(Problem(file.error or _DAMAGED, kind=file.defect),))
         return
+
     in_use = [ca for chain in chains for ca in trust_path(chain, bundle)[-1:]]
     for ca in in_use or [max(bundle, key=lambda ca: ca.not_valid_after_utc)]:
         yield replace(fact, certificate=describe(ca))
@@ -139,10 +146,12 @@ def _leaf_facts(member: MemberTls, role: Role, members: Members) -> Iterator[Cer
     file = member.file(setting)
     key = member.file(KEY_OF[setting])
     chain = _chain(member, setting)
+
     url, der = member.served.get(role, ("", b""))
     served = load(der)
     is_same = bool(chain) and served == chain[:1]
     in_file = CertificateFact(role, member.name, None, member.settings.get(setting), url if is_same else "")
+
     if chain:
         key_path = member.settings.get(KEY_OF[setting])
         if not key_path and member.settings.is_complete:
@@ -153,6 +162,7 @@ def _leaf_facts(member: MemberTls, role: Role, members: Members) -> Iterator[Cer
     elif file is not None:
         yield replace(in_file, problems=(Problem(file.error or _DAMAGED, kind=file.defect),))
         return
+
     presented = CertificateFact(role, member.name, None, in_file.file if file is None else "", url)
     if served and not is_same:
         yield from _Check(member, role, served, members, has_chain=False).facts(presented)
@@ -173,6 +183,7 @@ def _crl_facts(member: MemberTls, role: Role, side: str) -> Iterator[Certificate
     file = member.file(f"{side}-crl-file")
     if file is None or not member.verifies(side):
         return
+
     if _crl(file) is None:
         problem = Problem(f"{file.error or 'is damaged'}, so etcd rejects every {side}", kind=file.defect)
     elif b"-----BEGIN" in file.pem and not member.is_older_than(3, 6):
@@ -180,6 +191,7 @@ def _crl_facts(member: MemberTls, role: Role, side: str) -> Iterator[Certificate
         problem = Problem(text, is_fatal=bool(member.version))
     else:
         return
+
     yield CertificateFact(role, member.name, None, member.settings.get(f"{side}-crl-file"), "", (problem,))
 
 
@@ -216,18 +228,20 @@ class _Check:
     def _in_role(self, role: Role, members: Members) -> Iterator[Problem]:
         member = self.member
         others = [other for other in members if other is not self.member]
+
         if role is Role.CLIENT:
             yield from self._as_client("client", members)
         elif role is Role.GATEWAY:
             yield from self._as_gateway()
         elif role is Role.SERVER:
-            yield from (problems := list(self._as_server()))
+            problems = list(self._as_server())
+            yield from problems
             if not member.settings.get("client-cert-file"):
                 # A broken chain is reported once, not for the gateway again.
                 is_broken = any(not problem.is_renewable for problem in problems)
-                yield from (
-                    problem for problem in self._as_gateway() if problem.is_renewable or not is_broken
-                )
+                for problem in self._as_gateway():
+                    if problem.is_renewable or not is_broken:
+                        yield problem
         elif role.is_peer and member.peer_hosts and others:
             if role is Role.PEER:
                 yield from self._serves(member.peer_hosts, others)
@@ -240,12 +254,14 @@ class _Check:
     def _serves(self, hosts: Iterable[str], peers: Members) -> Iterator[Problem]:
         yield from usage_problems(self.leaf, "serverAuth")
         yield from name_problems(self.leaf, hosts)
+
         # cipher-suites does not apply to TLS 1.3.
         if self.member.settings.get("tls-max-version") != "TLS1.2":
             return
         if any(peer.settings.get("tls-min-version") == "TLS1.3" for peer in peers):
             text = "is served with tls-max-version TLS1.2, but a peer has tls-min-version TLS1.3"
             yield Problem(text, terms=("tls-max-version", "tls-min-version"))
+
         is_rsa = self.leaf.public_key_algorithm_oid == PublicKeyAlgorithmOID.RSAES_PKCS1_v1_5
         kind = "RSA" if is_rsa else "ECDSA"
         suites = self.member.settings.get("cipher-suites")
@@ -256,9 +272,11 @@ class _Check:
         member = self.member
         client = self.member.client
         yield from self._serves(member.client_hosts, ())
+
         advertised = [host for host in member.advertised_hosts if host not in member.client_hosts]
         reason = ", which the member advertises to clients"
         yield from _warnings(name_problems(self.leaf, advertised), reason, kind=Defect.LACKS_ADVERTISED_NAME)
+
         trusted = load(client.ca) if client and client.verify else []
         if client and trusted and (self.has_chain or not member.is_answering):
             yield from self._trust(trusted, client.ca_file or "the CA of this profile", "serverAuth")
@@ -276,7 +294,9 @@ class _Check:
             is_certain = side == "client" or bool(verifiers and self.member.config)
             for problem in usage_problems(self.leaf, "clientAuth"):
                 yield replace(problem, text=problem.text + reason, is_fatal=is_certain)
+
         yield from self._verified_by(verifiers, side, "clientAuth")
+
         for verifier in verifiers:
             revoked = {entry.serial_number for entry in _crl(verifier.file(f"{side}-crl-file")) or ()}
             if any(link.serial_number in revoked for link in self.chain):
@@ -289,8 +309,10 @@ class _Check:
         hosts = self.member.peer_hosts
         skips = ("peer-skip-client-san-verification", "experimental-peer-skip-client-san-verification")
         strict = [other for other in others if not any(is_enabled(other.settings, skip) for skip in skips)]
+
         # Only the peers can resolve DNS names.
-        if names and all(map(parse_ip, [*names, *hosts])) and any(other.verifies("peer") for other in strict):
+        has_only_addresses = bool(names) and all(map(parse_ip, [*names, *hosts]))
+        if has_only_addresses and any(other.verifies("peer") for other in strict):
             yield from _warnings(name_problems(self.leaf, hosts), ", so peers reject connections from there")
 
     def _verified_by(self, verifiers: Members, side: str, usage: str) -> Iterator[Problem]:
@@ -300,18 +322,22 @@ class _Check:
             yield from self._allowed_by(verifier, side)
             if self.has_chain and (cas := tuple(_chain(verifier, setting))):
                 groups.setdefault((verifier.settings.get(setting), cas), set()).add(verifier.name)
+
         for (path, trusted), names in groups.items():
             yield from self._trust(trusted, path, usage, tuple(sorted(filter(None, names))))
 
     def _allowed_by(self, verifier: MemberTls, side: str) -> Iterator[Problem]:
         common_name = common_name_of(self.leaf)
-        allowed = verifier.settings.get(setting := f"{side}-cert-allowed-cn")
+        setting = f"{side}-cert-allowed-cn"
+        allowed = verifier.settings.get(setting)
         if allowed and common_name not in (allowed, *allowed.split(",")):
             rule = f"{setting} is {sanitize(allowed, 80)}"
             yield Problem(
                 f"has the common name {sanitize(common_name, 80)!r}, but {rule}", terms=(setting, allowed)
             )
-        hosts = verifier.settings.get(setting := f"{side}-cert-allowed-hostname").split(",")
+
+        setting = f"{side}-cert-allowed-hostname"
+        hosts = verifier.settings.get(setting).split(",")
         if any(hosts) and not any(is_named(self.leaf, host) for host in hosts):
             text = f"is not valid for {sanitize(' or '.join(hosts), 120)}, which {setting} requires"
             # A renewal must not admit a client that the operator has excluded.

@@ -27,12 +27,21 @@ def tls_in_secret(data: Mapping[str, str], what: str) -> ClientTls:
     decoded = {key: _decoded(text, f"{what}: {sanitize(key)}") for key, text in data.items()}
     certificates = {key: text for key, text in decoded.items() if CERTIFICATE.search(text)}
     keys = {key: text for key, text in decoded.items() if PRIVATE_KEY.search(text)}
+
     authorities = [key for key in certificates if _is_authority(key, certificates[key])]
-    ca = b"".join(dict.fromkeys(map(clean_pem, map(certificates.__getitem__, authorities))))
-    cert, key = (next((decoded[name] for name in names if name in decoded), b"") for names in (_CERT, _KEY))
+    bundles = []
+    for name in authorities:
+        bundle = clean_pem(certificates[name])
+        if bundle not in bundles:
+            bundles.append(bundle)
+    ca = b"".join(bundles)
+
+    cert = _first_of(decoded, _CERT)
+    key = _first_of(decoded, _KEY)
     if not cert and not key:
-        leaf_names = (name for name in certificates if name not in authorities)
-        cert, key = _best_client_pair({name: certificates[name] for name in leaf_names}, keys.values())
+        leaves = {name: text for name, text in certificates.items() if name not in authorities}
+        cert, key = _best_client_pair(leaves, keys.values())
+
     if not ca and not cert:
         key_names = ", ".join(sanitize(name) for name in sorted(data)) or "nothing"
         raise ProviderError(f"{what} holds {key_names}", f"expected ca.crt, {_CERT[0]} and {_KEY[0]}")
@@ -46,6 +55,10 @@ def tls_in_secret(data: Mapping[str, str], what: str) -> ClientTls:
 def without_backups(data: Mapping[str, str]) -> dict[str, str]:
     """Return a Secret's data without the copies that etcdtui keeps of replaced values."""
     return {key: text for key, text in data.items() if ".before-" not in key}
+
+
+def _first_of(values: Mapping[str, bytes], names: Iterable[str]) -> bytes:
+    return next((values[name] for name in names if name in values), b"")
 
 
 def _decoded(text: str, what: str) -> bytes:

@@ -50,31 +50,34 @@ def read_layout(provider: KubeProviderBase, node: str, client_secret: str) -> Tl
 
     paths = {setting: "/".join(locate(setting, path)) for setting, path in own_paths(config).items()}
     client_data = data_of(f"secret/{client_secret}") if client_secret else {}
+
     files = {}
     refusal = None
     for source, content in objects.items():
-        if certificate := (content["metadata"].get("annotations") or {}).get(
-            "cert-manager.io/certificate-name"
-        ):
+        annotations = content["metadata"].get("annotations") or {}
+        if certificate := annotations.get("cert-manager.io/certificate-name"):
             command = f"cmctl renew -n {reader.namespace} {sanitize(certificate)}"
             refusal = GuardRefused(f"cert-manager manages {source}", f"run `{command}`")
         for key in data_of(source):
             data = content_of(source, key)
             files[f"{source}/{key}"] = PublicFile(pem(*load(data)), public_key_of(data).pem)
+
     client_files = {path: file for path, file in files.items() if path.startswith(f"secret/{client_secret}/")}
     chain = load(tls_in_secret(client_data, f"Secret {client_secret}").cert) if client_data else []
     certs = [path for path, file in client_files.items() if chain and load(file.certificates) == chain]
     keys = [path for path, file in client_files.items() if chain and file.public_key == public_pem(chain[0])]
-    cas = [
-        path
-        for path, file in client_files.items()
-        if any(describe(ca).is_ca for ca in load(file.certificates)[:1])
-    ]
+    cas = []
+    for path, file in client_files.items():
+        certificates = load(file.certificates)
+        if certificates and describe(certificates[0]).is_ca:
+            cas.append(path)
+
     mounted = dict(config.files)
     for setting, path in tls_paths(config.settings).items():
         with suppress(GuardRefused, ProviderError):
             data = content_of(*locate(setting, path))
             mounted[setting] = public_key_of(data) if FILE_KINDS[setting] == "key" else TlsFile(data)
+
     config = NodeConfig(config.settings, mounted)
     clients = tuple(zip(certs, keys, strict=False))
     return TlsLayout(config, paths, files, clients, tuple(cas), is_shared=True, refusal=refusal)

@@ -97,30 +97,39 @@ class NewHostCerts:
     def check(self) -> list[str]:
         """Return the CA keys that will sign. Raises NodeError if a file is unusable or cannot be created."""
         self._judge(self._present)
+
         name = self.host.name
         listed = sanitize(", ".join(self.missing), 1000)
         pairs = self._missing_pairs()
         for path, theirs in self.missing.items():
-            if (
-                theirs not in self.siblings[0].layout.files
-                or not _PEM_FILE.fullmatch(path)
-                or _TRUST_STORE.search(path)
-            ):
+            has_template = theirs in self.siblings[0].layout.files
+            if not has_template or not _PEM_FILE.fullmatch(path) or _TRUST_STORE.search(path):
                 raise NodeError(f"{name} lacks {listed}", f"create {sanitize(path, 200)} yourself")
+
         for pair in pairs:
-            if there := [path for path in pair if path in self._present or sum(path in p for p in pairs) > 1]:
-                hint = f"add the files that belong to {sanitize(there[0], 200)}, or move it away"
-                raise NodeError(f"{name} lacks {listed}", hint)
-        return list(dict.fromkeys(self._issuer(_LEAVES[roles[0]])[1] for roles in pairs.values()))
+            for path in pair:
+                is_in_several_pairs = sum(path in other for other in pairs) > 1
+                if path in self._present or is_in_several_pairs:
+                    hint = f"add the files that belong to {sanitize(path, 200)}, or move it away"
+                    raise NodeError(f"{name} lacks {listed}", hint)
+
+        ca_keys = []
+        for roles in pairs.values():
+            _, where, _ = self._issuer(_LEAVES[roles[0]])
+            if where not in ca_keys:
+                ca_keys.append(where)
+        return ca_keys
 
     def create(self) -> dict[str, bytes]:
         """Return the content of the missing files. Raises NodeError if the members would reject it."""
         cas = [name for name in _CAS if self.paths.get(name) in self.missing]
         files = {self.paths[name]: pem(*self.siblings[0].chain(name)) for name in cas}
+
         for (cert, key), roles in self._missing_pairs().items():
             pair = self._issue(roles)
             files[cert] = pair.cert
             files[key] = files.get(key, b"") + pair.key
+
         self._judge({path: PublicFile(content) for path, content in files.items()})
         return files
 
@@ -142,27 +151,24 @@ class NewHostCerts:
             text = f"{self.host.name}: {sanitize(path, 200)} {problem}"
             raise NodeError(text, hint if path in self._present else "issue it yourself")
 
-    def _problems(self, files: Mapping[str, PublicFile]) -> Iterator[tuple[str, str]]:
+    def _as_member(self) -> MemberTls:
+        """Return the host as the validator's input, with the template's settings."""
         template = self.siblings[0]
         node = self.node
-        members = [
-            MemberTls(other.host.name, is_answering=True, config=other.layout.config)
-            for other in self.siblings
-        ]
-        cas = template.chain("etcdctl-ca")
+
         # Unless the template's server certificate passes a check, its clients verify it in another way.
-        client = (
-            ClientTls(pem(*cas), ca_file=template.paths["etcdctl-ca"])
-            if trust_anchor(template.chain("cert-file"), cas)
-            else None
-        )
+        cas = template.chain("etcdctl-ca")
+        client = None
+        if trust_anchor(template.chain("cert-file"), cas):
+            client = ClientTls(pem(*cas), ca_file=template.paths["etcdctl-ca"])
         checks_name = all(
             is_named(leaf, name)
             for leaf in template.chain("cert-file")[:1]
             for name in _hosts(*template.host.etcd.client_urls[:1])
         )
         client_hosts = _hosts(node.client_url) if checks_name else ()
-        new = MemberTls(
+
+        return MemberTls(
             node.name,
             is_answering=False,
             client_hosts=client_hosts,
@@ -170,39 +176,48 @@ class NewHostCerts:
             client=client,
             config=template.layout.config,
         )
+
+    def _problems(self, files: Mapping[str, PublicFile]) -> Iterator[tuple[str, str]]:
+        members = [
+            MemberTls(other.host.name, is_answering=True, config=other.layout.config)
+            for other in self.siblings
+        ]
+        new = self._as_member()
+
         for role, cert, key in self._pairs():
             if cert not in files:
                 continue
             if not (chain := load(files[cert].certificates)):
                 yield cert, "is not a PEM certificate"
                 continue
+
             problems = judge(new, role, chain, members, time.time())
             problems += key_problems(chain[0], TlsFile(files.get(key, PublicFile()).public_key), key)
             yield from ((cert, problem.text) for problem in problems if problem.is_fatal)
+
         for ca, leaf in (("peer-trusted-ca-file", "peer-cert-file"), ("trusted-ca-file", "etcdctl-cert")):
             if (path := self.paths.get(ca, "")) not in files:
                 continue
 
             for other in self.siblings:
                 chain = list(other.chain(leaf))
-                if trust_anchor(chain, other.chain(ca)) and not trust_anchor(
-                    chain, load(files[path].certificates)
-                ):
+                is_trusted_there = trust_anchor(chain, other.chain(ca))
+                if is_trusted_there and not trust_anchor(chain, load(files[path].certificates)):
                     yield path, f"lacks the CA of {other.host.name}:{sanitize(other.paths[leaf], 200)}"
 
     def _issuer(self, setting: str) -> tuple[x509.Certificate, str, Signer]:
         """Return the CA of the template's certificate, the location of its key, and a signer."""
         chain = self.siblings[0].chain(setting)
-        known = (
-            link
-            for other in self.siblings
-            for file in other.layout.files.values()
-            for link in load(file.certificates)
-        )
-        ca = trust_anchor(chain[:1], [link for link in known if describe(link).is_ca])
+        known_cas = []
+        for other in self.siblings:
+            for file in other.layout.files.values():
+                known_cas += [link for link in load(file.certificates) if describe(link).is_ca]
+        ca = trust_anchor(chain[:1], known_cas)
+
         for public_key, where, signer in self._keys():
             if ca is not None and public_key == public_pem(ca):
                 return ca, sanitize(where, 300), signer
+
         names = ", ".join(dict.fromkeys(_hosts(self.node.peer_url, self.node.client_url)))
         tried = "".join(f"; {sanitize(str(key), 300)} is not the key of this CA" for key in self.local_keys)
         listed = sanitize(", ".join(self.missing), 1000)
@@ -224,14 +239,25 @@ class NewHostCerts:
     def _issue(self, roles: Sequence[Role]) -> Pair:
         """Issue a certificate like the template's. Names that all members share are kept, others adapted."""
         setting = _LEAVES[roles[0]]
-        (old, *intermediates), (ca, _, signer) = self.siblings[0].chain(setting), self._issuer(setting)
+        chain = self.siblings[0].chain(setting)
+        ca, _, signer = self._issuer(setting)
+        old, *intermediates = chain
         others = [leaf for other in self.siblings[1:] for leaf in other.chain(setting)[:1]]
-        urls = (
-            self.node.peer_url if role.is_peer else self.node.client_url
-            for role in roles
-            if role is not Role.CLIENT
-        )
+
+        names = self._names(roles, old, others)
+        subject = self._subject(old, others)
+        until = min(renewed_until(old, 0), ca.not_valid_after_utc)
+        days = max(1, (until - utc_now()).days)
+
+        pair = reissue(old, ca, signer, days=days, names=names, subject=subject)
+        return Pair(pair.cert + pem(*intermediates), pair.key)
+
+    def _names(self, roles: Sequence[Role], old: x509.Certificate, others: Chain) -> list[str]:
+        """Return the new certificate's names. `old` is the template's, and `others` are of the rest."""
+        member_roles = [role for role in roles if role is not Role.CLIENT]
+        urls = [self.node.peer_url if role.is_peer else self.node.client_url for role in member_roles]
         names = list(_hosts(*urls))
+
         for name in alternative_names(old):
             adapted = self.swaps.get(name, name) if parse_ip(name) else adapt_name(name, self.swaps)
             is_shared = all(name in alternative_names(leaf) for leaf in others) if others else adapted == name
@@ -239,18 +265,22 @@ class NewHostCerts:
                 names.append(name)
             if adapted != name:
                 names.append(adapted)
+        return names
+
+    def _subject(self, old: x509.Certificate, others: Chain) -> x509.Name:
+        """Return the template's subject. Its common name is adapted, unless it is required or shared."""
         subject = old.subject
         settings = self.siblings[0].layout.config.settings
-        if not settings.get("peer-cert-allowed-cn") and all(leaf.subject != subject for leaf in others):
-            subject = x509.Name(
-                x509.NameAttribute(part.oid, adapt_name(str(part.value), self.swaps)[:64])
-                if part.oid == NameOID.COMMON_NAME
-                else part
-                for part in subject
-            )
-        days = max(1, (min(renewed_until(old, 0), ca.not_valid_after_utc) - utc_now()).days)
-        pair = reissue(old, ca, signer, days=days, names=names, subject=subject)
-        return Pair(pair.cert + pem(*intermediates), pair.key)
+        if settings.get("peer-cert-allowed-cn") or any(leaf.subject == subject for leaf in others):
+            return subject
+
+        parts = []
+        for part in subject:
+            if part.oid == NameOID.COMMON_NAME:
+                parts.append(x509.NameAttribute(part.oid, adapt_name(str(part.value), self.swaps)[:64]))
+            else:
+                parts.append(part)
+        return x509.Name(parts)
 
 
 def _hosts(*urls: str) -> tuple[str, ...]:

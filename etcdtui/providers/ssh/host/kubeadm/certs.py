@@ -93,11 +93,13 @@ class KubeadmCerts:
         before = self._require_pki()
         copies = [path for path in before.admin_copies if path in paths]
         self._run("cannot back up", _BACK_UP, backup_id, *paths)
+
         try:
             kubeadm_names = " ".join(name for name in names if name != KUBELET)
             self._run("kubeadm certs renew", _RENEW, before.directory, kubeadm_names, *copies)
             if KUBELET in names and (file := before.files.get(KUBELET)):
                 self._run("kubeadm kubeconfig user", _RENEW_KUBELET, before.directory, file.path, _user(file))
+
             # kubeadm skips a certificate without an error, for example if it considers the CA external.
             for name, file in self._require_pki().files.items():
                 if file.path in paths and (file == before.files.get(name) or not load(file.pem)):
@@ -145,9 +147,9 @@ class KubeadmCerts:
 
 
 def _user(file: KubeadmFile) -> str:
-    names = [
-        name
-        for leaf in load(file.pem)[:1]
-        for name in leaf.subject.get_attributes_for_oid(NameOID.COMMON_NAME)
-    ]
+    chain = load(file.pem)
+    if not chain:
+        return ""
+
+    names = chain[0].subject.get_attributes_for_oid(NameOID.COMMON_NAME)
     return str(names[0].value) if names else ""

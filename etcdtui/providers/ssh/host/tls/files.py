@@ -14,6 +14,7 @@ from etcdtui.providers.certs.layout import PublicFile, TlsLayout, own_paths
 from etcdtui.providers.certs.neighbors import Neighbor
 from etcdtui.providers.certs.parse import load
 from etcdtui.providers.script import Script, script, script_file
+from etcdtui.providers.settings.node_config import TlsFile
 from etcdtui.providers.ssh.connection.commands.shell import checked
 from etcdtui.providers.ssh.host.detect.probe import ProbeResult
 from etcdtui.providers.ssh.host.detect.supervision import KOPS_ROLL
@@ -45,25 +46,28 @@ def read_layout(
     """See `Inspector.tls_layout`. `client` has the paths of the client files on the host."""
     if (owner := host.etcd.supervisor) and (way := owner.certificates or _OWNERS.get(owner.name)):
         raise GuardRefused(f"{host.name}: {owner.name} manages these certificates", way)
+
     host.shell.unlock()
     config = read_config(host, probe)
     neighbors = tuple(neighbors)
     paths = {name: posixpath.join(host.etcd.cwd, path) for name, path in own_paths(config).items()}
+
     clients = [(client.cert, client.key)] if client.cert and client.key else []
     is_kubeadm = paths.get("cert-file") == f"{KUBEADM}/server.crt"
     if is_kubeadm:
         clients += [(path, path.removesuffix("crt") + "key") for path in _KUBEADM_NAMES if "client" in path]
+
     used = [*paths.values(), *(path for pair in clients for path in pair), *filter(None, [client.ca])]
     used += (path for neighbor in neighbors for path in neighbor.paths.values())
     tools, files = survey(host, [*used, *filter(None, map(posixpath.dirname, paths.values()))])
+
     for name, path in paths.items():
         # `config` has the files as etcd sees them, which in a container may be other ones.
         seen = config.files[name]
-        if path not in files or (
-            FILE_KINDS[name] != "key" and seen.pem and load(seen.pem) != load(files[path][0])
-        ):
+        if path not in files or _differs(name, seen, files[path]):
             reason = seen.error or seen.unchecked or "is only inside etcd's container"
             raise NodeError(f"{host.name}: {name} {sanitize(path, 200)}: {reason}", "nothing was changed")
+
     certs = [path for path in files if _KUBESPRAY_FILE.search(path)] if kubespray_host(paths) else []
     pairs = ((path, f"{path.removesuffix('.pem')}-key.pem") for path in certs)
     return TlsLayout(
@@ -76,6 +80,13 @@ def read_layout(
         neighbors=neighbors,
         replicated=tuple(pair for pair in pairs if pair[1] in files),
     )
+
+
+def _differs(setting: str, seen: TlsFile, on_host: PublicFile) -> bool:
+    """Return whether etcd is known to see other certificates than the host has at that path."""
+    if FILE_KINDS[setting] == "key" or not seen.pem:
+        return False
+    return load(seen.pem) != load(on_host.certificates)
 
 
 def survey(host: EtcdHost, places: Iterable[str]) -> tuple[str, dict[str, PublicFile]]:

@@ -35,6 +35,7 @@ def find_neighbors(host: EtcdHost, probe: ProbeResult | None = None) -> Iterator
         paths = [*member_paths.values(), *other.paths.values()]
         resolved = host.shell.run_privileged(script(_RESOLVE, *paths)).text.splitlines()
         real = dict(zip(paths, resolved, strict=False))
+
         ours = {real.get(path, path): path for path in member_paths.values()}
         theirs = {name: ours.get(real.get(path, path), path) for name, path in other.paths.items()}
         if set(theirs.values()) & set(member_paths.values()):
@@ -46,8 +47,10 @@ def _other_members(host: EtcdHost, probe: ProbeResult) -> Iterator[Neighbor]:
     # Any user can run a binary named etcd, and must not be able to block a rotation with it.
     processes = [*probe.processes, *(p for p in probe.strangers if p.in_pod or p.main == p.pid)]
     processes = [process for process in processes if process is not member_process]
+
     units = {name for name, at_boot in probe.candidates.items() if at_boot or name in probe.active}
     units |= host.other_units | {p.runner or p.unit for p in processes if p.runner or p.main == p.pid}
+
     for unit in sorted(units - {host.etcd.unit, ""}):
         view = neighbor_host(host, unit)
         is_running = view.unit_property("MainPID") not in ("", "0")
@@ -55,6 +58,7 @@ def _other_members(host: EtcdHost, probe: ProbeResult) -> Iterator[Neighbor]:
         yield Neighbor(
             unit, paths, _peer_url(view.etcd.settings), is_running, view.etcd.refusal(Action.STOP)[0]
         )
+
     for process in processes:
         if units.isdisjoint({process.unit, process.runner} - {""}):
             settings = read_settings(process.argv, process.env, host.text, process.cwd)
