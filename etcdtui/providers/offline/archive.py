@@ -14,7 +14,6 @@ from collections.abc import Callable, Mapping, Sequence
 from contextlib import AbstractContextManager, nullcontext
 from dataclasses import dataclass, replace
 from datetime import UTC, datetime
-from itertools import count
 from typing import Any, NamedTuple
 
 from etcdtui.errors import NodeError
@@ -156,6 +155,14 @@ class Restore:
     bump: int = 0
 
 
+class _Staging(NamedTuple):
+    """The parts of `NodeData.plan_stage_restore`."""
+
+    summary: str
+    perform: Callable[[], str]
+    commands: tuple[list[str], ...]
+
+
 def beside(data_dir: str, name: str, *, is_mount: bool) -> str:
     """Return a path on the disk of a data directory: next to it, or inside it if it is a mount point."""
     return f"{data_dir}/{name}" if is_mount else f"{data_dir}.{name}"
@@ -291,6 +298,7 @@ class NodeData(ABC):
                 save = self.script(_SAVE_NOTE, archive.data, self.note_of(archive), str(len(note)))
                 if self.run(self.with_wal(save), OCCUPIED, stdin=note).code:
                     raise self._error(conflict)
+
                 self.block_bootstrap()
                 if (result := self.move_out(archive)) is None:
                     raise self._error(conflict)
@@ -310,6 +318,7 @@ class NodeData(ABC):
 
         if not stamp:
             return self._archiving(f"move {self.contents} to an archive named after the time", perform)
+
         archive = self.archive_of(FORMER_MEMBER_ARCHIVE, stamp)
         summary = f"move {self.contents} to {archive.data}/"
         return self._archiving(summary, perform, self.move_out_command(archive))
@@ -320,10 +329,12 @@ class NodeData(ABC):
     def move_to_archive(self, stamp: str = "") -> StepResult:
         """Archive the data of a stopped node. If that archive holds other data, the name gets a number."""
         stamp = stamp or self.now()
-        names = (stamp if number == 1 else f"{stamp}-{number}" for number in count(1))
-        return next(
-            filter(None, (self.move_out(self.archive_of(FORMER_MEMBER_ARCHIVE, name)) for name in names))
-        )
+        number = 1
+        while True:
+            name = stamp if number == 1 else f"{stamp}-{number}"
+            if result := self.move_out(self.archive_of(FORMER_MEMBER_ARCHIVE, name)):
+                return result
+            number += 1
 
     def now(self) -> str:
         return datetime.now(UTC).strftime(self.stamp_format)
@@ -351,15 +362,19 @@ class NodeData(ABC):
         def perform() -> str:
             if (settings := self.archived_settings(archive)) is None:
                 return f"{self.node}: no archived data in {archive.path}"
+
             with self.stopped("unarchived"):
-                if (code := self.run(move, OCCUPIED, NOTHING).code) == OCCUPIED:
+                code = self.run(move, OCCUPIED, NOTHING).code
+                if code == OCCUPIED:
                     raise self._occupied_error()
-                self.revert_settings(settings, has_data=not code)
+                has_data = code == 0
+                self.revert_settings(settings, has_data=has_data)
                 # The note goes last, because a repeated call does nothing without it.
                 self.run(delete)
-            return (
-                f"{self.node}: held no data" if code else f"{self.node}: its data is back in {self.data_dir}"
-            )
+
+            if has_data:
+                return f"{self.node}: its data is back in {self.data_dir}"
+            return f"{self.node}: held no data"
 
         summary = f"move {archive.data}/member back to {self.destination}, and revert the start settings"
         return self.operation(summary, perform, move, delete)
@@ -403,17 +418,17 @@ class NodeData(ABC):
     def plan_stage_restore(self, restore: Restore) -> Operation:
         """Restore a snapshot into a temporary directory, which is the slow part. etcd may be running."""
         if not self.knows_tool:
-            return self.operation(self._describe_staging(restore), lambda: self._staging(restore)[1]())
-        summary, perform, commands = self._staging(restore)
-        return self.operation(summary, perform, *commands)
+            return self.operation(self._describe_staging(restore), lambda: self._staging(restore).perform())
+
+        staging = self._staging(restore)
+        return self.operation(staging.summary, staging.perform, *staging.commands)
 
     def _describe_staging(self, restore: Restore) -> str:
         """Return the summary of `plan_stage_restore` if the tool is not known yet."""
         bump = f", with --bump-revision {restore.bump} if it has that flag" if restore.bump else ""
         return f"restore {restore.snapshot} into {self.part} with etcdutl or etcdctl{bump}"
 
-    def _staging(self, restore: Restore) -> tuple[str, Callable[[], str], tuple[list[str], ...]]:
-        """Return the summary, the function and the commands of `plan_stage_restore`."""
+    def _staging(self, restore: Restore) -> _Staging:
         tool = self.find_tool()
         bump = self.bump_flags(tool.path, restore.bump)
         flags = [*restore_flags(self.member_name, restore.members, restore.token), *bump]
@@ -430,9 +445,11 @@ class NodeData(ABC):
                 if kept := self.delete_part(self.part):
                     raise self._error(kept, "stop using it, or move it elsewhere")
                 output = self.call_tool(argv, timeout)
+
             if output.code:
                 self.delete_part(self.part)
                 raise self._error(f"{posixpath.basename(tool.path)}: {_reason(output)}")
+
             # This flushes the whole file system, so the upload is deleted first.
             self.run(mark, timeout=timeout)
 
@@ -441,7 +458,7 @@ class NodeData(ABC):
             return f"{self.node}: the restored data is ready"
 
         summary = f"restore {restore.snapshot} into {self.part} with {' '.join((tool.path, *bump))}"
-        return summary, perform, (delete, argv, mark)
+        return _Staging(summary, perform, (delete, argv, mark))
 
     def plan_unstage_restore(self) -> Operation:
         delete = self.delete_part_command(self.part)
@@ -468,14 +485,18 @@ class NodeData(ABC):
                     if not self.is_restored(restore):
                         raise self._occupied_error()
                     return f"{self.node}: was already restored"
+
                 # List only this member, so that it cannot start without its data. Set the token before the
                 # move: data together with this token then proves that the restore has completed.
                 initial_cluster = initial_cluster_flag({self.member_name: restore.members[self.member_name]})
                 self.configure_restored(initial_cluster, restore.token)
-                if (moved := self.run(move, OCCUPIED, NOTHING)).code == NOTHING:
-                    _, stage, _ = staging or self._staging(restore)
-                    stage()
+
+                moved = self.run(move, OCCUPIED, NOTHING)
+                if moved.code == NOTHING:
+                    stage = staging or self._staging(restore)
+                    stage.perform()
                     moved = self.run(move, OCCUPIED, NOTHING)
+
             if moved.code == OCCUPIED:
                 raise self._occupied_error()
             if moved.code:
@@ -486,7 +507,7 @@ class NodeData(ABC):
             f"set the cluster token to {restore.token}, and move {self.part}/member to {self.destination}"
         )
         if staging is not None:
-            return self.operation(f"{staging[0]}; {summary}", perform, *staging[2], move)
+            return self.operation(f"{staging.summary}; {summary}", perform, *staging.commands, move)
         if not staged:
             summary = f"{self._describe_staging(restore)}; {summary}"
         return self.operation(summary, perform, move)

@@ -158,8 +158,11 @@ class StoredData:
 
     def sentence(self) -> str:
         if self.empty:
-            archived = f"; an operation has archived its data in {sanitize(self.archived)}"
-            return f"{sanitize(self.path)} holds no data{archived if self.archived else ''}"
+            text = f"{sanitize(self.path)} holds no data"
+            if self.archived:
+                text += f"; an operation has archived its data in {sanitize(self.archived)}"
+            return text
+
         # Clamp the time, because a file's owner can set it to any value.
         written = min(max(0, self.modified), MAX_UNIX_TIME)
         when = datetime.fromtimestamp(written, UTC).strftime("%Y-%m-%d %H:%M:%S UTC")
@@ -192,6 +195,7 @@ def find_gap(held: Mapping[str, StoredData], quorum: int) -> Gap | None:
     keeper = max(held, key=lambda name: held[name].committed, default="")
     if not keeper:
         return None
+
     kept = held[keeper]
     behind = {
         name: data
@@ -200,9 +204,10 @@ def find_gap(held: Mapping[str, StoredData], quorum: int) -> Gap | None:
     }
     if len(behind) < quorum:
         return None
+
     order = sorted(behind, key=lambda name: behind[name].progress, reverse=True)
     lacks = {name: kept.committed - behind[name].raft_index for name in order}
-    return Gap(keeper, lacks, kept.progress > behind[order[0]].progress)
+    return Gap(keeper, lacks, can_lead=kept.progress > behind[order[0]].progress)
 
 
 def is_outvoted(data: StoredData, others: Iterable[StoredData], quorum: int) -> bool:
@@ -212,12 +217,16 @@ def is_outvoted(data: StoredData, others: Iterable[StoredData], quorum: int) -> 
     def lacks(other: StoredData) -> bool:
         if other.cluster_id != data.cluster_id:
             return not urls.isdisjoint(dict(other.peers).get(other.member_id, ()))
+
         # The disks are not read at the same moment, so a slightly shorter log proves nothing.
         is_shorter = other.raft_index < data.committed // 2
         is_stranger = data.member_id in other.absent and data.member_id not in data.absent
         return is_shorter or is_stranger or data.start.conflicts_with(other.start)
 
-    return data.has_writes and sum(data.start.predates(o.start) and lacks(o) for o in others) >= quorum
+    if not data.has_writes:
+        return False
+    founders = [other for other in others if data.start.predates(other.start) and lacks(other)]
+    return len(founders) >= quorum
 
 
 class DataFiles(Protocol):
@@ -251,20 +260,27 @@ def download(files: DataFiles, member: Path, *patterns: str) -> int:
     sizes = {
         name: size for name, (size, _) in files.list().items() if any(fnmatch(name, p) for p in patterns)
     }
+
     with os_errors(NodeError, member, "free some space"):
         for name, size in sizes.items():
             # The names come from another host.
             target = member / ("wal" if name.startswith("wal/") else "snap") / Path(name).name
             target.parent.mkdir(parents=True, exist_ok=True)
-            with target.open("wb") as stream:
-                for first in range(0, -(-size // BLOCK), _DOWNLOAD_BLOCKS):
-                    (chunk,) = files.read(name, [(first, _DOWNLOAD_BLOCKS)])
-                    stream.write(chunk)
-                    # Most of the last WAL file is preallocated.
-                    if chunk.endswith(bytes(BLOCK)) and files.has_only_zeros(name, stream.tell()):
-                        stream.truncate(size)
-                        break
+            _download_file(files, name, size, target)
     return len(sizes)
+
+
+def _download_file(files: DataFiles, name: str, size: int, target: Path) -> None:
+    blocks = -(-size // BLOCK)  # Rounded up.
+    with target.open("wb") as stream:
+        for first in range(0, blocks, _DOWNLOAD_BLOCKS):
+            (chunk,) = files.read(name, [(first, _DOWNLOAD_BLOCKS)])
+            stream.write(chunk)
+
+            # Most of the last WAL file is preallocated.
+            if chunk.endswith(bytes(BLOCK)) and files.has_only_zeros(name, stream.tell()):
+                stream.truncate(size)
+                break
 
 
 def newest(held: Iterable[StoredData]) -> StoredData | None:
@@ -298,40 +314,65 @@ def inspect(node: str, files: DataFiles, *, wal_members: bool = False) -> Stored
     logs = sorted(name for name in listing if name.startswith("wal/") and name.endswith(".wal"))
     if not logs:
         return StoredData(files.path)
+
+    last_wal = logs[-1]
+    wal_size, wal_modified = listing[last_wal]
     is_database = False
     try:
-        wal = _open(files, logs[-1], listing[logs[-1]][0])
-        log, committed = read_wal(wal, logs[-1])
+        wal = _open(files, last_wal, wal_size)
+        (cluster_id, member_id, raft_term, raft_index), committed = read_wal(wal, last_wal)
         is_wal_damaged = find_damage(wal) is not None
+
         if DATABASE not in listing:
             raise ValueError(f"there is no {DATABASE}")
         size, modified = listing[DATABASE]
         is_database = True
         stored = _open(files, DATABASE, size)
-        database, absent = read_database(stored), _absent_members(stored)
+        database = read_database(stored)
+        absent = _absent_members(stored)
         is_database = False
-        if wal_members and log[-1] > database.applied:
+
+        if wal_members and raft_index > database.applied:
             database = _with_added_members(database, wal)
         committed = max(committed, database.applied)
-        commit = commit_record(wal, logs[-1], committed) if log[-1] > committed else None
+        commit = commit_record(wal, last_wal, committed) if raft_index > committed else None
     except DAMAGED as error:
         raise _damaged(node, files.path, str(error), is_database=is_database) from None
-    latest = max(modified, listing[logs[-1]][1])
-    unapplied = log[-1] - database.applied
-    writes = max(0, unapplied)
+
+    replayed = max(0, raft_index - database.applied)
+    writes = replayed
     start = LogStart(is_purged=FIRST_WAL not in listing)
     # Damage in an entry must not hide the rest of the summary.
     with suppress(TypeError, *DAMAGED):
-        writes = writes and count_writes(wal, database.applied, log[-1])
+        if replayed:
+            writes = count_writes(wal, database.applied, raft_index)
         if not start.is_purged:
-            first = wal if len(logs) == 1 else _open(files, FIRST_WAL, listing[FIRST_WAL][0])
-            start = read_start(first, is_only_file=len(logs) == 1)
+            is_only_file = len(logs) == 1
+            first = wal if is_only_file else _open(files, FIRST_WAL, listing[FIRST_WAL][0])
+            start = read_start(first, is_only_file=is_only_file)
+
     return StoredData(
-        files.path, *log, database.revision, max(0, unapplied), size, latest,
-        database.members, database.peers, database.removed,
-        unapplied < 0, committed, commit=commit, unapplied_writes=writes, start=start, absent=absent,
-        clock_offset=files.clock_offset, is_wal_damaged=is_wal_damaged,
-    )  # fmt: skip
+        path=files.path,
+        cluster_id=cluster_id,
+        member_id=member_id,
+        raft_term=raft_term,
+        raft_index=raft_index,
+        revision=database.revision,
+        replayed=replayed,
+        size=size,
+        modified=max(modified, wal_modified),
+        members=database.members,
+        peers=database.peers,
+        removed=database.removed,
+        ahead=database.applied > raft_index,
+        committed=committed,
+        commit=commit,
+        unapplied_writes=writes,
+        start=start,
+        absent=absent,
+        clock_offset=files.clock_offset,
+        is_wal_damaged=is_wal_damaged,
+    )
 
 
 def with_archive(node: str, empty: StoredData, path: str, files: DataFiles) -> StoredData:
@@ -355,6 +396,7 @@ def is_blank(files: DataFiles) -> bool:
     sizes = {name: size for name, (size, _) in files.list().items() if size}
     if sizes.keys() != {DATABASE}:
         return not sizes
+
     try:
         root, _ = read_root(File(partial(files.read, DATABASE), DATABASE, sizes[DATABASE]))
         keys = root.bucket(b"key")
@@ -368,9 +410,13 @@ def stored_cluster_id(files: DataFiles) -> int:
 
 
 def _absent_members(database: File) -> tuple[int, ...]:
-    members = bucket_items(read_root(database)[0], b"members")
-    values = (value for _, value in members if b'"clientURLs"' not in value)
-    return tuple(member for member, _ in filter(None, map(parse_peer, values)))
+    root, _ = read_root(database)
+    absent = []
+    for _, value in bucket_items(root, b"members"):
+        if b'"clientURLs"' not in value and (peer := parse_peer(value)):
+            member, _ = peer
+            absent.append(member)
+    return tuple(absent)
 
 
 def _with_added_members(database: Database, wal: File) -> Database:
@@ -416,6 +462,7 @@ class LocalFiles:
                 with if_present:
                     files = (self._member / kind).iterdir()
                     names += (f"{kind}/{file.name}" for file in files if file.suffix == f".{kind}")
+
             for name in names:
                 with if_present:
                     status = (self._member / name).stat()
@@ -425,7 +472,11 @@ class LocalFiles:
     def read(self, name: str, parts: Parts) -> Sequence[bytes]:
         path = self._member / name
         with os_errors(NodeError, f"{path}: cannot be read"), path.open("rb") as stream:
-            return [stream.read(count * BLOCK) for first, count in parts if stream.seek(first * BLOCK) >= 0]
+            contents = []
+            for first, count in parts:
+                stream.seek(first * BLOCK)
+                contents.append(stream.read(count * BLOCK))
+            return contents
 
     def has_only_zeros(self, name: str, offset: int) -> bool:
         del name, offset
@@ -555,7 +606,10 @@ class ShellFiles:
             directory, _, name = path.rpartition("/")
             if name.endswith(".wal"):
                 self._found_wal = directory
-            listing[f"wal/{name}" if name.endswith(".wal") else f"snap/{name}"] = int(size), int(modified)
+                listing[f"wal/{name}"] = int(size), int(modified)
+            else:
+                listing[f"snap/{name}"] = int(size), int(modified)
+
         self._sizes = {name: size for name, (size, _) in listing.items()}
         return listing
 
@@ -690,7 +744,9 @@ def measure(node: str, run: Callable[[Sequence[str]], bytes], *paths: str) -> tu
         words = line.split(" ", 3)
         # The numbers are missing if this account may not access the path.
         if len(words) == 4 and all(word.isdecimal() for word in words[:3]):
-            disks.append(Disk(f"{node} {words[0]}", words[3], int(words[1]) * int(words[2])))
+            device, free_blocks, block_size, path = words
+            disks.append(Disk(f"{node} {device}", path, int(free_blocks) * int(block_size)))
+
     if not disks:
         raise NodeError(f"{node}: its file systems cannot be measured")
     return tuple(disks)
