@@ -274,7 +274,7 @@ class NewHostCerts:
         if settings.get("peer-cert-allowed-cn") or any(leaf.subject == subject for leaf in others):
             return subject
 
-        parts = []
+        parts: list[x509.NameAttribute[str | bytes]] = []
         for part in subject:
             if part.oid == NameOID.COMMON_NAME:
                 parts.append(x509.NameAttribute(part.oid, adapt_name(str(part.value), self.swaps)[:64]))
