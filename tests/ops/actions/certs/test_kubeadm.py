@@ -24,7 +24,7 @@ def plan(expired=(), keys=("ca", "etcd/ca"), lost=(), broken=()):
     }
     pems |= dict.fromkeys(("ca", "etcd/ca"), ca.cert)
     files = {name: KubeadmFile(name, f"/pki/{name}.crt", pem.encode()) for name, pem in pems.items()}
-    provider = Mock()
+    provider = Mock(former_names=())
     provider.observer, provider.orchestration = Observer(), None
     provider.name, provider.kind = "mocked", "ssh"
     provider.control_planes.kubeadm().read.return_value = KubeadmPki(
