@@ -6,7 +6,7 @@ import pytest
 
 from etcdtui.ops.engine import lock
 from etcdtui.ops.engine.answers import Answer
-from etcdtui.runtime.actions import ActionService
+from etcdtui.runtime.plans.planning import Planning
 from etcdtui.tasks import Tasks
 from tests.ops.engine.timing import LOCK, planned
 from tests.ops.scripted import clock, cluster
@@ -22,7 +22,7 @@ def test_early_check_counts_only_if_it_has_found_no_obstacle(cluster, early, sho
     plan = planned(cluster)
 
     with Tasks("test") as tasks, mock.patch.object(lock, "check_lock", side_effect=[early, LATER]):
-        service = ActionService(mock.Mock(tasks=tasks), LOCK, mock.Mock())
+        service = Planning(mock.Mock(tasks=tasks), LOCK, mock.Mock())
         service._check_lock_early(plan)
 
         assert service._check_lock(plan, LOCK) == shown

@@ -3,7 +3,7 @@
 from etcdtui.errors import GuardRefused
 from etcdtui.ops.registry import find_action
 from etcdtui.ops.shared.copies.successors import record_successor, was_replaced_by
-from etcdtui.runtime.actions import _refuse_other_cluster
+from etcdtui.runtime.plans.planning import _refuse_other_cluster
 from tests.ops.worlds import CLUSTER, answer, member, node, picture, url
 
 OLD, BETWEEN = 0xA1, 0xA2
