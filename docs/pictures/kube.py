@@ -75,7 +75,7 @@ async def scenes(session: Session, place: Place) -> None:
         await pilot.press("escape")
         await until(pilot, lambda: fails(3), 180)
         await pilot.press("c")
-        await until(pilot, lambda: "Connections between the members" in screen_text(app), 60)
+        await until(pilot, lambda: "last run" in screen_text(app), 60)
         await shows(app, pilot, "has lost its data")
         keep(app, "kube-drift")
         await pilot.press("escape", "R")

@@ -138,6 +138,8 @@ class Finding:
     """Whether a member fails, and this problem cannot explain that. It is listed last."""
     note: str = ""
     """A remark that is no cause, such as a risk or a repair that would do harm. It is always shown."""
+    brief: str = field(default="", compare=False)
+    """The message without the symptom that `cause` explains. Short layouts show it instead."""
     is_observed: bool = field(default=False, compare=False)
     """Whether the message itself is a fact that was read, so that it needs no `proof`."""
     identity: object = field(default_factory=object, compare=False, repr=False)

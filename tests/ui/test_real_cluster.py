@@ -66,7 +66,7 @@ async def test_kill_leader_then_refuse_second_stop_then_restart(
             await pilot.press("escape")
 
             await pilot.press("c")
-            await until(pilot, lambda: "Unhealthy" in _text(app), 30)
+            await until(pilot, lambda: "Degraded" in _text(app), 30)
             await pilot.press("escape")
             await select(app, pilot, lambda row: row.key == old.key)
             await pilot.press("s")

@@ -38,7 +38,7 @@ class Length(IntEnum):
     SHORT = auto()
     """Later causes have only their message and fix."""
     SHORTER = auto()
-    """Later causes have only one line. Without a problem, so has each line of the scope."""
+    """Later causes have only one line. Without a problem, so has the scope."""
     SHORTEST = auto()
     """The first cause has no changed files, and there is no evidence. Without an incident, the news stay."""
     FIRST_CAUSE = auto()
@@ -46,6 +46,7 @@ class Length(IntEnum):
 
 
 _MAX_CLUES = {Length.NORMAL: 4, Length.SHORT: 2, Length.SHORTER: 1}
+_MAX_CLUES_WITHOUT_INCIDENT = 2
 _MAX_CLUE_LINES = 3
 
 
@@ -124,7 +125,10 @@ class _Writer:
             self._page.gap()
             self._page.paragraph(self._result.summary, Style.BOLD)
             max_lines = 1 if self._length >= Length.SHORTER else 0
-            for line in self._result.scope:
+            # The last line has the gaps, which the summary must not hide.
+            scope = self._result.scope if self._is_verbose else self._result.scope[-1:]
+            self._omitted["detail"] += len(self._result.scope) - len(scope)
+            for line in scope:
                 self._page.paragraph(line, Style.DIM, indent=2, max_lines=max_lines)
 
     def _write_group(self, group: FindingGroup) -> None:
@@ -145,7 +149,8 @@ class _Writer:
             self._write_in_full(group)
         else:
             self._write_heading(group.first, message)
-            if is_later and self._length >= Length.SHORT:
+            is_tip = group.first.severity is Severity.ADVICE and bool(group.fixes())
+            if is_tip or (is_later and self._length >= Length.SHORT):
                 self._omitted["detail"] += 1
             else:
                 self._write_explanation(group.first)
@@ -232,10 +237,13 @@ class _Writer:
         max_lines = 0
         if not self._is_verbose:
             keeps_news = not self._overview.is_incident
+            limit = _MAX_CLUES.get(self._length, 0)
+            if keeps_news:
+                limit = min(limit, _MAX_CLUES_WITHOUT_INCIDENT)
             clues = [
                 clue
                 for at, clue in enumerate(self._overview.useful_clues(clues))
-                if at < _MAX_CLUES.get(self._length, 0) or (keeps_news and clue.is_news)
+                if at < limit or (keeps_news and clue.is_news)
             ]
             max_lines = _MAX_CLUE_LINES
         self._omitted["observation"] += len(self._result.clues) - len(clues)
@@ -298,6 +306,6 @@ class _Writer:
         title = "Next step:" if group is first else f"Next step, for {group.first.check}:"
         self._page.paragraph(title, Style.GREEN)
         for command in self._commands(group):
-            self._page.verbatim(f"  {command}", Style.COMMAND)
+            self._page.command(f"  {command}")
         for step in group.steps():
             self._write_fact("-", sentence_of((step,), self._target))

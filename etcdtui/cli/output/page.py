@@ -1,4 +1,4 @@
-"""Paragraphs for a terminal, with word wrap and color. A command is never broken, so it can be copied."""
+"""Paragraphs for a terminal, with word wrap and color. A command has no line break, so it can be copied."""
 
 from __future__ import annotations
 
@@ -10,12 +10,16 @@ import sys
 from collections.abc import Sequence
 from enum import StrEnum
 
-from etcdtui.cli.output.printing import can_redraw, width
+from etcdtui.cli.output.printing import can_redraw, print_error, width
 from etcdtui.model.text import QUOTED, sanitize
 
 MAX_WIDTH = 110
 """Longer lines are hard to read."""
 _WORD = re.compile(rf"\s*(?P<word>(?:{QUOTED.pattern}|\S)+)")
+
+_SHELL_WORD = re.compile(r"""( *)((?:'[^']*'|"(?:\\.|[^"\\])*"|\\.|[^ ])+)""")
+_CONTINUATION = 4
+"""The indent of the rows into which the terminal wraps a command."""
 
 
 class Style(StrEnum):
@@ -49,6 +53,10 @@ class Page:
         """Add one line. If it is too long, the terminal wraps it without a line break."""
         text = sanitize(text)
         self._add(text, self._paint(text, style))
+
+    def command(self, text: str) -> None:
+        """Add a command, which the terminal wraps between its words."""
+        self.verbatim(_padded(sanitize(text), 0, self.columns), Style.COMMAND)
 
     def row(self, cells: Sequence[tuple[str, Style]], gap: int) -> None:
         """Add one line of padded cells."""
@@ -86,6 +94,10 @@ class Page:
             lines = _wrap(sanitize(text), room - width(start) - 1, room - len(margin) - 1)[:max_lines]
             lines[-1] += "…"
 
+        # Only a command is longer than a row.
+        indents = [width(start), *[len(margin)] * (len(lines) - 1)]
+        lines = [_padded(line, used, self.columns) for line, used in zip(lines, indents, strict=True)]
+
         self._add(start + lines[0], self._paint(start, label_style) + self._highlight(lines[0], style))
         for line in lines[1:]:
             self._add(margin + line, margin + self._highlight(line, style))
@@ -116,6 +128,28 @@ def has_color() -> bool:
 
 def terminal_page() -> Page:
     return Page(shutil.get_terminal_size().columns, color=has_color())
+
+
+def print_wrapped_error(text: str) -> None:
+    """Like `print_error`, but a terminal wraps the line between its words."""
+    if sys.stderr.isatty():
+        text = _padded(sanitize(text), len("etcdtui: "), shutil.get_terminal_size().columns)
+    print_error(text)
+
+
+def _padded(text: str, used: int, columns: int) -> str:
+    """Add spaces, which a shell ignores, so that no word crosses the edge. The text begins at cell `used`."""
+    if used + width(text) <= columns:
+        return text
+
+    padded = ""
+    for space, word in _SHELL_WORD.findall(text):
+        column = (used + width(padded + space)) % columns
+        crosses_edge = column + width(word) > columns
+        if padded and crosses_edge and _CONTINUATION + width(word) <= columns:
+            padded += " " * (columns - column + _CONTINUATION)
+        padded += space + word
+    return padded
 
 
 def _wrap(text: str, first_room: int, room: int) -> list[str]:

@@ -132,12 +132,13 @@ class _Column:
 
 
 def _fit(columns: Sequence[_Column], room: int) -> int:
-    """Set the widths, and return the gap. It is narrow only if that makes all main columns fit."""
-    main = [column.widest() for column in columns if column.heading.rank <= 1]
-    spare = room - sum(main)
-    gaps = len(main) - 1
-    gap = 1 if gaps <= spare < gaps * _GAP else _GAP
+    """Set the widths, and return the gap. It is narrow only if that makes more main columns fit."""
 
+    def count_main(gap: int) -> int:
+        _share_width(columns, room, gap)
+        return sum(bool(column.width) for column in columns if column.heading.rank <= 1)
+
+    gap = 1 if count_main(1) > count_main(_GAP) else _GAP
     _share_width(columns, room, gap)
     return gap
 
@@ -149,6 +150,7 @@ def _share_width(columns: Sequence[_Column], room: int, gap: int) -> None:
         return column.heading.rank, 0 if column.heading.rank else column.widest()
 
     for column in sorted(columns, key=priority):
+        column.width = 0
         too_long = sum(size > room for size in column.sizes)
         # A few long keys must not move all the others out of their rows.
         tolerated = 0 if column.heading.is_optional else len(column.sizes) // 4

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import replace
 from functools import partial
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Route, RunState, State
@@ -271,8 +272,17 @@ def _not_responding(state: ClusterState, row: EndpointRow) -> Finding:
         text = f"the status of {text}"
         note = note or ("" if cause else "etcdtui could not poll it. It may still serve other clients.")
     manual = _regain(row) if row.state is State.DOWN else ()
+    if row.routine_text:
+        text = f"{name} is {row.routine_text}"
+    if row.routine_text and candidates:
+        cause = "etcdtui has stopped it."
+    elif row.routine_text:
+        cause = "Its pod was just created."
+        manual = ("wait a minute, and check again",)
     code = Code.MEMBER_NOT_PERMITTED if row.state is State.NOT_PERMITTED else Code.MEMBER_DOWN
-    return problem(severity, code, text, *candidates, row=row, cause=cause, note=note, manual=manual)
+    finding = problem(severity, code, text, *candidates, row=row, cause=cause, note=note, manual=manual)
+    has_ended = bool(candidates) and row.state is State.DOWN
+    return replace(finding, brief=f"{name} is {row.routine_text or 'down'}") if has_ended else finding
 
 
 def _cannot_be_started(
@@ -386,6 +396,9 @@ def nodes(state: ClusterState) -> Iterator[Finding]:
         if row.node is not None and row.member is None and row.node.run_state is not RunState.UNKNOWN
     ]
     for row, node in idle:
+        if node.is_new:
+            yield not_checked("nodes", f"{names([row])} is starting, and is not in the member list yet")
+            continue
         condition = "has failed" if node.run_state is RunState.FAILED else f"is {node.run_state}"
         yield warning(
             Code.NODE_WITHOUT_MEMBER,

@@ -182,6 +182,7 @@ class Code(StrEnum):
     LEARNER_NOT_PROMOTED = "learner-not-promoted", "learners"
     NODE_WITHOUT_MEMBER = "node-without-member", "nodes"
     VOTERS_SHARE_MACHINE = "voters-share-machine", "placement"
+    DATA_IN_MEMORY = "data-in-memory", "durability"
     NOT_HARDENED = "not-hardened", "initial state"
     VERSION_HAS_ISSUES = "version-has-issues", "known issues", "or gets no more patches"
     VERSIONS_DIFFER = "versions-differ", "version skew"

@@ -67,7 +67,8 @@ _BY_FATE: dict[Fate, tuple[str, ...]] = {
     Fate.NONE: (
         "HTTP API", "file permissions", "refused requests", "database size", "compaction", "snapshots",
         "alerts", "fragmentation", "slow watchers", "restore", "placement", "initial state", "known issues",
-        "number of voters", Code.QUOTAS_DIFFER, Code.CERTIFICATE_EXPIRING, Code.CERTIFICATE_BREAKS_GATEWAY,
+        "durability", "number of voters", Code.QUOTAS_DIFFER, Code.CERTIFICATE_EXPIRING,
+        Code.CERTIFICATE_BREAKS_GATEWAY,
     ),
 }  # fmt: skip
 EXPLAINS = {kind: fate for fate, kinds in _BY_FATE.items() for kind in kinds}

@@ -167,6 +167,7 @@ def _links(state: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[F
         other.key: (other, measures.active_peers)
         for other, measures in _measured(state)
         if other.member is not None and state.wall_time - (measures.started or math.inf) > PEER_CONNECT_GRACE
+        if not _has_just_returned(other, stats)
     }
     if stats.active_peers is None or row.key not in running:
         return
@@ -204,6 +205,12 @@ def _links(state: ClusterState, row: EndpointRow, stats: Measures) -> Iterator[F
                 # After a late error of a message, etcd can keep a peer marked as inactive although it works.
                 steps.append(f"if the route works, restart {_name(row)}")
             yield critical(Code.PEERS_DISCONNECTED, text, about=(row, other), manual=steps)
+
+
+def _has_just_returned(row: EndpointRow, stats: Measures) -> bool:
+    """Return whether a scrape is too old to show the links of a member that was down."""
+    since = row.reading.answering_since
+    return row.reading.has_failed and since is not None and stats.at - since < PEER_CONNECT_GRACE
 
 
 def _hears_all_peers(state: ClusterState, row: EndpointRow, stats: Measures) -> bool:

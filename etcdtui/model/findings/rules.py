@@ -428,6 +428,9 @@ RULES = (
          "one machine has so many voters that its loss costs the quorum, and other machines exist", "",
          "op-guide/failures/",
          Trait.PLANNED_CLUSTER),
+    Rule("durability",
+         "advice: a data or WAL directory is on a tmpfs or ramfs", "",
+         "op-guide/hardware/"),
     Rule("initial state",
          "advice: a member would start with an empty data directory if its data were lost", "",
          "op-guide/configuration/"),
@@ -453,6 +456,10 @@ _BY_NAME = {rule.name: rule for rule in RULES}
 _NO_RULE = Rule("")
 _ORDER = {rule.name: place for place, rule in enumerate(RULES)}
 _SEVERITIES = (Severity.CRITICAL, Severity.WARNING)
+_LASTING = (
+    Code.VERSION_HAS_ISSUES, Code.EVEN_VOTERS, Code.VOTERS_SHARE_MACHINE, Code.LOOPBACK_ADVERTISED,
+    Code.FILE_WRITABLE, Code.QUOTAS_DIFFER, Code.TIMEOUTS_DIFFER, Code.COMPACTION_DIFFERS,
+)  # fmt: skip
 
 
 def rule_for(subject: Finding | Code) -> Rule:
@@ -542,6 +549,11 @@ def certainty_of(finding: Finding, target: Sequence[str] = ()) -> str:
     """Return the fact that confirms a cause, or the command that settles it. See `Finding.certainty`."""
     step = finding.verify or finding.proof if finding.certainty else ""
     return sentence_of((step,), target)
+
+
+def is_lasting(finding: Finding) -> bool:
+    """Return whether a warning is a remark on the cluster's setup, which does not get worse over time."""
+    return finding.severity is Severity.WARNING and finding.code in _LASTING
 
 
 def advice(findings: Iterable[Finding]) -> tuple[Finding, ...]:

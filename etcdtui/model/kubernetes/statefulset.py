@@ -18,6 +18,10 @@ HALTED = "Halted"
 """The `PodState.waiting_reason` of such a pod."""
 KUBELET_WAIT = 60.0
 """Extra seconds after a pod's grace period for a busy kubelet to report that the pod has terminated."""
+SETTLING_TIME = 45.0
+"""Seconds in which a new pod may still be pending, mounting or initializing without a fault."""
+FIRST_ANSWER_TIME = 10.0
+"""Seconds that etcd may need to respond in a container that has just started."""
 
 
 class PodState(NamedTuple):
@@ -37,6 +41,22 @@ class PodState(NamedTuple):
     was_oom_killed: bool = False
     node_problem: str = ""
     """Set if the pod's Kubernetes node is not Ready. The pod's state is then unknown: etcd may still run."""
+    created_at: float = 0.0
+    started_at: float = 0.0
+    """The Unix time since which etcd's container runs, or 0."""
+
+    def is_in_first_start(self, when: float) -> bool:
+        """Return whether etcd has never failed in this pod, and had no time to respond by a Unix time."""
+        if self.restarts or self.deleted_at:
+            return False
+        if self.run_state is RunState.RUNNING:
+            return self.started_at > 0 and when - self.started_at < FIRST_ANSWER_TIME
+        return self.run_state is RunState.STARTING
+
+    def is_new(self, now: float) -> bool:
+        """Return `Node.is_new`."""
+        is_stuck = self.waiting_reason == "Unschedulable" or now - self.created_at > SETTLING_TIME
+        return self.is_in_first_start(now) and not (self.ready or is_stuck)
 
 
 def unready_with_new_template(pods: Mapping[str, PodState], outdated: Sequence[str]) -> list[str]:

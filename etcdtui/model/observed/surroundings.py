@@ -48,11 +48,16 @@ class FileSystem(NamedTuple):
 
     point: str
     options: frozenset[str]
+    """The mount options, and the type as in ``type=ext4``."""
     free: int
     size: int
     free_inodes: int
     inodes: int
     """0 if the file system allocates inodes on demand."""
+
+    @property
+    def is_in_memory(self) -> bool:
+        return not self.options.isdisjoint({"type=tmpfs", "type=ramfs"})
 
 
 class OomKill(NamedTuple):

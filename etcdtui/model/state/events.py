@@ -76,6 +76,8 @@ def _reachability(now: float, old: EndpointRow, new: EndpointRow) -> Event | Non
     gone = new.member is None or (new.node is not None and new.node.run_state.has_ended)
     was_expected = old.activity is not None and not (old.activity is Activity.STOPPING and gone)
     if (old.reading.answered or was_expected) and not new.reading.answered:
+        if new.routine_text:
+            return Event(now, "down", Severity.WARNING, f"{name} is {new.routine_text}", new.member_id)
         reason = sanitize(new.reading.reason)
         return Event(now, "down", Severity.CRITICAL, f"{name} {new.state.value}: {reason}", new.member_id)
     if new.reading.answered and not old.reading.answered and old.reading.read_at is not None:

@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.findings.codes import Code
+from etcdtui.model.findings.rules import is_lasting
 from etcdtui.model.health import Finding
 from etcdtui.model.state.availability import Service
 from etcdtui.model.state.events import Severity
@@ -108,10 +109,10 @@ def client_impact(state: ClusterState, findings: Sequence[Finding]) -> ClientImp
     elif quorum.confirmed:
         text = "The cluster serves clients: a read has confirmed its quorum."
     elif quorum.voters > 1 and not quorum.failure_tolerance:
-        text = f"The cluster serves clients with {voters}. One more failure would stop it."
+        text = f"The cluster serves clients with {voters}, but tolerates no failure."
     elif is_critical:
         text = f"The cluster has a quorum with {voters}, but clients may be affected."
     else:
         text = f"The cluster serves clients with {voters}."
 
-    return ClientImpact(Severity.WARNING if problems else Severity.OK, text)
+    return ClientImpact(Severity.OK if all(map(is_lasting, problems)) else Severity.WARNING, text)

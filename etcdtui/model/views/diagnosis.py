@@ -42,7 +42,7 @@ class FindingGroup:
 
         messages = []
         for first, *others in kinds:
-            message = sanitize(first.message)
+            message = sanitize(first.brief or first.message)
             if others:
                 names = {name for other in others for name in other.members}
                 message += f"; similar on {name_list(names)}"
@@ -117,6 +117,9 @@ class Overview(NamedTuple):
 
         is_symptom = has_trait(cause.first, Trait.OUTAGE | Trait.SYMPTOM)
         is_settled = cause.first.certainty == "confirmed" and cause.has_fix and not is_symptom
+        if cause.first.brief and cause.first.certainty == "confirmed" and cause.has_fix:
+            # The others only log that they miss a member whose process has ended.
+            clues = [clue for clue in clues if clue.kind is not ClueKind.LOG]
         # Beside a dead member or a critical problem, the news are mostly its effects.
         has_news = cause.first.severity is Severity.WARNING and not self.folds_background
         return [
@@ -129,7 +132,7 @@ def as_shown(findings: Sequence[Finding]) -> tuple[Finding, ...]:
 
     For JSON and alerts, it remains a problem of its own.
     """
-    problems = ranked(findings)
+    problems = _without_repeated_stops(ranked(findings))
     learners = {finding.row for finding in problems if finding.code is Code.LEARNER_NOT_PROMOTED}
     dead = next((f for f in problems if f.code in _MEMBER_IS_DEAD and f.row not in learners), None)
     if dead is None:
@@ -140,6 +143,12 @@ def as_shown(findings: Sequence[Finding]) -> tuple[Finding, ...]:
     end = others.index(dead) + 1
     effects = (finding.caused_by(dead.follows or dead.check) for finding in lost)
     return (*others[:end], *effects, *others[end:])
+
+
+def _without_repeated_stops(problems: tuple[Finding, ...]) -> tuple[Finding, ...]:
+    """Leave out a stopped pod if the finding of its member already offers the start."""
+    startable = {f.members for f in problems if f.code is Code.MEMBER_DOWN and f.remedy and f.brief}
+    return tuple(f for f in problems if not (f.code is Code.POD_STOPPED and f.members in startable))
 
 
 def overview_of(findings: Sequence[Finding]) -> Overview:

@@ -40,7 +40,7 @@ def _condition(state: ClusterState, verdict: Verdict, row: EndpointRow, absence:
             return f"is cut off from its peers: {views(state)}"
         electing = "is up and knows no leader: in an election, or cut off from its peers"
         return f"is up; {_step_for_others(verdict)}" if needed else electing
-    condition, repair = _WORDS.get(absence, ("is down", "start it{}"))
+    condition, repair = _WORDS.get(absence, (f"is {row.routine_text or 'down'}", "start it{}"))
     if verdict.serves:
         quorum = quorum_status(state)
         others = "the others" if quorum.confirmed else f"{quorum.healthy} of {quorum.voters} voters"
@@ -48,7 +48,7 @@ def _condition(state: ClusterState, verdict: Verdict, row: EndpointRow, absence:
     if absence is Absence.WAITING and needed:
         return f"is running and waits for its peers; {_step_for_others(verdict)}"
     if runs(row) and absence not in _WORDS:
-        return "is running and does not respond"
+        return condition if row.routine_text else "is running and does not respond"
     if needed and repair and _can_return(verdict):
         more = f" and {needed - 1} more" if needed > 1 else ""
         return f"{condition}; {repair.format(more)} to restore quorum"

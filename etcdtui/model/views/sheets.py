@@ -29,11 +29,22 @@ MEMBER_COLUMNS: tuple[ColumnLayout, ...] = tuple(
 )
 
 
+def state_style(row: EndpointRow) -> str:
+    if row.activity is not None:
+        return "learner"
+    return "warn" if row.routine_text else STATE_STYLES[row.state]
+
+
+def _is_expected(row: EndpointRow) -> bool:
+    """Return whether the errors of a row's polls are no news."""
+    return bool(row.activity or row.routine_text)
+
+
 def _status_tone(state: ClusterState, row: EndpointRow, key: str, text: str) -> str:
-    if row.activity is not None and key != "name":
-        return "learner" if key == "state" else "dim"
     if key == "state":
-        return STATE_STYLES[row.state]
+        return state_style(row)
+    if _is_expected(row) and key != "name":
+        return "dim"
     if key == "errors":
         return "bad" if row.state is State.DOWN or row.reading.answered else "warn"
     if key == "age":
@@ -54,7 +65,8 @@ def status_sheet(state: ClusterState) -> tuple[tuple[Column, ...], Sheet]:
     columns = status_columns(state)
     rows = []
     for row in state.rows:
-        texts = [(c.key, "" if row.activity and c.key == "errors" else c.text(state, row)) for c in columns]
+        blank = "errors" if _is_expected(row) else ""
+        texts = [(c.key, "" if c.key == blank else c.text(state, row)) for c in columns]
         rows.append((row.key, tuple(Cell(t, _status_tone(state, row, k, t)) for k, t in texts)))
     return columns, Sheet(tuple(c.key for c in columns), tuple(rows))
 
@@ -69,7 +81,7 @@ def member_sheet(state: ClusterState) -> Sheet:
             cells[1] = Cell(cells[1].text, "" if state.as_planned else "warn")
         elif row.activity is not None or (row.state in (State.DOWN, State.UNKNOWN) and not row.is_pending):
             # For etcd, a member is "started" for ever once it has joined.
-            cells[1] = Cell(row.state_text, _status_tone(state, row, "state", ""))
+            cells[1] = Cell(row.state_text, state_style(row))
         if member.is_learner:
             cells[5] = Cell(cells[5].text, "learner")
         rows.append((member.hex_id, tuple(cells)))

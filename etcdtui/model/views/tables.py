@@ -91,7 +91,7 @@ def _age_text(state: ClusterState, row: EndpointRow) -> str:
     return "" if seconds <= 2 * state.refresh else duration(seconds)
 
 
-def _address(endpoint: str) -> str:
+def short_address(endpoint: str) -> str:
     """Return host and port, without the domain that all names in a Kubernetes cluster share."""
     return sanitize(endpoint.split("://")[-1]).replace(".svc.cluster.local:", ":")
 
@@ -113,11 +113,10 @@ STATUS_COLUMNS: tuple[Column, ...] = (
         "endpoint",
         "endpoint",
         21,
-        lambda _, r: _address(r.endpoint) or "-",
+        lambda _, r: short_address(r.endpoint) or "-",
         lambda _, r: r.endpoint or None,
-        rank=1,
     ),
-    Column("id", "ID", 16, _id, lambda s, r: _id(s, r) if r.member_id is not None else None),
+    Column("id", "ID", 16, _id, lambda s, r: _id(s, r) if r.member_id is not None else None, rank=1),
     Column("version", "version", 7, *_of(lambda s: s.version)),
     Column("storage_version", "storage version", 7, *_of(lambda s: s.storage_version), rank=4, newer=True),
     Column("db_size", "db size", 7, *_of(lambda s: s.db_size, _size), rank=0, right=True),
@@ -147,7 +146,7 @@ STATUS_COLUMNS: tuple[Column, ...] = (
     ),
     Column("is_leader", "is leader", 6, *_of(lambda s: s.is_leader, _bool), rank=3),
     Column("is_learner", "is learner", 7, *_of(lambda s: s.is_learner, _bool), rank=3),
-    Column("raft_term", "raft term", 5, *_of(lambda s: s.raft_term or None), right=True),
+    Column("raft_term", "raft term", 5, *_of(lambda s: s.raft_term or None), rank=0.45, right=True),
     Column("raft_index", "raft index", 9, *_of(lambda s: s.raft_index), rank=1, right=True),
     Column(
         "raft_applied_index",

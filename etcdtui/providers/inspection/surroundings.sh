@@ -46,7 +46,7 @@ of_directory() { # MOUNTINFO ROOT PATH
     numbers=$(stat -f -c '%a %b %S %d %c' -- "$2$place/") || return
     real=$real/ awk '{ at = $5 == "/" ? "" : $5; gsub(/\\040/, " ", at) }
         index(ENVIRON["real"], at "/") == 1 && length(at) >= best {
-            best = length(at); found = $5 " " $6 "," $NF }
+            best = length(at); found = $5 " " $6 "," $NF ",type=" $(NF - 2) }
         END { if (found) printf "filesystem %s ", found }' "$1"
     printf '%s %s\n' "$numbers" "$3"
 }

@@ -10,9 +10,11 @@ import threading
 import time
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass, replace
+from datetime import datetime
 from pathlib import Path
 from typing import TYPE_CHECKING, NamedTuple
 
+from etcdtui.debug_log import suppress
 from etcdtui.model.cluster import Activity, ClusterState, EndpointRow, Node, RunState, State
 from etcdtui.model.state.events import Event, Severity
 from etcdtui.model.state.quorum import is_healthy_voter, is_responding, voters_agree
@@ -27,6 +29,9 @@ LAUNCH_TIMEOUT = 30.0
 """Seconds that the nodes of a local cluster may need to respond after the console has started them."""
 POLL_LAG_GRACE = 3.0
 """Seconds for which polls may still show the state from before a step."""
+
+RECENT_STOP = 900.0
+"""Seconds for which a stop before the first poll is trusted. The node may have run and crashed since."""
 
 _LAUNCH = ("", 0)
 """The `Cause.id` of the console's start of a local cluster."""
@@ -63,10 +68,12 @@ class PlannedWork:
     """Marks the rows whose state is caused by a plan that is stored in `directory`. Thread-safe."""
 
     def __init__(self, directory: Path) -> None:
-        self._directory = directory
         self._lock = threading.Lock()
-        self._files: list[tuple[str, int, int]] = []
-        self._stored: tuple[StoredPlan, ...] = ()
+        self._open = _PlanFiles(directory)
+        self._finished = _PlanFiles(directory / "finished")
+        self._ran_at: dict[str, float] = {}
+        """By node: the Unix time at which its latest run was first seen. A stop before that is outdated."""
+        self._with_process: set[str] = set()
         self._progress: dict[tuple[tuple[str, int], str], _Progress] = {}
         self._planned_exits: set[str] = set()
         """Nodes whose state was `failed` in the previous poll because a plan had stopped them."""
@@ -91,7 +98,30 @@ class PlannedWork:
 
     def mark(self, state: ClusterState) -> ClusterState:
         """Return the cluster state with the activities of the running plans."""
-        return self.explain(state, [entry for entry in self._running() if _is_for(entry, state)])
+        plans = [entry for entry in self._open.read() if _is_for(entry, state)]
+        return self._mark_stopped(self.explain(state, [entry for entry in plans if entry.running]), plans)
+
+    def _mark_stopped(self, state: ClusterState, open_plans: Sequence[StoredPlan]) -> ClusterState:
+        """Mark the members that a finished plan has stopped, while their nodes confirm that."""
+        with self._lock:
+            for node in state.nodes:
+                self._ran_at.setdefault(node.name, state.wall_time - RECENT_STOP)
+                if node.run_state.has_ended:
+                    self._with_process.discard(node.name)
+                elif node.run_state.has_process and node.name not in self._with_process:
+                    self._with_process.add(node.name)
+                    self._ran_at[node.name] = state.wall_time
+
+        stopped = [row for row in state.rows if _run_state(row) is RunState.STOPPED and not row.activity]
+        if not stopped:
+            return state
+
+        plans = [*(entry for entry in self._finished.read() if _is_for(entry, state)), *open_plans]
+        left = [row for row in stopped if _stopped_at(plans, row) > self._ran_at.get(_subject(row), math.inf)]
+        if not left:
+            return state
+        rows = tuple(replace(row, is_left_stopped=row in left) for row in state.rows)
+        return replace(state, rows=rows)
 
     def explain(self, state: ClusterState, plans: Sequence[StoredPlan]) -> ClusterState:
         """Return the cluster state with the activities of these plans."""
@@ -178,8 +208,16 @@ class PlannedWork:
         rows = [row for row in state.rows if row.member is not None or not state.members_known]
         return all(row.activity or row.reading.answered for row in rows)
 
-    def _running(self) -> list[StoredPlan]:
-        """Return the running plans of all clusters. Their files are parsed only when they change."""
+
+class _PlanFiles:
+    """The plans of all clusters in a directory. Their files are parsed only when they change."""
+
+    def __init__(self, directory: Path) -> None:
+        self._directory = directory
+        self._files: list[tuple[str, int, int]] = []
+        self._stored: tuple[StoredPlan, ...] = ()
+
+    def read(self) -> tuple[StoredPlan, ...]:
         try:
             stats = ((path.name, path.stat()) for path in self._directory.glob("*.json"))
             files = [(name, stat.st_ino, stat.st_mtime_ns) for name, stat in stats]
@@ -192,7 +230,29 @@ class PlannedWork:
 
             self._stored = PlanStore(self._directory).entries()
             self._files = files
-        return [entry for entry in self._stored if entry.running]
+        return self._stored
+
+
+def _stopped_at(plans: Sequence[StoredPlan], row: EndpointRow) -> float:
+    """Return the Unix time at which the last plan for a row has stopped it. 0 if it did something else."""
+    from etcdtui.ops.engine.plan import Outcome
+
+    for entry in sorted(plans, key=lambda entry: entry.saved, reverse=True):
+        if (cause := _cause(entry, row)) is None:
+            continue
+        if cause.activity is not Activity.STOPPING or entry.outcome is not Outcome.DONE:
+            break
+        with suppress(ValueError):
+            return datetime.fromisoformat(entry.states[cause.id[1]].time).timestamp()
+    return 0.0
+
+
+def with_known_stops(state: ClusterState, marked: ClusterState) -> ClusterState:
+    """Copy `EndpointRow.is_left_stopped` to a state that has come directly from the poller."""
+    keys = {row.key for row in marked.rows if row.is_left_stopped}
+    if not keys:
+        return state
+    return replace(state, rows=tuple(replace(row, is_left_stopped=row.key in keys) for row in state.rows))
 
 
 def _with_rows(state: ClusterState, rows: Sequence[EndpointRow], stopped: set[str]) -> ClusterState:

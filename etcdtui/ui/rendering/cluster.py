@@ -22,7 +22,7 @@ from etcdtui.model.state.quorum import (
 from etcdtui.model.text import coarse_rtt, duration, plural, sanitize, si_bytes
 from etcdtui.model.verdict import judge
 from etcdtui.model.views.row_hint import row_hint
-from etcdtui.model.views.sheets import STATE_STYLES
+from etcdtui.model.views.sheets import state_style
 from etcdtui.model.views.tables import (
     SHORT_TITLES,
     Column,
@@ -34,7 +34,7 @@ from etcdtui.ui.rendering.headline import INTERRUPTED, Headline, headline, outag
 from etcdtui.ui.rendering.spans import (
     Line,
     Span,
-    cut_words,
+    cut_clauses,
     fitted,
     joined,
     spread,
@@ -67,23 +67,23 @@ def _with_short_title(column: Column) -> Column:
 
 
 def compact_columns(columns: Sequence[Column], sheet: Sheet, wanted: Sequence[str]) -> tuple[Column, ...]:
-    """Shorten the titles. Leave out the age while no answer is outdated, unless its key is `wanted`."""
-    has_age = "age" in wanted or any(text not in ("", "-") for text in sheet.texts()["age"])
+    """Shorten the titles. Leave out the age and the errors while they are empty, unless they are `wanted`."""
+    texts = sheet.texts()
+    empty = {key for key in ("age", "errors") if key not in wanted and set(texts[key]) <= {"", "-"}}
 
     compact = []
     for column in columns:
         if column.key in SHORT_TITLES:
             compact.append(_with_short_title(column))
-        elif column.key != "age" or has_age:
+        elif column.key not in empty:
             compact.append(column)
     return tuple(compact)
 
 
-def _identity(state: ClusterState) -> Line:
+def _identity(state: ClusterState, width: int) -> Line:
+    """Return the cluster's name and facts. The ID is left out first if they do not fit."""
     versions = sorted({sanitize(s.version) for s in state.answers})
     parts: list[Sequence[Span]] = [[Span(f" {sanitize(state.name, 24)} ", "badge")]]
-    if state.cluster_id is not None:
-        parts.append([Span(f"{state.cluster_id:x}", "dim")])
     if versions:
         parts.append([Span("etcd " + " + ".join(versions), "warn" if len(versions) > 1 else "")])
     if state.leader_id is not None:
@@ -98,7 +98,10 @@ def _identity(state: ClusterState) -> Line:
         extra = f", {plural(learners, 'learner')}" if learners else ""
         parts.append([Span(plural(len(state.members), "member") + extra)])
     first, *rest = parts
-    return (*first, Span(" "), *joined(rest, DOT))
+    cluster_id = [Span(f"{state.cluster_id:x}", "dim")] if state.cluster_id is not None else []
+    choices = ([cluster_id, *rest], rest, rest[:-1])
+    lines = [(*first, Span(" "), *joined(facts, DOT)) for facts in choices]
+    return next((line for line in lines if width_of(line) <= width), lines[-1])
 
 
 def _voter_markers(state: ClusterState, well: str = "ok") -> Line:
@@ -113,6 +116,8 @@ def _voter_markers(state: ClusterState, well: str = "ok") -> Line:
             markers.append(Span("● ", well))
         elif row.activity is not None:
             markers.append(Span(f"{ACTIVITY_GLYPH} ", "learner"))
+        elif row.routine_text:
+            markers.append(Span(f"{ACTIVITY_GLYPH} ", "warn"))
         elif is_unknown(row):
             markers.append(Span("? ", "warn"))
         else:
@@ -208,9 +213,9 @@ def _problem_line(state: ClusterState, worst: Headline, tail: Line, width: int) 
     glyph, tone = SIGN[worst.severity]
     text = f"{glyph} {worst.text}" if worst.healthy else worst.text
     room = width - width_of(lead) - width_of(tail)
-    if worst.healthy:
-        *longer, short, _ = _tolerance(now)
-        status = next((line for line in longer if width_of(line) + 3 + cell_len(text) <= room), short)
+    # The markers show the voters too, so their count gives way to the message.
+    counts = (line for line in _tolerance(now) if width_of(line) + 3 + cell_len(text) <= room)
+    if worst.healthy and (status := next(counts, ())):
         lead += (*status, DOT)
         room -= width_of(status) + 3
     alarms = [f"{sanitize(a.kind)} {sanitize(state.label(a.member_id), 12)}" for a in state.alarms or ()]
@@ -218,7 +223,7 @@ def _problem_line(state: ClusterState, worst: Headline, tail: Line, width: int) 
     facts += [line for line in _tolerance(now) if now.has_quorum and not worst.healthy]
     needed = min(cell_len(text), MIN_PROBLEM_WIDTH)
     fact: Line = next((f for f in facts if needed + width_of(f) + 3 <= room), ())
-    text = cut_words(text, room - (width_of(fact) + 3 if fact else 0))
+    text = cut_clauses(text, room - (width_of(fact) + 3 if fact else 0))
     return (*lead, Span(text, tone), *tail, *((DOT, *fact) if fact else ()))
 
 
@@ -270,8 +275,8 @@ def header_lines(
         badges.insert(0, Span(" Read-only ", "badge"))
     if state.paused:
         badges[-1:] = [Span(" "), Span(" Paused ", "caution")]
-    first = spread(_identity(state), badges, width)
-    if (worst := headline(state, interrupted, demo=tour is not None)) is not None:
+    first = spread(_identity(state, width - width_of(badges) - 1), badges, width)
+    if (worst := headline(state, interrupted)) is not None:
         hint = _key_hint(key_of, worst.remedy, worst.row)
         return first, (Span(" "), *_problem_line(state, worst, hint, width - 1))
     if state.as_planned and (state.activities or not quorum_status(state).has_quorum):
@@ -311,16 +316,17 @@ def _loss(state: ClusterState, row: EndpointRow) -> Span:
     if not row.is_voter or not quorum_status(state).known:
         return Span(text)
     if not after_losing(state, [row]).has_quorum:
-        return Span(text, "bad")
+        is_lone_voter = len(state.voters) == 1 and is_healthy_voter(state, row)
+        return Span(text, "warn" if is_lone_voter else "bad")
     return Span(text, "ok" if is_healthy_voter(state, row) else "warn")
 
 
 def _condition(state: ClusterState, row: EndpointRow) -> Line:
     reading = row.reading
     sign = row.state_text
-    style = STATE_STYLES[row.state]
-    if row.activity is not None:
-        return (Span(sign, "learner"),)
+    style = state_style(row)
+    if row.activity is not None or row.routine_text:
+        return (Span(sign, style),)
     if reading.answered:
         errors = errors_text(state, row)
         error_span = Span(f"errors: {errors}", "bad") if errors else Span("no errors", "dim")

@@ -29,7 +29,7 @@ FIXED_WIDTH_COLUMNS = frozenset(
     {"raft_index", "raft_applied_index", "raft_term", "db_size", "db_size_in_use", "rtt", "age"}
 )
 """Columns that always get at least their default width, because their values grow over time."""
-SHRINKABLE_COLUMNS = ("client_addrs", "peer_addrs", "name")
+SHRINKABLE_COLUMNS = ("client_addrs", "peer_addrs", "endpoint", "name")
 """Columns that are truncated if the rank 0 columns do not fit."""
 MIN_WIDTH = 10
 """Minimum width of a truncated column, in cells."""
@@ -103,8 +103,9 @@ def fit(
         if want + 1 + wider_gaps <= left or column.rank == 0:
             given[column.key] = want
             left -= want + 1
+    least = {c.key: max(MIN_WIDTH, title_width(c.title, lines)) for c in columns}
     for key in (k for k in SHRINKABLE_COLUMNS if k in given and left < 0):
-        cut = min(-left, max(0, given[key] - MIN_WIDTH))
+        cut = min(-left, max(0, given[key] - least[key]))
         given[key] -= cut
         left += cut
     if "errors" in given and left > 0:

@@ -90,7 +90,7 @@ def passed_line(overview: Overview) -> Line:
 
 def unchecked_line(overview: Overview) -> Line:
     first, *others = overview.unchecked
-    if not others:
+    if not (others or overview.folds_background):
         return heading_line(first, first.message)
 
     checks = ", ".join(dict.fromkeys(finding.check for finding in overview.unchecked))

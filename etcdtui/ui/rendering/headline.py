@@ -47,15 +47,14 @@ class Headline(NamedTuple):
 
 
 @lru_cache(maxsize=2)
-def headline(state: ClusterState, interrupted: str = "", *, demo: bool = False) -> Headline | None:
+def headline(state: ClusterState, interrupted: str = "") -> Headline | None:
     """Return the worst problem; None if there is none or too little is known about the cluster.
 
     Args:
         interrupted: the title of an interrupted operation, which may be the cause of an outage.
-        demo: whether to ignore the known issues of the etcd version.
     """
     verdict = judge(state)
-    worst = _worst(state, demo=demo)
+    worst = _worst(state)
     lost = verdict.service.is_outage
 
     plans = [record for record in (*state.unfinished, *state.outdated_records) if record.is_own]
@@ -70,7 +69,7 @@ def headline(state: ClusterState, interrupted: str = "", *, demo: bool = False) 
     return worst
 
 
-def _worst(state: ClusterState, *, demo: bool) -> Headline | None:
+def _worst(state: ClusterState) -> Headline | None:
     verdict = shown_verdict(state)
     if state.as_planned and not verdict.serves:
         return None
@@ -92,9 +91,7 @@ def _worst(state: ClusterState, *, demo: bool) -> Headline | None:
 
         remedy = next((f.remedy for f in _problems(state) if f.code is Code.ALARM_NOSPACE), "")
         return Headline("writes rejected: database full", Severity.CRITICAL, remedy)
-    candidates = [f for f in _problems(state) if not down or f.check not in CHECKS_IMPLIED_BY_DOWN_MEMBERS]
-    if demo:
-        candidates = [f for f in candidates if f.check != "known issues"]
+    candidates = [f for f in _news(state) if not down or f.check not in CHECKS_IMPLIED_BY_DOWN_MEMBERS]
     if down and not any(f.severity is Severity.CRITICAL for f in candidates):
         return _headline_with_remedy(state, down, _describe(down), Severity.WARNING)
     worst = next((f for f in candidates if f.check != "quorum"), None)
@@ -150,6 +147,13 @@ def _problems(state: ClusterState) -> tuple[Finding, ...]:
     return ranked(findings(state))
 
 
+def _news(state: ClusterState) -> list[Finding]:
+    """Return the problems, except for the lasting remarks. Those are left to the health check."""
+    from etcdtui.model.findings.rules import is_lasting
+
+    return [finding for finding in _problems(state) if not is_lasting(finding)]
+
+
 def _headline_with_remedy(
     state: ClusterState, down: Sequence[Missing], text: str, severity: Severity
 ) -> Headline:
@@ -168,12 +172,17 @@ def _target(finding: Finding) -> str:
 def _describe(down: Sequence[Missing]) -> str:
     groups: dict[str, list[str]] = {}
     for row, absence in down:
-        groups.setdefault(_DOWN[absence], []).append(sanitize(row.name, 24))
+        groups.setdefault(_word(row, absence), []).append(sanitize(row.name, 24))
     parts = []
     for word, names in groups.items():
         subject = ", ".join(names) if len(names) <= MAX_NAMES else f"{len(names)} members"
         parts.append(f"{subject} {'is' if len(names) == 1 else 'are'} {word}")
     return ", ".join(parts)
+
+
+def _word(row: EndpointRow, absence: Absence) -> str:
+    is_explained = absence in (Absence.BLOCKED, Absence.NO_DATA)
+    return _DOWN[absence] if is_explained else row.routine_text or _DOWN[absence]
 
 
 KILL = "kill-node"

@@ -11,6 +11,7 @@ from etcdtui.model.health import EndpointHealth, HealthReport
 from etcdtui.model.observed.network import Link, legend, matrix
 from etcdtui.model.text import plural, sanitize
 from etcdtui.model.views.diagnosis import FindingGroup, overview_of
+from etcdtui.model.views.tables import short_address
 from etcdtui.ui.rendering.finding_lines import (
     FixLabel,
     background_lines,
@@ -87,6 +88,17 @@ def report_items(
     return items
 
 
+def endpoints_item(report: HealthReport) -> ReportItem:
+    """Return an item whose page has the tables of the endpoints and the links."""
+    healthy = sum(endpoint.health is True for endpoint in report.endpoints)
+    text = f"{healthy} of {plural(len(report.endpoints), 'endpoint')} healthy"
+    if waiting := sum(endpoint.is_waiting for endpoint in report.endpoints):
+        text += f", {waiting} pending"
+    line = Span(f"✔ {text}", "ok") if healthy == len(report.endpoints) else Span(f"· {text}", "dim")
+    page = [*endpoint_lines(report.endpoints), (), *link_lines(report.links)]
+    return ReportItem("endpoints", [(line,)], page)
+
+
 def _page(group: FindingGroup, fix_label: FixLabel, target: Sequence[str]) -> list[Line]:
     """Return all that is known about a group. The fix follows its first finding."""
     lines: list[Line] = []
@@ -126,7 +138,7 @@ def endpoint_lines(endpoints: Sequence[EndpointHealth]) -> list[Line]:
         return []
 
     names = [sanitize(item.name, 16) for item in endpoints]
-    addresses = [sanitize(item.endpoint.split("://")[-1], 40) for item in endpoints]
+    addresses = [sanitize(short_address(item.endpoint), 40) for item in endpoints]
     name_width = max(len("name"), *map(len, names))
     address_width = max(len("endpoint"), *map(len, addresses))
 

@@ -31,6 +31,10 @@ Line = tuple[Span, ...]
 _BULLET = re.compile(r" *(?:(?:\d+(?:-\d+)?\.|\W) )?")
 """Matches the start of a line: indentation and an optional bullet or number."""
 _MIN_WRAP_WIDTH = 24
+_CLAUSE_END = re.compile(r"[:;] |, (?=(?:although|and|but|so|though) )")
+_MIN_CLAUSE_WORDS = 5
+"""A shorter clause is often only the subject, such as the names of three members."""
+_WORD_PART = re.compile(r"[^/,=]*[/,=]+\s*|[^/,=]+")
 
 
 def width_of(line: Sequence[Span]) -> int:
@@ -50,6 +54,17 @@ def cut_words(text: str, width: int) -> str:
     shorter = cut(text, width)
     words, space, _ = shorter.rpartition(" ")
     return f"{words}…" if shorter != text and space and cell_len(words) > width * 2 // 3 else shorter
+
+
+def cut_clauses(text: str, width: int) -> str:
+    """Truncate text to `width` cells after a whole clause. Without one that fits, cut it after a word."""
+    if cell_len(text) <= width:
+        return text
+    clauses = (text[: end.start()] for end in _CLAUSE_END.finditer(text))
+    fitting = [clause for clause in clauses if cell_len(clause) <= width]
+    if fitting and len(fitting[-1].split()) >= _MIN_CLAUSE_WORDS:
+        return fitting[-1]
+    return cut_words(text, width)
 
 
 def fitted(line: Sequence[Span], width: int) -> Line:
@@ -101,7 +116,7 @@ def wrapped(line: Sequence[Span], width: int) -> list[Line]:
 def folded(line: Line, width: int) -> list[Line]:
     """Wrap a line at word boundaries, with a hanging indent at `Span.hangs`, a bullet or a number.
 
-    Long words are split.
+    A word that is longer than a line is split, if possible between the parts of a path or a list.
     """
     text = "".join(span.text for span in line)
     if cell_len(text.rstrip()) <= width:
@@ -127,8 +142,9 @@ def folded(line: Line, width: int) -> list[Line]:
             if cell_len(word.rstrip()) <= width - hang:
                 put(span, word)
             else:
-                for piece in chop_cells(word, width - hang):
-                    put(span, piece)
+                for part in _WORD_PART.findall(word):
+                    for piece in chop_cells(part, width - hang):
+                        put(span, piece)
     return [tuple(one) for one in lines]
 
 

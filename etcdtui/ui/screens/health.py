@@ -16,12 +16,20 @@ from textual.timer import Timer
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.findings import findings as polled_findings
 from etcdtui.model.health import EndpointHealth, Finding, HealthReport, sentence_of
+from etcdtui.model.state.events import Severity
 from etcdtui.model.text import sanitize
+from etcdtui.model.verdict import judge
 from etcdtui.model.views.client_impact import client_impact
 from etcdtui.model.views.diagnosis import FindingGroup, commands_of, overview_of
 from etcdtui.ui.console import Console
 from etcdtui.ui.rendering.cluster import DOT, SIGN
-from etcdtui.ui.rendering.health_report import ReportItem, endpoint_lines, link_lines, report_items
+from etcdtui.ui.rendering.health_report import (
+    ReportItem,
+    endpoint_lines,
+    endpoints_item,
+    link_lines,
+    report_items,
+)
 from etcdtui.ui.rendering.spans import Line, Span, joined, prose
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.screens.values import ValuesScreen
@@ -30,6 +38,8 @@ from etcdtui.ui.widgets.listing import Entry
 
 WAITING = EndpointHealth("", "", None, note="waiting for its answer", is_waiting=True)
 """Placeholder result for an endpoint that has not responded yet."""
+MIN_HEIGHT_FOR_TABLES = 30
+"""A lower screen has the tables of the endpoints and the links on a page of their own."""
 _CHECKING = "waiting for the members and their nodes to answer the checks"
 _COMPARING = "waiting for the members to hash their data"
 
@@ -195,13 +205,30 @@ class HealthScreen(Panel[Finding]):
             self._console_app.checked = report.findings
         self._impact = client_impact(self._console_app.main.state, report.findings)
         if self._spinner is None:
-            self._show_status(Span(" Healthy ", "badge") if report.healthy else Span(" Unhealthy ", "alert"))
+            self._show_status(self._badge())
+        self._draw()
+
+    def _badge(self) -> Span:
+        if self._report.healthy:
+            return Span(" Healthy ", "badge")
+        is_critical = any(finding.severity is Severity.CRITICAL for finding in self.findings)
+        if is_critical or not judge(self._report.state or self._console_app.main.state).serves:
+            return Span(" Unhealthy ", "alert")
+        return Span(" Degraded ", "caution")
+
+    @property
+    def _has_room_for_tables(self) -> bool:
+        return self.app.size.height >= MIN_HEIGHT_FOR_TABLES
+
+    def on_resize(self) -> None:
         self._draw()
 
     def _draw(self) -> None:
         was_on_top = self.selected == next(iter(self._items), None)
         is_final = self._spinner is None and not any(row.is_waiting for row in self._report.endpoints)
         items = report_items(self._report, self._console_app.fix_label, self._target, is_final=is_final)
+        if self._report.endpoints and not self._has_room_for_tables:
+            items.append(endpoints_item(self._report))
         self._items = {item.key: item for item in items}
 
         if self._opened in self._items:
@@ -225,10 +252,12 @@ class HealthScreen(Panel[Finding]):
 
         endpoints = _text(endpoint_lines(self._report.endpoints))
         links = _text(link_lines(self._report.links))
-        if overview_of(self.findings).is_incident:
-            sections = (findings, endpoints, links)
+        if not self._has_room_for_tables:
+            sections = [findings]
+        elif overview_of(self.findings).is_incident:
+            sections = [findings, endpoints, links]
         else:
-            sections = (endpoints, findings, links)
+            sections = [endpoints, findings, links]
 
         _, tone = SIGN[self._impact.severity]
         entries = _text([(Span(self._impact.text, tone),)])

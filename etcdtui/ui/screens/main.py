@@ -163,7 +163,7 @@ class MainScreen(Screen[None]):
     @property
     def worst(self) -> Headline | None:
         """Return the most severe problem in the displayed state."""
-        return headline(self.state, self._unfinished, demo=self._demo)
+        return headline(self.state, self._unfinished)
 
     @property
     def _unfinished(self) -> str:

@@ -34,7 +34,7 @@ _INDENT = len(" 00:00:00 ● ")
 def event_lines(event: Event, width: int, marker: str = "", *, is_nested: bool = False) -> tuple[Line, ...]:
     """Return an event as wrapped lines: local time, severity, text, and the marker of a plan's entry."""
     clock = time.strftime("%H:%M:%S", time.localtime(event.wall_time))
-    pieces = wrap(sanitize(event.text), max(20, width - _INDENT)) or [""]
+    pieces = wrap(sanitize(event.text), max(20, width - _INDENT), break_on_hyphens=False) or [""]
     tone = "strong" if event.severity is Severity.CRITICAL else ""
     glyph = Span("│ ", "dim") if is_nested else GLYPH[event.severity]
     indent = Span(" " * _INDENT)

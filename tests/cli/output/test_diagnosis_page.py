@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 import re
+import shlex
 import sys
 
 import pytest
 
 from etcdtui.cli.output.diagnosis import summarize
 from etcdtui.cli.output.diagnosis_page import diagnosis_page, print_page
+from etcdtui.cli.output.page import Page
 from etcdtui.model.clues.clue import Clue, ClueKind
 from etcdtui.model.findings.base import critical, not_checked, observed, problem, warning
 from etcdtui.model.findings.codes import Code
@@ -34,6 +36,24 @@ def test_advice_is_only_counted_during_an_incident():
 
     incident = shown(critical("disk", "n1 hangs"), HARDEN, skipped)
     assert "harden" not in incident and "--verbose adds 1 tip, 1 skipped check" in incident
+
+
+def test_healthy_cluster_lists_its_gaps_and_only_on_request_its_checks():
+    assert "not covered:" in shown() and "  checked:" not in shown()
+    assert "  checked:" in shown(verbose=True)
+
+
+@pytest.mark.parametrize("columns", range(40, 90, 7))
+def test_terminal_wraps_a_long_command_between_its_words(columns):
+    command = f"kubectl patch sts db -p '{{\"a\": 1}}' {' '.join(f'--flag-{n}=value' for n in range(9))}"
+    page = Page(columns, color=False)
+    page.command(command)
+    page.paragraph(f"`{command}`", label="fix:", indent=2)
+
+    for line in page.lines:
+        rows = [line[at : at + columns] for at in range(0, len(line), columns)]
+        assert " ".join(rows).split() == line.split()
+        assert shlex.split(line.removeprefix("  fix: ").strip("`")) == shlex.split(command)
 
 
 def test_evidence_is_shown_unless_the_cause_is_confirmed():

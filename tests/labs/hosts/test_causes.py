@@ -20,6 +20,7 @@ def test_first_finding(name):
         missing("hosts in namespaces", reason)
     argv = ["setpriv", "--pdeathsig=KILL", *UNSHARE, sys.executable, "-m", "tests.incidents.hosts", name]
     findings = json.loads(subprocess.check_output(argv, stdin=subprocess.DEVNULL))
-    # A fault may give only advice, and all of these hosts get the advice to harden them.
-    first = next(f for f in findings if f["severity"] != "ok" and f["code"] != "not-hardened")
+    # A fault may give only advice, and none of these hosts is hardened or has a real disk.
+    usual = ("not-hardened", "data-in-memory")
+    first = next(f for f in findings if f["severity"] != "ok" and f["code"] not in usual)
     assert first["code"] == FAULTS[name].code, first["message"]

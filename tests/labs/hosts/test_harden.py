@@ -59,7 +59,7 @@ def test_harden_resolves_the_advice_and_can_be_undone(hosts: Lab, tmp_path: Path
 
     def fixes() -> list[str]:
         findings = json.loads(run("diagnose lab -o json"))
-        return [f["fix"] for f in findings if f["severity"] == "advice"]
+        return [f["fix"] for f in findings if f["severity"] == "advice" and f["code"] != "data-in-memory"]
 
     assert fixes() == ["etcdtui harden lab"]
     review = run("harden lab --yes")
@@ -82,7 +82,7 @@ def test_hardened_members_do_not_start_empty(hosts: Lab, tmp_path: Path) -> None
     prompter = Answers(pat="pat-secret")
     with opened(hosts, tmp_path, hosts=("pat@n1", "n2", "n3"), prompter=prompter) as seen:
         seen.settled()
-        assert any(finding.severity == "advice" for finding in seen.session.diagnosis.run().findings)
+        assert any(finding.code == "not-hardened" for finding in seen.session.diagnosis.run().findings)
         assert not [prompt for prompt in prompter.prompts if "sudo" in prompt]
         seen.done("harden")
     on_all(hosts, f"systemctl stop etcd; rm -r {DATA['systemd']}/member")

@@ -7,12 +7,14 @@ import pytest
 from etcdtui.model.cluster import RunState
 from etcdtui.model.findings import startup
 from etcdtui.model.findings.base import warning
+from etcdtui.model.findings.causes import explain
 from etcdtui.model.findings.causes.certainty import with_certainty
 from etcdtui.model.findings.causes.incident import Cause
+from etcdtui.model.findings.causes.links import peer_links
 from etcdtui.model.findings.causes.roots import with_roots
 from etcdtui.model.findings.causes.search import Search
 from etcdtui.model.findings.codes import Code
-from etcdtui.model.findings.rules import certainty_of, manual_of
+from etcdtui.model.findings.rules import advice, certainty_of, manual_of
 from etcdtui.model.health import Remedy
 from etcdtui.model.observed.evidence import Address, DataSummary, Probe, Start
 from etcdtui.model.observed.network import Layer
@@ -106,6 +108,19 @@ def test_limits_with_room_and_a_working_proxy_are_quiet():
         "filesystem /data rw 900 1000 4096 0 0 /data"
     )
     assert not diagnosed(output, RUNNING, readings=[up(1), up(2), up(3)])
+
+
+@pytest.mark.parametrize(
+    ("kind", "path", "tips"),
+    [("tmpfs", "/data", 1), ("ramfs", "/data", 1), ("ext4", "/data", 0), ("tmpfs", "/tmp/etcd-binary", 0)],
+)
+def test_data_in_memory_gets_a_tip_and_is_no_problem(kind, path, tips):
+    output = f"filesystem {path} rw,type={kind} 900 1000 4096 0 0 {path}"
+    surroundings = parse_surroundings(output, NodeAccess(None, None), NOW)
+    case = incident(RUNNING, {"data-dir": "/data"}, [up(1), up(2), up(3)], surroundings=surroundings)
+
+    assert [tip.code for tip in advice(explain(case, peer_links(case)))] == ["data-in-memory"] * tips
+    assert not problems(case)
 
 
 def test_limit_that_is_not_set_is_not_named():

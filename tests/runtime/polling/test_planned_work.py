@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import itertools
+import time
 from dataclasses import replace
 from pathlib import Path
 from types import SimpleNamespace
@@ -11,6 +12,7 @@ import pytest
 
 from etcdtui.model.cluster import ClusterState, RunState
 from etcdtui.model.findings import findings
+from etcdtui.model.findings.resolution import missing_voters
 from etcdtui.model.state.events import Event, Severity, between
 from etcdtui.model.views.fleet import Condition, summarize
 from etcdtui.ops.engine.plan import Outcome, Plan, Step
@@ -182,6 +184,40 @@ def test_kills_other_clusters_and_ended_plans_explain_nothing(tmp_path: Path) ->
     assert ended.poll("uus").as_planned
     ended.file.end(Outcome.FAILED, "")
     assert all("n3 is down" in problems(watched.poll("uus")) for watched in (killed, other, ended))
+
+
+def finished(directory: Path, step: str) -> Watched:
+    watched = Watched(directory, step)
+    watched.file.mark(0, StepStatus.DONE)
+    watched.file.end(Outcome.DONE, "")
+    return watched
+
+
+def test_member_stays_stopped_after_its_plan_and_is_still_a_warning(tmp_path: Path) -> None:
+    state = finished(tmp_path, "node.stop n3").poll("uus")
+    assert state.rows[2].state_text == "◌ stopped" and "n3 is stopped" in header(state)
+    assert "n3 is stopped" in problems(state) and not state.as_planned
+    assert missing_voters(state)
+
+
+def test_finished_stop_explains_no_failure(tmp_path: Path) -> None:
+    assert "n3 is down" in header(finished(tmp_path / "a", "node.kill n3").poll("uus"))
+    watched = finished(tmp_path / "b", "node.stop n3")
+    assert "n3 is down" in header(watched.poll("uuf"))
+    assert "n2 is down" in header(watched.poll("usu"))
+
+
+def test_finished_stop_is_outdated_by_a_later_run_and_by_its_age(tmp_path: Path) -> None:
+    def mark(work: PlannedWork, nodes: str, later: float) -> ClusterState:
+        polled = Watched(tmp_path / "none").poll(nodes)
+        return work.mark(replace(polled, wall_time=time.time() + later))
+
+    work = finished(tmp_path, "node.stop n3").work
+    assert "n3 is stopped" in header(mark(work, "uus", 1))
+    assert "n3 is stopped" in header(mark(work, "uus", 3600))
+    mark(work, "uuu", 3601)
+    assert "n3 is down" in header(mark(work, "uus", 3602))
+    assert "n3 is down" in header(mark(PlannedWork(tmp_path), "uus", 3600))
 
 
 def test_launch_of_a_local_cluster_is_not_an_outage(tmp_path: Path) -> None:

@@ -13,7 +13,7 @@ from rich.cells import cell_len
 from etcdtui.model.cluster import State
 from etcdtui.model.state.events import Event, Severity
 from etcdtui.model.views.sheets import MEMBER_COLUMNS, member_sheet, status_sheet
-from etcdtui.ui.rendering.cluster import header_lines
+from etcdtui.ui.rendering.cluster import compact_columns, header_lines
 from etcdtui.ui.rendering.columns import fit, title_lines, title_width
 from etcdtui.ui.rendering.spans import Span, cut, fitted, folded, spread, width_of, wrapped
 from etcdtui.ui.widgets.tables import MIN_SKIPPED_CELLS, differences
@@ -40,8 +40,8 @@ def test_more_room_never_shows_fewer_columns() -> None:
     assert counts[0] >= 8
 
 
-def test_pod_status_column_has_priority_over_a_long_endpoint() -> None:
-    """80 columns show the pod status. Wide terminals show all Kubernetes columns."""
+def test_pod_status_and_endpoint_have_priority_over_the_id() -> None:
+    """80 columns show the pod status and the endpoint. Wide terminals show all Kubernetes columns."""
     shot = snapshot([_Ep("etcd-0"), _Ep("etcd-1")])
     cells = (("restarts", "3 (OOMKilled 137)"), ("pod age", "3d"), ("claim", "data-etcd-0 1Gi"))
     rows = [
@@ -56,9 +56,9 @@ def test_pod_status_column_has_priority_over_a_long_endpoint() -> None:
     nodes = tuple(row.node for row in rows if row.node)
     columns, sheet = status_sheet(replace(shot, rows=tuple(rows), nodes=nodes))
     texts = {key: [cells[i].text for _, cells in sheet.rows] for i, key in enumerate(sheet.columns)}
-    for width, more in ((80, set()), (200, {"endpoint", "node_restarts", "node_claim"})):
+    for width, more in ((80, set()), (200, {"id", "raft_term", "node_restarts", "node_claim"})):
         keys = {s.key for s in fit(columns, texts, width)}
-        assert {"node_says", "id", "raft_term"} | more <= keys
+        assert {"node_says", "endpoint"} | more <= keys
     assert (
         dict(zip(sheet.columns, sheet.rows[1][1], strict=True))["node_restarts"].text == "3 (OOMKilled 137)"
     )
@@ -174,4 +174,20 @@ def test_wrapped_text_stays_below_its_start() -> None:
     assert ["".join(s.text for s in line).rstrip() for line in lines] == [
         "▲ warning   one two",
         f"{'':12}three four",
+    ]
+
+
+def test_errors_column_is_shown_only_with_an_error_or_on_request() -> None:
+    def has_errors(state, *wanted: str) -> bool:
+        return any(column.key == "errors" for column in compact_columns(*status_sheet(state), wanted))
+
+    assert not has_errors(newer())
+    assert has_errors(newer(), "errors") and has_errors(leader_killed())
+
+
+def test_long_path_is_folded_between_its_parts() -> None:
+    lines = folded((Span("see /var/lib/rancher/k3s/server/database/etcd/member"),), 30)
+    assert ["".join(span.text for span in line) for line in lines] == [
+        "see /var/lib/rancher/k3s/",
+        "server/database/etcd/member",
     ]

@@ -7,6 +7,8 @@ from dataclasses import replace
 import pytest
 
 from etcdtui.model.cluster import Alarm, ClusterState, RunState, State
+from etcdtui.model.findings import findings
+from etcdtui.model.findings.codes import Code
 from etcdtui.ops import registry
 from etcdtui.ops.registry import ACTIONS
 from etcdtui.ui.keymap import effective_keys
@@ -46,7 +48,7 @@ PROBLEMS: dict[str, tuple[ClusterState, str, str]] = {
     "no quorum": (SCENES["quorum_lost"](), "No quorum  writes are rejected: n1, n2 are down", "A"),
     "the database is full": (SCENES["nospace"](), "writes rejected: database full", "N"),
     "data differ": (replace(healthy(), alarms=(Alarm(IDS[1], "CORRUPT"),)), "Alarm CORRUPT on n2", "R"),
-    "a warning that is long": (SCENES["learner"](), " · ▲ n4 is a learner", "c"),
+    "a warning that is long": (SCENES["learner"](), "▲ n4 is a learner that was not promoted", "c"),
     "a flag is missing": (_hinted("set the name that the certificate carries: --server-name"),
                           "No answer: set the name that the certificate carries: --server-name", "c"),
     "nothing may be read": (SCENES["not_permitted"](), "Voters unknown: permission denied", "c"),
@@ -63,6 +65,27 @@ def test_headline_shows_the_problem_and_its_key(what: str, width: int) -> None:
     assert len(text) <= width
     # A cluster that rejects writes must not show green markers.
     assert "rejected" not in text or not any(span.tone == "ok" for span in line)
+
+
+def header_text(state: ClusterState, number: int = 1) -> str:
+    return "".join(span.text for span in header_lines(state, False, 80, key_of=lambda _: "c")[number])
+
+
+def test_long_warning_ends_with_a_whole_clause() -> None:
+    assert header_text(SCENES["learner"]()).endswith("▲ n4 is a learner that was not promoted · c: check")
+
+
+def test_lasting_remark_is_left_to_the_health_check() -> None:
+    even = snapshot([Ep("n1", State.LEADER), Ep("n2"), Ep("n3"), Ep("n4")])
+    assert [finding.code for finding in findings(even) if finding.is_problem] == [Code.EVEN_VOTERS]
+    assert "4 of 4 voters healthy" in header_text(even) and "▲" not in header_text(even)
+
+
+def test_cluster_id_gives_way_to_a_long_name() -> None:
+    cluster_id = f"{healthy().cluster_id:x}"
+    assert cluster_id in header_text(healthy(), 0)
+    first = header_text(replace(healthy(), name="production/kube-system"), 0)
+    assert "3 members" in first and cluster_id not in first
 
 
 def test_headline_shows_an_interrupted_operation() -> None:

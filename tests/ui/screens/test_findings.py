@@ -103,7 +103,7 @@ async def test_outage_comes_before_the_endpoints_and_its_consequences_are_behind
     session = ScriptedSession(quorum_lost())
     endpoint = EndpointHealth("http://127.0.0.1:1", "n1", False)
     session.report = HealthReport((endpoint,), polled_findings(quorum_lost()), NOW)
-    async with console(session) as (app, pilot):
+    async with console(session, (80, 30)) as (app, pilot):
         await pilot.press("c")
         text = await shows(app, pilot, "last run", "Writes and consistent reads fail", "Missing: n1, n2")
         assert text.index("▸ ✖ critical  quorum") < text.index("✖ unhealthy")
@@ -113,9 +113,18 @@ async def test_outage_comes_before_the_endpoints_and_its_consequences_are_behind
         await shows(app, pilot, "therefore - no leader", "- n3 reports: etcdserver: no leader")
 
 
+async def test_small_screen_has_the_endpoints_behind_enter_and_no_alarm_with_a_quorum():
+    endpoints = (EndpointHealth("host1:2379", "n1", True), EndpointHealth("host2:2379", "n2", False))
+    async with console(reporting(stopped("first", 2), endpoints=endpoints)) as (app, pilot):
+        await pilot.press("c")
+        assert "host2:2379" not in await shows(app, pilot, " Degraded ", "1 of 2 endpoints healthy")
+        await pilot.press("j", "enter")
+        await shows(app, pilot, "host2:2379", "✖ unhealthy")
+
+
 async def test_endpoints_below_the_last_finding_can_be_scrolled_into_view():
     endpoints = tuple(EndpointHealth(f"host{n}:2379", f"n{n}", True) for n in range(30))
-    async with console(reporting(stopped("first", 2), endpoints=endpoints)) as (app, pilot):
+    async with console(reporting(stopped("first", 2), endpoints=endpoints), (80, 30)) as (app, pilot):
         await pilot.press("c")
         await shows(app, pilot, "last run", "more lines")
         await pilot.press("G")

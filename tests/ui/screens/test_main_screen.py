@@ -59,7 +59,7 @@ async def test_every_scene_renders_at_every_size(scene: str, size: tuple[int, in
 async def test_all_columns_are_shown_at_width_200() -> None:
     async with console(ScriptedSession(newer()), (200, 50)) as (app, _):
         keys = [s.key for s in app.main.query_one("#endpoints", Grid).slots]
-        assert len(keys) == 20 and "age" not in keys
+        assert len(keys) == 19 and {"age", "errors"}.isdisjoint(keys)
         text = screen_text(app)
         assert "downgrade" in text and "%unused" in text
 

@@ -354,7 +354,7 @@ async def test_error_outside_a_step_fails_the_plan_and_enter_closes_it(monkeypat
 async def test_health_check_keeps_the_old_result_while_it_runs_again() -> None:
     session = ScriptedSession(healthy())
     session.health_gate.clear()
-    async with console(session) as (app, pilot):
+    async with console(session, (80, 30)) as (app, pilot):
         await pilot.press("c")
         await shows(app, pilot, "Health check", "running")
         await pilot.press("c", "r")
@@ -373,7 +373,7 @@ async def test_health_check_keeps_the_old_result_while_it_runs_again() -> None:
         text = await shows(app, pilot, "running")
         assert "context deadline exceeded" in text
         session.health_gate.set()
-        await shows(app, pilot, "Unhealthy", "▲ warning", "index lag")
+        await shows(app, pilot, "Degraded", "▲ warning", "index lag")
         assert session.health_runs == 2
         await pilot.press("escape")
         await until(pilot, lambda: on_main(app))

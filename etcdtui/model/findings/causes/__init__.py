@@ -7,6 +7,7 @@ from dataclasses import replace
 
 from etcdtui.model.findings.causes.certainty import with_certainty
 from etcdtui.model.findings.causes.detectors import in_order
+from etcdtui.model.findings.causes.disks import data_in_memory
 from etcdtui.model.findings.causes.incident import Incident
 from etcdtui.model.findings.causes.last_resort import with_replacement
 from etcdtui.model.findings.causes.outcomes import with_asides
@@ -29,4 +30,4 @@ def explain(incident: Incident, links: Sequence[Link]) -> tuple[Finding, ...]:
     if incident.state.data_loss:
         return findings
     advised = (for_pods(incident, with_values(incident, finding)) for finding in findings)
-    return tuple(with_replacement(incident, finding) for finding in advised)
+    return (*(with_replacement(incident, finding) for finding in advised), *data_in_memory(incident))

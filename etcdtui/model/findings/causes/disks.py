@@ -4,17 +4,20 @@ from __future__ import annotations
 
 import re
 import shlex
+from collections.abc import Iterator
 from dataclasses import replace
 from functools import partial
 
 from etcdtui.model.cluster import EndpointRow
-from etcdtui.model.findings.base import on_node
+from etcdtui.model.findings.base import names, on_node, problem
 from etcdtui.model.findings.causes.differences import DATA_SETTINGS
 from etcdtui.model.findings.causes.incident import Cause, Incident, is_running, mentions
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.leftovers import LIST_ARCHIVES
 from etcdtui.model.findings.metrics import SPEED_UP_DISK
 from etcdtui.model.findings.mounts import storage_of
+from etcdtui.model.health import Finding
+from etcdtui.model.state.events import Severity
 from etcdtui.model.text import si_bytes
 
 MIN_FREE_INODES = 4
@@ -63,6 +66,19 @@ def slow_disk(incident: Incident, row: EndpointRow) -> Cause | None:
         explains=tuple(slow),
         verify=on_node(row.name, "run `iostat -x 1 5`"),
     )
+
+
+def data_in_memory(incident: Incident) -> Iterator[Finding]:
+    """Yield one tip for all serving members whose data would not survive a reboot."""
+    rows = []
+    for row in incident.rows:
+        paths = map(incident.settings(row).get, DATA_SETTINGS)
+        disks = filter(None, map(incident.node(row).surroundings.file_systems.get, paths))
+        if incident.serves(row) and any(disk.is_in_memory for disk in disks):
+            rows.append(row)
+    if rows:
+        text = f"a reboot loses the data of {names(rows)}: it is in memory (tmpfs or ramfs)"
+        yield problem(Severity.ADVICE, Code.DATA_IN_MEMORY, text)
 
 
 def unusable_disk(incident: Incident, row: EndpointRow) -> Cause | None:

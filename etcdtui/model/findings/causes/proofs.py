@@ -4,10 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Callable
 
-from etcdtui.model.cluster import EndpointRow, EndpointStatus
+from etcdtui.model.cluster import EndpointRow, EndpointStatus, RunState
 from etcdtui.model.findings.base import names
 from etcdtui.model.findings.causes.exits import port_in_use
 from etcdtui.model.findings.causes.incident import Incident, is_running
+from etcdtui.model.findings.causes.pods.common import REPORTED
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.rules import rule_for
 from etcdtui.model.health import Finding
@@ -20,6 +21,12 @@ def deliberate_stop(incident: Incident, finding: Finding, row: EndpointRow) -> s
     node = incident.node(row)
     if finding.code is not Code.MEMBER_DOWN:
         return ""
+
+    if row.node is not None and row.node.is_new:
+        return REPORTED
+    # A stopped pod has not failed, and may have no log to read.
+    if row.node is not None and row.node.describe_command and row.node.run_state is RunState.STOPPED:
+        return REPORTED
 
     # In a restart loop, the shutdown can be from before the failing starts.
     is_restarting = row.node is not None and row.node.is_restarting

@@ -14,8 +14,6 @@ from etcdtui.model.kubernetes.pods import Pod
 from etcdtui.model.observed.evidence import NodeEvidence
 from etcdtui.suggestions import Command
 
-SETTLING_TIME = 45.0
-"""Seconds in which a new pod may still be pending, mounting or initializing without a fault."""
 REPORTED = "Kubernetes reports this"
 NOT_ETCD = "etcd does not run, so restarting or replacing the member does not help."
 _OWN_REMEDY = (Code.PVC_LOST, Code.PVC_FOREIGN, Code.POD_NOT_TERMINATING, Code.POD_NODE_LOST)

@@ -8,7 +8,7 @@ from typing import NamedTuple
 
 from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.findings.causes.incident import PROBATION_PERIOD, Cause, Incident
-from etcdtui.model.findings.causes.pods.common import NOT_ETCD, REPORTED, SETTLING_TIME, evidence_of, pods_of
+from etcdtui.model.findings.causes.pods.common import NOT_ETCD, REPORTED, evidence_of, pods_of
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.pod_reasons import (
     PLAIN_EXITS,
@@ -21,7 +21,7 @@ from etcdtui.model.findings.pod_reasons import (
     find_reason,
 )
 from etcdtui.model.kubernetes.pods import Container, Pod, PodEvent
-from etcdtui.model.kubernetes.statefulset import HALTED_SUFFIX
+from etcdtui.model.kubernetes.statefulset import HALTED_SUFFIX, SETTLING_TIME
 from etcdtui.model.text import plural
 
 _DESCRIBE = Fix("read {command}", command="describe pod {pod}")

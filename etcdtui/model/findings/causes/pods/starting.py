@@ -11,7 +11,6 @@ from etcdtui.model.findings.causes.incident import Cause, Incident, is_running
 from etcdtui.model.findings.causes.pods.common import (
     NOT_ETCD,
     REPORTED,
-    SETTLING_TIME,
     evidence_of,
     of_pod,
     pods_of,
@@ -28,7 +27,7 @@ from etcdtui.model.findings.causes.search import Search
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.pod_reasons import Ending, Fix, Reason, Source
 from etcdtui.model.kubernetes.pods import Container, Pod
-from etcdtui.model.kubernetes.statefulset import HALTED_SUFFIX
+from etcdtui.model.kubernetes.statefulset import HALTED_SUFFIX, SETTLING_TIME
 from etcdtui.model.monitoring.measures import TREND_WINDOW
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import duration, name_list

@@ -86,7 +86,11 @@ def pod_state(pod: Json, container: str) -> PodState:
     ended = current.get("terminated") or (container_status.get("lastState") or {}).get("terminated") or {}
     waiting = HALTED if is_halted else waiting
     is_oom = ended.get("reason") == OOM_KILLED
-    return PodState(state, summary, phase, ready, restarts, last, waiting, machine, deleted_at, is_oom)
+    return PodState(
+        state, summary, phase, ready, restarts, last, waiting, machine, deleted_at, is_oom,
+        created_at=timestamp_of(pod["metadata"].get("creationTimestamp")) or 0.0,
+        started_at=started_at(pod, container),
+    )  # fmt: skip
 
 
 def image_of(pod: Json, container: str) -> str:
@@ -362,6 +366,7 @@ class StatefulSetState:
             detail=self._detail(name, pod, state),
             run=run_of(pod, self.etcd.container),
             restarts=state.restarts,
+            is_new=state.is_new(time.time()),
             is_restart_planned=_is_planned_run(pod, self.etcd.container),
             unreachable=bool(state.node_problem),
             machine=state.machine,
