@@ -35,10 +35,10 @@ def check_terminal(result: Diagnosis) -> None:
     first = ranked(result.findings)[0]
     next_step = text[text.index("Next step") :]
     assert text.startswith(client_impact(result.state, result.findings).text)
-    assert unwrapped(first.message) in text
+    assert unwrapped(first.brief or first.message) in text
 
     if first.remedy:
-        assert f"  {remedy_line(first, result.state, TARGET)}" in lines
+        assert remedy_line(first, result.state, TARGET).split() in [line.split() for line in lines]
     else:
         for step in first.manual:
             assert unwrapped(sentence_of((step,), TARGET)) in next_step

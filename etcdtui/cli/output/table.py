@@ -41,7 +41,9 @@ class Heading(NamedTuple):
     def of(cls, column: ColumnLayout) -> Heading:
         """Return a column of the console."""
         is_needed = column.key == "errors"
-        return cls(column.title, rank_of(column), column.right, is_needed, SHORT_TITLES.get(column.key, ""))
+        # The console also has the IDs in its member list.
+        rank = 0 if column.key == "id" else rank_of(column)
+        return cls(column.title, rank, column.right, is_needed, SHORT_TITLES.get(column.key, ""))
 
     @property
     def is_optional(self) -> bool:

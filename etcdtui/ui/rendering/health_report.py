@@ -83,7 +83,9 @@ def report_items(
 
     if overview.passed and is_final:
         page = [heading_line(finding, finding.message) for finding in overview.passed]
-        items.append(ReportItem("passed", [passed_line(overview)], page))
+        # Without a finding, the result comes before the evidence, which would unfold as the selected item.
+        place = len(items) if listed_groups(overview) or news else 0
+        items.insert(place, ReportItem("passed", [passed_line(overview)], page))
 
     return items
 
