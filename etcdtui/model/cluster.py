@@ -354,6 +354,8 @@ class Node:
     """Whether its service manager is ending etcd, which may respond until its last moment."""
     unseen_members: tuple[str, ...] | None = ()
     """Without a member list: the addresses of its cluster's voters that have no node. None if unknown."""
+    is_new: bool = False
+    """Whether it is a pod that was just created, and is on its way to its first answer without a failure."""
 
     @property
     def host(self) -> str:
@@ -380,6 +382,8 @@ class EndpointRow:
     node: Node | None = None
     activity: Activity | None = None
     """Set while a running plan explains why the member is not a healthy voter."""
+    is_left_stopped: bool = False
+    """Whether a finished plan has stopped its node, which is still stopped."""
 
     @property
     def member_id(self) -> int | None:
@@ -414,10 +418,19 @@ class EndpointRow:
         return "stopped" if self.activity is Activity.STOPPING and ended else self.activity or ""
 
     @property
+    def routine_text(self) -> str:
+        """The word for a member that is missing although nothing has failed; empty for any other."""
+        if self.reading.answered or self.node is None:
+            return ""
+        if self.is_left_stopped and self.node.run_state is RunState.STOPPED:
+            return "stopped"
+        return "starting" if self.node.is_new and self.state is State.DOWN else ""
+
+    @property
     def state_text(self) -> str:
         """The glyph and name of the state. A member that has never run is ``unstarted``, as in etcdctl."""
-        if self.activity is not None:
-            return f"{ACTIVITY_GLYPH} {self.activity_text}"
+        if word := self.activity_text or self.routine_text:
+            return f"{ACTIVITY_GLYPH} {word}"
         word = "pending" if self.is_pending else "slow" if self.reading.is_slow else self.state.value
         waits = self.member is not None and not self.member.started and self.state is State.UNKNOWN
         return f"{GLYPHS[self.state]} {'unstarted' if waits else word}"

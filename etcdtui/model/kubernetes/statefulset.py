@@ -20,7 +20,7 @@ KUBELET_WAIT = 60.0
 """Extra seconds after a pod's grace period for a busy kubelet to report that the pod has terminated."""
 SETTLING_TIME = 45.0
 """Seconds in which a new pod may still be pending, mounting or initializing without a fault."""
-FIRST_ANSWER_TIME = 10.0
+FIRST_ANSWER_TIMEOUT = 10.0
 """Seconds that etcd may need to respond in a container that has just started."""
 
 
@@ -50,12 +50,13 @@ class PodState(NamedTuple):
         if self.restarts or self.deleted_at:
             return False
         if self.run_state is RunState.RUNNING:
-            return self.started_at > 0 and when - self.started_at < FIRST_ANSWER_TIME
+            # The start can be later than a poll. A start that is much later means that the clocks differ.
+            return self.started_at > 0 and -SETTLING_TIME < when - self.started_at < FIRST_ANSWER_TIMEOUT
         return self.run_state is RunState.STARTING
 
     def is_new(self, now: float) -> bool:
         """Return `Node.is_new`."""
-        is_stuck = self.waiting_reason == "Unschedulable" or now - self.created_at > SETTLING_TIME
+        is_stuck = self.waiting_reason == "Unschedulable" or abs(now - self.created_at) > SETTLING_TIME
         return self.is_in_first_start(now) and not (self.ready or is_stuck)
 
 

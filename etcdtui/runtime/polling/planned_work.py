@@ -30,7 +30,7 @@ LAUNCH_TIMEOUT = 30.0
 POLL_LAG_GRACE = 3.0
 """Seconds for which polls may still show the state from before a step."""
 
-RECENT_STOP = 900.0
+STOP_RECORD_TTL = 900.0
 """Seconds for which a stop before the first poll is trusted. The node may have run and crashed since."""
 
 _LAUNCH = ("", 0)
@@ -105,7 +105,7 @@ class PlannedWork:
         """Mark the members that a finished plan has stopped, while their nodes confirm that."""
         with self._lock:
             for node in state.nodes:
-                self._ran_at.setdefault(node.name, state.wall_time - RECENT_STOP)
+                self._ran_at.setdefault(node.name, state.wall_time - STOP_RECORD_TTL)
                 if node.run_state.has_ended:
                     self._with_process.discard(node.name)
                 elif node.run_state.has_process and node.name not in self._with_process:
@@ -117,6 +117,9 @@ class PlannedWork:
             return state
 
         plans = [*(entry for entry in self._finished.read() if _is_for(entry, state)), *open_plans]
+        if not plans:
+            return state
+
         left = [row for row in stopped if _stopped_at(plans, row) > self._ran_at.get(_subject(row), math.inf)]
         if not left:
             return state

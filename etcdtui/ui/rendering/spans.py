@@ -57,7 +57,7 @@ def cut_words(text: str, width: int) -> str:
 
 
 def cut_clauses(text: str, width: int) -> str:
-    """Truncate text to `width` cells after a whole clause. Without one that fits, cut it after a word."""
+    """Truncate text to `width` cells after a whole clause. If no clause fits, cut it after a word."""
     if cell_len(text) <= width:
         return text
     clauses = (text[: end.start()] for end in _CLAUSE_END.finditer(text))
