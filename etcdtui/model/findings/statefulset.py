@@ -65,7 +65,7 @@ def drift(workloads: Sequence[StatefulSet], state: ClusterState, now: float) -> 
             *(not_checked(CHECK, reason) for reason in workload.unread),
             *lost_nodes(workload, state),
             *_scaled_down(workload, state),
-            *(_membership(workload, state) if state.members_known else ()),
+            *(_membership(workload, state, now) if state.members_known else ()),
             *_crash_loops(workload, state),
             *_stuck_pods(workload, now),
             *_pvc_problems(workload, state),
@@ -135,7 +135,7 @@ def _scaled_down(workload: StatefulSet, state: ClusterState) -> Iterator[Finding
         yield replace(finding, verify=f"make sure that the cluster had {plural(voters, 'member')}")
 
 
-def _membership(workload: StatefulSet, state: ClusterState) -> Iterator[Finding]:
+def _membership(workload: StatefulSet, state: ClusterState, now: float) -> Iterator[Finding]:
     """Report members without a replica, members that never started, and running pods without a member."""
     for member in state.members:
         pod = workload.member_pods[member.id]
@@ -159,7 +159,7 @@ def _membership(workload: StatefulSet, state: ClusterState) -> Iterator[Finding]
     rows = {name: state.row_of_node(name) for name in workload.pods}
     foreign = [name for name, row in rows.items() if row is not None and state.is_foreign(row)]
     for name, status in workload.pods.items():
-        is_running = status.run_state is RunState.RUNNING and not status.deleted_at
+        is_running = status.run_state is RunState.RUNNING and not (status.deleted_at or status.is_new(now))
         if is_running and name not in (*workload.member_pods.values(), *foreign):
             text = f"pod {name} is running but is not a member"
             yield _of_pod(Code.POD_WITHOUT_MEMBER, name, text, "replace-member")
@@ -282,11 +282,21 @@ def _new_pvcs(workload: StatefulSet, state: ClusterState, now: float) -> Iterato
         if row.member is not None and row.member.started and not is_healthy_voter(state, row)
     }
     for pvc, pod, _, when in workload.claims:
+        if pod in unhealthy and _is_between_runs(workload, pod, state.wall_time):
+            continue
         if pod in unhealthy and when and when - first > INITIAL_PVC_WINDOW and now - when < NEW_PVC_MAX_AGE:
             text = f"PVC {pvc} was created {duration(max(0.0, now - when))} ago, and {pod} is not healthy"
             text += "; if it ran before that, its data is lost"
             remedy = Remedy("replace-member", unhealthy[pod])
             yield critical(Code.PVC_RECREATED, text, remedy, about=[pod])
+
+
+def _is_between_runs(workload: StatefulSet, name: str, polled_at: float) -> bool:
+    """Return whether a pod was stopped, terminating or starting. Its silence then says nothing about data."""
+    pod = workload.pods.get(name)
+    if pod is None or pod.run_state is RunState.STOPPED or pod.deleted_at:
+        return True
+    return pod.is_in_first_start(polled_at)
 
 
 def _absent_pods(workload: StatefulSet, state: ClusterState) -> Iterator[Finding]:

@@ -161,9 +161,10 @@ class DiagnosisService:
         from etcdtui.runtime.diagnosis.request_clients import with_clients
         from etcdtui.runtime.diagnosis.sources import investigate, with_crashes
         from etcdtui.runtime.diagnosis.watching import outline
+        from etcdtui.runtime.polling.planned_work import with_known_stops
 
         self._session.fresh(compare_all=True)
-        state = self._session.settled()
+        state = with_known_stops(self._session.settled(), self._session.state())
         if early is not None and early.outline == outline(state):
             facts = early.facts
             evidence = early.evidence
