@@ -49,6 +49,7 @@ NEW_PVC_MAX_AGE = 3600.0
 """Maximum age in seconds at which a recreated PVC is reported as the cause of its member's failure."""
 INITIAL_PVC_WINDOW = 60.0
 """The initial PVCs of a cluster are assumed to be created within this many seconds of each other."""
+_UNLESS_RETAINED = "unless the reclaim policy is Retain"
 
 
 @observing
@@ -57,8 +58,8 @@ def drift(workloads: Sequence[StatefulSet], state: ClusterState, now: float) -> 
     findings = list(_shared_budgets(workloads, len(state.voters))) if len(workloads) > 1 else []
     for workload in workloads:
         if workload.deletion_reason:
-            text = f"{workload.deletion_reason}, with all pods, PVCs and data"
-            text += ": save a snapshot while etcd runs"
+            text = f"{workload.deletion_reason}, with all pods and PVCs"
+            text += f", and their data {_UNLESS_RETAINED}: save a snapshot while etcd runs"
             findings.append(critical(Code.STATEFULSET_DELETED, text, Remedy("snapshot-save")))
             continue
         findings += (
@@ -99,7 +100,7 @@ def _scaled_down(workload: StatefulSet, state: ClusterState) -> Iterator[Finding
     remedies = [Remedy("start-node", pod) if lost else Remedy("start-all") for pod in startable[:1]]
     text = f"StatefulSet {workload.name} was scaled to {plural(replicas, 'replica')}"
     text += f", which stopped {name_list(away)}"
-    text += f"; the data of {name_list(lost)} is gone" if lost else ""
+    text += f"; {name_list(lost)} would start without data" if lost else ""
     size = replicas + len(startable or away)
     scale = workload.command("scale", "sts", workload.name, f"--replicas={size}")
     manual: Step = scale if startable else f"if the PVCs of {name_list(away)} still exist: {scale}"
@@ -257,7 +258,8 @@ def _pvc_problems(workload: StatefulSet, state: ClusterState) -> Iterator[Findin
             text = f"{pod} runs without PVC {pvc}"
             yield _of_pod(Code.PVC_LOST, pod, text, "replace-member")
         elif phase == "Terminating":
-            text = f"PVC {pvc} is being deleted, and its data will be lost when pod {pod} terminates"
+            text = f"PVC {pvc} is being deleted: its data will be lost when pod {pod} terminates"
+            text += f", {_UNLESS_RETAINED}"
             yield _of_pod(Code.PVC_LOST, pod, text, "replace-member")
         elif phase == "Lost":
             text = f"PVC {pvc} has lost its volume"
@@ -284,7 +286,7 @@ def _new_pvcs(workload: StatefulSet, state: ClusterState, now: float) -> Iterato
     for pvc, pod, _, when in workload.claims:
         if pod in unhealthy and when and when - first > INITIAL_PVC_WINDOW and now - when < NEW_PVC_MAX_AGE:
             text = f"PVC {pvc} was created {duration(max(0.0, now - when))} ago, and {pod} is not healthy"
-            text += "; if it ran before that, its data is lost"
+            text += "; if it ran before that, it no longer has its data"
             remedy = Remedy("replace-member", unhealthy[pod])
             yield critical(Code.PVC_RECREATED, text, remedy, about=[pod])
 

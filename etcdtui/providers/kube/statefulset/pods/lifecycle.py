@@ -267,7 +267,7 @@ class Lifecycle:
         if etcd.deletes_pvcs:
             raise NodeError(
                 f"{etcd.name}: its persistentVolumeClaimRetentionPolicy deletes the PVCs of pods that are "
-                "stopped, with all data",
+                "stopped, so they would start again without data",
                 "set its whenScaled to Retain first",
             )
 

@@ -265,7 +265,7 @@ def test_voter_with_a_recreated_pvc_is_reported_immediately() -> None:
         ({"status": {"phase": "Pending"}}, "PVC datadir-etcd-1 is not bound"),
         (
             {"metadata": {"deletionTimestamp": "2024-01-01T00:00:00Z"}},
-            "its data will be lost when pod etcd-1 terminates",
+            "its data will be lost when pod etcd-1 terminates, unless the reclaim policy is Retain",
         ),
     ],
 )
