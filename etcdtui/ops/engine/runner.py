@@ -393,12 +393,14 @@ class _Run:
         planned = [
             note for note in self.plan.notes if note.kind is NoteKind.TASK or note.topic is Topic.BUDGET
         ]
+        # An owner is resumed last, once its source has the change.
+        notes = sorted((*planned, *self.notes), key=lambda note: note.topic is Topic.OWNER)
         result = Result(
             self.plan,
             Outcome.DONE,
             "; ".join(shown) if steps else "there was nothing to do",
             len(steps),
-            notes=tuple(dict.fromkeys((*planned, *self.notes))),
+            notes=tuple(dict.fromkeys(notes)),
             step_results=tuple(self.results),
             broken=broken,
             remaining=remaining,

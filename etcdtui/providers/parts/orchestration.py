@@ -276,6 +276,8 @@ class Manager(NamedTuple):
     pause: tuple[str, ...] = ()
     """The steps that pause it; empty if it is paused."""
     resume: tuple[str, ...] = ()
+    fights_stops: bool = False
+    """Whether it raises lowered replicas at once, and takes zero replicas for a new cluster."""
 
 
 class ObjectOwner(Protocol):

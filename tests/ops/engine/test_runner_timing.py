@@ -14,7 +14,7 @@ import pytest
 
 from etcdtui.errors import AuditError, DeadlineExceeded, NodeError, OutcomeUnknown, PlanStale, StoreError
 from etcdtui.model.cluster import RunState
-from etcdtui.model.notes import StepResult, Topic, effect
+from etcdtui.model.notes import StepResult, Topic, effect, task
 from etcdtui.ops.arguments.cluster import RepeatClosingCheck
 from etcdtui.ops.arguments.nodes import NodeRunState
 from etcdtui.ops.engine import runner
@@ -555,6 +555,7 @@ KEEP = (effect("changes a setting", topic=Topic.KEEP_CHANGE), effect("restarts a
         (KEEP, "", ["reverted", "keep it"]),
         (KEEP[:1], "", ["reverted", "keep it"]),
         (KEEP[1:], "", ["reverted"]),
+        ((*KEEP, task("resume it", topic=Topic.OWNER)), "", ["reverted", "keep it", "resume it"]),
         (KEEP, "node.start", ["reverted"]),
         (KEEP, "end_plan", ["the cleanup failed, and the next plan retries it: broken"]),
     ],

@@ -20,7 +20,7 @@ from etcdtui.ops.engine.plan import Plan, all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts, Moment
 from etcdtui.ops.shared.clients.dependent_plans import retires_node, started_nodes
 from etcdtui.providers.base import Provider
-from etcdtui.providers.parts.orchestration import Drift, Manager, ObjectOwner
+from etcdtui.providers.parts.orchestration import Drift, Manager, ObjectOwner, Pods
 from etcdtui.suggestions import Command
 
 
@@ -28,6 +28,8 @@ class _Change(NamedTuple):
     drift: Drift
     harm: str = ""
     """A revert's risk to the quorum or the data; empty if it only takes the change back."""
+    is_stop: bool = False
+    """Whether the harm comes only from an owner with `Manager.fights_stops`."""
 
 
 def with_owner_warnings(plan: Plan, provider: Provider, state: ClusterState) -> Plan:
@@ -35,7 +37,7 @@ def with_owner_warnings(plan: Plan, provider: Provider, state: ClusterState) -> 
     if provider.orchestration is None or only_reads(plan.steps) or plan.may_lack_nodes:
         return plan
     owner = provider.orchestration.owner
-    changes = list(_changes(plan, state))
+    changes = list(_changes(plan, state, provider.orchestration.pods))
     lasting = _lasting_notes(plan, owner, state)
     first = [note for note in lasting if note.kind is NoteKind.WARNING]
     last = [note for note in lasting if note not in first]
@@ -51,12 +53,12 @@ def with_owner_warnings(plan: Plan, provider: Provider, state: ClusterState) -> 
                 # The refusal of `check_owner_paused` has the details.
                 text = f"{manager.name} is active, and should be paused"
             first.insert(0, warning(text, topic=Topic.OWNER))
-            last.append(_afterwards(manager, is_lasting=bool(lasting) and not plan.undoes))
+            last.append(_afterwards(manager, plan, is_lasting=bool(lasting) and not plan.undoes))
     others = (note for note in plan.notes if note.topic is not Topic.OWNER)
     return replace(plan, notes=(*first, *others, *last))
 
 
-def _changes(plan: Plan, state: ClusterState) -> Iterator[_Change]:
+def _changes(plan: Plan, state: ClusterState, lifecycle: Pods) -> Iterator[_Change]:
     """Yield the plan's departures from the owner's source, the most harmful first."""
     steps = plan.steps
     pods = {node.name for node in state.nodes if node.run_state is not RunState.STOPPED}
@@ -78,12 +80,22 @@ def _changes(plan: Plan, state: ClusterState) -> Iterator[_Change]:
         yield _Change(
             Drift.SETTINGS, "restart a pod while the plan has stopped another" if is_rollout else ""
         )
-    if any(step.is_a(StopAll, StopNode, StartAll, StartNode) or retires_node(step) for step in steps):
+
+    # No owner resets the image of a pod that is stopped in place.
+    scaling = [
+        step for step in steps if step.is_a(StopNode, StartNode) and not lifecycle.in_place_notes(step.node)
+    ]
+    if all_args(steps, StopAll):
+        yield _Change(Drift.REPLICAS, "start only one pod, with the settings of a new cluster", is_stop=True)
+    if all_args(scaling, StopNode):
+        yield _Change(Drift.REPLICAS, "start the pod again at once", is_stop=True)
+    if scaling or any(step.is_a(StopAll, StartAll) or retires_node(step) for step in steps):
         yield _Change(Drift.REPLICAS)
 
 
 def _risk(manager: Manager, changes: list[_Change]) -> tuple[str, bool]:
     """Describe the risk from an owner, and return whether it will make a harmful revert."""
+    changes = [change for change in changes if manager.fights_stops or not change.is_stop]
     reverted = []
     if isinstance(manager.reverts, Unknown):
         text = f"may revert the change, and could not be read ({manager.reverts.reason})"
@@ -100,11 +112,18 @@ def _risk(manager: Manager, changes: list[_Change]) -> tuple[str, bool]:
     return f"{manager.name} {text}", bool(reverted and harm)
 
 
-def _afterwards(manager: Manager, *, is_lasting: bool) -> Note:
+def _afterwards(manager: Manager, plan: Plan, *, is_lasting: bool) -> Note:
     text = f"if you have paused {manager.name}, resume it"
     if is_lasting:
         text += f" only when the change is in {manager.source or 'its source'}"
+    elif _leaves_pods_stopped(plan):
+        text += " only when all pods run again"
     return task(f"{text}: {', then '.join(manager.resume)}", topic=Topic.OWNER)
+
+
+def _leaves_pods_stopped(plan: Plan) -> bool:
+    switches = [step for step in plan.steps if step.is_a(StopAll, StopNode, StartAll, StartNode)]
+    return bool(switches) and switches[-1].is_a(StopAll, StopNode)
 
 
 def _lasting_notes(plan: Plan, owner: ObjectOwner, state: ClusterState) -> tuple[Note, ...]:
@@ -139,7 +158,7 @@ def check_owner_paused(facts: Facts) -> Answers:
     # An undo returns to the owner's version, and the automatic one cannot ask for consent.
     if parts is None or plan.undoes or plan.may_lack_nodes or facts.is_diagnosis:
         return
-    if not (changes := list(_changes(plan, facts.state))):
+    if not (changes := list(_changes(plan, facts.state, parts.pods))):
         return
     for manager in parts.owner.managers(with_policy=True):
         text, is_dangerous = _risk(manager, changes)

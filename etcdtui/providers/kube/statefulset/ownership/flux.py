@@ -14,6 +14,8 @@ _OPT_OUTS = {
     Tool.KUSTOMIZATION: (("reconcile", "disabled"), ("ssa", "ignore"), ("ssa", "ifnotpresent")),
     Tool.HELM_RELEASE: (("driftDetection", "disabled"),),
 }
+_SOURCE_KINDS = {"GitRepository": "git", "OCIRepository": "oci", "Bucket": "bucket"}
+"""The names of the sources in `flux reconcile source`."""
 
 
 def describe(owner: StatefulSetOwner) -> Manager:
@@ -62,7 +64,8 @@ def _find(api: Api, owner: StatefulSetOwner) -> Json:
 def _of_kustomization(owner: StatefulSetOwner, spec: Json, field: Field) -> Policy:
     reference = spec.get("sourceRef") or {}
     source = " ".join(filter(None, (reference.get("kind"), reference.get("name"), spec.get("path"))))
-    manager = describe(owner)._replace(source=source)
+    manager = describe(owner)
+    manager = manager._replace(source=source, resume=(*_fetch_steps(owner, reference), *manager.resume))
     if reason := _opt_out(owner, field):
         return Policy(manager._replace(policy=reason), is_active=False, resets_field=False)
 
@@ -70,6 +73,16 @@ def _of_kustomization(owner: StatefulSetOwner, spec: Json, field: Field) -> Poli
     is_from_kubectl = any(name.startswith("kubectl") for name in managers_of(field.resource, *field.path))
     manager = manager._replace(policy=f"it reconciles every {spec.get('interval', 'interval')}")
     return Policy(manager, is_active=True, resets_field=is_from_kubectl or _is_declared(field))
+
+
+def _fetch_steps(owner: StatefulSetOwner, reference: Json) -> tuple[str, ...]:
+    """`flux resume` applies the revision that was fetched last, which may lack the latest commit."""
+    kind = _SOURCE_KINDS.get(reference.get("kind", ""))
+    if kind is None:
+        return ()
+    words = ("reconcile", "source", kind, reference["name"])
+    namespace = reference.get("namespace") or owner.namespace
+    return (f"`{owner.kubectl.line(*words, namespace=namespace, program='flux')}`",)
 
 
 def _of_release(owner: StatefulSetOwner, release: Json, field: Field) -> Policy:

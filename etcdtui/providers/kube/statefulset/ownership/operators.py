@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 
 from etcdtui.errors import ProviderError
@@ -13,7 +14,6 @@ from etcdtui.providers.parts.orchestration import Manager
 from etcdtui.suggestions import Option
 
 _API_VERSION = re.compile(r"[a-z0-9][a-z0-9.-]*/[a-z0-9]+")
-_ETCD_OPERATOR = "operator.etcd.io"
 _ETCD_OPERATOR_LABEL = "app.kubernetes.io/name=etcd-operator"
 _DRUID = "druid.gardener.cloud"
 _DRUID_PAUSE = f"{_DRUID}/suspend-etcd-spec-reconcile"
@@ -30,16 +30,25 @@ def describe(owner: StatefulSetOwner) -> Manager:
         pause=("stop its operator", f"use {Option('waive', 'owner-paused')}"),
         resume=("start its operator",),
     )
+    if owner.is_etcd_operator:
+        return manager._replace(source="its spec", fights_stops=True)
     if owner.group == _DRUID:
         annotate = f"{kubectl} annotate {resource} {_DRUID_PAUSE}"
         return manager._replace(pause=(f"`{annotate}=`",), resume=(f"`{annotate}-`",))
     return manager
 
 
+def patch_command(owner: StatefulSetOwner, **spec: object) -> str:
+    """Return the command that sets fields in the spec of the operator's resource."""
+    patch = json.dumps({"spec": spec}, separators=(",", ":"))
+    words = ("patch", owner.kind.lower(), owner.object_name, "--type=merge", "-p", patch)
+    return f"`{owner.kubectl.line(*words, namespace=owner.namespace)}`"
+
+
 def read(api: Api, owner: StatefulSetOwner, field: Field) -> Policy:
     """An operator is active unless it is seen to be paused. Raises ProviderError."""
     policy = Policy(describe(owner), is_active=True, resets_field=field.is_usually_declared)
-    if owner.group == _ETCD_OPERATOR:
+    if owner.is_etcd_operator:
         return _of_deployment(api, owner, policy)
 
     resource = _find(api, owner)

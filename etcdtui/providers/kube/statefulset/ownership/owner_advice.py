@@ -9,11 +9,14 @@ from etcdtui.model.notes import Note, Topic, effect, task, warning
 from etcdtui.model.releases.versions import version_key
 from etcdtui.model.state.quorum import quorum_of
 from etcdtui.model.text import plural
+from etcdtui.model.unknown import Unknown
 from etcdtui.providers.kube.statefulset.observe.resources import referenced_objects
 from etcdtui.providers.kube.statefulset.observe.spec import read_set
 from etcdtui.providers.kube.statefulset.ownership.field_owners import is_bootstrapped, managers_of
 from etcdtui.providers.kube.statefulset.ownership.helm_release import last_applied, read_release
 from etcdtui.providers.kube.statefulset.ownership.helm_values import HIDDEN, is_bitnami, values_to_keep
+from etcdtui.providers.kube.statefulset.ownership.operators import patch_command
+from etcdtui.providers.kube.statefulset.ownership.owners import StatefulSetOwner
 from etcdtui.providers.kube.statefulset.pods.lifecycle import image_version
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 
@@ -29,8 +32,13 @@ class OwnerAdvice:
         # A manifest does not show the prefix of a chart's values.
         if not (self._etcd.owners and is_bitnami(self._etcd.template)):
             self._release = self._release or last_applied(data)
+        self._state = client.state()
+        self._operator = next((owner for owner in self._state.etcd.owners if owner.is_etcd_operator), None)
         self._source = self._apply = ""
-        if self._etcd.owners:
+        if self._operator:
+            self._source = f"the spec of {self._operator.name}"
+            self._apply = "sync"
+        elif self._etcd.owners:
             owner = self._etcd.owners[0]
             self._source = f"the {'values' if owner.is_helm else 'source'} of {owner.name}"
             self._apply = "`helm upgrade`" if owner.is_helm else "sync"
@@ -50,12 +58,22 @@ class OwnerAdvice:
         pods = {*etcd.wanted, *etcd.stopped, *added} - set(removed)
         size = sum(etcd.ordinal(pod) is not None for pod in pods)
         advice = effect("the result shows how to keep the change", topic=Topic.KEEP_CHANGE)
-        return (*self._warnings(size, version or image_version(etcd.image)), advice)
+        notes = list(self._warnings(size, version or image_version(etcd.image)))
+        # The operator would start a new member on the PVC of a removed one.
+        has_old_pvcs = isinstance(self._state.pvcs, Unknown) or any(map(self._state.existing_pvcs, added))
+        if self._operator and size != etcd.size and not has_old_pvcs:
+            command = patch_command(self._operator, size=size)
+            notes.append(
+                effect(f"instead of this plan, the operator can scale: {command}", topic=Topic.OWNER)
+            )
+        return (*notes, advice)
 
     def tasks_to_keep(self) -> tuple[Note, ...]:
         """See `ObjectOwner.tasks_to_keep`."""
         if not self._source:
             return ()
+        if self._operator:
+            return self._operator_tasks(self._operator)
         etcd = self._etcd
         tasks = []
         values = values_to_keep(etcd.template, etcd.size, self._release, is_chart=bool(etcd.owners))
@@ -75,6 +93,18 @@ class OwnerAdvice:
                 f"{self._apply} would remove members or downgrade etcd"
             )
         return (*map(task, tasks), *self._warnings(etcd.size, image_version(etcd.image)))
+
+    def _operator_tasks(self, operator: StatefulSetOwner) -> tuple[Note, ...]:
+        """An EtcdCluster has neither replicas nor an image. Its version is the image's tag."""
+        spec: dict[str, object] = {"size": self._etcd.size}
+        if image_version(self._etcd.image):
+            spec["version"] = self._etcd.image.rpartition(":")[2]
+        return (
+            task(f"to keep the change, update {self._source}: {patch_command(operator, **spec)}"),
+            task(
+                "add any changed settings to its etcdOptions: the operator resets all others when it scales"
+            ),
+        )
 
     def _warnings(self, size: int, version: str) -> Iterator[Note]:
         """Yield the damage that the owner's next apply would do to a cluster of this size and version."""

@@ -53,6 +53,10 @@ class StatefulSetOwner:
         return self.tool is Tool.HELM
 
     @property
+    def is_etcd_operator(self) -> bool:
+        return self.tool is Tool.OPERATOR and self.group == "operator.etcd.io"
+
+    @property
     def is_gitops(self) -> bool:
         return self.tool in (Tool.APPLICATION, Tool.KUSTOMIZATION, Tool.HELM_RELEASE)
 

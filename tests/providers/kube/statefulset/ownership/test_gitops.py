@@ -8,6 +8,7 @@ from unittest.mock import Mock
 
 import pytest
 
+from etcdtui.model.notes import Topic
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.nodes import OwnerPaused
 from etcdtui.ops.engine.action import Request, values
@@ -28,6 +29,7 @@ from tests.ops.reviews import reviewed, with_reader
 from tests.providers.kube.sets import Shape
 from tests.providers.kube.statefulset.pods.offline import BY_ID, Objects, offline  # noqa: F401
 from tests.providers.kube.statefulset.pods.planning import seen
+from tests.support.releases import BUILT
 
 SET = "/apis/apps/v1/namespaces/shop/statefulsets/etcd"
 ARGO = {"argocd.argoproj.io/instance": "db"}
@@ -247,7 +249,7 @@ def is_guarded(plan):
         ("scale", {"voters": 5}, True),
         ("scale", {"voters": 1}, True),
         ("replace-member", {"node": "etcd-1"}, True),
-        ("stop-all", {}, False),
+        ("stop-node", {"node": "etcd-1"}, False),
         ("restart-node", {"node": "etcd-1"}, False),
     ],
 )
@@ -259,6 +261,81 @@ def test_owner_is_named_and_only_harm_is_guarded(offline, action, options, needs
     plan, _, _ = planned(offline, action, meta=meta, **options)
     assert is_guarded(plan) == needs_override
     assert any(name in remark.text for remark in summary(plan, ()) if not remark.is_detail)
+
+
+ETCD_CLUSTER = {
+    "ownerReferences": [
+        {"apiVersion": "operator.etcd.io/v1alpha1", "kind": "EtcdCluster", "name": "db", "controller": True}
+    ]
+}
+PATCH = "kubectl --context x -n shop patch etcdcluster db --type=merge -p"
+
+
+def texts(notes):
+    return " | ".join(note.text for note in notes)
+
+
+@pytest.mark.parametrize(
+    ("action", "node", "harm"),
+    [
+        ("stop-all", "", "only one pod, with the settings of a new cluster"),
+        ("stop-node", "etcd-2", "at once"),
+    ],
+)
+def test_lower_replicas_are_refused_only_under_a_running_etcd_operator(offline, action, node, harm):  # noqa: F811
+    plan, _, _ = planned(offline, action, node)
+    assert not is_guarded(plan) and harm not in texts(plan.notes)
+
+    plan, provider, state = planned(offline, action, node, ETCD_CLUSTER)
+    assert any(harm in refusal.reason for refusal in plan.refusals)
+
+    stopped = resource({"replicas": 0}, name="manager", namespace="operators")
+    provider.api().objects["/apis/apps/v1/deployments/manager"] = stopped
+    plan = with_owner(plan, provider, state)
+    assert not is_guarded(plan)
+    assert "resume it only when all pods run again" in texts(plan.notes)
+
+
+def test_stop_in_place_needs_no_pause(offline):  # noqa: F811
+    plan, _, _ = planned(offline, "stop-node", "etcd-1", ETCD_CLUSTER)
+    assert [note.text for note in plan.notes if note.topic is Topic.OWNER] == [
+        "EtcdCluster db manages this StatefulSet"
+    ]
+
+
+def test_change_is_printed_in_the_fields_of_an_etcd_cluster(offline):  # noqa: F811
+    plan, provider, _ = planned(offline, "scale", meta=ETCD_CLUSTER, voters=5)
+    assert f"""`{PATCH} '{{"spec":{{"size":5}}}}'`""" in texts(plan.notes)
+
+    provider.api().objects[SET]["spec"]["replicas"] = 5
+    tasks = texts(provider.orchestration.owner.tasks_to_keep())
+    assert f"""`{PATCH} '{{"spec":{{"size":5,"version":"v{BUILT["3.5"]}"}}}}'`""" in tasks
+    assert "replicas" not in tasks
+
+
+def test_operator_is_not_asked_to_grow_onto_an_old_pvc(offline):  # noqa: F811
+    _, provider, _ = planned(offline, "scale", meta=ETCD_CLUSTER, voters=5)
+    pvc = {"metadata": {"name": "data-etcd-3", "uid": "old"}, "status": {"phase": "Bound"}}
+    provider.api().objects["/api/v1/namespaces/shop/persistentvolumeclaims/data-etcd-3"] = pvc
+    provider.refresh_all()
+    assert PATCH not in texts(provider.orchestration.owner.revert_warnings(["etcd-3"], [], ""))
+
+
+@pytest.mark.parametrize(
+    ("reference", "fetch"),
+    [
+        ({"kind": "GitRepository", "name": "app"}, ["`flux -n shop reconcile source git app`"]),
+        (
+            {"kind": "OCIRepository", "name": "app", "namespace": "sources"},
+            ["`flux -n sources reconcile source oci app`"],
+        ),
+        ({"kind": "ExternalArtifact", "name": "app"}, []),
+    ],
+)
+def test_flux_fetches_the_commit_before_it_resumes(reference, fetch):
+    kustomization = resource({"suspend": True, "sourceRef": reference})
+    manager = manager_of(KUSTOMIZE, {"preferredVersion": {"version": "v1"}}, kustomization)
+    assert manager.resume == (*fetch, "`flux -n shop resume kustomization db`")
 
 
 def test_resumed_plan_sees_that_the_owner_was_paused(offline):  # noqa: F811
