@@ -276,8 +276,8 @@ class Manager(NamedTuple):
     pause: tuple[str, ...] = ()
     """The steps that pause it; empty if it is paused."""
     resume: tuple[str, ...] = ()
-    fights_stops: bool = False
-    """Whether it raises lowered replicas at once, and takes zero replicas for a new cluster."""
+    stop_harm: str = ""
+    """Its answer to a stop that lowers the replicas, if that is certain to come."""
 
 
 class ObjectOwner(Protocol):

@@ -29,7 +29,7 @@ class _Change(NamedTuple):
     harm: str = ""
     """A revert's risk to the quorum or the data; empty if it only takes the change back."""
     is_stop: bool = False
-    """Whether the harm comes only from an owner with `Manager.fights_stops`."""
+    """Whether its harm is the owner's `Manager.stop_harm`."""
 
 
 def with_owner_warnings(plan: Plan, provider: Provider, state: ClusterState) -> Plan:
@@ -85,17 +85,14 @@ def _changes(plan: Plan, state: ClusterState, lifecycle: Pods) -> Iterator[_Chan
     scaling = [
         step for step in steps if step.is_a(StopNode, StartNode) and not lifecycle.in_place_notes(step.node)
     ]
-    if all_args(steps, StopAll):
-        yield _Change(Drift.REPLICAS, "start only one pod, with the settings of a new cluster", is_stop=True)
-    if all_args(scaling, StopNode):
-        yield _Change(Drift.REPLICAS, "start the pod again at once", is_stop=True)
-    if scaling or any(step.is_a(StopAll, StartAll) or retires_node(step) for step in steps):
-        yield _Change(Drift.REPLICAS)
+    is_stop = bool(all_args(steps, StopAll) or all_args(scaling, StopNode))
+    if is_stop or scaling or any(step.is_a(StartAll) or retires_node(step) for step in steps):
+        yield _Change(Drift.REPLICAS, is_stop=is_stop)
 
 
 def _risk(manager: Manager, changes: list[_Change]) -> tuple[str, bool]:
     """Describe the risk from an owner, and return whether it will make a harmful revert."""
-    changes = [change for change in changes if manager.fights_stops or not change.is_stop]
+    changes = [change._replace(harm=manager.stop_harm) if change.is_stop else change for change in changes]
     reverted = []
     if isinstance(manager.reverts, Unknown):
         text = f"may revert the change, and could not be read ({manager.reverts.reason})"

@@ -319,7 +319,15 @@ class KubeProviderBase(LoggedIn):
 
     def template_patch(self, container: Json) -> ApiRequest:
         """Return the strategic merge patch that changes the etcd container's template without a rollout."""
-        template = {"spec": {"containers": [{"name": self.state().etcd.container, **container}]}}
+        etcd = self.state().etcd
+        if variables := container.get("env"):
+            # The patch imposes its order. The owner's next apply would restore its own, and restart all pods.
+            places = {entry["name"]: place for place, entry in enumerate(etcd.template.get("env") or ())}
+            container = {
+                **container,
+                "env": sorted(variables, key=lambda entry: places.get(entry["name"], -1)),
+            }
+        template = {"spec": {"containers": [{"name": etcd.container, **container}]}}
         spec = {"updateStrategy": ON_DELETE, "template": template}
         return ApiRequest("PATCH", self.reader().set_path, {"spec": spec})
 

@@ -71,7 +71,8 @@ def _of_kustomization(owner: StatefulSetOwner, spec: Json, field: Field) -> Poli
 
     # The controller removes the fields that kubectl has added, but not those of `flux suspend`.
     is_from_kubectl = any(name.startswith("kubectl") for name in managers_of(field.resource, *field.path))
-    manager = manager._replace(policy=f"it reconciles every {spec.get('interval', 'interval')}")
+    policy = f"it reconciles every {spec.get('interval', 'interval')}"
+    manager = manager._replace(policy=policy, stop_harm="start the stopped pods again")
     return Policy(manager, is_active=True, resets_field=is_from_kubectl or _is_declared(field))
 
 

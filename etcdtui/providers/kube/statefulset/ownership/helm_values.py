@@ -7,8 +7,9 @@ import re
 from dataclasses import dataclass, field
 
 from etcdtui.model.redaction import may_be_secret
+from etcdtui.model.settings.scripts import script_values
 from etcdtui.model.settings.setting import variable_of
-from etcdtui.providers.kube.statefulset.observe.resources import Json, environment
+from etcdtui.providers.kube.statefulset.observe.resources import Json, command_of, environment
 from etcdtui.providers.kube.statefulset.ownership.helm_release import HelmRelease
 from etcdtui.providers.kube.statefulset.pods.update_strategy import JOIN_SETTINGS
 
@@ -62,6 +63,8 @@ def values_to_keep(
     for key in ("command", "args"):
         if release and (container.get(key) or []) != (release.container.get(key) or []):
             keep(f"the container's {key}")
+    if release is None and not is_bitnami(container) and (members := _initial_cluster(container, replicas)):
+        keep(f"initial-cluster: {members}")
     current = environment(container)
     declared = environment(release.container) if release else {}
     extra = _extra_variables(container, release) if is_known else set()
@@ -79,6 +82,14 @@ def values_to_keep(
         entries = {entry["name"]: _hide(entry) for entry in container["env"] if entry["name"] in extra}
         keep("", "extraEnvVars", json.dumps(list(entries.values()), separators=(",", ":")), "--set-json")
     return values
+
+
+def _initial_cluster(container: Json, replicas: int) -> str:
+    """Return the setting if it lists this number of members. A sync that resets it restarts every pod."""
+    flags = script_values(" ".join(command_of(container)), "initial-cluster")
+    members = next(iter(flags), environment(container).get("ETCD_INITIAL_CLUSTER", ""))
+    names = {pair.partition("=")[0] for pair in members.split(",") if "=" in pair}
+    return members if len(names) == replicas else ""
 
 
 def _image_values(image: str) -> dict[str, str]:

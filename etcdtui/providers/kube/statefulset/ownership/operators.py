@@ -31,7 +31,8 @@ def describe(owner: StatefulSetOwner) -> Manager:
         resume=("start its operator",),
     )
     if owner.is_etcd_operator:
-        return manager._replace(source="its spec", fights_stops=True)
+        harm = "start a stopped pod again at once, and answer 0 replicas with one pod that has no quorum"
+        return manager._replace(source="its spec", stop_harm=harm)
     if owner.group == _DRUID:
         annotate = f"{kubectl} annotate {resource} {_DRUID_PAUSE}"
         return manager._replace(pause=(f"`{annotate}=`",), resume=(f"`{annotate}-`",))

@@ -275,25 +275,37 @@ def texts(notes):
     return " | ".join(note.text for note in notes)
 
 
-@pytest.mark.parametrize(
-    ("action", "node", "harm"),
-    [
-        ("stop-all", "", "only one pod, with the settings of a new cluster"),
-        ("stop-node", "etcd-2", "at once"),
-    ],
-)
-def test_lower_replicas_are_refused_only_under_a_running_etcd_operator(offline, action, node, harm):  # noqa: F811
-    plan, _, _ = planned(offline, action, node)
-    assert not is_guarded(plan) and harm not in texts(plan.notes)
+STOPS = pytest.mark.parametrize(("action", "node"), [("stop-all", ""), ("stop-node", "etcd-2")])
 
+
+@STOPS
+def test_stop_under_argo_cd_is_not_refused(offline, action, node):  # noqa: F811
+    plan, _, _ = planned(offline, action, node)
+    assert not is_guarded(plan)
+
+
+@STOPS
+def test_lower_replicas_are_refused_until_etcd_operator_is_stopped(offline, action, node):  # noqa: F811
     plan, provider, state = planned(offline, action, node, ETCD_CLUSTER)
-    assert any(harm in refusal.reason for refusal in plan.refusals)
+    assert is_guarded(plan)
 
     stopped = resource({"replicas": 0}, name="manager", namespace="operators")
     provider.api().objects["/apis/apps/v1/deployments/manager"] = stopped
     plan = with_owner(plan, provider, state)
     assert not is_guarded(plan)
     assert "resume it only when all pods run again" in texts(plan.notes)
+
+
+@STOPS
+@pytest.mark.parametrize("is_suspended", [False, True])
+def test_lower_replicas_are_refused_until_flux_is_suspended(offline, action, node, is_suspended):  # noqa: F811
+    plan, provider, state = planned(offline, action, node, {"labels": KUSTOMIZE})
+    group = "/apis/kustomize.toolkit.fluxcd.io"
+    provider.api().objects |= {
+        group: {"preferredVersion": {"version": "v1"}},
+        f"{group}/v1/namespaces/shop/kustomizations/db": resource({"suspend": is_suspended}),
+    }
+    assert is_guarded(with_owner(plan, provider, state)) != is_suspended
 
 
 def test_stop_in_place_needs_no_pause(offline):  # noqa: F811
@@ -336,6 +348,15 @@ def test_flux_fetches_the_commit_before_it_resumes(reference, fetch):
     kustomization = resource({"suspend": True, "sourceRef": reference})
     manager = manager_of(KUSTOMIZE, {"preferredVersion": {"version": "v1"}}, kustomization)
     assert manager.resume == (*fetch, "`flux -n shop resume kustomization db`")
+
+
+def test_template_patch_keeps_the_order_of_the_variables(offline):  # noqa: F811
+    api = Objects(Shape())
+    variables = [{"name": name, "value": "x"} for name in ("B", "A")]
+    api.objects[SET]["spec"]["template"]["spec"]["containers"][0]["env"] += variables
+
+    request = offline(api).template_patch({"env": variables[::-1]})
+    assert request.body["spec"]["template"]["spec"]["containers"][0]["env"] == variables
 
 
 def test_resumed_plan_sees_that_the_owner_was_paused(offline):  # noqa: F811

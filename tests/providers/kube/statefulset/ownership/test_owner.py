@@ -106,6 +106,18 @@ def test_all_values_are_listed_if_the_release_is_unreadable():
     ]
 
 
+@pytest.mark.parametrize(
+    "etcd",
+    [
+        container({"ETCD_INITIAL_CLUSTER": "a=http://a,b=http://b"}),
+        {**container({}), "args": ["--initial-cluster-state=new", "--initial-cluster=a=http://a,b=http://b"]},
+    ],
+)
+def test_initial_cluster_is_listed_unless_it_has_removed_members(etcd):
+    assert "initial-cluster: a=http://a,b=http://b" in values_to_keep(etcd, 2, None).others
+    assert values_to_keep(etcd, 1, None).others == ["replicas: 1", f"image: {etcd['image']}"]
+
+
 def test_keys_of_an_unknown_chart_are_not_guessed():
     values = values_to_keep(container({"A": "1"}), 5, parse(release_json(container({}))))
     assert (values.flags, values.others) == ([], ["replicas: 5", "A=1"])
