@@ -90,20 +90,26 @@ def _last_before_loss(request: Request, loss: DataLoss) -> str | None:
         if not is_address(place):
             with suppress(snapshots.SnapshotError):
                 candidates += snapshots.list_snapshots(user_path(place))
+
     cluster = Identity.of(state)._replace(cluster_id=f"{loss.cluster_id:x}")
-    ours = [
-        saved
-        for saved in candidates
-        if saved.origin.is_of(cluster) and saved.origin.time < loss.since
-        if (saved.origin.revision or 0) > 1
-    ]
-    ours = [saved for saved in ours if (saved.origin.revision or 0) > (loss.current or 0)] or ours
-    return str(max(ours, key=lambda saved: saved.origin.time).path) if ours else None
+    ours = []
+    for saved in candidates:
+        origin = saved.origin
+        has_writes = (origin.revision or 0) > 1
+        if origin.is_of(cluster) and origin.time < loss.since and has_writes:
+            ours.append(saved)
+    if not ours:
+        return None
+
+    ahead_of_cluster = [saved for saved in ours if (saved.origin.revision or 0) > (loss.current or 0)]
+    last = max(ahead_of_cluster or ours, key=lambda saved: saved.origin.time)
+    return str(last.path)
 
 
 def require_all_managed(request: Request) -> None:
     """Raise UsageError if a member is running on a node that this profile cannot stop."""
-    if serving := [name for name, answers in recovery_steps.unmanaged_members(request).items() if answers]:
+    serving = [name for name, answers in recovery_steps.unmanaged_members(request).items() if answers]
+    if serving:
         raise UsageError(
             f"not managed by this profile: {', '.join(serving)}: the old cluster would keep running there",
             "add its host to the profile, or remove the member and stop its etcd",
@@ -113,24 +119,26 @@ def require_all_managed(request: Request) -> None:
 def _leave_to_distribution(request: Request, snapshot: str = "") -> None:
     """Raise ManagedElsewhere on k3s, RKE2 and k0s, with their procedure for a restore or else a recovery."""
     state = request.state
-    backup = None
+    server = state.server
     # A diagnosis has no reader, and shows only the one-line hint of the host's refusal.
-    if (server := state.server) is None or request.reader is None:
+    if server is None or request.reader is None:
         return
-    pairs = tuple(pair for pair in recovery_steps.pairs_of(request) if pair[1].server is not None)
+
+    pairs = tuple((row, node) for row, node in recovery_steps.pairs_of(request) if node.server is not None)
     if not pairs:
         raise UsageError(f"{sanitize(state.name)}: no host of a member can be reached")
+
+    backup = None
     if snapshot:
         # Path.is_file() raises for a path such as /root/FILE, which may be meant for the host.
         is_here = is_address(snapshot) or os.path.isfile(os.path.expanduser(snapshot))  # noqa: PTH111, PTH113
         if is_here and snapshot.endswith(".db") and not is_address(snapshot):
             snapshots.snapshot_status(user_path(snapshot))
         backup = procedures.Backup(snapshot, not is_here)
-        survivor = pairs[0][1]
+        _, survivor = pairs[0]
     else:
         held = recovery_steps.held_data(request.provider, pairs)
-        wanted = RecoverOptions.of(request).node or _keeper(state, held) or _best(pairs, held) or ""
-        survivor = find_survivor(pairs, held, wanted)[1]
+        _, survivor = find_survivor(pairs, held, _wanted_survivor(request, pairs, held))
     raise procedures.refusal(state, server, survivor, backup)
 
 
@@ -140,8 +148,10 @@ def plan_restore(request: Request) -> Plan:
     _leave_to_distribution(request, str(given or "SNAPSHOT"))
     if not given:
         raise UsageError("snapshot required", "specify the snapshot file")
+
     pairs = recovery_steps.pairs_of(request)
     require_all_managed(request)
+
     identity = RestoreOptions.of(request).identity
     path = local_file(str(given), Path(identity) if identity else None)
     provider = request.provider
@@ -163,6 +173,7 @@ def plan_restore(request: Request) -> Plan:
         *compare_steps(rebuild.new_cluster_id, source, bump),
         *forget_steps(path),
     )
+
     admin = read_admin_data(path)
     notes = v2.around(
         *recovery_steps.absent_notes(request),
@@ -174,6 +185,7 @@ def plan_restore(request: Request) -> Plan:
         if bump
         else RESTART_WATCHERS,
     )
+
     change = f"{path.name} into a new cluster on {name_list(names)}"
     size = max(source.status.size, largest(held.values()))
     plan = make_plan(
@@ -182,16 +194,20 @@ def plan_restore(request: Request) -> Plan:
     )  # fmt: skip
     clusters = recovery_steps.held_clusters(pairs, held)
     plan = replace(plan, founds=rebuild.new_cluster_id, undone_before=first_start(steps), clusters=clusters)
-    return plan if admin.users is None else _with_api_access(request, plan, admin.users)
+    if admin.users is None:
+        return plan
+    return _with_api_access(request, plan, admin.users)
 
 
 def _with_api_access(request: Request, plan: Plan, users: lockout.Users) -> Plan:
     """Keep the API servers' access although the snapshot enables authentication. Raises GuardRefused."""
     lockouts = lockout.auth_lockouts(request, lockout.kubernetes_clients(request), users)
-    if not (known := [client for client, obstacle in lockouts if client.node and obstacle.is_certain]):
+    known = [client for client, obstacle in lockouts if client.node and obstacle.is_certain]
+    if not known:
         # The snapshot may be the only copy of the data, so the operator decides.
         possible = [(client, replace(obstacle, is_certain=False)) for client, obstacle in lockouts]
         return lockout.guarded(plan, possible, "")
+
     problem = f"the snapshot enables authentication, and has no user for {known[0].label}"
     notes = list[Note]()
     login = request.provider.observer.etcd_user()
@@ -200,6 +216,7 @@ def _with_api_access(request: Request, plan: Plan, users: lockout.Users) -> Plan
     except (GuardRefused, UsageError) as error:
         hint = "choose another snapshot, or set the user root with the snapshot's password in the profile"
         raise GuardRefused(f"{problem}: {error.message}", hint) from None
+
     at = plan.steps.index(CLEAR_ALARMS)
     steps = (*plan.steps[:at], grant, *plan.steps[at:])
     return replace(plan, steps=steps, notes=(*plan.notes, warning(problem), *notes))
@@ -211,8 +228,10 @@ def compare_steps(new_cluster_id: int, source: RestoreSource, bump: int) -> tupl
     origin = source.origin
     if saved is None:
         return (compare_step(),)
+
     # An empty store is at revision 1, but its snapshot records 0, which etcd would interpret as "latest".
-    revisions = [*([saved + bump] if bump else []), max(saved, 1)]
+    unbumped = max(saved, 1)
+    revisions = [saved + bump, unbumped] if bump else [unbumped]
     keys = origin.keys if origin is not None else None
     return compare_step(), count_step(new_cluster_id, keys, revisions, source.path)
 
@@ -286,6 +305,7 @@ def _quorum_lost_guard(request: Request, held: Mapping[str, StoredData]) -> Quor
     """Return the guard that refuses a recovery while starting nodes could still restore the quorum."""
     gap = find_gap(held, quorum_to_elect(request.state))
     empty = [name for name, data in held.items() if data.empty]
+
     # Nodes that are started one at a time can be ordered so that the node with all writes becomes the leader.
     if gap is None or (gap.can_lead and not planner_for(request.provider).starts_together):
         return QuorumLost(tuple(empty))
@@ -300,6 +320,7 @@ def survivors(request: Request) -> tuple[str, ...]:
     """Return the nodes that the cluster can be recovered from, newest data first."""
     if not request.state.nodes:
         return ()
+
     pairs = recovery_steps.pairs_of(request)
     held = recovery_steps.held_data(request.provider, pairs)
     names = [node.name for _, node in sorted(pairs, key=partial(_data_rank, held), reverse=True)]
@@ -324,7 +345,15 @@ def best(request: Request) -> str | None:
 
 def _best(pairs: tuple[Pair, ...], held: Mapping[str, StoredData]) -> str | None:
     pair = max(pairs, key=partial(_data_rank, held), default=None)
-    return pair[1].name if pair is not None and any(_data_rank(held, pair)) else None
+    if pair is None or not any(_data_rank(held, pair)):
+        return None
+    _, node = pair
+    return node.name
+
+
+def _wanted_survivor(request: Request, pairs: tuple[Pair, ...], held: Mapping[str, StoredData]) -> str:
+    """Return the node that the operator has named, or else the best one; empty if that is unknown."""
+    return RecoverOptions.of(request).node or _keeper(request.state, held) or _best(pairs, held) or ""
 
 
 def _data_rank(held: Mapping[str, StoredData], pair: Pair) -> tuple[int, int, int]:
@@ -334,15 +363,17 @@ def _data_rank(held: Mapping[str, StoredData], pair: Pair) -> tuple[int, int, in
     if status is not None and status.raft_term:
         # A running member reports its commit index. Its log may have a few more entries.
         return status.raft_term, status.raft_index, 1
+
     data = held.get(node.name)
     if data is None or not (data.raft_term or data.raft_index):
         return 0, 0, 0
+
     failure = startup.recognize(node.detail)
     is_damaged = failure is not None and failure.check == "damaged data"
-    is_removed = data.member_id in data.removed or (
-        failure is not None and failure.code is Code.MEMBER_REMOVED
-    )
-    return data.raft_term, data.raft_index, -1 if is_damaged or is_removed else 0
+    has_failed_as_removed = failure is not None and failure.code is Code.MEMBER_REMOVED
+    is_removed = data.member_id in data.removed or has_failed_as_removed
+    health = -1 if is_damaged or is_removed else 0
+    return data.raft_term, data.raft_index, health
 
 
 @dataclass(frozen=True, slots=True)
@@ -365,17 +396,22 @@ def plan_recover_quorum(request: Request) -> Plan:
     """Plan a new cluster from a surviving node: either that node alone, or its data on all nodes."""
     _leave_to_distribution(request)
     require_finished(request)
+
     provider = request.provider
     state = request.state
     pairs = recovery_steps.pairs_of(request)
     held = recovery_steps.held_data(provider, pairs)
-    wanted = RecoverOptions.of(request).node or _keeper(state, held) or _best(pairs, held) or ""
+    wanted = _wanted_survivor(request, pairs, held)
     require_survivor_mounted(provider, pairs, wanted)
-    row, node = chosen = find_survivor(pairs, held, wanted)
+    chosen = find_survivor(pairs, held, wanted)
+    row, node = chosen
     name = sanitize(node.name)
+
     gone = _quorum_lost_guard(request, held)
     v2 = plan_transfer(request, [node.name], is_recovery=True)
-    if data_of(provider).tools is not None and not any(pair_node.container for _, pair_node in pairs):
+    has_containers = any(other.container for _, other in pairs)
+    can_start_alone = data_of(provider).tools is not None and not has_containers
+    if can_start_alone:
         recovery = force_new_cluster(request, pairs, chosen, held, v2)
         steps = (
             *recovery.stops,
@@ -388,12 +424,14 @@ def plan_recover_quorum(request: Request) -> Plan:
         # Check again before the stop. With a quorum, new writes could be committed that the saved data lacks.
         steps = (*dry_run, *with_guard((*recovery.stops, *recovery.steps), gone))
     steps = with_guard(steps, gone)
+
     notes = v2.around(
         *recovery_steps.absent_notes(request, name if recovery.keeps_id else ""),
         *_writes_lost_by_recovery(held, pairs, chosen, state.data_loss),
         *recovery.notes,
         _OUTAGE,
     )
+
     status = row.reading.answer if row else None
     revision = f" at revision {status.revision}" if status and status.revision else ""
     title = f"recover {sanitize(state.name)} from {name} (force new cluster)"
@@ -408,8 +446,9 @@ def plan_recover_quorum(request: Request) -> Plan:
 def require_survivor_mounted(provider: Provider, pairs: tuple[Pair, ...], survivor: str) -> None:
     """Raise GuardRefused if the survivor's data disk is not mounted, so that it only seems to be empty."""
     refusals = unmounted(provider, [node.name for _, node in pairs])
+    is_none_mounted = len(refusals) == len(pairs)
     for _, node in pairs:
-        if node.name in refusals and (len(refusals) == len(pairs) or node.is_named(survivor)):
+        if node.name in refusals and (is_none_mounted or node.is_named(survivor)):
             raise refusals[node.name]
 
 
@@ -421,12 +460,16 @@ def find_survivor(pairs: tuple[Pair, ...], held: Mapping[str, StoredData], name:
             "no member answers, so it is unknown which one has the newest data",
             f"choose the node to recover from: {names}",
         )
-    chosen = next((pair for pair in pairs if pair[1].is_named(name)), None)
-    if chosen is None:
-        raise UsageError(f"{sanitize(name)}: no member of this cluster runs there, or it is unreachable")
-    if (data := held.get(chosen[1].name)) is not None and data.empty:
-        raise NodeError(f"{sanitize(chosen[1].name)}: {data.sentence()}", "choose another node")
-    return chosen
+
+    for row, node in pairs:
+        if not node.is_named(name):
+            continue
+        data = held.get(node.name)
+        if data is not None and data.empty:
+            raise NodeError(f"{sanitize(node.name)}: {data.sentence()}", "choose another node")
+        return row, node
+
+    raise UsageError(f"{sanitize(name)}: no member of this cluster runs there, or it is unreachable")
 
 
 def _rebuild_from(
@@ -437,10 +480,12 @@ def _rebuild_from(
     directory = RecoverOptions.of(request).directory
     path = save_snapshot.file_for(request.state, known, node, directory).absolute()
     names = [other.name for _, other in pairs]
+
     save = save_database_step(request, node, path)
     token = f"recovered-{request.plan_id}"
     rebuild = recovery_steps.rebuild(request, pairs, path, token, REVISION_BUMP, v2, has_snapshot=False)
     steps = (save, *rebuild.steps, compare_step(), maintenance_steps.verify_writes_step(request.plan_id))
+
     notes = (
         _new_cluster_sentence(rebuild.new_cluster_id, pairs),
         f"the database of {sanitize(node)} is saved as {path}",
@@ -455,17 +500,20 @@ def force_new_cluster(
     request: Request, pairs: tuple[Pair, ...], chosen: Pair, held: Mapping[str, StoredData], v2: V2Transfer
 ) -> Recovery:
     """Plan to archive the data of all nodes, and to make the chosen one a single-member cluster."""
-    provider, (row, node) = request.provider, chosen
+    provider = request.provider
+    row, node = chosen
     survivor = offline_tools(provider).check_force_new(node.name, request.plan_id)
-    data = held.get(node.name)
     new_cluster_id = survivor.new_cluster_id
-    others = [pair for pair in pairs if pair[1].name != node.name]
+    others = [(other_row, other) for other_row, other in pairs if other.name != node.name]
+
+    data = held.get(node.name)
     survivor_clusters = recovery_steps.held_clusters([chosen], {node.name: data} if data else {})
     if survivor_clusters and request.state.cluster_id not in (None, *survivor_clusters):
         # The other nodes have formed a cluster with other IDs, so its member list does not apply.
         row = None
         others = [(None, other) for _, other in others]
         new_cluster_id = new_cluster_id or survivor_clusters[0]
+
     start = nodes.start_step(provider, row, node, wait=False, guard=False)
     steps = (
         *v2.steps,
@@ -483,12 +531,12 @@ def force_new_cluster(
         # This step is final, because clients write to the new cluster from here on.
         replace(maintenance_steps.verify_writes_step(request.plan_id), final=True),
     )
+
     stops = planner_for(provider).stop_for_rebuild([*others, (row, node)], healthy=False)
     notes = _sole_member_notes(request, node, others, survivor)
     keeps_id = survivor.new_cluster_id is None
-    return Recovery(
-        stops, steps, notes, new_cluster_id, survivor.size, (row,) if row and keeps_id else (), keeps_id
-    )
+    kept_rows = (row,) if row and keeps_id else ()
+    return Recovery(stops, steps, notes, new_cluster_id, survivor.size, kept_rows, keeps_id)
 
 
 def _copy_step(request: Request, node: Node, survivor: SoleMember, v2: V2Transfer) -> Step:
@@ -496,18 +544,17 @@ def _copy_step(request: Request, node: Node, survivor: SoleMember, v2: V2Transfe
     archive_id = request.plan_id
     kept = "its v3 data" if v2.loss else "all of its data"
     args = CopyData(node.name, archive_id, keep=survivor.undoable, v2=v2.path)
-    return Step.of(
-        args,
-        f"make {sanitize(node.name)} the only member, with {kept}",
-        offline_tools(request.provider).plan_copy(
-            node.name, archive_id, keep=args.keep, bump=args.bump, sole=survivor
-        ),
-        guards=(NodeStopped(node.name),),
-        undo=recovery_steps.make_way_step(request.provider, node, archive_id, "forced")
-        if survivor.undoable
-        else None,
-        final=not survivor.undoable,
+    copy = offline_tools(request.provider).plan_copy(
+        node.name, archive_id, keep=args.keep, bump=args.bump, sole=survivor
     )
+
+    undo = None
+    if survivor.undoable:
+        undo = recovery_steps.make_way_step(request.provider, node, archive_id, "forced")
+
+    title = f"make {sanitize(node.name)} the only member, with {kept}"
+    guards = (NodeStopped(node.name),)
+    return Step.of(args, title, copy, guards=guards, undo=undo, final=not survivor.undoable)
 
 
 def first_start(steps: tuple[Step, ...]) -> int:
@@ -521,34 +568,43 @@ def _writes_lost_by_recovery(
     held: Mapping[str, StoredData], pairs: tuple[Pair, ...], chosen: Pair, loss: DataLoss | None = None
 ) -> Iterator[Note]:
     """Describe the writes that will be lost and the data on each node."""
-    name = sanitize(chosen[1].name)
-    is_keeper = loss is not None and loss.keeper == chosen[1].name
+    _, survivor = chosen
+    name = sanitize(survivor.name)
+    is_keeper = loss is not None and loss.keeper == survivor.name
     if loss is not None and is_keeper:
         yield effect(loss.sentence())
         if loss.current != 1:
             yield warning(
                 "writes since the loss are not merged: they stay in the archived data", topic=Topic.LOSS
             )
+
     term, index, _ = _data_rank(held, chosen)
     position = f"it has raft index {index} in term {term}" if index else "its raft index is unknown"
     yield effect(
         f"writes that never reached {name} will be lost, even acknowledged ones: {position}", topic=Topic.LOSS
     )
-    survivor_data = held.get(chosen[1].name)
+
+    survivor_data = held.get(survivor.name)
     if survivor_data is not None and survivor_data.raft_index > survivor_data.recovered_index:
         yield warning(
             f"its entries after raft index {survivor_data.recovered_index} are lost too: "
             "its WAL is damaged there, or continues with an uncommitted change of the membership",
             topic=Topic.LOSS,
         )
-    for pair in pairs:
-        other = _data_rank(held, pair)
-        if other[:2] > (term, index) and not is_keeper:
-            position = f"raft index {other[1]} in term {other[0]}"
-            yield warning(f"{sanitize(pair[1].name)} has newer data than {name}: {position}")
-        elif not any(other) and pair[1].name not in (*held, chosen[1].name):
-            yield effect(f"{sanitize(pair[1].name)}: its data could not be read, and may be newer")
-    yield from (effect(f"{sanitize(node)}: {data.sentence()}") for node, data in held.items())
+
+    for row, other in pairs:
+        rank = _data_rank(held, (row, other))
+        other_term, other_index, _ = rank
+        is_newer = (other_term, other_index) > (term, index)
+        is_unread = not any(rank) and other.name not in held
+        if is_newer and not is_keeper:
+            position = f"raft index {other_index} in term {other_term}"
+            yield warning(f"{sanitize(other.name)} has newer data than {name}: {position}")
+        elif is_unread and other.name != survivor.name:
+            yield effect(f"{sanitize(other.name)}: its data could not be read, and may be newer")
+
+    for node, data in held.items():
+        yield effect(f"{sanitize(node)}: {data.sentence()}")
 
 
 def _sole_member_notes(
@@ -558,19 +614,22 @@ def _sole_member_notes(
     rest = name_list(other.name for _, other in others)
     stopped = f"; stopped, with archived data: {rest}" if rest else ""
     identity = "the same ID" if survivor.new_cluster_id is None else f"a new ID, {survivor.new_cluster_id:x},"
+
+    if survivor.undoable:
+        text = f"automatic if {name} does not start alone; not possible once it takes writes"
+        undo = effect(text, topic=Topic.UNDO)
+    else:
+        text = f"{name} has no space for a copy of its data, so this cannot be undone"
+        undo = warning(text, topic=Topic.UNDO)
+
+    watchers = RESTART_WATCHERS
+    if survivor.tool:
+        watchers = recovery_steps.bump_note(recovery_steps.tools_can_bump(request.provider, [node.name]))
+
     return (
-        effect(
-            f"automatic if {name} does not start alone; not possible once it takes writes",
-            topic=Topic.UNDO,
-        )
-        if survivor.undoable
-        else warning(
-            f"{name} has no space for a copy of its data, so this cannot be undone", topic=Topic.UNDO
-        ),
+        undo,
         f"afterwards the cluster has {identity} and one member, {name}{stopped}",
-        recovery_steps.bump_note(recovery_steps.tools_can_bump(request.provider, [node.name]))
-        if survivor.tool
-        else RESTART_WATCHERS,
+        watchers,
         *scale_back_tasks(request.state),
         "alternatively, the restore action creates a new cluster on all nodes from a snapshot",
     )

@@ -16,12 +16,14 @@ def check_rebuilt_nodes(facts: Facts) -> Answers:
     """Check that a rebuild reaches all running members, and the real data disks."""
     if facts.plan.undoes:
         return
+
     restored = [restore.node for restore in all_args(facts.steps, RestoreNode)]
     if restored and facts.plan.performs("restore", "salvage"):
         require_all_managed(facts.request)
 
-    names = dict.fromkeys((*restored, *(archive.node for archive in old_data_steps(facts.steps))))
-    for name, refusal in unmounted(facts.provider, list(names)).items():
+    archived = [archive.node for archive in old_data_steps(facts.steps)]
+    names = list(dict.fromkeys(restored + archived))
+    for name, refusal in unmounted(facts.provider, names).items():
         if name in (*restored, source_node(facts.steps)):
             raise refusal
         # An unmounted disk may have newer data, or the vote that the quorum lacks.

@@ -12,7 +12,7 @@ from dataclasses import replace
 from pathlib import Path
 
 from etcdtui.errors import GuardRefused, NodeError
-from etcdtui.model.cluster import ClusterState, RunState, State
+from etcdtui.model.cluster import ClusterState, EndpointRow, RunState, State
 from etcdtui.model.findings import startup
 from etcdtui.model.health import Remedy
 from etcdtui.model.identity import Identity
@@ -45,74 +45,94 @@ from etcdtui.suggestions import Command
 def check_salvage_needed(args: SalvageNeeded, state: ClusterState) -> Answer:
     quorum = quorum_to_elect(state)
     command = Command.action("replace-member", sanitize(args.node))
+
     healthy = [row for row in state.voters if is_healthy_voter(state, row)]
-    if sum(row.node is None or row.node.name != args.node for row in healthy) >= quorum:
+    healthy_others = [row for row in healthy if row.node is None or row.node.name != args.node]
+    if len(healthy_others) >= quorum:
         return refuse(f"the other members have quorum: {command} loses nothing")
     if len(healthy) >= quorum:
         return refuse(
             "the cluster is serving clients: salvage it only if its data is wrong", overridable=True
         )
-    hidden = (State.UNKNOWN, State.NOT_PERMITTED)
-    usable = [
-        row.name
-        for row in state.rows
-        if row.reading.answered
-        or (row.node is not None and row.node.name in args.intact)
-        or (row.state in hidden and (row.node is None or row.node.name != args.node))
-    ]
+
+    usable = [row.name for row in state.rows if _may_be_usable(row, args)]
     if len(usable) >= quorum:
         text = f"{sanitize(', '.join(usable))} may be able to form a quorum without any loss"
         return refuse(f"{text}: start them, then use {command}", overridable=True)
     return allow("too few undamaged members are left for a quorum")
 
 
+def _may_be_usable(row: EndpointRow, args: SalvageNeeded) -> bool:
+    if row.reading.answered:
+        return True
+    if row.node is not None and row.node.name in args.intact:
+        return True
+
+    is_hidden = row.state in (State.UNKNOWN, State.NOT_PERMITTED)
+    is_damaged = row.node is not None and row.node.name == args.node
+    return is_hidden and not is_damaged
+
+
 def _startable(pairs: Sequence[Pair], damaged: str) -> list[str]:
     """Return the other nodes that have not failed, or whose failure has a repair that keeps their data."""
-    return [
-        node.name
-        for row, node in pairs
-        if node.name != damaged
-        if node.run_state is not RunState.FAILED
-        or (row and (failure := startup.reported_failure(row)) and failure.repair)
-    ]
+    names = []
+    for row, node in pairs:
+        if node.name == damaged:
+            continue
+        if node.run_state is RunState.FAILED:
+            failure = startup.reported_failure(row) if row else None
+            if not failure or not failure.repair:
+                continue
+        names.append(node.name)
+    return names
 
 
 def plan_salvage(request: Request) -> Plan:
     """Plan to restore the readable data of the best node on all nodes, or first to stop the pods."""
     provider = request.provider
     name = target(request, "salvage")[1].name
-    needed = SalvageNeeded(name)
-    answer = check_salvage_needed(needed, request.state)
+    answer = check_salvage_needed(SalvageNeeded(name), request.state)
     if not answer.ok and not answer.overridable:
         raise GuardRefused(answer.reason)
+
     require_finished(request)
     pairs = recovery_steps.pairs_of(request)
     recovery_actions.require_all_managed(request)
-    has_pods = provider.inspector.needs_helper_pod and any(
-        node.run_state is not RunState.STOPPED for _, node in pairs
-    )
+
     # A diagnosis has no reader. It only asks whether the action is possible, so it must not copy the data.
-    if has_pods or request.state.leader_id is not None or request.reader is None:
-        if request.reader is None:
-            needed = SalvageNeeded(name, maybe_intact(provider, _startable(pairs, name)))
-        steps = (*planner_for(provider).dry_run(), *planner_for(provider).stop_for_salvage(pairs))
-        steps = steps or (nodes.bare_stop(*pairs[0]),)
-        notes = (
-            "the data cannot be read while a pod uses it or etcd accepts writes; no data is changed",
-            "a second review follows, which shows what can be saved",
-            suggestion("review the second plan of the salvage, which lists the recoverable data"),
-        )
-        change = f"all nodes to read the data of {sanitize(name)}"
-        return make_plan(
-            request,
-            SALVAGE.id,
-            f"stop {change}",
-            with_guard(steps, needed),
-            notes,
-            (),
-            closing=f"Stopped {change}",
-        )
+    if request.reader is None:
+        intact = maybe_intact(provider, _startable(pairs, name))
+        return _plan_stop(request, pairs, SalvageNeeded(name, intact))
+
+    is_any_node_up = any(node.run_state is not RunState.STOPPED for _, node in pairs)
+    are_volumes_in_use = provider.inspector.needs_helper_pod and is_any_node_up
+    accepts_writes = request.state.leader_id is not None
+    if are_volumes_in_use or accepts_writes:
+        return _plan_stop(request, pairs, SalvageNeeded(name))
     return _plan_restore(request, pairs, name)
+
+
+def _plan_stop(request: Request, pairs: tuple[Pair, ...], needed: SalvageNeeded) -> Plan:
+    planner = planner_for(request.provider)
+    steps = (*planner.dry_run(), *planner.stop_for_salvage(pairs))
+    if not steps:
+        steps = (nodes.bare_stop(*pairs[0]),)
+
+    notes = (
+        "the data cannot be read while a pod uses it or etcd accepts writes; no data is changed",
+        "a second review follows, which shows what can be saved",
+        suggestion("review the second plan of the salvage, which lists the recoverable data"),
+    )
+    change = f"all nodes to read the data of {sanitize(needed.node)}"
+    return make_plan(
+        request,
+        SALVAGE.id,
+        f"stop {change}",
+        with_guard(steps, needed),
+        notes,
+        (),
+        closing=f"Stopped {change}",
+    )
 
 
 def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan:
@@ -123,6 +143,7 @@ def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan
     directory = Path(SalvageOptions.of(request).directory).absolute()
     # Lost writes had revisions that clients have seen, so the bump must not depend on the restore tool.
     tool_bump = REVISION_BUMP if recovery_steps.tools_can_bump(provider, all_names) is True else 0
+
     with work_directory(directory) as work:
         copies = NodeCopies(provider, work, REVISION_BUMP - tool_bump)
         choice = copies.choose(names, request.state.cluster_id)
@@ -130,6 +151,7 @@ def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan
         rescued = choice.rescued
         database = choice.database
         results = copies.results
+
         # The file has no record, so it never counts as a backup. The name makes repeated reviews share it.
         size, digest = salvage_file.append_checksum(database)
         path = directory / f"salvaged-{rescued.revision}-{digest[:8]}.db"
@@ -139,6 +161,7 @@ def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan
     intact = [name for name in others if name in results and not results[name].damage]
     intact += maybe_intact(provider, (name for name in others if name not in results))
     needed = SalvageNeeded(named, tuple(intact))
+
     source = restore_source(request, path, snapshots.checked_status(path, size, digest), all_names, {})
     check = replace(source.check, guards=())
     v2 = plan_transfer(request, list(results))
@@ -151,6 +174,7 @@ def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan
         f"check that the data of {sanitize(best)} is still as reviewed",
         "compare its last WAL file and the sizes and times of its files; if they differ, salvage it again",
     )
+
     # Without the stop for pods, which are stopped already: its undo would start them again.
     stops = () if provider.inspector.needs_helper_pod else planner_for(provider).stop_for_salvage(pairs)
     last_revision = (source.status.revision or 0) if tool_bump else rescued.revision
@@ -163,6 +187,7 @@ def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan
         compare_step(),
         count_step(rebuild.new_cluster_id, rescued.keys, [last_revision + REVISION_BUMP, rescued.revision]),
     )
+
     if v2.loss and rescued.v2_keys:
         rescued = rescued.with_loss("the v2 keys cannot be kept completely")
     notes = v2.around(
@@ -178,6 +203,7 @@ def _plan_restore(request: Request, pairs: tuple[Pair, ...], named: str) -> Plan
         *recovery_actions.restore_notes(rebuild.new_cluster_id, pairs),
         recovery_steps.bump_note(is_bumped=True),
     )
+
     change = f"{plural(rescued.keys, 'key')} from {sanitize(best)} ({rescued.verdict})"
     plan = make_plan(
         request, SALVAGE.id, f"salvage {change}", steps, notes, (), dangerous=True, size=source.status.size,
@@ -195,6 +221,7 @@ def _confirm(args: ConfirmSalvage, context: Context) -> str:
         if args.fingerprint and current_fingerprint(files, work / "wal") == args.fingerprint:
             return f"the files of {sanitize(args.node)} have not changed"
         now = NodeCopies(context.provider, work).salvage(args.node).rescued
+
     figures = f"{sanitize(args.node)} has {plural(now.keys, 'key')} at revision {now.revision}"
     if (now.revision, now.keys) != (args.revision, args.keys):
         raise NodeError(f"the data has changed since the review: {figures}", "run salvage again", final=True)

@@ -56,9 +56,11 @@ class NodeCopies:
         """
         output = self._work / f"{next(self._numbers)}.db"
         stored = data_of(self._provider).data_files(node)
+        patterns = ("*.snap", "*.wal") if database_of else ("*",)
+
         try:
             with work_directory(self._work) as copy:
-                listing, files = _copy(node, stored, copy, *(("*.snap", "*.wal") if database_of else ("*",)))
+                listing, files = _copy(node, stored, copy, *patterns)
                 self.fingerprints.setdefault(node, fingerprint(listing, files.wal))
                 if database_of:
                     _copy(database_of, data_of(self._provider).data_files(database_of), copy, DATABASE)
@@ -69,6 +71,7 @@ class NodeCopies:
                 hint = f"use {Option('directory')} on a disk with {si_bytes(needed)} of free space"
                 raise GuardRefused(f"{sanitize(node)}: {error.message}", hint) from None
             raise
+
         if database_of:
             source = f"{rescued.source}; the database is from {sanitize(database_of)}"
             rescued = replace(rescued, source=source, damage=self.results[node].damage)
@@ -94,40 +97,55 @@ class NodeCopies:
         if not candidates:
             raise NodeError("; ".join(self._errors))
         self.results = {node: rescued for node, rescued, _ in candidates}
+
         # A spare host may still hold the data of another cluster. The named node has the first result.
         cluster_id = cluster_id or candidates[0].rescued.cluster_id
-        ours = [c for c in candidates if not cluster_id or c.rescued.cluster_id in (0, cluster_id)]
+        ours = [item for item in candidates if not cluster_id or item.rescued.cluster_id in (0, cluster_id)]
         if not ours:
             raise UsageError(f"the data belongs to another cluster than {cluster_id:x}", "check the profile")
+
         ranked = sorted(ours, key=partial(_rank, ours), reverse=True)
-        newest = ranked[0].rescued
-        whole = next((c for c in ranked if not c.rescued.holes and c.rescued.keys), None)
-        if newest.holes and whole and whole.rescued.position.may_precede(newest.position):
-            # Committed entries are the same on all members, so a WAL continues any member's database.
-            with suppress(ProviderError, UsageError):
-                combined = self.salvage(ranked[0].node, whole.node)
-                if (
-                    not combined.rescued.holes
-                    and combined.rescued.position.last == ranked[0].rescued.position.last
-                ):
-                    return combined
-        enough = _MIN_SHARE_OF_KEYS * max(c.rescued.keys for c in ranked)
-        return next(c for c in ranked if not c.rescued.holes or c.rescued.keys >= enough)
+        combined = self._fill_holes(ranked)
+        if combined is not None:
+            return combined
+
+        enough = _MIN_SHARE_OF_KEYS * max(item.rescued.keys for item in ranked)
+        return next(item for item in ranked if not item.rescued.holes or item.rescued.keys >= enough)
+
+    def _fill_holes(self, ranked: Sequence[Salvaged]) -> Salvaged | None:
+        """Return the newest WAL with another node's database, if that closes the holes of the newest result.
+
+        Committed entries are the same on all members, so a WAL continues any member's database.
+        """
+        newest = ranked[0]
+        whole = next((item for item in ranked if not item.rescued.holes and item.rescued.keys), None)
+        if not newest.rescued.holes or whole is None:
+            return None
+        if not whole.rescued.position.may_precede(newest.rescued.position):
+            return None
+
+        with suppress(ProviderError, UsageError):
+            combined = self.salvage(newest.node, whole.node)
+            if not combined.rescued.holes and combined.rescued.position.last == newest.rescued.position.last:
+                return combined
+        return None
 
     def describe_others(self, choice: Salvaged) -> Iterator[Note]:
         """Describe the unused nodes. It is a warning if one may have writes that the choice lacks."""
         used = choice.rescued
         for node, other in self.results.items():
-            if node != choice.node:
-                is_ahead = other.revision > used.revision or other.position.term > used.position.term
-                may_have_more = is_ahead or (used.holes and not other.holes)
-                term = f" in raft term {other.position.term}" if other.position.term else ""
-                holes = ", with earlier writes missing" if other.holes else ""
-                figures = f"{plural(other.keys, 'key')} at revision {other.revision}{term}{holes}"
-                text = (
-                    f"not used: {sanitize(node)} has {figures}; to use it, salvage it with {Option('only')}"
-                )
-                yield warning(text) if may_have_more else effect(text)
+            if node == choice.node:
+                continue
+
+            term = f" in raft term {other.position.term}" if other.position.term else ""
+            holes = ", with earlier writes missing" if other.holes else ""
+            figures = f"{plural(other.keys, 'key')} at revision {other.revision}{term}{holes}"
+            text = f"not used: {sanitize(node)} has {figures}; to use it, salvage it with {Option('only')}"
+
+            is_ahead = other.revision > used.revision or other.position.term > used.position.term
+            may_have_more = is_ahead or (used.holes and not other.holes)
+            yield warning(text) if may_have_more else effect(text)
+
         yield from (warning(f"not readable: {error}") for error in self._errors)
 
 
@@ -147,4 +165,5 @@ def _copy(
 def _rank(candidates: Sequence[Salvaged], candidate: Salvaged) -> tuple[int, ...]:
     rescued = candidate.rescued
     newness = rescued.position.rank([other.rescued.position for other in candidates])
-    return bool(rescued.keys or rescued.v2_keys), *newness, not rescued.holes, rescued.keys
+    has_keys = bool(rescued.keys or rescued.v2_keys)
+    return has_keys, *newness, not rescued.holes, rescued.keys

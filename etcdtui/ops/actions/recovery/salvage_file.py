@@ -39,6 +39,7 @@ def salvage_files(path: Path, output: Path, wal_dir: Path | None = None) -> Resc
         rescued = rescue(find_files(unpacked(path, work), wal_dir), output, local_etcd)
     if not rescued.v2_keys:
         return rescued
+
     keys = describe_v2_keys(rescued.v2_keys)
     command = Command.action("salvage", "NODE")
     return rescued.with_loss(f"a snapshot cannot hold the {keys}: {command} on the cluster keeps them")
@@ -85,13 +86,16 @@ def readable_keys(path: Path) -> Iterator[SnapshotFile]:
                 rescued = salvage_files(path, copy)
             except EtcdtuiError:
                 raise error from None
+
             keys = SnapshotFile(copy)
             has_wal = path.is_dir() or rescued.cluster_id
-            skipped = rescued.losses if has_wal else rescued.holes or ("any value may be wrong",)
+            holes = rescued.holes or ("any value may be wrong",)
+            skipped = rescued.losses if has_wal else holes
             keys.warnings = (
                 *(f"may be incomplete: {text}" for text in skipped),
                 f"{error.message}; reading the {plural(rescued.keys, 'key')} that could be salvaged",
             )
+
         yield stack.enter_context(contextlib.closing(keys))
 
 
@@ -100,14 +104,17 @@ def describe(rescued: Rescued) -> list[Note]:
     groups = [f"{sanitize(name, 60)} {count}" for name, count in rescued.groups.items()]
     if len(groups) > _SHOWN_GROUPS:
         groups[_SHOWN_GROUPS:] = [f"and {len(groups) - _SHOWN_GROUPS} more"]
+
     others = (plural(rescued.leases, "lease"), plural(rescued.users, "user"), plural(rescued.roles, "role"))
-    details = (
+    details = [
         f"damage: {'; '.join(rescued.damage) or 'none found'}",
         f"source: {rescued.source}",
         f"saved: {plural(rescued.keys, 'key')} at revision {rescued.revision}, {', '.join(others)}; "
         f"authentication is {'on' if rescued.authentication else 'off'}",
-        *([f"keys: {', '.join(groups)}"] if groups else []),
-    )
+    ]
+    if groups:
+        details.append(f"keys: {', '.join(groups)}")
+
     verdict = effect(_EXPLANATIONS[rescued.verdict], topic=Topic.LOSS)
     return [verdict, *map(warning, rescued.losses), *map(effect, details)]
 
@@ -120,30 +127,46 @@ def compare_with_backup(
     Args:
         locations: the cluster's snapshot stores. By default, all local ones are searched for its ID.
     """
+    cluster_id = f"{rescued.cluster_id:x}"
+    accepts_any_id = locations is not None and not rescued.cluster_id
+    if locations is None:
+        locations = (paths.data_dir() / "snapshots").glob("*/")
+
     backups = []
     notes = []
-    cluster_id = f"{rescued.cluster_id:x}"
-    for location in (paths.data_dir() / "snapshots").glob("*/") if locations is None else locations:
+    for location in locations:
         try:
             store = SnapshotStore.at(location)
             saved = store.listing(skip_denied=True).saved
         except EtcdtuiError as error:
             notes.append(warning(f"backups were not compared: {sanitize(error.message, 200)}"))
             continue
-        saved = tuple(entry for entry in saved if cluster is None or entry.origin.is_of(cluster))
-        any_id = locations is not None and not rescued.cluster_id
-        backups += [(store, entry) for entry in saved if any_id or entry.origin.cluster_id == cluster_id]
+        for entry in saved:
+            is_of_cluster = cluster is None or entry.origin.is_of(cluster)
+            if is_of_cluster and (accepts_any_id or entry.origin.cluster_id == cluster_id):
+                backups.append((store, entry))
     if not backups:
         return notes or [effect("backup: none found")]
+
     store, newest = max(backups, key=lambda backup: backup[1].origin.revision or 0)
-    origin = newest.origin
-    file = store.location(newest.path.name)
+    return [*notes, _recommend(rescued, store.location(newest.path.name), newest.origin)]
+
+
+def _recommend(rescued: Rescued, file: str, origin: snapshots.Origin) -> Note:
+    """Say whether a backup is better than the result."""
     saved_at = datetime.fromtimestamp(origin.time, UTC).strftime("%Y-%m-%d %H:%M UTC")
     keys = "" if origin.keys is None else f", {plural(origin.keys, 'key')}"
     backup = f"{file} ({saved_at}, revision {origin.revision}{keys})"
-    is_newer = (origin.revision or 0) >= rescued.revision + (not rescued.holes)
-    if is_newer or (rescued.holes and (origin.keys or 0) > rescued.keys):
+
+    # At the same revision, a backup is better only if the result has holes.
+    backup_revision = origin.revision or 0
+    is_newer = backup_revision > rescued.revision or (rescued.holes and backup_revision == rescued.revision)
+    has_more_keys = rescued.holes and (origin.keys or 0) > rescued.keys
+    if is_newer or has_more_keys:
         reason = "is at least as new" if is_newer else "is older, but has more keys"
-        return [*notes, warning(f"the backup {backup} {reason}: {Command('restore')} with it is recommended")]
-    advice = f"; it may have keys that are missing here ({Command('undelete', flags=('--from',))})"
-    return [*notes, effect(f"backup: {backup} is not newer{advice if rescued.holes else ''}")]
+        return warning(f"the backup {backup} {reason}: {Command('restore')} with it is recommended")
+
+    text = f"backup: {backup} is not newer"
+    if rescued.holes:
+        text += f"; it may have keys that are missing here ({Command('undelete', flags=('--from',))})"
+    return effect(text)

@@ -51,12 +51,18 @@ def reviewed_options(plan: Plan, steps: Sequence[Step]) -> dict[str, Any]:
 def _resolved_paths(plan: Plan, steps: Sequence[Step]) -> Iterator[tuple[str, str]]:
     """Yield the names of options with the absolute paths that the steps use for them."""
     if not all_args(steps, DeleteCachedSnapshot):
-        yield from (("snapshot", _snapshot_file(check)) for check in all_args(steps, CheckSnapshot))
-    yield from (("release", install.source) for install in all_args(steps, InstallVersion))
-    yield from (("ca_key", setup.ca_key) for setup in all_args(steps, SetUpHost) if setup.ca_key)
+        for check in all_args(steps, CheckSnapshot):
+            yield "snapshot", _snapshot_file(check)
+    for install in all_args(steps, InstallVersion):
+        yield "release", install.source
+    for setup in all_args(steps, SetUpHost):
+        if setup.ca_key:
+            yield "ca_key", setup.ca_key
+
     outputs = [save.path for save in all_args(steps, SaveV2Keys)]
     outputs += [save.path for save in all_args(steps, SaveStoppedNode)]
-    yield from (("directory", str(Path(path).parent)) for path in outputs)
+    for path in outputs:
+        yield "directory", str(Path(path).parent)
 
     for leaf in _new_leaves(steps):
         key_node, key_path = leaf.ca_key
@@ -141,7 +147,9 @@ def find_unreviewed(
                 return _replaced_file(path)
 
     problem = next(_other_targets(reviewed, new.steps, state, provider), "")
-    return Unreviewed(sanitize(f"it would {problem}, which was not reviewed", 400)) if problem else None
+    if not problem:
+        return None
+    return Unreviewed(sanitize(f"it would {problem}, which was not reviewed", 400))
 
 
 def _input_files(purpose: Purpose, steps: Sequence[Step]) -> list[tuple[str, str]]:
@@ -171,7 +179,9 @@ def _other_targets(
                 yield f"add a member on {prepare.node}"
 
     selected = _leftovers(reviewed)
-    yield from (f"delete {path}" for holder, path in _leftovers(steps) if (holder, path) not in selected)
+    for holder, path in _leftovers(steps):
+        if (holder, path) not in selected:
+            yield f"delete {path}"
 
 
 def _leftovers(steps: Sequence[Step]) -> list[tuple[str, str]]:
@@ -212,6 +222,7 @@ def _may_read_snapshot(facts: Facts) -> bool:
     survey = attempt(part.find) if part is not None else Unknown("the staged data cannot be listed")
     if isinstance(survey, Unknown):
         return True
+
     staged = {leftover.node for leftover in survey.leftovers if leftover.kind is STAGED}
     unstaged = {restore.node for restore in restores} - staged
 

@@ -43,14 +43,17 @@ def _clear(_args: ClearAlarms, context: Context) -> StepResult:
     try:
         kinds = _disarm_all(context)
         results = [f"disarmed {', '.join(sorted(kinds))}" if kinds else "no alarm came with the data"]
+
         # If the quota is unknown, the alarm is the only sign of a full database.
-        if _full_members(context, 0 if "NOSPACE" in kinds else DEFAULT_QUOTA):
+        assumed_quota = 0 if "NOSPACE" in kinds else DEFAULT_QUOTA
+        if _full_members(context, assumed_quota):
             results += _free_space(context)
             _disarm_all(context)
             problems = _full_members(context, DEFAULT_QUOTA)
     except NotPermitted as error:
         problem = f"the alarms were not cleared: {error.message}"
         return StepResult(problem, (warning(problem),))
+
     if "CORRUPT" in kinds:
         problems.append(f"the old cluster had a CORRUPT alarm: {_CORRUPT}")
     return StepResult("; ".join(results), tuple(map(warning, problems)))
@@ -67,15 +70,13 @@ def _disarm_all(context: Context) -> set[str]:
 
 def _full_members(context: Context, assumed_quota: int) -> list[str]:
     """Describe each member whose database is close to its quota."""
-    sizes = (
-        (row.name, status.db_size, running_quota(row, context.reader) or assumed_quota)
-        for row, status in context.fresh().answering
-    )
-    return [
-        f"{sanitize(name)} uses {si_bytes(size)} of its quota of {si_bytes(quota)}"
-        for name, size, quota in sizes
-        if size * 100 >= quota * QUOTA_FULL_PERCENT
-    ]
+    full = []
+    for row, status in context.fresh().answering:
+        size = status.db_size
+        quota = running_quota(row, context.reader) or assumed_quota
+        if size * 100 >= quota * QUOTA_FULL_PERCENT:
+            full.append(f"{sanitize(row.name)} uses {si_bytes(size)} of its quota of {si_bytes(quota)}")
+    return full
 
 
 def _free_space(context: Context) -> Iterator[str]:
@@ -85,5 +86,6 @@ def _free_space(context: Context) -> Iterator[str]:
         return
 
     execute(Step.of(Compact(current_revision(state), physical=True), "", ""), context)
-    for row in sorted(state.voters, key=lambda row: row.member_id == state.leader_id):
+    leader_last = sorted(state.voters, key=lambda row: row.member_id == state.leader_id)
+    for row in leader_last:
         yield execute(Step.of(Defragment(row.member_id or 0), "", ""), context).text

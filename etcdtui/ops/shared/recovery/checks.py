@@ -20,6 +20,7 @@ from etcdtui.ops.engine.verifications import CheckResult, undone_stop, verificat
 def _nodes_stopped(_args: NodesStopped, state: ClusterState) -> CheckResult:
     if undone := undone_stop(state.nodes):
         return undone
+
     running = (node for node in state.nodes if node.run_state is not RunState.STOPPED)
     left = [f"{sanitize(node.name)} is {node.run_state}" for node in running]
     left += [f"{sanitize(row.name)} still answers" for row in state.rows if row.reading.answered]
@@ -31,11 +32,11 @@ def _nodes_run(args: NodesRunning, state: ClusterState) -> CheckResult:
     states = {node.name: node.run_state for node in state.nodes}
     wanted = [(sanitize(name), states.get(name, RunState.UNKNOWN)) for name in args.nodes]
     left = [f"{name} is {run_state}" for name, run_state in wanted if run_state is not RunState.RUNNING]
-    return CheckResult(
-        not left,
-        ", ".join(left) or ("1 node runs" if len(wanted) == 1 else f"{len(wanted)} nodes run"),
-        stable_for=1.0 if not left else 0.0,
-    )
+    if left:
+        return CheckResult(done=False, text=", ".join(left), stable_for=0.0)
+
+    text = "1 node runs" if len(wanted) == 1 else f"{len(wanted)} nodes run"
+    return CheckResult(done=True, text=text, stable_for=1.0)
 
 
 @verification(NewClusterHealthy)
@@ -44,6 +45,7 @@ def _new_cluster(args: NewClusterHealthy, state: ClusterState) -> CheckResult:
     name = f"{args.cluster_id:x}"
     if args.cluster_id not in {status.cluster_id for status in state.answers}:
         return CheckResult(done=False, text=f"cluster {name} does not answer yet")
+
     figures = quorum_status(state)
     done = len(state.members) == figures.healthy == expected
     return CheckResult(done, f"the new cluster {name}: {figures.sentence()}")
@@ -56,9 +58,11 @@ def _alone(args: ServesAlone, state: ClusterState) -> CheckResult:
     if node is not None and node.run_state.has_ended:
         text = f"{sanitize(node.name)} is {node.run_state}: {sanitize(node.detail)}"
         return CheckResult(done=False, text=text, lost=True, stable_for=3.0)
+
     if row is None or not row.reading.answered:
         reason = f": {sanitize(row.reading.reason)}" if row is not None and row.reading.reason else ""
         return CheckResult(done=False, text=f"{sanitize(args.node)} does not answer yet{reason}")
+
     if len(state.members) != 1:
         return CheckResult(
             done=False, text=f"the member list still has {plural(len(state.members), 'member')}"
@@ -74,6 +78,7 @@ def check_quorum_lost(args: QuorumLost, state: ClusterState) -> Answer:
         return refuse(
             "the recovery replaces the cluster that the other members have formed", overridable=True
         )
+
     if not state.members_known:
         text = "the member list is unknown, so a lost quorum cannot be confirmed"
         if state.members_error:
@@ -81,11 +86,13 @@ def check_quorum_lost(args: QuorumLost, state: ClusterState) -> Answer:
         return refuse(text, overridable=True)
     if status.has_quorum:
         return refuse(f"the cluster has its quorum ({status.sentence()}): replace the failed members instead")
+
     answering = sum(row.reading.answered for row in state.voters)
     if answering >= status.quorum:
         return refuse(
             f"{answering} of {status.voters} voters answer: wait for their election", overridable=True
         )
+
     silent = [row for row in state.voters if not row.reading.answered and may_return(row)]
     silent = [row for row in silent if row.node is None or row.node.name not in args.old]
     startable = [row for row in silent if row.node and row.node.run_state is not RunState.UNKNOWN]
@@ -94,8 +101,10 @@ def check_quorum_lost(args: QuorumLost, state: ClusterState) -> Answer:
         return refuse(
             f"starting {names} may restore the quorum without data loss: try that first", overridable=True
         )
+
     if answering + len(silent) >= status.quorum:
         names = ", ".join(sanitize(row.name) for row in silent if row not in startable)
         text = f"the data of {names} could not be checked, and may restore the quorum without data loss"
         return refuse(f"{text}: recover only if it is lost for good", overridable=True)
+
     return allow(f"{status.sentence()}, and too few nodes are left to bring it back")

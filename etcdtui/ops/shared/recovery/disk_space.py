@@ -32,31 +32,38 @@ def missing_space(provider: Provider, nodes: Sequence[str], size: int) -> str | 
         return measured or Unknown(f"{node}: its disk cannot be measured")
 
     disks_by_node, unread = split(dict(zip(nodes, parallel("disks", disks, nodes), strict=True)))
+
     needed: dict[str, int] = {}
     users: dict[str, list[str]] = {}
     disks_by_name: dict[str, Disk] = {}
     for node, node_disks in disks_by_node.items():
         for number, disk in enumerate(node_disks):
+            wal_bytes = _WAL_BYTES if number == 0 else 0
             disks_by_name[disk.name] = disk
-            needed[disk.name] = needed.get(disk.name, 0) + size + (0 if number else _WAL_BYTES)
+            needed[disk.name] = needed.get(disk.name, 0) + size + wal_bytes
             users.setdefault(disk.name, []).append(sanitize(node))
-    lacks = "; ".join(
-        f"{', '.join(dict.fromkeys(users[name]))}: {sanitize(disk.path)} has {si_bytes(disk.free)} free, "
-        f"and the restore needs {si_bytes(needed[name])}"
-        for name, disk in disks_by_name.items()
-        if disk.free < needed[name]
-    )
-    return lacks or next(iter(unread.values()), "")
+
+    lacks = []
+    for name, disk in disks_by_name.items():
+        if disk.free < needed[name]:
+            names = ", ".join(dict.fromkeys(users[name]))
+            free = f"{sanitize(disk.path)} has {si_bytes(disk.free)} free"
+            lacks.append(f"{names}: {free}, and the restore needs {si_bytes(needed[name])}")
+    if lacks:
+        return "; ".join(lacks)
+    return next(iter(unread.values()), "")
 
 
 def check_restore_space(facts: Facts) -> Answers:
     # The files of an earlier attempt take up space that the step frees again.
     if any(step.is_a(StageRestore, StageBesidePods) for step in facts.executed):
         return
+
     sizes = {check.path: check.size for check in all_args((*facts.executed, *facts.steps), CheckSnapshot)}
     for stage in all_args(facts.steps, StageRestore):
         if stage.snapshot not in sizes:
             continue
+
         nodes = [stage.node] if stage.node else list(stage.initial_cluster)
         lacks = missing_space(facts.provider, nodes, sizes[stage.snapshot])
         if isinstance(lacks, Unknown):

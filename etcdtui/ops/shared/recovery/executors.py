@@ -36,6 +36,7 @@ UPDATE_TIMEOUT = 10.0
 def _archive(args: ArchiveData, context: Context) -> StepResult:
     if args.makes_way_for and attempt(lambda: _has_old_data(args, context.provider)) is True:
         return StepResult(f"{args.node}: its old data is already back")
+
     try:
         return data_of(context.provider).plan_archive(args.node, args.archive_id).run()
     except NodeError as error:
@@ -51,6 +52,7 @@ def _require_no_old_quorum(args: ArchiveData, provider: Provider, error: NodeErr
     """Raise NodeError if the nodes that could not be archived would let the old cluster elect a leader."""
     if args.tolerated is None:
         return
+
     keeping = maybe_intact(provider, (*args.earlier, args.node))
     if len(keeping) > args.tolerated:
         text = f"{error.message}; the old cluster could start again with the data of {name_list(keeping)}"
@@ -75,7 +77,9 @@ def _unarchive(args: UnarchiveData, context: Context) -> StepResult:
             raise
         text = f"the data of {sanitize(args.node)} was not moved back"
         return StepResult(text, (warning(f"{text}: {sanitize(error.message, 200)}"),))
-    if not isinstance(held := stored_data(context.provider, args.node), Unknown):
+
+    held = stored_data(context.provider, args.node)
+    if not isinstance(held, Unknown):
         # The undo has replaced the newer data that the node was last seen with.
         # Allow it to start with the older data.
         accept(args.node, held, context.state())
@@ -99,7 +103,8 @@ def plan_stage(provider: Provider, args: StageRestore) -> Operation:
             node, args.snapshot, args.initial_cluster, args.token, bump=args.bump
         )
 
-    return together(parallel("plan", plan, [args.node] if args.node else args.initial_cluster))
+    nodes = [args.node] if args.node else args.initial_cluster
+    return together(parallel("plan", plan, nodes))
 
 
 def plan_unstage(provider: Provider, args: UnstageRestore) -> Operation:
@@ -134,6 +139,7 @@ def _restore(args: RestoreNode, context: Context) -> StepResult:
     result = plan_restore(provider, args).run()
     if args.v2:
         add_saved_keys(provider, node, args.v2)
+
     if provider.inspector.needs_helper_pod or args.staged:
         # Reading the initial revision would prolong the outage. The step that counts the keys has it too.
         return result
@@ -152,7 +158,9 @@ def _copy(args: CopyData, context: Context) -> StepResult:
     result = offline_tools(provider).plan_copy(node, args.archive_id, keep=args.keep, bump=args.bump).run()
     if args.v2:
         add_saved_keys(provider, node, args.v2)
-    if not isinstance(held := stored_data(provider, node), Unknown):
+
+    held = stored_data(provider, node)
+    if not isinstance(held, Unknown):
         # The raft log starts over, so the next start must not mistake it for rolled-back data.
         accept(node, held, context.state())
     return _with_initial_revision(result, held)
@@ -165,6 +173,7 @@ def _update_sole_member(args: UpdateSoleMember, context: Context) -> str:
     row = state.row_of_node(args.node)
     if row is None or row.member is None or len(state.members) != 1:
         raise NodeError(f"{name} is not the only member", "set its peer URLs with update-peer-urls")
+
     context.writer(row.member.id).member_update(row.member.id, args.peer_urls, UPDATE_TIMEOUT)
     return f"{name} has the peer URLs {sanitize(', '.join(args.peer_urls))}"
 

@@ -45,18 +45,25 @@ def find_files(path: Path, wal_dir: Path | None = None) -> MemberFiles:
     """Return the files of a data directory, given that directory, a directory in it, or a database file."""
     with file_errors(UsageError, "cannot be read"):
         folder = (path.parent if path.is_file() else path).resolve()
-        if folder.name in ("snap", "wal") and not (path / "member").is_dir():
+        if (path / "member").is_dir():
+            member = path / "member"
+        elif folder.name in ("snap", "wal"):
             member = folder.parent
         else:
-            member = path / "member" if (path / "member").is_dir() else path
-        database = path if path.is_file() and path.suffix not in (".wal", ".snap") else member / DATABASE
+            member = path
+
+        is_database = path.is_file() and path.suffix not in (".wal", ".snap")
+        database = path if is_database else member / DATABASE
+
         directory = wal_dir or member / "wal"
         wal = sorted(directory.iterdir()) if wal_dir or directory.is_dir() else []
         wal = [file for file in wal if file.suffix == ".wal" and file.is_file()]
         raft_snapshots = [file for file in member.glob("snap/*.snap") if file.is_file()]
+
         # Unlike `exists`, this reports a missing permission.
         with suppress(FileNotFoundError, NotADirectoryError):
             database.stat()
+
     if not wal and not database.is_file():
         raise UsageError(
             f"{path}: has neither member/snap/db nor a WAL file", "specify an etcd data directory"
@@ -92,7 +99,8 @@ def fingerprint(listing: Mapping[str, tuple[int, int]], wal: Sequence[Path]) -> 
 def current_fingerprint(files: DataFiles, work: Path) -> str:
     """Return the `fingerprint` of a node. Only its last WAL file is copied, to `work`."""
     listing = files.list()
-    download(files, work, *sorted(name for name in listing if name.startswith("wal/"))[-1:])
+    wal_names = sorted(name for name in listing if name.startswith("wal/"))
+    download(files, work, *wal_names[-1:])
     return fingerprint(listing, list(work.glob("wal/*.wal")))
 
 
@@ -104,10 +112,12 @@ def unpacked(path: Path, member: Path) -> Path:
     try:
         if not path.is_file():
             return path
+
         with path.open("rb") as stream:
             head = stream.read(64)
         if head.startswith(encryption.MAGIC):
             raise UsageError(f"{path}: the file is encrypted", "decrypt it first with `age --decrypt`")
+
         for name in ("snap", "wal"):
             (member / name).mkdir()
         with contextlib.closing(Archive(path, head)) as archive:
@@ -126,6 +136,7 @@ def unpacked(path: Path, member: Path) -> Path:
         raise UsageError(f"{path}: the archive is damaged: {sanitize(str(error), 200)}", hint) from None
     except OSError as error:
         raise UsageError(f"{error.filename or path}: {error.strerror or error}") from None
+
     snapshots.refuse_compressed(path, head)
     return path
 
@@ -135,22 +146,27 @@ def _unpack_tar(path: Path, archive: Archive, member: Path) -> None:
     files = dict[PurePosixPath, int]()
     numbers = itertools.count(1)
     for text, offset in archive.files():
-        if len(text) <= _MAX_NAME_BYTES and _ETCD_FILE.fullmatch(text, text.rfind(b"/") + 1):
+        basename_start = text.rfind(b"/") + 1
+        if len(text) <= _MAX_NAME_BYTES and _ETCD_FILE.fullmatch(text, basename_start):
             files[PurePosixPath(text.decode(errors="replace"))] = offset
             if next(numbers) > _MAX_FILES:
                 raise TooLargeError(f"it has more than {_MAX_FILES:,} databases, WAL files and .snap files")
+
     wal = [name for name in files if name.suffix == ".wal"]
     databases = (
         [name for name in files if name.match(DATABASE)]
         or [name for name in files if name.name == "db"]
         or [name for name in files if name.suffix == ".db" and not wal]
     )
-    for found in (databases, list({name.parent for name in wal})):
+
+    wal_directories = list({name.parent for name in wal})
+    for found in (databases, wal_directories):
         if len(found) > 1:
             names = sanitize(", ".join(sorted(map(str, found))), 200)
             raise UsageError(f"{path}: the archive has several members: {names}", "unpack it, and name one")
     if not databases and not wal:
         raise UsageError(f"{path}: the archive has no etcd database or WAL", "unpack it, and name the file")
+
     for name in sorted(files, key=files.__getitem__):
         if name in databases:
             archive.extract(files[name], member / DATABASE)
@@ -163,7 +179,9 @@ def local_etcd(version: str) -> ScratchEtcd:
     minor = minor_version(version)
     binaries = [b for b in find_releases(paths.cache_dir()) if not minor or minor_version(b.version) == minor]
     if not binaries:
-        raise NodeError(f"no etcd{f' {minor[0]}.{minor[1]}' if minor else ''} is on PATH")
+        wanted = f"etcd {minor[0]}.{minor[1]}" if minor else "etcd"
+        raise NodeError(f"no {wanted} is on PATH")
+
     binary = max(binaries, key=lambda binary: (binary.version == version, version_key(binary.version)))
     return on_this_machine(binary.path, binary.version)
 
@@ -181,7 +199,9 @@ def node_etcd(data: Data, node: str, version: str) -> ScratchEtcd:
             if version:
                 return local_etcd(version)
         raise
+
     with suppress(NodeError):
-        if (local := local_etcd(on_node.version)).version == on_node.version:
+        local = local_etcd(on_node.version)
+        if local.version == on_node.version:
             return local
     return on_node

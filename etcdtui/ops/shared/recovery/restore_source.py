@@ -44,6 +44,7 @@ def restore_source(
     related = lineage.lineage(status, origin, request.state, held)
     loss, *details = lineage.lost_writes(request.state, path, status, origin, held)
     notes = (replace(loss, topic=Topic.LOSS), *details)
+
     sent = path
     copy_of = ""
     call = f"read {path}, compare its checksum"
@@ -54,6 +55,7 @@ def restore_source(
         call = f"copy {path} to {sent}, and append its SHA-256"
         risk = "if etcd was running when it was copied, it may be damaged"
         notes = (*notes, warning(f"{sanitize(path.name)} is {NO_CHECKSUM}: {risk}"))
+
     check = Step.of(
         CheckSnapshot(str(sent), status.sha256, copy_of, tuple(nodes), status.size),
         f"check {path.name}",
@@ -73,16 +75,21 @@ def _check(args: CheckSnapshot, context: Context) -> str:
         with snapshots.atomic_writer(path, size) as write:
             for chunk in snapshots.with_checksum(snapshots.blocks(Path(args.copy_of))):
                 write(chunk)
-                progress(written := written + len(chunk))
+                written += len(chunk)
+                progress(written)
+
     # etcdutl has read the content with this checksum for the review. On hosts, the restore tool compares the
     # content with it again before any node is stopped.
     is_left_to_hosts = has_hosts(context.provider) and _ends_with_checksum(path, args)
-    size, sha256 = (args.size, args.sha256) if is_left_to_hosts else snapshots.check(path)
+    if is_left_to_hosts:
+        return f"{path}: {si_bytes(args.size)}, SHA-256 as reviewed"
+
+    size, sha256 = snapshots.check(path)
     if sha256 != args.sha256 or size < args.size:
         raise SnapshotError(
             f"{path}: the file has changed since the plan was made", "make a new plan", final=True
         )
-    return f"{path}: {si_bytes(size)}, SHA-256 {'as reviewed' if is_left_to_hosts else 'verified'}"
+    return f"{path}: {si_bytes(size)}, SHA-256 verified"
 
 
 def has_checksum(path: Path, args: CheckSnapshot) -> bool:

@@ -118,9 +118,11 @@ def absent_notes(request: Request, survivor: str = "") -> Iterator[Note]:
     names, gone = _absent(request)
     if not gone:
         return
+
+    yield warning(f"unreachable nodes keep their old data: {names}")
+
     voters = max(len(state.voters), len(state.nodes))
     command = Command("replace-member")
-    yield warning(f"unreachable nodes keep their old data: {names}")
     if gone < quorum_of(voters):
         yield effect(f"{names} alone cannot elect a leader: run {command} once they are back")
     elif survivor:
@@ -160,14 +162,16 @@ def held_data(provider: Provider, pairs: Sequence[Pair]) -> dict[str, StoredData
     answers = {node.name: row and row.reading.answer for row, node in pairs}
     # With authentication and no leader, a status comes from the metrics, and has no cluster ID and term.
     silent = [name for name, status in answers.items() if not (status and status.cluster_id)]
-    return split(read_data(provider, silent))[0]
+    held, _ = split(read_data(provider, silent))
+    return held
 
 
 def held_clusters(pairs: Sequence[Pair], held: Mapping[str, StoredData]) -> tuple[int, ...]:
     """Return the IDs of all clusters that the nodes hold data for, from their status or from `held`."""
     answers = [row.reading.status for row, _ in pairs if row is not None and row.reading.answered]
     running = {status.cluster_id for status in answers if status is not None and status.cluster_id}
-    return tuple(sorted(running | {data.cluster_id for data in held.values() if not data.empty}))
+    stored = {data.cluster_id for data in held.values() if not data.empty}
+    return tuple(sorted(running | stored))
 
 
 def new_peer_urls(provider: Provider, node: Node, listed: Sequence[str]) -> tuple[str, ...]:
@@ -186,8 +190,12 @@ def move_steps(provider: Provider, pair: Pair, data: StoredData | None) -> tuple
     ``--force-new-cluster`` keeps the old URLs, and new members could not reach the survivor there.
     """
     row, node = pair
-    stored = dict(data.peers).get(data.member_id, ()) if data is not None else ()
-    listed = row.member.peer_urls if row is not None and row.member is not None else stored
+    listed: Sequence[str] = ()
+    if row is not None and row.member is not None:
+        listed = row.member.peer_urls
+    elif data is not None:
+        listed = dict(data.peers).get(data.member_id, ())
+
     urls = new_peer_urls(provider, node, listed)
     return (peer_urls_step(node.name, urls),) if urls else ()
 
@@ -231,6 +239,7 @@ def archive_others_steps(request: Request, others: Sequence[Node], *, is_fenced:
     spare_votes = quorum_to_elect(request.state) - 1 - _absent(request).size
     # If the absent nodes alone are a quorum, the review has warned of it.
     tolerated = None if is_fenced or spare_votes < 0 else spare_votes
+
     names = tuple(node.name for node in others)
     for index, node in enumerate(others):
         args = ArchiveData(
@@ -304,15 +313,18 @@ def rebuild(
     restores = {
         name: RestoreNode(name, str(path), members, token, bump, staged=True, v2=v2.path) for name in urls
     }
-    healthy = NewClusterHealthy(new_cluster_id, len(pairs))
-    timeout = provider.timeouts.new_cluster
+
     staging = StageRestore("", str(path), members, token, bump)
     stage = _stage_step(provider, staging)
     # A running pod may not be able to share its volume, and a recovery saves its snapshot after the stop.
     is_early = has_snapshot and not provider.inspector.needs_helper_pod
+    late_staging = () if is_early else (stage,)
+
+    healthy = NewClusterHealthy(new_cluster_id, len(pairs))
+    timeout = provider.timeouts.new_cluster
     steps = (
         *v2.steps,
-        *(() if is_early else (stage,)),
+        *late_staging,
         *(archive_step(provider, node, request.plan_id) for _, node in pairs),
         *(_restore_step(request, node, restores[node.name], new_cluster_id) for _, node in pairs),
         *planner_for(provider).start_rebuilt(pairs, token),
@@ -320,6 +332,7 @@ def rebuild(
         CLEAR_ALARMS,
         *statefulset.archive_former_steps(provider, request.plan_id),
     )
+
     if is_early:
         return ClusterRebuild((stage,), steps, new_cluster_id)
     beside_pods = statefulset.early_staging_steps(pairs, staging) if has_snapshot else ()

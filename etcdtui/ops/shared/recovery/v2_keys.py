@@ -107,30 +107,45 @@ def plan_transfer(request: Request, nodes: Sequence[str], *, is_recovery: bool =
     # A diagnosis has no reader. It only asks whether the action is possible.
     if request.reader is None:
         return V2Transfer()
+
     versions = [status.version for status in state.answers]
-    if _has_pods(request):
-        versions = versions or [lifecycle_of(provider).node_release(nodes[0])]
+    if _has_pods(request) and not versions:
+        versions = [lifecycle_of(provider).node_release(nodes[0])]
     if versions and not any(map(may_have_v2_api, versions)):
         return V2Transfer()
+
     directory = Path(DirectoryOption.of(request).directory).absolute()
     path = directory / f"{request.plan_id}.v2"
     save = SaveV2Keys(tuple(nodes), str(path), request.plan_id if is_recovery else "")
     if _has_pods(request):
         return V2Transfer(save, kept=served_keys(request))
+
     try:
         data = read_newest(provider, nodes, directory)
     except EtcdtuiError as error:
         return V2Transfer(loss=f"v2 keys will be lost, if there are any: {sanitize(error.message, 200)}")
+
     if data is None:
-        if True not in (enabled := [_is_enabled(provider, node) for node in nodes]):
-            # If the API may be enabled, a client can still write the first v2 key before the stop.
-            return V2Transfer(save if any(isinstance(answer, Unknown) for answer in enabled) else None)
-        loss = "the new cluster will have no v2 keys: enable-v2 is set, but none are in the data directories"
-        return V2Transfer(save, "" if is_recovery or served_keys(request) == () else loss)
+        return _without_stored_keys(request, save, is_recovery=is_recovery)
     if data.store is None:
         return V2Transfer(loss=f"{describe_v2_keys(data.keys)} will be lost: {data.problem}")
-    loss = data.problem and f"v2 keys may be missing or outdated: {data.problem}"
+
+    loss = f"v2 keys may be missing or outdated: {data.problem}" if data.problem else ""
     return V2Transfer(structs.replace(save, accept_damage=bool(loss)), loss, data.keys)
+
+
+def _without_stored_keys(request: Request, save: SaveV2Keys, *, is_recovery: bool) -> V2Transfer:
+    """If the API may be enabled, a client can still write the first v2 key before the stop."""
+    answers = [_is_enabled(request.provider, node) for node in save.nodes]
+    is_enabled = any(answer is True for answer in answers)
+    is_unknown = any(isinstance(answer, Unknown) for answer in answers)
+    if not is_enabled:
+        return V2Transfer(save) if is_unknown else V2Transfer()
+
+    if is_recovery or served_keys(request) == ():
+        return V2Transfer(save)
+    loss = "the new cluster will have no v2 keys: enable-v2 is set, but none are in the data directories"
+    return V2Transfer(save, loss)
 
 
 def _has_pods(request: Request) -> bool:
@@ -193,13 +208,16 @@ def read_newest(provider: Provider, nodes: Sequence[str], directory: Path) -> V2
         return files if files.may_have_v2() else None
 
     # The cluster may be down, and each search may need a helper pod. The large copies take turns.
-    results = []
+    stores = []
     for node, files in zip(nodes, parallel("v2 keys", search, nodes), strict=True):
-        if files is not None:
-            find_etcd = partial(node_etcd, source, node)
-            with work_directory(directory) as work:
-                results.append(rescue_v2(copy_files(files, work, "*.snap", "*.wal"), find_etcd, work))
-    stores = [data for data in results if data is not None]
+        if files is None:
+            continue
+        with work_directory(directory) as work:
+            copied = copy_files(files, work, "*.snap", "*.wal")
+            data = rescue_v2(copied, partial(node_etcd, source, node), work)
+        if data is not None:
+            stores.append(data)
+
     positions = [data.position for data in stores]
 
     def rank(data: V2Data) -> tuple[int, ...]:
@@ -215,6 +233,7 @@ def _save(args: SaveV2Keys, context: Context) -> str:
     provider = context.provider
     nodes = args.nodes
     path = Path(args.path)
+
     store = None
     position = [0, 0]
     result = "there are no v2 keys"
@@ -222,18 +241,23 @@ def _save(args: SaveV2Keys, context: Context) -> str:
     if is_forced and not offline_tools(provider).check_force_new(nodes[0], args.recovery).tool:
         result = "the v2 keys stay in the WAL"
     elif data := read_newest(provider, nodes, path.parent):
-        if data.store is None or not (data.is_whole or args.accept_damage):
+        is_acceptable = data.is_whole or args.accept_damage
+        if data.store is None or not is_acceptable:
             hint = "stop all nodes and plan again: the review then shows the loss"
             raise NodeError(
                 f"{describe_v2_keys(data.keys)} cannot be saved: {data.problem}", hint, final=True
             )
         store = data.store
-        result = "; ".join(filter(None, (f"{path}: {describe_v2_keys(data.keys)}", data.problem)))
         position = [data.position.term, data.position.last]
+        result = f"{path}: {describe_v2_keys(data.keys)}"
+        if data.problem:
+            result += f"; {data.problem}"
+
     with suppress(OSError, ValueError, KeyError, TypeError):
         # In a resumed plan, the node with the newest data may be archived already.
         if json.loads(path.read_bytes())["position"] > position:
             return f"{path} has newer v2 keys"
+
     content = json.dumps({"format": 1, "position": position, "store": store}).encode()
     with snapshots.atomic_writer(path, len(content)) as write:
         write(content)
@@ -248,11 +272,15 @@ def add_saved_keys(provider: Provider, node: str, path: str) -> None:
             raise ValueError(reason)
         if saved["store"] is None:
             return
+
         source = data_of(provider)
         files = source.data_files(node)
-        name, (size, _) = max(item for item in files.list().items() if item[0].endswith(".snap"))
+        listing = files.list()
+        name = max(name for name in listing if name.endswith(".snap"))
         if not name.startswith(_RESTORED):
             raise ValueError("its data does not come from the restore")
+
+        size, _ = listing[name]
         restored = parse_snapshot(files.read(name, [(0, size // BLOCK + 1)])[0])
         source.write_data_file(node, name, restored.with_keys_of(saved["store"]).to_bytes())
     except (OSError, ValueError, KeyError, TypeError) as error:
