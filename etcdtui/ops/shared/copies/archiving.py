@@ -60,7 +60,8 @@ def record_consent(plan: Plan, reader: CopyReader) -> None:
     """Record the loss that the operator has accepted for the former members that a plan archives."""
     nodes = [step.node for step in plan.steps if step.is_a(ArchiveOldData, DecommissionNode)]
     if nodes and _was_refused(plan) and reader.state.cluster_id is not None:
-        record_accepted(split(reader.read(nodes))[0].values(), reader.state.cluster_id)
+        copies, _ = split(reader.read(nodes))
+        record_accepted(copies.values(), reader.state.cluster_id)
 
 
 def _warns_of_loss(note: Note) -> bool:
@@ -108,6 +109,7 @@ class ArchiveJudge(contextlib.AbstractContextManager["ArchiveJudge"]):
         self._plan = plan
         with suppress(EtcdtuiError):
             self._note_volumes(state)
+
         part = self._provider.leftovers
         if part is None or plan.removes_cluster or not any(map(self._archives, self._steps)):
             return
@@ -126,15 +128,16 @@ class ArchiveJudge(contextlib.AbstractContextManager["ArchiveJudge"]):
             archives = case.select(part, is_continued=bool(self._earlier))
             notes = case.notes_for(archives, mark)
 
-            def store(archive: Leftover) -> None:
-                note = notes[archive]
-                # An outdated proof is erased even without a new answer.
-                if isinstance(note, ArchiveNote) or case.is_outdated(archive):
-                    text = note.encode() if isinstance(note, ArchiveNote) else ""
-                    attempt(partial(part.write_note, archive.node, archive.data_dir, text))
+            def store(on_one_node: Sequence[Leftover]) -> None:
+                for archive in on_one_node:
+                    note = notes[archive]
+                    if isinstance(note, ArchiveNote):
+                        attempt(partial(part.write_note, archive.node, archive.data_dir, note.encode()))
+                    elif case.is_outdated(archive):
+                        # An outdated proof is erased even without a new answer.
+                        attempt(partial(part.write_note, archive.node, archive.data_dir, ""))
 
-            groups = by_node(archives).values()
-            parallel("archives", lambda group: list(map(store, group)), groups)
+            parallel("archives", store, by_node(archives).values())
 
     def _note_volumes(self, state: ClusterState) -> None:
         """Note on the PVCs of the members that the plan has removed that the leader has all their writes."""
@@ -152,26 +155,33 @@ class ArchiveJudge(contextlib.AbstractContextManager["ArchiveJudge"]):
 
     def _archives(self, step: Step) -> bool:
         """A decommissioned pod leaves its data where it is."""
-        return step.is_a(*_ARCHIVING) and not (step.is_a(DecommissionNode) and has_pods(self._provider))
+        if step.is_a(DecommissionNode):
+            return not has_pods(self._provider)
+        return step.is_a(*_ARCHIVING)
 
     def _record_recovery(self, cluster: Serving, mark: ClusterMark) -> None:
         copies = all_args(self._steps, CopyData)
         if self._plan.undoes or not copies:
             return
+
         members = cluster.copy.data.removed if isinstance(cluster.copy, DataCopy) else ()
         logs = self._plan.data_seen.logs if self._plan.data_seen else ()
         record_recovery(Recovery(copies[-1].node, copies[-1].archive_id, mark, members, logs))
 
     def _open_snapshot(self) -> None:
-        if self._snapshot is None and not self._plan.undoes:
-            for check in all_args(self._steps, CheckSnapshot)[-1:]:
-                with suppress(OSError):
-                    self._snapshot = Path(check.path).open("rb")  # noqa: SIM115
+        if self._snapshot is not None or self._plan.undoes:
+            return
+
+        checks = all_args(self._steps, CheckSnapshot)
+        if checks:
+            with suppress(OSError):
+                self._snapshot = Path(checks[-1].path).open("rb")  # noqa: SIM115
 
     def _restored(self, reader: CopyReader) -> Snapshot | None:
         """Return the snapshot that the plan has restored, if the file still ends with its checksum."""
         if self._snapshot is None:
             return None
+
         checksum = bytes.fromhex(all_args(self._steps, CheckSnapshot)[-1].sha256)
         with suppress(OSError):
             self._snapshot.seek(-len(checksum), os.SEEK_END)
@@ -207,6 +217,7 @@ class _Case:
         if self._keeps_id:
             # Older archives can be on any node, also on a removed one.
             nodes = [None]
+
         is_wanted = everything if is_continued or self._keeps_id else self._may_be_made
         find = partial(part.find, only_archives=is_wanted)
         surveys = parallel("archives", lambda node: or_unread("", partial(find, node)), dict.fromkeys(nodes))
@@ -235,6 +246,7 @@ class _Case:
         is_old_data = self._is_old_data(archive) and not self.is_outdated(archive)
         keeps_v2 = any(step.has(Trait.FOUNDS) and step.args.get("v2") for step in self.steps)
         copy = self.reader.archive(archive, is_v2_kept=is_old_data and keeps_v2)
+
         if self.is_outdated(archive):
             writes = self.reader.own_writes(copy, self.recovered or self.cluster)
         elif is_old_data:
@@ -250,9 +262,8 @@ class _Case:
     @property
     def _keeps_id(self) -> bool:
         """Whether the plan has rebuilt the cluster under its old ID, which older notes would still fit."""
-        return (
-            bool(all_args(self.steps, CopyData)) and not self.plan.undoes and self.plan.new_cluster_id is None
-        )
+        has_survivor = bool(all_args(self.steps, CopyData))
+        return has_survivor and not self.plan.undoes and self.plan.new_cluster_id is None
 
     def is_outdated(self, archive: Leftover) -> bool:
         note = read_note(archive)
@@ -261,7 +272,8 @@ class _Case:
     def _was_made(self, archive: Leftover) -> bool:
         stamps = [args.stamp for args in all_args(self.steps, ArchiveOldData) if args.node == archive.node]
         is_named = any(stamp and archive.path.endswith(stamp) for stamp in stamps)
-        return is_named or not self.made.isdisjoint((archive.path, archive.data_dir))
+        is_reported = archive.path in self.made or archive.data_dir in self.made
+        return is_named or is_reported
 
     def _may_be_made(self, leftover: Leftover) -> bool:
         """Like `_was_made`, before the data directory in an archive is known."""
@@ -284,27 +296,25 @@ class _Case:
             if isinstance(writes, Proof):
                 return writes
 
-        writes = self.reader.own_writes(
-            copy, self.recovered or self.snapshot or self.cluster, Effort.THOROUGH
-        )
+        kept = self.recovered or self.snapshot or self.cluster
+        writes = self.reader.own_writes(copy, kept, Effort.THOROUGH)
         if writes is Proof.ALL_KEYS:
             self.harmless = copy
         return writes
 
     def _of_member(self, archive: Leftover, copy: Directory) -> Side:
         was_member = self._was_member(archive, copy.copy)
-        writes = compare_former_member(self.reader, copy, Effort.QUICK if was_member else Effort.NORMAL).copy
+        effort = Effort.QUICK if was_member else Effort.NORMAL
+        writes = compare_former_member(self.reader, copy, effort).copy
         if not isinstance(writes, Unknown):
             return writes
 
         if was_member:
             return Proof.RAFT
-        if (
-            self.plan.undoes
-            and isinstance(copy.copy, DataCopy)
-            and copy.copy.data.cluster_id == self.plan.new_cluster_id
-        ):
-            return writes_since_restore(copy.copy)
+        if self.plan.undoes and isinstance(copy.copy, DataCopy):
+            is_of_new_cluster = copy.copy.data.cluster_id == self.plan.new_cluster_id
+            if is_of_new_cluster:
+                return writes_since_restore(copy.copy)
         return writes
 
     def _was_member(self, archive: Leftover, copy: DataCopy | Unknown) -> bool:
@@ -321,6 +331,7 @@ class _Case:
         leader = self.cluster.copy
         if isinstance(leader, DataCopy) and have_other_starts(copy.data, leader.data):
             return False
+
         status = self.cluster.status()
         is_that_member = copy.data.cluster_id == status.cluster_id and copy.data.member_id in removed
         return is_that_member and copy.data.committed <= status.raft_index

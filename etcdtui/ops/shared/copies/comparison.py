@@ -63,21 +63,22 @@ def own_writes(
 
     # Members with the same log can still have different data, which a sample may show.
     lacks = isinstance(by_log, OwnWrites) or _attempt(lambda: kept.lacks(copy.last_writes()))
-    if isinstance(by_log, Proof) and not (lacks is True or _has_failed(lacks)):
+    is_lacking = lacks is True
+    if isinstance(by_log, Proof) and not is_lacking and not _has_failed(lacks):
         return by_log
 
     # A mere count is not worth a large download.
-    limit = min(effort.value, Effort.NORMAL.value) if lacks is True else effort.value
+    limit = min(effort.value, Effort.NORMAL.value) if is_lacking else effort.value
     by_keys = _attempt(lambda: _by_keys(copy, kept, own_keys, limit))
     if not isinstance(by_keys, Unknown):
         return by_keys
-    if lacks is True:
+    if is_lacking:
         return by_log if isinstance(by_log, OwnWrites) else OwnWrites()
 
-    unknown = replace(by_keys, has_failed=any(map(_has_failed, (by_log, lacks, by_keys))))
+    has_failed = _has_failed(by_log) or _has_failed(lacks) or _has_failed(by_keys)
     if isinstance(copy.copy, DataCopy) and isinstance(by_log, Unknown) and by_log != by_keys:
-        return replace(by_log, reason=f"{by_log.reason}, and {by_keys.reason}", has_failed=unknown.has_failed)
-    return unknown
+        return replace(by_log, reason=f"{by_log.reason}, and {by_keys.reason}", has_failed=has_failed)
+    return replace(by_keys, has_failed=has_failed)
 
 
 def has_access_of(kept: Store, copy: DataCopy) -> bool:
@@ -95,7 +96,9 @@ def writes_since_restore(copy: DataCopy) -> Side:
         return Unknown("its raft log does not reach back to a restore")
     if copy.logged:
         return OwnWrites(len(copy.logged))
-    return OWN_ACCESS if any(entry.effect is Effect.ACCESS for entry in copy.log) else Proof.ONLY_SNAPSHOT
+    if any(entry.effect is Effect.ACCESS for entry in copy.log):
+        return OWN_ACCESS
+    return Proof.ONLY_SNAPSHOT
 
 
 def _has_failed(answer: object) -> bool:
@@ -119,8 +122,11 @@ def _by_keys(copy: Store, kept: Store, own_keys: Collection[bytes], limit: float
     kept_revision = kept.max_revision
     with copy.database() as database, kept.database() as kept_database:
         result = compare_records(database, kept_database, kept_revision, own_keys)
+    if isinstance(result, Unknown):
+        return result
 
-    if isinstance(result, Unknown) or not (outside := copy.outside_database()):
+    outside = copy.outside_database()
+    if not outside:
         return result
     return OwnWrites() if isinstance(result, OwnWrites) else Unknown(outside)
 

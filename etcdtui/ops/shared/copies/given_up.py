@@ -51,16 +51,16 @@ def record_recovery(recovery: Recovery) -> None:
 def record_accepted(copies: Iterable[DataCopy], cluster_id: int) -> None:
     """Record that the operator keeps a cluster without the writes of these copies."""
     record = _load(cluster_id)
-    fingerprints = dict.fromkeys(
-        (*record.fingerprints, *(copy.fingerprint for copy in copies if copy.logged))
-    )
-    _save(cluster_id, structs.replace(record, fingerprints=tuple(fingerprints)[-_MAX_FINGERPRINTS:]))
+    accepted = [copy.fingerprint for copy in copies if copy.logged]
+    fingerprints = tuple(dict.fromkeys((*record.fingerprints, *accepted)))
+    _save(cluster_id, structs.replace(record, fingerprints=fingerprints[-_MAX_FINGERPRINTS:]))
 
 
 def is_given_up(copy: DataCopy | Unknown, cluster_id: int | None) -> bool:
     """Return whether this account has already agreed to keep a cluster without the writes of a copy."""
     if isinstance(copy, Unknown) or cluster_id is None:
         return False
+
     record = _load(cluster_id)
     if copy.fingerprint in record.fingerprints:
         return True
@@ -89,8 +89,10 @@ def _is_superseded(copy: DataCopy, cluster_id: int, recovery: Recovery | None) -
         return was_replaced_by(data.cluster_id, cluster_id)
     if recovery is None or data.member_id not in recovery.members:
         return False
+
     # A manual restore or a new bootstrap gives the same member IDs again.
-    return not data.start.founded or not any(recovery.logs) or data.start.founded in recovery.logs
+    are_starts_known = data.start.founded and any(recovery.logs)
+    return not are_starts_known or data.start.founded in recovery.logs
 
 
 def compare_former_member(reader: CopyReader, copy: Directory, effort: Effort = Effort.NORMAL) -> Comparison:
@@ -98,16 +100,29 @@ def compare_former_member(reader: CopyReader, copy: Directory, effort: Effort = 
     cluster_id = reader.state.cluster_id or 0
     recovery = _load(cluster_id).recovery
     if recovery and isinstance(copy.copy, DataCopy) and _is_superseded(copy.copy, cluster_id, recovery):
-        source = reader.directory(recovery.source, recovery.archive_id)
-        has_source = isinstance(source.copy, DataCopy) and not source.copy.data.empty
-        with reader.serving() as cluster:
-            if has_source and not isinstance(cluster, Unknown) and recovery.mark.is_continued_by(cluster):
-                writes = reader.own_writes(copy, source, effort)
-                if isinstance(writes, OwnWrites):
-                    return Comparison(writes, reader.own_writes(cluster, copy))
-                if not isinstance(writes, Unknown):
-                    return Comparison(writes)
+        comparison = _compare_with_source(reader, copy, recovery, effort)
+        if comparison is not None:
+            return comparison
     return reader.compare_with_cluster(copy, effort)
+
+
+def _compare_with_source(
+    reader: CopyReader, copy: Directory, recovery: Recovery, effort: Effort
+) -> Comparison | None:
+    """Compare with the archive that the cluster was recovered from. None if that gives no answer."""
+    source = reader.directory(recovery.source, recovery.archive_id)
+    has_source = isinstance(source.copy, DataCopy) and not source.copy.data.empty
+
+    with reader.serving() as cluster:
+        if not has_source or isinstance(cluster, Unknown) or not recovery.mark.is_continued_by(cluster):
+            return None
+
+        writes = reader.own_writes(copy, source, effort)
+        if isinstance(writes, Unknown):
+            return None
+        if isinstance(writes, OwnWrites):
+            return Comparison(writes, reader.own_writes(cluster, copy))
+        return Comparison(writes)
 
 
 def _load(cluster_id: int) -> _Record:

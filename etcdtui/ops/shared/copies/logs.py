@@ -27,10 +27,10 @@ def compare_logs(copy: DataCopy, kept: StoredData, read: Callable[[int], Mapping
     if kept.empty or have_other_starts(copy.data, kept):
         if kept.start.is_restored:
             return Unknown("a restore has started a new raft log")
+        if not copy.logged:
+            return Unknown("the end of its WAL has no write")
         is_all = copy.is_whole_log and not copy.data.start.is_restored
-        if copy.logged:
-            return OwnWrites(len(copy.logged) if is_all else None)
-        return Unknown("the end of its WAL has no write")
+        return OwnWrites(len(copy.logged) if is_all else None)
 
     entries: dict[int, LogEntry] = {}
     common = _find_common_entry(copy, kept, entries, read)
@@ -46,8 +46,10 @@ def compare_logs(copy: DataCopy, kept: StoredData, read: Callable[[int], Mapping
         for entry in copy.log
         if entry.raft_index > common.raft_index and not _was_never_committed(entry, copy, kept, entries)
     ]
+
     has_access = any(entry.effect is Effect.ACCESS for entry in later)
-    if writes := sum(entry.effect is Effect.WRITE for entry in later):
+    writes = sum(entry.effect is Effect.WRITE for entry in later)
+    if writes:
         return OwnWrites(writes, with_access=has_access)
     if has_access:
         return OWN_ACCESS
@@ -83,6 +85,7 @@ def _find_common_entry(
     for entry in copy.log:
         if not entry.request or entry.raft_index > kept.committed:
             continue
+
         if entry.raft_index not in entries and reads < _MAX_READS:
             entries.update(read(entry.raft_index))
             reads += 1
@@ -102,6 +105,7 @@ def _without_common_entry(copy: DataCopy, kept: StoredData, entries: Mapping[int
     committed = [write for write in copy.logged if write.raft_index <= copy.data.committed]
     if not any(write.raft_index > kept.committed or _conflicts(write, entries) for write in committed):
         return Unknown("the raft logs have no entry in common")
+
     # Any other log may have begun with a snapshot that has these writes.
     if kept.start.founded and kept.start.founded == copy.data.start.founded:
         return OwnWrites()
@@ -120,8 +124,13 @@ def _was_never_committed(
     if entry.raft_index <= copy.data.committed or not is_other_member:
         return False
 
-    unsure = (other for other in reversed(copy.log) if other.raft_index <= entry.raft_index)
-    fork = next((entries[other.raft_index] for other in unsure if _conflicts(other, entries)), None)
+    # The kept entry at which the logs first differ.
+    fork = None
+    for other in reversed(copy.log):
+        if other.raft_index <= entry.raft_index and _conflicts(other, entries):
+            fork = entries[other.raft_index]
+            break
+
     if fork is None or fork.raft_index <= copy.data.committed:
         return False
     return fork.effect is Effect.ELECTION and fork.raft_term > entry.raft_term

@@ -22,7 +22,10 @@ def last_start(facts: Facts, pod: str) -> Start | Unknown | None:
         return None
 
     lines = attempt(lambda: logs.log_from(pod, "1970-01-01 00:00:00", _START_LINES))
-    return lines if isinstance(lines, Unknown) else next(reversed(read_starts(lines)), None)
+    if isinstance(lines, Unknown):
+        return lines
+    starts = read_starts(lines)
+    return starts[-1] if starts else None
 
 
 def doubt_about_member(start: Start | Unknown | None, facts: Facts) -> Unknown | None:

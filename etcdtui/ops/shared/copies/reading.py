@@ -56,7 +56,11 @@ class CopyReader:
         """Return the data directories of these nodes, or their archives with an ID."""
         names = list(dict.fromkeys(nodes))
         missing = [name for name in names if (name, archive_id) not in self._copies]
-        results = parallel("data", lambda name: attempt(lambda: self._read(name, archive_id)), missing)
+
+        def read_one(name: str) -> DataCopy | Unknown:
+            return attempt(lambda: self._read(name, archive_id))
+
+        results = parallel("data", read_one, missing)
         for name, result in zip(missing, results, strict=True):
             self._copies[name, archive_id] = self._with_clocks(result)
         return {name: self._copies[name, archive_id] for name in names}
@@ -90,8 +94,11 @@ class CopyReader:
     def _read_archive(self, leftover: Leftover) -> DataCopy | Unknown:
         with self._open_archive(leftover) as files:
             copy = self._read_files(leftover.node, files, may_change=False)
+
         # Unlike a node, an archive without a WAL may still have a database.
-        return Unknown("it has no WAL") if isinstance(copy, DataCopy) and copy.data.empty else copy
+        if isinstance(copy, DataCopy) and copy.data.empty:
+            return Unknown("it has no WAL")
+        return copy
 
     def _open_archive(self, leftover: Leftover) -> AbstractContextManager[DataFiles]:
         if leftover.id in self._held_files:
@@ -174,5 +181,7 @@ class CopyReader:
     def _open(self, name: str, archive_id: str) -> AbstractContextManager[DataFiles | None]:
         if self.provider.orchestration is not None:
             return self.provider.orchestration.volumes.open_files(name, archive_id)
+
         data = data_of(self.provider)
-        return nullcontext(data.archive_files(name, archive_id) if archive_id else data.data_files(name))
+        files = data.archive_files(name, archive_id) if archive_id else data.data_files(name)
+        return nullcontext(files)

@@ -47,4 +47,6 @@ def recall_or_compare(
 
     # The cluster has been rebuilt since, but the note may still say more about the loss.
     is_vague = isinstance(writes, Unknown) or (isinstance(writes, OwnWrites) and writes.count is None)
-    return note if note is not None and note.proof is None and is_vague else comparison
+    if note is not None and note.proof is None and is_vague:
+        return note
+    return comparison

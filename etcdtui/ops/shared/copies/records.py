@@ -31,6 +31,7 @@ def compare_records(copy: File, kept: File, kept_revision: int, own_keys: Collec
         while other[0] < record[0]:
             tally.only_kept(other)
             other = next(kept_records, _END)
+
         if other == record:
             tally.common(record)
             other = next(kept_records, _END)
@@ -38,7 +39,8 @@ def compare_records(copy: File, kept: File, kept_revision: int, own_keys: Collec
             tally.same_value(record)
             other = next(kept_records, _END)
         else:
-            tally.only_in_copy(record, is_replaced=other[0][:REVISION_BYTES] == record[0][:REVISION_BYTES])
+            has_same_revision = other[0][:REVISION_BYTES] == record[0][:REVISION_BYTES]
+            tally.only_in_copy(record, is_replaced=has_same_revision)
 
     while other is not _END and _revision(other) <= tally.copy.compacted:
         tally.only_kept(other)
@@ -55,7 +57,9 @@ def compare_access(copy: AccessRules, kept: AccessRules) -> OwnWrites | Unknown 
     """Return None if the kept data has all users and roles of a copy, and no fewer changes of them."""
     if not copy.is_untouched and copy.revision > kept.revision:
         return OWN_ACCESS
-    return None if copy.digests <= kept.digests else Unknown("its users or roles differ")
+    if copy.digests <= kept.digests:
+        return None
+    return Unknown("its users or roles differ")
 
 
 def _records(file: File) -> Iterator[_Record]:
@@ -114,9 +118,14 @@ class _Tally:
 
     def only_kept(self, record: _Record) -> None:
         """The copy has either compacted the record, or never had it. Later records do not matter."""
-        if _revision(record) > self.copy.compacted or not (key := self._client_key(record)):
+        if _revision(record) > self.copy.compacted:
             return
-        if len(record[0]) > REVISION_BYTES:
+        key = self._client_key(record)
+        if not key:
+            return
+
+        is_deletion = len(record[0]) > REVISION_BYTES
+        if is_deletion:
             self.suspects.discard(key)
         elif len(self.suspects) < _MAX_SUSPECTS:
             self.suspects.add(key)
@@ -127,6 +136,7 @@ class _Tally:
         """A compaction can explain that a record is missing, but not that another one has its place."""
         if not self._client_key(record):
             return
+
         revision = _revision(record)
         if revision <= self.kept.compacted and not is_replaced:
             self.doubt = f"the other side has no history before revision {self.kept.compacted}"
@@ -143,7 +153,9 @@ class _Tally:
             # A compaction after the histories have parted has removed some of the copy's own revisions.
             has_parted_earlier = has_suspects or self.copy.compacted > self.kept.revision
             is_cut = self.first <= self.copy.compacted or (has_parted_earlier and not self.is_bumped)
-            return OwnWrites(None if self.doubt or is_cut else self.revisions, "revision")
+            count = None if self.doubt or is_cut else self.revisions
+            return OwnWrites(count, "revision")
+
         if self.doubt:
             return Unknown(self.doubt)
         if self.has_other_metadata:

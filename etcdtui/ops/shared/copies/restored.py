@@ -34,9 +34,10 @@ def was_restored_from(snapshot: Path, reader: CopyReader) -> bool:
         # A newer snapshot has this one's keys in its history. So the new log must explain all later changes.
         later = reader.own_writes(cluster, Snapshot(stream, reader.own_keys), Effort.THOROUGH)
         logged = writes_since_restore(cluster.copy)
-        is_explained = isinstance(later, Proof)
         if isinstance(later, OwnWrites) and isinstance(logged, OwnWrites):
             is_explained = later.count == logged.count
+        else:
+            is_explained = isinstance(later, Proof)
         return is_explained and _has_keys_of(snapshot, cluster.api, reader.own_keys)
     return False
 

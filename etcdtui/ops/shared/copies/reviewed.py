@@ -6,7 +6,6 @@ import math
 from collections.abc import Iterable
 from dataclasses import dataclass, replace
 from datetime import datetime
-from itertools import takewhile
 
 from etcdtui.model.cluster import EndpointStatus
 from etcdtui.model.copies import OwnWrites
@@ -81,6 +80,7 @@ class ReviewedData:
             return True
         if self.clusters and copy.data.cluster_id not in self.clusters:
             return False
+
         # Without the start of both logs, only the node's clock can tell.
         is_earlier = copy.has_started_before(copy.data.start.founder, founded, self.seen.time)
         return not founded or (not any(self.seen.logs) and is_earlier)
@@ -89,20 +89,30 @@ class ReviewedData:
         """Return the writes of a copy that the review has not covered."""
         if copy.is_blank or (copy.fingerprint and copy.fingerprint in self.seen.fingerprints):
             return None
+
         if not self.has_log_of(copy):
-            if copy.logged or not copy.is_whole_log:
-                return OwnWrites(len(copy.logged) if copy.is_whole_log else None)
+            if not copy.is_whole_log:
+                return OwnWrites()
+            if copy.logged:
+                return OwnWrites(len(copy.logged))
             return self._beyond(copy.stored_revision, 0)
 
-        later = sum(1 for _ in takewhile(lambda write: not self._covers(copy, write), copy.logged))
+        later = 0
+        for write in copy.logged:
+            if self._covers(copy, write):
+                break
+            later += 1
         if later:
-            return OwnWrites(later if later < len(copy.logged) or copy.is_whole_log else None)
-        if not copy.logged or self.seen.raft_index is None:
-            applied = copy.data.raft_index - copy.data.replayed
-            unapplied = sum(write.raft_index > applied for write in copy.logged)
-            revision = copy.data.revision + unapplied if unapplied else copy.stored_revision
-            return self._beyond(revision, self.margin)
-        return None
+            is_exact = later < len(copy.logged) or copy.is_whole_log
+            return OwnWrites(later if is_exact else None)
+        if copy.logged and self.seen.raft_index is not None:
+            return None
+
+        # The raft indexes cannot be compared, so the revisions decide.
+        applied = copy.data.raft_index - copy.data.replayed
+        unapplied = sum(write.raft_index > applied for write in copy.logged)
+        revision = copy.data.revision + unapplied if unapplied else copy.stored_revision
+        return self._beyond(revision, self.margin)
 
     def later_revisions(self, status: EndpointStatus) -> OwnWrites | Unknown | None:
         """Like `later_writes`, for a member that responds but whose files cannot be read."""
@@ -124,12 +134,14 @@ class ReviewedData:
         is_earlier = copy.has_started_before(sender_of(write.request), sender_start(write.request), seen.time)
         if not is_proven_log and not is_earlier:
             return False
+
         # Pods stop at the same time, and their leader hands over to a pod that is a little slower.
         is_handover = self.margin and is_earlier
         if write.raft_term > seen.raft_term and not is_handover:
             return False
         if seen.raft_index is None or write.raft_index <= seen.raft_index + self.margin:
             return True
+
         # A leader still logs requests for a moment after it has lost its quorum.
         return not seen.has_quorum and write.raft_index > copy.data.committed
 

@@ -237,8 +237,10 @@ class Serving(Store):
             return ABSENT
 
         item = next(iter(page.keys), None)
-        may_have_changed = write.checksum is not None if item is None else item.mod_revision > write.revision
-        if may_have_changed:
+        is_deletion = write.checksum is None
+        may_be_deleted_since = item is None and not is_deletion
+        is_changed_since = item is not None and item.mod_revision > write.revision
+        if may_be_deleted_since or is_changed_since:
             no_history = Unknown(f"the cluster has no history at revision {write.revision}")
             if is_compacted:
                 return no_history
@@ -249,7 +251,7 @@ class Serving(Store):
             item = next(iter(page.keys), None)
 
         if item is None:
-            return PRESENT if write.checksum is None else ABSENT
+            return PRESENT if is_deletion else ABSENT
         is_same = item.mod_revision == write.revision and zlib.crc32(item.value) == write.checksum
         return PRESENT if is_same else ABSENT
 

@@ -39,7 +39,10 @@ def compare_volume(facts: Facts, pod: str, unsearched: Unknown | None) -> Compar
 
     copy = facts.reader(CopyReader).directory(pod)
     if isinstance(copy.copy, Unknown) and not isinstance(copy.copy, Damaged):
-        return Comparison(copy.copy if copy.copy.has_failed else _without_shell(facts, pod, start, copy.copy))
+        if copy.copy.has_failed:
+            return Comparison(copy.copy)
+        return Comparison(_without_shell(facts, pod, start, copy.copy))
+
     if unsearched is not None:
         return Comparison(unsearched)
     if isinstance(copy.copy, DataCopy) and copy.copy.data.empty:
@@ -54,8 +57,11 @@ def _compare_files(facts: Facts, copy: Directory) -> Comparison:
         data = copy.copy.data
         stamp = f"{data.member_id} {data.raft_index} {copy.copy.fingerprint}"
         # Someone may have started or restored a member on the volume since its note was written.
-        if note and (data.cluster_id != note.cluster.cluster_id or data.committed > note.cluster.raft_index):
-            note = None
+        if note:
+            is_of_other_cluster = data.cluster_id != note.cluster.cluster_id
+            has_gone_on = data.committed > note.cluster.raft_index
+            if is_of_other_cluster or has_gone_on:
+                note = None
 
     answer = recall_or_compare(facts, copy, (copy.node, stamp), note)
     if isinstance(answer, ArchiveNote):
@@ -74,7 +80,8 @@ def _without_shell(facts: Facts, pod: str, start: Start | Unknown | None, why: U
     """Judge by the pod's log, the note of its removal, and the image's own etcdutl."""
     state = facts.state
     row = state.row_of_node(pod)
-    if isinstance(start, Start) and start.has_no_writes and row is not None and row.state is State.DOWN:
+    has_started_blank = isinstance(start, Start) and start.has_no_writes
+    if has_started_blank and row is not None and row.state is State.DOWN:
         return Proof.NO_WRITES
     if doubt := doubt_about_member(start, facts):
         return doubt
