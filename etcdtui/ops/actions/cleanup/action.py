@@ -32,14 +32,20 @@ class CleanupOptions(Options):
 def plan_cleanup(request: Request) -> Plan:
     is_reviewed = request.reader is not None
     # A running plan needs its files, and a search would disturb its helper pods.
-    if is_reviewed and (lock := node_lock_refusal(request.provider)) and not lock.overridable:
-        raise lock
+    if is_reviewed:
+        lock = node_lock_refusal(request.provider)
+        if lock and not lock.overridable:
+            raise lock
 
     found = survey(request.provider, request.state, may_create_pod=is_reviewed)
     words = CleanupOptions.of(request).remove.replace(",", " ").split()
-    selected = list(dict.fromkeys(leftover for word in words for leftover in _select(word, found)))
+    matches: list[Leftover] = []
+    for word in words:
+        matches += _select(word, found)
+    selected = list(dict.fromkeys(matches))
     selected += _on_volumes(selected, found)
     skipped = _skipped(words, selected, found)
+
     if not selected and found.unread:
         raise ProviderError(sanitize(f"found nothing to remove, but could not search {found.unread[0]}", 400))
     if not selected and skipped:
@@ -59,7 +65,8 @@ def _select(word: str, found: Survey) -> list[Leftover]:
         return [leftover for leftover in found.leftovers if leftover.is_unneeded]
 
     matches = [item for item in found.leftovers if word == item.id or _is_in_group(item, word)]
-    if not matches and word not in KINDS and word.removesuffix("s") not in KINDS:
+    is_kind = word in KINDS or word.removesuffix("s") in KINDS
+    if not matches and not is_kind:
         raise UsageError(
             f"no leftover matches {sanitize(word, 60)!r}", "list them", command=Command("cleanup")
         )
@@ -90,8 +97,13 @@ def _is_in_group(leftover: Leftover, word: str) -> bool:
 
 def _skipped(words: Sequence[str], selected: Sequence[Leftover], found: Survey) -> list[Leftover]:
     """Return the leftovers that a kind or a plan ID would select if they were known to be ours."""
-    unproven = (item for item in found.leftovers if not (item.is_ours or item.needed or item in selected))
-    return [leftover for leftover in unproven if any(_is_in_group(leftover, word) for word in words)]
+    skipped = []
+    for leftover in found.leftovers:
+        if leftover.is_ours or leftover.needed or leftover in selected:
+            continue
+        if any(_is_in_group(leftover, word) for word in words):
+            skipped.append(leftover)
+    return skipped
 
 
 def describe_unproven(leftovers: Sequence[Leftover]) -> str:
@@ -120,8 +132,11 @@ def _notes(selected: Sequence[Leftover], skipped: Sequence[Leftover], found: Sur
     volumes = {leftover.node: leftover.path for leftover in selected if leftover.kind is VOLUME}
     if volumes:
         yield warning(f"deletes {name_list(volumes.values())}, which may also hold files that are not etcd's")
-    if fenced := [item.node for item in selected if item.kind is FENCE and item.node not in volumes]:
+
+    fenced = [item.node for item in selected if item.kind is FENCE and item.node not in volumes]
+    if fenced:
         yield warning(f"{name_list(fenced)} can then start without data, and may form an empty cluster")
+
     if skipped:
         yield warning(f"keeps {plural(len(skipped), 'leftover')}; {describe_unproven(skipped)}")
     for reason in found.unread:
@@ -129,6 +144,7 @@ def _notes(selected: Sequence[Leftover], skipped: Sequence[Leftover], found: Sur
 
     yield effect("removes:", lines=[sanitize(leftover.label) for leftover in selected])
     yield warning("not possible: the leftovers are deleted", topic=Topic.UNDO)
+
     kept = [leftover for leftover in found.leftovers if leftover.kind is ARCHIVE and leftover not in selected]
     if kept:
         yield effect(f"keeps {describe_amount(kept, 'archive')}")

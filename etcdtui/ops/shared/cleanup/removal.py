@@ -53,8 +53,10 @@ def _remove_selected(args: RemoveLeftovers, context: Context) -> StepResult:
 
     state = context.state()
     warnings = node_records.remove(lambda record: record_leftover(record, state).id in selected, context)
+
     text = f"removed {plural(len(selected), 'leftover')}"
-    if gone := len(files) - len(present):
+    gone = len(files) - len(present)
+    if gone:
         text += f", of which {gone} had already disappeared"
     return StepResult(text, tuple(warnings))
 
@@ -114,6 +116,7 @@ def _sweep(part: Leftovers, context: Context) -> None:
     if state.leader_id is None:
         # Staged data may be the only sound copy.
         temporary = [leftover for leftover in temporary if leftover.kind is not STAGED]
+
     unneeded = (item for item in temporary if item.is_unneeded and not reason_to_keep(item, state))
     for node, leftovers in by_node(unneeded).items():
         part.remove(node, _still_unneeded(part, node, leftovers))
@@ -123,6 +126,7 @@ def _still_unneeded(part: Leftovers, node: str, leftovers: list[Leftover]) -> li
     """Search for files again, because the settings may have changed while the cluster was settling."""
     if not any(leftover.kind is STAGED for leftover in leftovers):
         return leftovers
+
     current = part.find(node, may_create_pod=False).leftovers
     unneeded = {leftover.id for leftover in current if leftover.is_unneeded}
     return [leftover for leftover in leftovers if leftover.id in unneeded]

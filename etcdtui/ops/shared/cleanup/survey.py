@@ -42,7 +42,8 @@ def survey(provider: Provider, state: ClusterState, *, may_create_pod: bool = Tr
 
 def _judged(leftover: Leftover, state: ClusterState) -> Leftover:
     leftover = replace(leftover, needed=reason_to_keep(leftover, state))
-    if (note := current_note(leftover, state)) is None:
+    note = current_note(leftover, state)
+    if note is None:
         return leftover
     return replace(leftover, writes=note.phrase(), is_harmless=note.proof is not None)
 
@@ -62,6 +63,7 @@ def describe_remaining(provider: Provider, dismissed: InterruptedPlan) -> list[s
         elif leftover.kind.lifetime is Lifetime.TEMPORARY:
             lines.append(f"stays: {leftover.label}")
     lines += (f"not searched: {reason}" for reason in found.unread)
+
     if lines:
         lines.append(f"see {Command('cleanup')}")
     return [sanitize(line, 400) for line in lines]
