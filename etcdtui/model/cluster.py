@@ -446,6 +446,15 @@ NO_ANSWER = "no endpoint answers"
 """The `members_error` if no endpoint responded to the member list request."""
 
 
+class Damage(NamedTuple):
+    """Damage in the files of a stopped node."""
+
+    node: str
+    message: str
+    """Untrusted text."""
+    is_database: bool
+
+
 class RevisionGap(NamedTuple):
     """Proof that two members have different revisions after applying the same raft entries."""
 
@@ -566,6 +575,8 @@ class ClusterState:
     """Whether the cluster has no profile."""
     former_names: tuple[str, ...] = ()
     """The names under which it may have snapshots and plans from before its profile."""
+    damaged_data: tuple[Damage, ...] = ()
+    """The stopped nodes whose start the planner refuses for damaged files. Only a console asks it."""
 
     def __post_init__(self) -> None:
         if self.place != self.location.uid:
