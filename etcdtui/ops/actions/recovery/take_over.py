@@ -109,9 +109,10 @@ def plan_take_over(request: Request) -> Plan:
 
     if record is None and may_have_lost_record and request.state.leader_id is None:
         record = _record_from_archives(request)
-    if record is None and (unread := unread_operations(request.provider, request.state)):
-        raise ProviderError(sanitize(f"the records of operations could not be read: {unread.reason}", 400))
     if record is None:
+        if unread := unread_operations(request.provider, request.state):
+            text = f"the records of operations could not be read: {unread.reason}"
+            raise ProviderError(sanitize(text, 400))
         raise AlreadyDone(f"{sanitize(request.state.name)}: the nodes record no unfinished operation")
 
     way = _choose_way(request, record)
@@ -120,16 +121,20 @@ def plan_take_over(request: Request) -> Plan:
     if not record.started and record.replaces_data:
         text = "the StatefulSet was recreated, so only archives show this operation: check their dates"
         notes = (warning(text), *way.notes)
+
     only_dismisses = all(step.is_a(EndOperation) for step in way.steps)
     if only_dismisses and request.state.leader_id is None and not TakeOverOptions.of(request).dismiss:
         notes += (
             warning("the cluster has no leader, and this does not change that", topic=Topic.INCOMPLETE),
         )
+
     plan = make_plan(
         request, TAKE_OVER.id, title, tuple(way.steps), notes, (), size=way.size, closing=way.closing
     )
-    # The old data may have another cluster ID than the members that respond now.
-    return replace(plan, cluster_id=None, is_mid_rebuild=True) if way.drops_empty_cluster else plan
+    if way.drops_empty_cluster:
+        # The old data may have another cluster ID than the members that respond now.
+        return replace(plan, cluster_id=None, is_mid_rebuild=True)
+    return plan
 
 
 def _latest_record(state: ClusterState) -> OperationRecord | None:
@@ -183,17 +188,18 @@ def _choose_way(request: Request, record: OperationRecord) -> _Way:
     copies, unread = _read_copies(request.provider, request.state, request.state.nodes, record)
     emptied = _empty_cluster(copies)
     leader = request.state.leader_row
-    if serves and not (leader and leader.node and leader.node.name in emptied):
+    is_leader_emptied = leader and leader.node and leader.node.name in emptied
+    if serves and not is_leader_emptied:
         # Single pods cannot be given other data. The step's precondition compares the archives.
         return _dismiss(record) if has_pods else _rejoin(request, record, copies)
 
-    new = {name: copy.current for name, copy in copies.items() if copy.is_new and name not in emptied}
+    not_emptied = {name: copy for name, copy in copies.items() if name not in emptied}
+    new = {name: copy.current for name, copy in not_emptied.items() if copy.is_new}
     # A restored log is in term 1 until the first election.
     has_served = any(data.raft_term > 1 for data in new.values())
-    if len(new) >= (quorum_of(record.voters) if has_served else record.voters):
-        way = _go_forward(
-            request, record, {name: copy for name, copy in copies.items() if name not in emptied}
-        )
+    needed = quorum_of(record.voters) if has_served else record.voters
+    if len(new) >= needed:
+        way = _go_forward(request, record, not_emptied)
     elif has_served and not record.is_undo:
         text = f"the new cluster has run, and only {name_list(new)} has its data"
         raise GuardRefused(text, "bring its other nodes back, or recover its quorum after", command=_DISMISS)
@@ -201,6 +207,7 @@ def _choose_way(request: Request, record: OperationRecord) -> _Way:
         _require_enough_read(request, record, copies, unread)
         copies |= {name: replace(copies[name], is_new=True) for name in emptied}
         way = _go_back(request, record, copies, emptied)
+
     warnings = (
         warning(sanitize(f"{name} is left as it is: {why.reason}", 300)) for name, why in unread.items()
     )
@@ -242,9 +249,8 @@ def _read_copies(
         current = copy.data
         # A recovery without space for a copy has used up the archive.
         is_survivor = not record.new_cluster_id and current.members == 1 and bool(current.removed)
-        is_new = not current.empty and (
-            is_archived or is_survivor or current.cluster_id == record.new_cluster_id
-        )
+        has_new_id = current.cluster_id == record.new_cluster_id
+        is_new = not current.empty and (is_archived or is_survivor or has_new_id)
         return _Copies(node, current, archive, is_archived, is_new, copy.fingerprint)
 
     results = parallel("data", lambda node: (node.name, attempt(lambda: read(node))), holders)
@@ -267,21 +273,21 @@ def _require_enough_read(
     if unread and request.provider.inspector.needs_helper_pod:
         stop = Command("stop-all", (WAIVE_OUTAGE,), options=())
         raise GuardRefused(f"not all volumes can be read: {reasons}", "stop the pods first", command=stop)
-    involved = sum(
-        copy.is_archived or any(operation.id == record.id for operation in copy.node.operations)
-        for copy in copies.values()
-    )
+
+    involved = 0
+    for copy in copies.values():
+        has_record = any(operation.id == record.id for operation in copy.node.operations)
+        if copy.is_archived or has_record:
+            involved += 1
     if len(record.archives) - involved >= quorum_of(record.voters):
         text = f"the new cluster may be on nodes that were not read: {reasons or 'the profile lacks them'}"
         raise GuardRefused(text, "bring them back; if they are lost for good, use", command=_DISMISS)
 
 
 def _dismiss(record: OperationRecord) -> _Way:
-    clients = (
-        [task("if the cluster has the new data, restart all clients with watches")]
-        if record.replaces_data
-        else []
-    )
+    clients = []
+    if record.replaces_data:
+        clients.append(task("if the cluster has the new data, restart all clients with watches"))
     notes: Notes = ("no data and no member is changed, and all archives are kept", *clients, _DIAGNOSE)
     return _Way("remove its record", "Removed the record of the operation", (_end_step(record),), notes)
 
@@ -297,17 +303,21 @@ def _rejoin(request: Request, record: OperationRecord, copies: Mapping[str, _Cop
 
     down = {name: copy for name, copy in copies.items() if copy.node.run_state.has_ended}
     ready = [copy for name, copy in down.items() if fits(name, copy.current)]
-    archived = [
-        copy
-        for name, copy in down.items()
-        if copy not in ready and fits(name, copy.archive) and (copy.current.empty or copy.current.is_unused)
-    ]
+    archived = []
+    for name, copy in down.items():
+        is_replaceable = copy.current.empty or copy.current.is_unused
+        if copy not in ready and fits(name, copy.archive) and is_replaceable:
+            archived.append(copy)
     if not ready and not archived:
         return _dismiss(record)
+
     starting = [copy.node for copy in (*ready, *archived)]
     names = name_list(node.name for node in starting)
-    starts = (nodes.start_step(request.provider, state.row_of_node(n.name), n, guard=False) for n in starting)
-    steps = (*_move_back_steps(request, record, archived), _end_step(record), *starts)
+    steps = [*_move_back_steps(request, record, archived), _end_step(record)]
+    for node in starting:
+        row = state.row_of_node(node.name)
+        steps.append(nodes.start_step(request.provider, row, node, guard=False))
+
     notes = (effect("the cluster that serves is kept"), _DIAGNOSE)
     return _Way(f"let {names} rejoin", f"Started {names}", _confirmed(record, archived, steps), notes)
 
@@ -315,9 +325,11 @@ def _rejoin(request: Request, record: OperationRecord, copies: Mapping[str, _Cop
 def _go_forward(request: Request, record: OperationRecord, copies: Mapping[str, _Copies]) -> _Way:
     """Start the new cluster."""
     _require_one_cluster({name: copy.current for name, copy in copies.items()})
+
     new = [copy for copy in copies.values() if copy.is_new]
     stopped = [copy.node for copy in new if not copy.node.run_state.has_process]
     steps = (_end_step(record, adopts=True), *_start_steps(request, stopped), CLEAR_ALARMS)
+
     former_members = max(copy.archive.members for copy in copies.values())
     notes: Notes = (
         effect("the writes that its operator has given up stay in the archives", topic=Topic.LOSS),
@@ -334,10 +346,12 @@ def _go_back(
     """Put the old data back, and start the old cluster if it can elect a leader that has all writes."""
     old = {name: copy.old for name, copy in copies.items() if not copy.old.empty}
     _require_one_cluster(old)
+
     moved = [copy for copy in copies.values() if copy.is_new or copy.current.empty]
     steps = [*_move_back_steps(request, record, moved), _end_step(record)]
     if record.new_cluster_id:
         steps.append(recovery_steps.unstage_step(request.provider, tuple(copies)))
+
     quorum = quorum_of(max((data.members for data in old.values()), default=1))
     has_earlier = any(earlier.replaces_data for earlier in request.state.unfinished[:-1])
     if len(old) >= quorum and find_gap(old, quorum) is None and not has_earlier:
@@ -349,11 +363,13 @@ def _go_back(
         outcome = task(
             "the old data cannot form a quorum as it is", Command("diagnose"), topic=Topic.INCOMPLETE
         )
+
+    if request.state.leader_id is None:
+        steps = list(with_guard(steps, NoQuorum()))
+
     cause = "the new cluster is incomplete"
     if emptied:
         cause = f"etcd has started without data on {name_list(emptied)}"
-    if request.state.leader_id is None:
-        steps = list(with_guard(steps, NoQuorum()))
     notes: Notes = (
         effect(
             f"no write of the old cluster is lost: {cause}, and the old data comes back", topic=Topic.LOSS
@@ -386,24 +402,22 @@ def _move_back_steps(request: Request, record: OperationRecord, copies: Sequence
     elif copies and any(node.run_state is not RunState.STOPPED for node in request.state.nodes):
         stops = planner.bare_stops(pairs)
 
-    new = [copy for copy in copies if copy.is_new]
-    return [
-        *(replace(stop, undo=None) for stop in stops),
-        *(
-            recovery_steps.make_way_step(
-                provider, copy.node, record.id, request.plan_id, _new_id(copy, record)
+    steps = [replace(stop, undo=None) for stop in stops]
+    for copy in copies:
+        if copy.is_new:
+            new_id = _new_id(copy, record)
+            steps.append(
+                recovery_steps.make_way_step(provider, copy.node, record.id, request.plan_id, new_id)
             )
-            for copy in new
-        ),
-        *(recovery_steps.unarchive_step(provider, copy.node, record.id) for copy in copies),
-    ]
+    steps += [recovery_steps.unarchive_step(provider, copy.node, record.id) for copy in copies]
+    return steps
 
 
 def _new_id(copy: _Copies, record: OperationRecord) -> int:
     """Return `ArchiveData.new_cluster_id`. A survivor without an archive has the only copy, and stays."""
-    return (
-        copy.current.cluster_id if record.new_cluster_id and not copy.is_archived else record.new_cluster_id
-    )
+    if record.new_cluster_id and not copy.is_archived:
+        return copy.current.cluster_id
+    return record.new_cluster_id
 
 
 def _start_steps(request: Request, starting: Sequence[Node]) -> list[Step]:
@@ -417,8 +431,10 @@ def _start_steps(request: Request, starting: Sequence[Node]) -> list[Step]:
 
 def _confirmed(record: OperationRecord, copies: Iterable[_Copies], steps: Sequence[Step]) -> Sequence[Step]:
     """Read the data again under the lock, because the operator of the plan may have continued it."""
-    if not (fingerprints := {copy.node.name: copy.fingerprint for copy in copies}):
+    fingerprints = {copy.node.name: copy.fingerprint for copy in copies}
+    if not fingerprints:
         return steps
+
     confirm = Step.of(
         ConfirmCopies(record.id, fingerprints),
         "check that the data is still as reviewed",
@@ -440,7 +456,8 @@ def _confirm(args: ConfirmCopies, context: Context) -> str:
     holders = [node for node in state.nodes if node.name in args.fingerprints]
     copies, _ = _read_copies(context.provider, state, holders, record)
     current = {name: copy.fingerprint for name, copy in copies.items()}
-    if changed := [name for name, reviewed in args.fingerprints.items() if current.get(name) != reviewed]:
+    changed = [name for name, reviewed in args.fingerprints.items() if current.get(name) != reviewed]
+    if changed:
         text = f"the data of {name_list(changed)} has changed since the review, or cannot be read"
         raise PlanStale(text, "make a new plan", final=True)
     return "the data has not changed"
