@@ -51,12 +51,15 @@ def check_deletions(facts: Facts) -> Answers:
         if found.unread and isinstance(volumes[pod].copy, Proof):
             yield Unknown(f"the archives on the volume of {found.unread[0]}")
         if not selected:
-            losses |= {item: _loss_with(item, facts, pods) for item in found.leftovers if item.data_dir}
+            for leftover in found.leftovers:
+                if leftover.data_dir:
+                    losses[leftover] = _loss_with(leftover, facts, pods)
 
     yield from _judge_archives(losses, is_remote=facts.provider.observer.is_remote)
     yield from judge_discarded(advised(facts, pod, volumes[pod], must_be_known=True) for pod in volumes)
 
-    is_proven = not any(losses.values()) and all(isinstance(v.copy, Proof) for v in volumes.values())
+    are_volumes_proven = all(isinstance(comparison.copy, Proof) for comparison in volumes.values())
+    is_proven = are_volumes_proven and not any(losses.values())
     if is_proven and selected and losses:
         text = "only values that were changed or deleted since: no archive has writes of its own"
         yield effect(text, topic=Topic.LOSS)
@@ -78,10 +81,12 @@ def _search(pod: str, facts: Facts) -> Survey:
 
 
 def _compare_volume(pod: str, found: Survey, selected: Sequence[Leftover], facts: Facts) -> Comparison:
-    unsearched = Unknown(found.unread[0], found.has_failed) if found.unread else None
     reviewed = {leftover.id for leftover in selected}
-    if selected and (new := [leftover for leftover in found.leftovers if leftover.id not in reviewed]):
-        return Comparison(Unknown(f"{new[0].label} was not reviewed"))
+    unreviewed = [leftover for leftover in found.leftovers if leftover.id not in reviewed]
+    if selected and unreviewed:
+        return Comparison(Unknown(f"{unreviewed[0].label} was not reviewed"))
+
+    unsearched = Unknown(found.unread[0], found.has_failed) if found.unread else None
     return compare_volume(facts, pod, unsearched)
 
 
@@ -91,11 +96,15 @@ def _compare_volume(pod: str, found: Survey, selected: Sequence[Leftover], facts
 def _selected_archives(selected: Sequence[Leftover], facts: Facts) -> list[Leftover]:
     """A plan stores only the paths, and the data may have changed since its review."""
     archives = [leftover for leftover in selected if leftover.data_dir]
+
     current: dict[tuple[str, str], Leftover] = {}
     for node in by_node(archives):
         found = attempt(partial(leftovers_of(facts.provider).find, node))
-        if not isinstance(found, Unknown):
-            current |= {(leftover.id, leftover.data_dir): leftover for leftover in found.leftovers}
+        if isinstance(found, Unknown):
+            continue
+        for leftover in found.leftovers:
+            current[leftover.id, leftover.data_dir] = leftover
+
     return [current.get((archive.id, archive.data_dir), archive) for archive in archives]
 
 
@@ -108,11 +117,18 @@ def _loss_with(archive: Leftover, facts: Facts, deleted_volumes: Collection[str]
     copy = facts.reader(CopyReader).archive(archive)
     answer = recall_or_compare(facts, copy, (archive.id, archive.stamp), stored_note(archive))
     if isinstance(answer, ArchiveNote):
-        loss = None if answer.proof else _Loss(answer.writes, f"has {answer.phrase()}")
+        if answer.proof:
+            return None
+        loss = _Loss(answer.writes, f"has {answer.phrase()}")
     else:
         writes = answer.copy
-        loss = None if isinstance(writes, Proof) else _Loss(writes, state_writes(writes, _LACKS))
-    return None if loss and deleted_volumes and _is_kept_elsewhere(archive, deleted_volumes, facts) else loss
+        if isinstance(writes, Proof):
+            return None
+        loss = _Loss(writes, state_writes(writes, _LACKS))
+
+    if deleted_volumes and _is_kept_elsewhere(archive, deleted_volumes, facts):
+        return None
+    return loss
 
 
 def _is_kept_elsewhere(archive: Leftover, deleted_volumes: Collection[str], facts: Facts) -> bool:
@@ -120,9 +136,11 @@ def _is_kept_elsewhere(archive: Leftover, deleted_volumes: Collection[str], fact
     reader = facts.reader(CopyReader)
     copy = reader.archive(archive)
     find = partial(leftovers_of(facts.provider).find, only_archives=everything)
+
     for node in facts.state.nodes:
-        others = () if node.name in deleted_volumes else or_unread("", partial(find, node.name)).leftovers
-        for other in others:
+        if node.name in deleted_volumes:
+            continue
+        for other in or_unread("", partial(find, node.name)).leftovers:
             is_of_same_plan = bool(other.data_dir) and other.plan == archive.plan
             if is_of_same_plan and isinstance(reader.own_writes(copy, reader.archive(other)), Proof):
                 return True
@@ -138,11 +156,14 @@ def _judge_archives(losses: Mapping[Leftover, _Loss | None], *, is_remote: bool)
     if not lossy:
         return
 
-    texts = [
-        f"the archive on {name_list(archive.node for archive in archives)} {loss.phrase}"
-        for loss, archives in lossy.items()
-    ]
-    yield from (warning(text, topic=Topic.LOSS) for text in texts)
-    loss, (first, *_) = next(iter(lossy.items()))
+    texts = []
+    for loss, archives in lossy.items():
+        nodes = name_list(archive.node for archive in archives)
+        texts.append(f"the archive on {nodes} {loss.phrase}")
+    for text in texts:
+        yield warning(text, topic=Topic.LOSS)
+
+    loss = next(iter(lossy))
+    first = lossy[loss][0]
     advice = describe_fetching(first.node, first.data_dir, loss.writes, is_remote=is_remote)
     yield refuse(f"{texts[0]}: {advice}", loses_data=True)

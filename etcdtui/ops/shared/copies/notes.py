@@ -72,6 +72,7 @@ class ArchiveNote(Struct, frozen=True):
             return False
         if self.was_removed and not _is_removed(copy, cluster):
             return False
+
         is_whole_log_kept = self.proof in (Proof.RAFT, Proof.RECOVERED)
         return self.covers_access or is_whole_log_kept or has_access_of(cluster, copy.copy)
 
@@ -83,6 +84,7 @@ class ArchiveNote(Struct, frozen=True):
         """Complete "the archive has ..."."""
         if self.proof:
             return "no writes of its own"
+
         when = datetime.fromtimestamp(min(max(0, self.cluster.time), MAX_UNIX_TIME), UTC)
         moment = f"{when.day} {when:%B %H:%M:%S} UTC"
         if self.given_up_by:
@@ -99,7 +101,8 @@ def _is_removed(copy: Store, cluster: Store) -> bool:
 def read_note(archive: Leftover) -> ArchiveNote | None:
     """Return an archive's note; None if it has none, if it is invalid, or if the data has changed since."""
     note = _decoded(archive.note)
-    return note if note and archive.stamp and note.stamp == archive.stamp else None
+    is_unchanged = note and archive.stamp and note.stamp == archive.stamp
+    return note if is_unchanged else None
 
 
 def stored_note(archive: Leftover) -> ArchiveNote | None:
@@ -110,7 +113,9 @@ def stored_note(archive: Leftover) -> ArchiveNote | None:
 def volume_note(provider: Provider, pod: str) -> ArchiveNote | None:
     """Return the note that the removal of a pod's member has left on its PVCs."""
     text = attempt(lambda: orchestrated(provider).volumes.read_note(pod))
-    return None if isinstance(text, Unknown) else _unless_recovered(_decoded(text))
+    if isinstance(text, Unknown):
+        return None
+    return _unless_recovered(_decoded(text))
 
 
 def _decoded(text: str) -> ArchiveNote | None:
@@ -122,7 +127,9 @@ def _decoded(text: str) -> ArchiveNote | None:
 
 def _unless_recovered(note: ArchiveNote | None) -> ArchiveNote | None:
     """A recovery replaces the proofs only on the nodes that it can reach."""
-    return None if note and note.proof and may_be_recovered_since(note.cluster) else note
+    if note and note.proof and may_be_recovered_since(note.cluster):
+        return None
+    return note
 
 
 def current_note(archive: Leftover, state: ClusterState) -> ArchiveNote | None:
@@ -130,5 +137,7 @@ def current_note(archive: Leftover, state: ClusterState) -> ArchiveNote | None:
     note = stored_note(archive)
     if note is None or note.proof is None:
         return note
+
     leader = state.leader_row.reading.answer if state.leader_row else None
-    return note if leader and state.data_loss is None and note.cluster.fits(leader) else None
+    has_gone_on = leader and state.data_loss is None and note.cluster.fits(leader)
+    return note if has_gone_on else None

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 
-from etcdtui.model.cluster import ClusterState, EndpointRow
+from etcdtui.model.cluster import ClusterState, EndpointRow, EndpointStatus
 from etcdtui.model.copies import (
     Comparison,
     OwnWrites,
@@ -47,7 +47,7 @@ from etcdtui.ops.engine.answers import Answer, refuse
 from etcdtui.ops.engine.node_data import stored_data
 from etcdtui.ops.engine.plan import Mode, Step, all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts, Moment
-from etcdtui.ops.engine.records.last_seen import last_seen
+from etcdtui.ops.engine.records.last_seen import LastSeen, last_seen
 from etcdtui.ops.engine.resume import InterruptedPlan, can_undo, serves_again
 from etcdtui.ops.shared.copies.comparison import writes_since_restore
 from etcdtui.ops.shared.copies.given_up import compare_former_member, is_given_up
@@ -103,6 +103,7 @@ def judge_discarded(copies: Iterable[Discarded]) -> Answers:
     for discarded, names in nodes.items():
         if discarded.writes is None or isinstance(discarded.writes, Proof):
             continue
+
         text = describe_writes(names, discarded.writes, discarded.context)
         if isinstance(discarded.writes, Unknown):
             needs_consent = discarded.must_be_known
@@ -112,11 +113,13 @@ def judge_discarded(copies: Iterable[Discarded]) -> Answers:
             yield warning(text + discarded.other_loss, topic=Topic.LOSS)
         if discarded.remark:
             yield effect(discarded.remark)
+
         if needs_consent:
             reason = f"{text}, which would be lost: {discarded.way_out}"
             refusals.setdefault(discarded.way_out, refuse(reason, loses_data=True))
         elif discarded.is_suspect:
             yield refuse(f"{text}: {discarded.way_out}", overridable=True)
+
     yield from refusals.values()
 
 
@@ -137,6 +140,7 @@ def _discarded(facts: Facts) -> Iterator[Discarded]:
     yield from _of_members(facts)
     if not facts.may_read_data:
         return
+
     yield from _of_former_members(facts)
     yield from _of_new_cluster(facts)
     # Between its stops and its starts, a rebuild only checks the cluster ID, to keep the outage short.
@@ -171,9 +175,10 @@ def advised(facts: Facts, node: str, comparison: Comparison, *, must_be_known: b
         return discarded
 
     goes_back = comparison.can_go_back or _has_only_copy(facts.state, node)
-    way_out = (
-        _recover_from(node) if goes_back else _fetch_from(facts, facts.reader(CopyReader).directory(node))
-    )
+    if goes_back:
+        way_out = _recover_from(node)
+    else:
+        way_out = _fetch_from(facts, facts.reader(CopyReader).directory(node))
     return discarded._replace(way_out=way_out, other_loss=describe_going_back(comparison.kept, node))
 
 
@@ -187,9 +192,11 @@ def _of_members(facts: Facts) -> Iterator[Discarded]:
     leader = state.leader_row.reading.answer if state.leader_row else None
     if leader is None:
         return
+
     for removal in all_args(facts.steps, RemoveMember):
         row = state.row_of_member(removal.member or 0)
-        if row is not None and (copy := _with_other_log(facts, row)):
+        copy = _with_other_log(facts, row) if row is not None else None
+        if copy is not None:
             discarded = _against_cluster(facts, copy)
             yield _unless_given_up(facts, copy, discarded)
             if not isinstance(discarded.writes, Unknown):
@@ -207,27 +214,29 @@ def _of_members(facts: Facts) -> Iterator[Discarded]:
             continue
         # The members are not polled at the same moment.
         tolerance = TRANSFER_LAG if row.reading.answered else 0
-        if last.raft_index <= leader.raft_index + tolerance:
-            continue
+        if last.raft_index > leader.raft_index + tolerance:
+            yield _of_member_ahead(facts, row, last, leader)
 
-        if row.node is not None and facts.may_read_data:
-            copy = facts.reader(CopyReader).directory(row.node.name)
-            discarded = _against_cluster(facts, copy)
-            if not isinstance(discarded.writes, Unknown):
-                yield _unless_given_up(facts, copy, discarded)
-                continue
 
-        # A revision above the raft index means that the cluster was restored on purpose.
-        is_lost = leader.revision < min(last.revision, leader.raft_index) and not row.reading.answered
-        seen = f"at {last.when} it was at revision {last.revision}, and the cluster is at {leader.revision}"
-        yield Discarded(
-            row.name,
-            Unknown(seen),
-            "that the cluster lacks",
-            _recover_from(row.name),
-            must_be_known=is_lost,
-            is_suspect=True,
-        )
+def _of_member_ahead(facts: Facts, row: EndpointRow, last: LastSeen, leader: EndpointStatus) -> Discarded:
+    """Judge a member that was last seen ahead of the leader: by its files, or else by that sighting."""
+    if row.node is not None and facts.may_read_data:
+        copy = facts.reader(CopyReader).directory(row.node.name)
+        discarded = _against_cluster(facts, copy)
+        if not isinstance(discarded.writes, Unknown):
+            return _unless_given_up(facts, copy, discarded)
+
+    # A revision above the raft index means that the cluster was restored on purpose.
+    is_lost = leader.revision < min(last.revision, leader.raft_index) and not row.reading.answered
+    seen = f"at {last.when} it was at revision {last.revision}, and the cluster is at {leader.revision}"
+    return Discarded(
+        row.name,
+        Unknown(seen),
+        "that the cluster lacks",
+        _recover_from(row.name),
+        must_be_known=is_lost,
+        is_suspect=True,
+    )
 
 
 def _with_other_log(facts: Facts, row: EndpointRow) -> Directory | None:
@@ -241,8 +250,11 @@ def _with_other_log(facts: Facts, row: EndpointRow) -> Directory | None:
     copy = facts.reader(CopyReader).directory(row.node.name)
     if isinstance(copy.copy, Unknown) or copy.copy.data.cluster_id != facts.state.cluster_id:
         return None
+
     leader = _leader_data(facts.reader(CopyReader))
-    return copy if leader is not None and not has_same_log(copy.copy.data, leader) else None
+    if leader is None or has_same_log(copy.copy.data, leader):
+        return None
+    return copy
 
 
 def pods_losing_volumes(facts: Facts) -> list[str]:
@@ -267,13 +279,16 @@ def _needs_no_comparison(facts: Facts) -> bool:
 def _of_former_members(facts: Facts) -> Iterator[Discarded]:
     if _needs_no_comparison(facts):
         return
+
     deleted = pods_losing_volumes(facts)
     archived = (step.node for step in facts.steps if step.is_a(ArchiveOldData, DecommissionNode))
     nodes = [node for node in archived if node not in deleted and not was_member(facts, node)]
-    for node in facts.reader(CopyReader).read(nodes):
-        copy = facts.reader(CopyReader).directory(node)
+
+    reader = facts.reader(CopyReader)
+    for node in reader.read(nodes):
+        copy = reader.directory(node)
         if facts.state.leader_id is None:
-            writes = _against_other_nodes(copy, facts.reader(CopyReader))
+            writes = _against_other_nodes(copy, reader)
             discarded = Discarded(node, writes, "that the cluster lacks", _recover_from(node))
         else:
             discarded = _against_cluster(facts, copy)
@@ -294,6 +309,7 @@ def _against_other_nodes(copy: Directory, reader: CopyReader) -> Side:
             return writes
         if isinstance(writes, OwnWrites):
             proofs.append(writes)
+
     if not proofs:
         return Unknown("the cluster has no leader")
     return proofs[0] if len(set(proofs)) == 1 else OwnWrites()
@@ -338,10 +354,8 @@ def _of_archives(facts: Facts) -> Iterator[Discarded]:
 
 def _of_operation(facts: Facts, record: OperationRecord) -> Iterator[Discarded]:
     reader = facts.reader(CopyReader)
-    archives = [
-        reader.directory(node, record.id)
-        for node in reader.read((node.name for node in facts.state.nodes), record.id)
-    ]
+    nodes = reader.read((node.name for node in facts.state.nodes), record.id)
+    archives = [reader.directory(node, record.id) for node in nodes]
     comparisons = {archive: reader.compare_with_cluster(archive) for archive in archives if has_data(archive)}
     is_intended = facts.state.cluster_id == record.new_cluster_id or is_restored(reader)
 
@@ -450,19 +464,20 @@ def _against_archive(facts: Facts, move: ArchiveData, copy: DataCopy) -> Side | 
         return since_restore
 
     # Earlier releases named the archive only in the step that moves it back.
-    archive_ids = [
-        back.archive_id for back in all_args(facts.plan.steps, UnarchiveData) if back.node == move.node
-    ]
-    archive_id = move.makes_way_for or next(iter(archive_ids), "")
+    moves_back = [back for back in all_args(facts.plan.steps, UnarchiveData) if back.node == move.node]
+    archive_id = move.makes_way_for
+    if not archive_id and moves_back:
+        archive_id = moves_back[0].archive_id
     if not archive_id:
         return OwnWrites()
 
-    archive = facts.reader(CopyReader).directory(move.node, archive_id)
+    reader = facts.reader(CopyReader)
+    archive = reader.directory(move.node, archive_id)
     is_back = isinstance(archive.copy, DataCopy) and archive.copy.data.empty
     if move.makes_way_for and is_back and copy.data.cluster_id != move.new_cluster_id:
         # The step leaves the old data in place.
         return None
-    return facts.reader(CopyReader).own_writes(facts.reader(CopyReader).directory(move.node), archive)
+    return reader.own_writes(reader.directory(move.node), archive)
 
 
 # -- a snapshot or one survivor remains ------------------------------------------------------
@@ -481,20 +496,22 @@ def _of_old_cluster(facts: Facts) -> Iterator[Discarded]:
         return
 
     former = [archive.node for archive in all_args(facts.steps, ArchiveFormerNode) if source]
-    copies = facts.reader(CopyReader).read((*nodes, *former))
+    reader = facts.reader(CopyReader)
+    copies = reader.read((*nodes, *former))
     survivor = copies.get(source)
+
     for node, copy in copies.items():
         if node == source:
             continue
+
         if survivor is not None and isinstance(copy, DataCopy):
             if copy.data.empty and node in nodes and not plan.mode.continues:
                 yield from _of_earlier_archive(facts, node, source, survivor)
-            writes = facts.reader(CopyReader).own_writes(
-                facts.reader(CopyReader).directory(node), facts.reader(CopyReader).directory(source)
-            )
+            writes = reader.own_writes(reader.directory(node), reader.directory(source))
             if isinstance(writes, Proof):
                 continue
             yield _against_source(facts, node, copy, source, writes)
+
         if reviewed is not None and node in nodes:
             yield _since_review(facts, reviewed, node, copy)
 
@@ -506,16 +523,14 @@ def _against_source(facts: Facts, node: str, copy: DataCopy, source: str, writes
     if isinstance(survivor, Unknown) or has_same_log(copy.data, survivor.data):
         return discarded
 
-    if (
-        _has_only_copy(facts.state, source)
-        or facts.interrupted
-        or is_given_up(copy, survivor.data.cluster_id)
-    ):
+    if _has_only_copy(facts.state, source) or facts.interrupted:
         return discarded
+    if is_given_up(copy, survivor.data.cluster_id):
+        return discarded
+
     start = Command.action("start", node)
-    return discarded._replace(
-        way_out=f"{node} has gone on without {source}; to keep its cluster, run {start}"
-    )
+    way_out = f"{node} has gone on without {source}; to keep its cluster, run {start}"
+    return discarded._replace(way_out=way_out)
 
 
 def _unread(node: str, why: Unknown) -> Unknown:
@@ -529,27 +544,30 @@ def _since_snapshot(facts: Facts) -> Iterator[Note]:
     if not (counts and archives and facts.plan.has(Trait.FOUNDS)):
         return
 
-    copies = list(
-        facts.reader(CopyReader).read(archive.node for archive in old_data_steps(facts.steps)).values()
-    )
-    moved = old_data_steps(facts.executed)
-    copies += (
-        facts.reader(CopyReader).read((archive.node for archive in moved), archives[-1].archive_id).values()
-    )
+    reader = facts.reader(CopyReader)
+    in_place = reader.read(archive.node for archive in old_data_steps(facts.steps))
+    moved_nodes = [archive.node for archive in old_data_steps(facts.executed)]
+    moved = reader.read(moved_nodes, archives[-1].archive_id)
+    copies = (*in_place.values(), *moved.values())
     old = [copy.data for copy in copies if isinstance(copy, DataCopy) and not copy.data.empty]
+
     saved = counts[0].revisions[-1]
-    amount = "how many is unknown, because the old data could not be read"
-    if newest := max(old, key=lambda data: data.latest_revision, default=None):
-        later = max(0, newest.latest_revision - saved)
-        # Each revision has its own raft entry, unless a bump has skipped it.
-        count = (
-            f"{plural(later, 'revision')} later"
-            if later <= newest.raft_index
-            else "after a bump, so how many is unknown"
-        )
-        amount = f"the old data is at revision {newest.latest_revision}, {count}"
-    text = f"writes after revision {saved} will be lost: {amount}"
+    text = f"writes after revision {saved} will be lost: {_describe_amount(old, saved)}"
     yield effect(text, topic=Topic.LOSS)
+
+
+def _describe_amount(old: Sequence[StoredData], saved_revision: int) -> str:
+    """Describe the revisions that the old data has beyond a snapshot."""
+    if not old:
+        return "how many is unknown, because the old data could not be read"
+
+    newest = max(old, key=lambda data: data.latest_revision)
+    position = f"the old data is at revision {newest.latest_revision}"
+    later = max(0, newest.latest_revision - saved_revision)
+    # Each revision has its own raft entry, unless a bump has skipped it.
+    if later > newest.raft_index:
+        return f"{position}, after a bump, so how many is unknown"
+    return f"{position}, {plural(later, 'revision')} later"
 
 
 def source_node(steps: Iterable[Step]) -> str:
@@ -595,7 +613,8 @@ def _of_earlier_archive(
     facts: Facts, node: str, source: str, survivor: DataCopy | Unknown
 ) -> Iterator[Discarded]:
     """A node can be empty because an earlier plan has archived the newest data."""
-    data = facts.reader(CopyReader).empty_volumes.get(node)
+    reader = facts.reader(CopyReader)
+    data = reader.empty_volumes.get(node)
     if data is None:
         data = stored_data(facts.provider, node)
     if isinstance(data, Unknown):
@@ -613,16 +632,21 @@ def _of_earlier_archive(
     kept = _position_of(facts.state, source, survivor)
     if isinstance(kept, Unknown):
         yield Discarded(node, kept, context)
-    elif archive.cluster_id == kept.cluster_id:
+        return
+    if archive.cluster_id != kept.cluster_id:
         # The archives of a replaced cluster were given up by the plan that made them.
-        archived = facts.reader(CopyReader).archive(
-            Leftover(ARCHIVE, node, data.archived, data_dir=archive.path)
-        )
-        writes = facts.reader(CopyReader).own_writes(archived, facts.reader(CopyReader).directory(source))
-        way_out = f"resume or undo the plan that archived it, or move {archive.path}/member to {data.path}/"
-        way_out += " (and the files in member/wal to its wal-dir, if that is set)"
-        is_ahead = archive.raft_index > kept.raft_index and archive.latest_revision > kept.latest_revision
-        yield Discarded(node, writes, context, way_out if is_ahead else "", must_be_known=is_ahead)
+        return
+
+    archived = reader.archive(Leftover(ARCHIVE, node, data.archived, data_dir=archive.path))
+    writes = reader.own_writes(archived, reader.directory(source))
+    is_ahead = archive.raft_index > kept.raft_index and archive.latest_revision > kept.latest_revision
+    if not is_ahead:
+        yield Discarded(node, writes, context)
+        return
+
+    way_out = f"resume or undo the plan that archived it, or move {archive.path}/member to {data.path}/"
+    way_out += " (and the files in member/wal to its wal-dir, if that is set)"
+    yield Discarded(node, writes, context, way_out, must_be_known=True)
 
 
 def _position_of(state: ClusterState, node: str, copy: DataCopy | Unknown) -> StoredData | Unknown:
