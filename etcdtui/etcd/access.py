@@ -29,6 +29,11 @@ class ClientTls:
     """The source of `ca`, for messages: a path or a Secret. `cert_file` is the source of `cert`."""
     cert_file: str = field(default="", compare=False)
 
+    @property
+    def is_only_a_name(self) -> bool:
+        """Whether only `server_name` is set. It then applies to the files that a provider finds."""
+        return bool(self.server_name) and not (self.ca or self.cert or self.key)
+
     def load_into(self, context: ssl.SSLContext) -> None:
         """Load the client certificate into an SSL context. Raises OSError or ssl.SSLError."""
         # OpenSSL reads keys only from files. Anonymous files leave no path and need no writable disk.

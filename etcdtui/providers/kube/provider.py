@@ -252,7 +252,7 @@ class KubePods(PodLogs, Provider):
     def _permissions_to_read(self) -> tuple[permissions.Permission, ...]:
         return (
             *self.reading,
-            *permissions.for_certificate("" if self._tls else self.profile.tls_secret),
+            *permissions.for_certificate("" if self._has_local_files else self.profile.tls_secret),
             *permissions.for_password(self.profile.password_secret),
         )
 
@@ -302,14 +302,21 @@ class KubePods(PodLogs, Provider):
         lacking = self._reader is not None and bool(self._reader.lacking)
         return self._client_tls() is not None or lacking or self.state().etcd.tls
 
+    @property
+    def _has_local_files(self) -> bool:
+        return self._tls is not None and not self._tls.is_only_a_name
+
     def _client_tls(self) -> ClientTls | None:
-        return self._tls or (self._reader.tls if self._reader is not None else None)
+        in_secret = self._reader.tls if self._reader is not None else None
+        if in_secret and self._tls and not self._has_local_files:
+            return replace(in_secret, server_name=self._tls.server_name)
+        return self._tls or in_secret
 
     def renew_credentials(self) -> None:
         """Also reload the Secrets."""
         super().renew_credentials()
         self._read_password()
-        if self._reader is not None and self._tls is None:
+        if self._reader is not None and not self._has_local_files:
             self._reader.read_tls()
 
     def dial(self, url: str) -> EtcdWriter:

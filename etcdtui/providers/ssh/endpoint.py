@@ -405,7 +405,10 @@ class TunneledEndpoint:
         if is_tls(url) and self._provider.uses_auto_tls(host, url):
             # The certificate is self-signed. The tunnel ends on etcd's host, which SSH has authenticated.
             return ClientTls(verify=False)
-        return self._provider.client_tls(host)
+        tls = self._provider.client_tls(host)
+        if is_tls(url) and (name := host.loopback_name(url)) and not (tls and tls.server_name):
+            return replace(tls or ClientTls(), server_name=name)
+        return tls
 
     def _reconnect(self) -> None:
         """Close the connection. The next request opens a new one, unless this endpoint is closed."""
@@ -532,8 +535,14 @@ def tls_files(host: EtcdHost, configured: HostTls | None) -> HostTls | None:
     In order of preference: the profile's paths, the distribution's or kubeadm's files, the files in
     the host's ``ETCDCTL_*`` variables, or only the CA that etcd trusts.
     """
-    if configured is not None:
-        return configured
+    if configured is None:
+        return _detected_files(host)
+    if configured.server_name and not (configured.ca or configured.cert):
+        return replace(_detected_files(host) or configured, server_name=configured.server_name)
+    return configured
+
+
+def _detected_files(host: EtcdHost) -> HostTls | None:
     urls = host.etcd.client_urls
     if not urls or not any(url.startswith("https") for url in urls):
         return None

@@ -88,6 +88,7 @@ class SshProvider(Provider, LoggedIn):
         self.name = profile.name
         self.profile = profile
         self._tls = tls
+        self._has_local_files = tls is not None and not tls.is_only_a_name
         self._secrets = Secrets(prompter or NoPrompter(), profile.name)
         self._login = Login(credentials)
         self._is_local_denied = False
@@ -496,7 +497,7 @@ class SshProvider(Provider, LoggedIn):
         for host in [host for host in named if host in serving] or named or serving:
             is_guess = host not in serving and url == self._default_url(host) and not self._is_listed(url)
             # Without local TLS files, a request needs the probe anyway.
-            if is_guess and (host.probed or not (may_guess and self._tls)):
+            if is_guess and (host.probed or not (may_guess and self._has_local_files)):
                 self._confirm_default_url(host)
 
             is_remote = self._inventory.local is not None and not host.connection.is_local
@@ -537,14 +538,17 @@ class SshProvider(Provider, LoggedIn):
         raise ProviderError(f"{host.name}: etcd's URLs are unknown, and another etcd may run there", hint)
 
     def client_tls(self, host: EtcdHost) -> ClientTls | None:
-        if self._tls is not None:
+        if self._has_local_files:
             return self._tls
         from etcdtui.providers.ssh.endpoint import tls_files, with_member_certificate
 
         files = tls_files(host, configured := self.host_tls(host))
         if files and self.profile.this_host and not configured:
             files = with_member_certificate(host, files)
-        return host.client_tls(files)
+        on_host = host.client_tls(files)
+        if on_host and self._tls:
+            return replace(on_host, server_name=self._tls.server_name)
+        return on_host or self._tls
 
     def host_tls(self, host: EtcdHost) -> HostTls | None:
         return self._inventory.own_tls.get(host.id, self.profile.host_tls)

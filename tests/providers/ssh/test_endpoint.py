@@ -9,12 +9,13 @@ import time
 from collections.abc import Iterator, Sequence
 from contextlib import ExitStack, suppress
 from pathlib import Path
+from types import SimpleNamespace
 from typing import Any
 
 import pytest
 
 from etcdtui.config.profiles import TlsPaths
-from etcdtui.config.remote import HostTls
+from etcdtui.config.remote import HostTls, SshHost
 from etcdtui.errors import (
     CertificateRefused,
     DeadlineExceeded,
@@ -35,6 +36,7 @@ from etcdtui.model.monitoring.metrics import parse
 from etcdtui.model.observed.facts import ClusterFacts
 from etcdtui.providers.ssh.connection.commands.result import CommandResult
 from etcdtui.providers.ssh.host.detect.detection import DetectedService, ServiceManager
+from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from tests.providers.ssh.providers import provider
 from tests.support.etcd import EtcdCluster, free_ports, make_cluster, raise_alarm, running
 from tests.support.pki import make_pki
@@ -187,6 +189,41 @@ def test_endpoint_dialed_before_the_host_was_probed_is_redialed(server: Sshd, tm
             refused(api, "client certificate")
     finally:
         cluster.close()
+
+
+@pytest.mark.parametrize(
+    "settings",
+    [{"tls": TlsPaths(server_name="own.example")}, {"host_tls": HostTls(server_name="own.example")}],
+)
+def test_server_name_alone_keeps_the_detected_ca(server, tmp_path, settings):
+    pki = make_pki(tmp_path / "pki")
+    with provider(server, tmp_path, **settings) as ssh:
+        (host,) = ssh.hosts().values()
+        detected = DetectedService(
+            settings={"advertise-client-urls": "https://127.0.0.1:1", "trusted-ca-file": str(pki.ca)}
+        )
+        stand_in = SimpleNamespace(
+            id=host.id, etcd=detected, etcdctl_variables=dict, client_tls=host.client_tls
+        )
+        assert ssh.client_tls(stand_in) == ClientTls(pki.ca.read_bytes(), server_name="own.example")
+
+
+@pytest.mark.parametrize(
+    ("advertised", "listening", "name"),
+    [
+        ("127.0.0.1", "127.0.0.1", "127.0.0.1"),
+        ("localhost", "127.0.0.1", "localhost"),
+        ("localhost", "0.0.0.0", ""),
+        ("192.0.2.7", "192.0.2.7", ""),
+    ],
+)
+def test_only_a_member_on_loopback_is_verified_under_its_advertised_name(advertised, listening, name):
+    connection = SimpleNamespace(hop=SimpleNamespace(host="192.0.2.7"))
+    host = EtcdHost("n1", connection, None, SshHost())
+    urls = {"listen-client-urls": listening, "advertise-client-urls": advertised}
+    host.forget(DetectedService(settings={flag: f"https://{name}:2379" for flag, name in urls.items()}))
+    assert host.loopback_name("https://192.0.2.7:2379") == name
+    assert not host.loopback_name("https://192.0.2.8:2379")
 
 
 def test_refusal_is_pending_while_the_host_is_being_probed(server, tmp_path):

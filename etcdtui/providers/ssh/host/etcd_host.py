@@ -270,6 +270,18 @@ class EtcdHost(Host):
         """Translate a URL that etcdtui uses back to the URL that works on the host itself."""
         return self.own_urls().get(url, url)
 
+    def loopback_name(self, url: str) -> str:
+        """Return the name that etcd advertises for a URL of `own_urls`, if it serves only on loopback.
+
+        No client can reach such a member at the host's address, so its certificate need not have that one.
+        """
+        served = self.served_at(url)
+        listeners = split_urls(self.etcd.settings.get("listen-client-urls", ""))
+        is_public = any(not is_loopback(own) for own in listeners if own.startswith("http"))
+        if served == url or is_public or not is_loopback(served):
+            return ""
+        return urlsplit(served).hostname or ""
+
     def address_of(self, url: str) -> tuple[str, int]:
         """Return the address on the host that leads to an endpoint.
 
