@@ -52,7 +52,9 @@ def k0s_lines(lines: Iterable[str]) -> Iterator[str]:
     """Yield etcd's lines unwrapped, what k0s reports about etcd, and the errors of k0s itself."""
     for line in lines:
         if (entry := read_logrus(line)) is None:
-            yield line
+            # k0s's own clients of Kubernetes and etcd write their lines unwrapped.
+            if not _KLOG.match(line) and '"logger":"etcd-client"' not in line:  # text of etcd
+                yield line
         elif "component=etcd" in (fields := entry.fields.split()):
             yield entry.message if any(field.startswith("stream=") for field in fields) else line
         elif entry.level in ("fatal", "panic"):

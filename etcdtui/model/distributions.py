@@ -86,6 +86,10 @@ class Server:
         return "" if self.is_openrc else self.service
 
     @property
+    def service_name(self) -> str:
+        return self.service or self.distribution.default_service
+
+    @property
     def etcd_dir(self) -> str:
         return self.root + self.distribution.etcd_subdirectory
 
@@ -108,16 +112,21 @@ class Server:
         return f"{self.root}/pki/etcd/ca.crt", f"{client}.crt", f"{client}.key"
 
     def control(self, verb: str) -> list[str]:
-        """Return the command that starts or stops the service. Without a quorum, a start would block."""
-        name = self.service or self.distribution.default_service
+        """Return the command that controls the service. Without a quorum, a start would block."""
+        name = self.service_name
         if self.is_openrc:
             return ["rc-service", name, verb]
-        if verb == "start":
+        if verb in ("start", "restart"):
             return ["systemctl", verb, "--no-block", name]
         return ["systemctl", verb, name]
 
     def line(self, verb: str) -> str:
         return shlex.join(self.control(verb))
+
+    def log_command(self) -> str:
+        if self.is_openrc:
+            return shlex.join(["tail", "-n", "100", self.log_file])
+        return shlex.join(["journalctl", "-u", self.service_name])
 
     def command(self, *words: str) -> str:
         """Return a command of the distribution's own CLI, for this server's data directory."""

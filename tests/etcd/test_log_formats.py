@@ -71,6 +71,8 @@ def test_k0s_log_yields_only_etcd():
         from_k0s(FATAL),
         exited,
         from_k0s("x", "component=etcdMemberReconciler"),
+        KLOG,
+        '{"level":"warn","logger":"etcd-client","msg":"retrying of unary invoker failed"}',
     ]
     assert other not in from_host(Distribution.K0S, lines)
     assert (

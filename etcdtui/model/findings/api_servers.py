@@ -45,6 +45,14 @@ def fix_of(server: Dependent) -> Note:
 
 
 def _instruction(server: Dependent) -> str:
+    if (owner := server.server) is not None:
+        # These hosts have no unit for a kubelet, and a k0s controller may have no kubelet at all.
+        verb = "restart" if server.run else "start"
+        return sanitize(
+            f"{owner.distribution} runs it: read `{owner.log_command()}`, and fix the error. "
+            f"Then {verb} it with `{owner.line(verb)}`",
+            400,
+        )
     if not server.run:
         return (
             f"read {_LOG} and `journalctl -u kubelet`, and fix the error in its manifest or its files. "

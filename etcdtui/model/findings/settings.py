@@ -43,6 +43,7 @@ def settings(state: ClusterState) -> Iterator[Finding]:
     facts = state.facts or ClusterFacts()
     problems = [
         *_addresses(state, facts),
+        *_restored_elsewhere(state),
         *_fatal_settings(state, facts),
         *_quotas(state),
         *_timeouts(facts.settings),
@@ -115,6 +116,27 @@ def _addresses(state: ClusterState, facts: ClusterFacts) -> Iterator[Finding]:
         terms=(address for _, move in sorted(moves.items()) for address in move),
         cause="etcd still uses the old address, so it cannot be reached there, and cannot restart.",
         manual=step,
+    )
+
+
+def _restored_elsewhere(state: ClusterState) -> Iterator[Finding]:
+    """Report a k0s controller that was restored from another one's archive. It serves, but only alone."""
+    started = [row for row in state.rows if row.member and row.member.started]
+    if len(started) != 1 or not (row := started[0]).reading.answered or not has_other_peer_urls(row):
+        return
+    node, member = row.node, row.member
+    if not (node and member and node.server) or node.server.distribution.is_rancher:
+        return
+
+    own = ",".join(node.peer_urls)
+    listed = sanitize(", ".join(member.peer_urls), 120)
+    yield warning(
+        Code.PEER_URL_MISMATCH,
+        f"no controller can join {names([row])}: the member list has {listed}, not {sanitize(own, 120)}",
+        Remedy("update-peer-urls", row.key, (("peer_urls", own),)),
+        row=row,
+        cause="`k0s restore` gives the member the address of the controller that saved the archive.",
+        manual=f"etcdctl member update {row.key} --peer-urls={sanitize(own, 120)}",
     )
 
 

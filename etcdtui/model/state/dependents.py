@@ -5,6 +5,7 @@ from __future__ import annotations
 from dataclasses import dataclass
 from enum import StrEnum
 
+from etcdtui.model.distributions import Server
 from etcdtui.model.text import sanitize
 from etcdtui.suggestions import Command
 
@@ -51,6 +52,8 @@ class Dependent:
     """Seconds that its readiness probe may need to pass after a start."""
     is_new: bool = False
     """Whether it is not ready, but started less than `probe_time` ago."""
+    server: Server | None = None
+    """The server of k3s, RKE2 or k0s that runs it."""
 
     @property
     def is_pod(self) -> bool:

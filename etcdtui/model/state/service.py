@@ -7,6 +7,7 @@ from typing import NamedTuple
 
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import Note
+from etcdtui.model.state.advertised import is_loopback
 from etcdtui.model.state.dependents import Dependent
 
 
@@ -41,7 +42,16 @@ class Condition:
 
 def etcd_nodes(dependent: Dependent, state: ClusterState) -> set[str]:
     """Return the nodes whose members a dependent connects to. An unknown URL counts as its own node."""
-    nodes = {
-        url: row.node.name for row in state.rows if row.node and row.member for url in row.member.client_urls
-    }
+    own = state.node(dependent.node)
+    nodes = dict[str, str]()
+    for row in state.rows:
+        if row.node is None or row.member is None:
+            continue
+        # Every machine can advertise the same loopback URL, as on k0s.
+        is_same_machine = own is not None and bool(own.machine) and row.node.machine == own.machine
+        for url in row.member.client_urls:
+            if row.node.name == dependent.node:
+                nodes[url] = dependent.node
+            elif is_same_machine or not is_loopback(url):
+                nodes.setdefault(url, row.node.name)
     return {nodes.get(url, dependent.node) for url in dependent.endpoints} or {dependent.node}

@@ -7,7 +7,7 @@ from dataclasses import replace
 from urllib.parse import urlsplit
 
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Node, Reading, Route, RunState, State
-from etcdtui.model.state.advertised import is_elsewhere, is_loopback
+from etcdtui.model.state.advertised import advertises_loopback, is_elsewhere, is_loopback, peer_hosts
 from etcdtui.model.text import natural_order
 
 
@@ -15,12 +15,22 @@ def _shares(a: Iterable[str], b: Iterable[str]) -> bool:
     return not {u.rstrip("/") for u in a}.isdisjoint(u.rstrip("/") for u in b)
 
 
-def _evidence(member: Member, node: Node) -> tuple[bool, bool, bool]:
-    """Return whether a member and a node share a peer URL, a client URL and a name (strongest first)."""
+def _evidence(member: Member, node: Node) -> tuple[bool, bool, bool, bool]:
+    """Return whether they share a peer URL, a client URL, a name and a host (strongest first)."""
     return (
         _shares(node.peer_urls, member.peer_urls),
         _shares(node.client_urls, member.client_urls),
         bool(member.name) and member.name == (node.member_name or node.name),
+        _is_unread_host_of(member, node),
+    )
+
+
+def _is_unread_host_of(member: Member, node: Node) -> bool:
+    """Return whether the peer URL leads to a host that was not read. A loopback client URL names no host."""
+    if node.peer_urls or node.run_state is not RunState.UNKNOWN or not advertises_loopback(member):
+        return False
+    return any(
+        not is_loopback(url) and urlsplit(url).hostname in peer_hosts(member) for url in node.client_urls
     )
 
 
@@ -42,6 +52,18 @@ def _is_of_another_cluster(
     return all(mine and theirs and _ports(mine).isdisjoint(_ports(theirs)) for mine, theirs in pairs)
 
 
+def _runs_elsewhere(member: Member, nodes: Iterable[Node], readings: Mapping[str, Reading]) -> bool:
+    """Return whether a member responds on a node with other peer URLs, as after a restore on another host."""
+    for node in nodes:
+        is_named = node.run_state is RunState.RUNNING and node.member_name == member.name
+        if not is_named or not node.peer_urls or _shares(node.peer_urls, member.peer_urls):
+            continue
+        answers = (readings[url].answer for url in node.client_urls if url in readings)
+        if any(answer and answer.member_id == member.id for answer in answers):
+            return True
+    return False
+
+
 _BY_NAME = 2
 """The index of the name match in `_evidence`. It is weak, because other clusters may use the same names."""
 
@@ -52,13 +74,15 @@ def _nodes_of(
     """Return nodes by member ID; each node belongs to one member, although names may repeat."""
     out: dict[int, Node] = {}
     taken: set[str] = set()
-    for rank in range(3):
+    for rank in range(4):
         for member in members:
             if member.id in out:
                 continue
             # Two nodes match if one has a copy of the other's settings. The copy cannot bind the address.
             for node in sorted(nodes, key=lambda node: (node.run_state.has_ended, node.name != member.name)):
                 if node.name in taken or not _evidence(member, node)[rank]:
+                    continue
+                if node.run_state is not RunState.RUNNING and _runs_elsewhere(member, nodes, readings):
                     continue
                 if not (rank == _BY_NAME and _is_of_another_cluster(node, member, readings, listed)):
                     out[member.id] = node

@@ -1,7 +1,8 @@
 """Stand-ins for k3s, RKE2 and k0s. They prove nothing about their Kubernetes, joins, resets or timing.
 
 Each is a script that runs a real etcd with the service, files, TLS, ports and log format in the
-distribution's source. The API server only answers /readyz, whatever the state of etcd.
+distribution's source. That of k0s was compared with k0s 1.34.3. The API server only answers /readyz,
+whatever the state of etcd.
 """
 
 from __future__ import annotations
@@ -84,6 +85,7 @@ wrap() {
         printf 'time="%(%F %T)T" level=info msg="%s" component=%s stream=stderr\n' -1 "$line" "$1"
     done
 }
+echo 'I0102 03:04:05.678901     101 leaderelection.go:257] attempting to acquire leader lease'
 export -f child readyz; export state
 $root/bin/kube-apiserver -c 'readyz & while sleep 0.2; do seq -f "I0102 03:04:05.6 7 a.go:1] %g" 20; done' \
     --etcd-servers=https://127.0.0.1:2379 &> >(wrap kube-apiserver) & api=$!
@@ -97,7 +99,8 @@ done
 """
 _UNIT = """\
 [Service]
-{kind}
+Type=notify
+NotifyAccess=all
 EnvironmentFile=-/etc/systemd/system/%N.service.env
 KillMode=process
 Delegate=yes
@@ -106,6 +109,20 @@ Restart=always
 RestartSec=5s
 ExecStart=/usr/local/bin/{program} \\
     {arguments} \\
+
+[Install]
+WantedBy=multi-user.target
+"""
+_K0S_UNIT = """\
+[Service]
+StartLimitInterval=5
+StartLimitBurst=10
+ExecStart=/usr/local/bin/k0s {arguments}
+KillMode=process
+Delegate=yes
+TimeoutStartSec=0
+Restart=always
+RestartSec=10
 
 [Install]
 WantedBy=multi-user.target
@@ -202,6 +219,8 @@ class DistributionCluster(LabCluster):
         files = {f"{ca}.crt": self._ca.cert, f"{peer_ca}.crt": self._peer_ca.cert}
         for stem in (server, peer, client, f"{STATE}/api"):
             issuer, names = self._peer_ca if stem == peer else self._ca, ["127.0.0.1", machine.address]
+            if self._is_k0s:
+                names = [machine.address] if stem == peer else ["localhost", "127.0.0.1"]
             files[f"{stem}.crt"], files[f"{stem}.key"] = issuer.issue("etcd", names, 365 * DAY)
         tls = f"--cacert={ca}.crt --cert={client}.crt --key={client}.key"
         files[f"{STATE}/etcdctl"] = f'exec /opt/etcd/etcdctl --endpoints=https://127.0.0.1:2379 {tls} "$@"'
@@ -248,8 +267,7 @@ class DistributionCluster(LabCluster):
             install(machine, "openrc")
             script = _OPENRC.format(service=own.service, program=own.program, arguments=arguments)
             return files | {f"/etc/init.d/{own.service}": script, "/run/openrc/softlevel": "default"}
-        kind = "" if self._is_k0s else "Type=notify\nNotifyAccess=all"
-        unit = _UNIT.format(kind=kind, program=own.program, arguments=arguments)
+        unit = (_K0S_UNIT if self._is_k0s else _UNIT).format(program=own.program, arguments=arguments)
         return files | {f"/etc/systemd/system/{own.service}.service": unit}
 
     def _lay_pods(self, machine: Machine) -> None:

@@ -9,7 +9,9 @@ import pytest
 from etcdtui.errors import ManagedElsewhere
 from etcdtui.etcd.starts import read_starts
 from etcdtui.model.cluster import RunState
+from etcdtui.model.observed.facts import Role
 from etcdtui.ops.engine.plan import Outcome
+from etcdtui.providers.settings.facts import read_facts
 from tests.labs.hosts.distributions import (
     K0S,
     K3S,
@@ -138,6 +140,16 @@ def test_crash_is_explained_and_its_loop_can_be_stopped(
         n3.run("sh", "-c", f"cd {STATE}; mv config.good config; mv flags.good flags")
         seen.done("start-node", "n3")
         seen.settled()
+
+
+@pytest.mark.long
+def test_k0s_serves_only_on_loopback(hosts: Lab, tmp_path: Path) -> None:
+    with running(hosts, K0S), opened(hosts, tmp_path) as seen:
+        facts = read_facts(seen.provider, seen.settled(), 60)
+        servers = [fact for fact in facts.certificates if fact.role is Role.SERVER]
+        assert len(servers) == 3 and not [fact.problems for fact in servers if fact.problems]
+        notes = " ".join(note.text for note in seen.session.prepare("stop-node", seen.row("n3")).notes)
+        assert "kube-apiserver on n3" in notes and "on n1" not in notes and "on n2" not in notes
 
 
 @pytest.mark.long

@@ -217,7 +217,7 @@ def restore_needs(api: EtcdReader, state: ClusterState) -> str:
     token = "server/token in its data directory"  # noqa: S105
     if server is not None and not server.distribution.is_rancher:
         backup = server.command("backup", "--save-path=DIRECTORY")
-        return sanitize(f"k0s restores only its own archive, which has the certificates too: run `{backup}`")
+        return sanitize(f"a restore of k0s also needs {server.root}/pki: back it up, or run `{backup}`")
     if server is not None:
         name = server.distribution
         token = sanitize(server.token_file)

@@ -1,6 +1,6 @@
 """The procedures with which k3s, RKE2 and k0s restore a backup or recover a quorum, filled in for each host.
 
-They follow the distributions' source code and were never run against them, so etcdtui only prints them.
+etcdtui only prints them. Those of k3s and RKE2 follow their source code, and were never run.
 """
 
 from __future__ import annotations
@@ -8,7 +8,7 @@ from __future__ import annotations
 import posixpath
 import time
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from shlex import join, quote
 from typing import NamedTuple
 from urllib.parse import urlsplit
@@ -38,8 +38,18 @@ class _Step(NamedTuple):
 class _Host:
     name: str
     server: Server
-    is_reachable: bool
     stamp: str
+    is_read: bool
+    """Whether `server` was found on this host. Otherwise its unit and paths are a guess."""
+    is_reachable: bool
+
+    @property
+    def when(self) -> str:
+        return "" if self.is_reachable else f"when {self.name} is back, "
+
+    def late_stop(self) -> list[str]:
+        """Return the stop for a host that was off, whose server has started at boot."""
+        return [] if self.is_reachable else [self.server.full_stop()]
 
     def archive(self, tool: str, path: str) -> str:
         """Return the command that copies or moves a directory next to itself."""
@@ -50,17 +60,22 @@ def refusal(state: ClusterState, server: Server, survivor: Node, backup: Backup 
     """Return the error that has the procedure for a restore, or without a backup, for a lost quorum.
 
     Args:
-        server: stands in for the servers whose hosts were not read.
+        server: suggests the unit and paths of the servers whose hosts were not read.
     """
     stamp = time.strftime("%Y%m%dT%H%M%SZ", time.gmtime(state.wall_time))
-    hosts = [_Host(node.name, node.server or server, node.server is not None, stamp) for node in state.nodes]
-    hosts += [
-        _Host(row.name, server, is_reachable=False, stamp=stamp)
-        for row in state.rows
-        if row.member and not row.node
-    ]
+    # Servers differ in how they join: the first one has no token and no URL.
+    guess = replace(server, join_sources=())
+    hosts = list[_Host]()
+    for node in state.nodes:
+        is_read = node.server is not None
+        hosts.append(_Host(node.name, node.server or guess, stamp, is_read, is_read and not node.unreachable))
+    for row in state.rows:
+        if row.member and not row.node:
+            hosts.append(_Host(row.name, guess, stamp, is_read=False, is_reachable=False))
     first = next(host for host in hosts if host.name == survivor.name)
     others = [host for host in hosts if host is not first]
+    # No step waits for a host that may never return.
+    others.sort(key=lambda host: not host.is_reachable)
     if server.distribution.is_rancher:
         steps = _rancher(first, others, _address(state, survivor), backup)
     else:
@@ -77,7 +92,11 @@ def refusal(state: ClusterState, server: Server, survivor: Node, backup: Backup 
 
 
 def _cautions(state: ClusterState, server: Server, first: _Host, backup: Backup | None) -> Iterator[str]:
-    yield f"Run these steps as root. They follow the source code of {server.distribution}, and are untested."
+    if server.distribution.is_rancher:
+        yield f"Run these steps as root. They follow {server.distribution}'s source code, and are untested."
+    else:
+        yield "Run these steps as root. They were tested on k0s 1.34.3, with controllers that have no worker."
+        yield f"If a wait does not end within a few minutes, read `{server.log_command()}` there."
     yield "If a directory to move is a mount point, move its content instead."
     if backup:
         yield "All writes since the backup are lost. The revision goes back, so restart the workers too."
@@ -104,9 +123,11 @@ def _stops(hosts: Sequence[_Host]) -> Iterator[_Step]:
         text = "stop the server."
         if not host.is_reachable:
             text = (
-                "its host was not reached, so check the unit and paths below. Keep it off the network until "
-                "its server is stopped, or its old data can form a second cluster."
+                "its host was not reached. If it is off, go on, but keep it off the network until its "
+                "server is stopped, or its old data can form a second cluster."
             )
+        if not host.is_read:
+            text += " Its unit and paths below are those of another server: check them."
         yield _Step(host.name, text, [host.server.full_stop()])
 
 
@@ -143,12 +164,16 @@ def _rancher(first: _Host, others: Sequence[_Host], address: str, backup: Backup
     for host in others:
         host_server = host.server
         places = " and ".join(host_server.join_sources) or f"`server:` in {host_server.config}"
+        if not host.is_read:
+            places += f", and any other `server:`, --server or {server.distribution.program.upper()}_URL,"
         text = (
-            f"set {places} to https://{address}:{server.join_port}, or it founds a second cluster. Its token "
-            f"must be that in {server.token_file} on {first.name}. Then rejoin, and wait for {ready}."
+            f"{host.when}set {places} to https://{address}:{server.join_port}, or it founds a second "
+            f"cluster. Unless its settings have the token, set `token:` to the content of "
+            f"{server.token_file} on {first.name}. Then rejoin, and wait for {ready}."
         )
         move = host.archive("mv", f"{host_server.root}/server/db")
-        yield _Step(host.name, text, [*_reload(host_server), move, host_server.line("start")])
+        commands = [*host.late_stop(), *_reload(host_server), move, host_server.line("start")]
+        yield _Step(host.name, text, commands)
 
 
 def _reload(server: Server) -> list[str]:
@@ -156,41 +181,76 @@ def _reload(server: Server) -> list[str]:
 
 
 def _k0s(first: _Host, others: Sequence[_Host], backup: Backup | None) -> Iterator[_Step]:
-    server = first.server
     if backup:
-        is_archive = backup.location.endswith((".tar.gz", ".tgz"))
-        path = backup.location if backup.is_on_server else f"/root/{posixpath.basename(backup.location)}"
-        if not is_archive:
-            path = "ARCHIVE.tar.gz"
-            text = "k0s cannot restore a plain snapshot. Get an archive of `k0s backup`."
-            yield _Step(first.name, text)
-        elif not backup.is_on_server:
-            yield _Step(first.name, f"copy {backup.location} to {path}.")
-        text = (
-            "restore the archive. It has the peer address of the controller that saved it: if that is "
-            f"another one, swap it with {first.name} in all steps."
-        )
-        commands = [first.archive("mv", server.root), server.command("restore", path), server.line("start")]
-        yield _Step(first.name, text, commands)
+        yield from _k0s_restore(first, backup)
     else:
-        yield _Step(first.name, "keep a copy of the data.", [first.archive("cp -a", server.etcd_dir)])
-        text = f'set `force-new-cluster: "true"` in spec.storage.etcd.extraArgs of {server.config}'
-        commands = [server.line("start"), server.command("etcd", "member-list")]
-        yield _Step(first.name, f"{text}. Start it, and wait until it is the only member.", commands)
-        text = "remove that setting, or every start drops the other members again. Then restart."
-        yield _Step(first.name, text, [server.line("stop"), server.line("start")])
+        yield from _k0s_force_new_cluster(first)
     for host in others:
-        host_server = host.server
-        create = server.command("token", "create", "--role=controller")
-        file = "".join(host_server.join_sources) or "/etc/k0s/join-token"
-        yield _Step(first.name, f"create a token, and copy it to {file} on {host.name}.", [create])
-        text = "join as a new controller, and wait until its member is healthy."
-        if not host_server.join_sources:
-            option = join([f"--token-file={file}"])
-            service = host_server.service or "its service"
-            text = f"add {option} to {service}, or it founds a second cluster. Then {text}"
-        yield _Step(
-            host.name,
-            text,
-            [*_reload(host_server), host.archive("mv", host_server.root), host_server.line("start")],
+        yield from _k0s_join(first, host)
+    text = f"if its data directory was moved to *.before-{first.stamp}, copy your own manifests back."
+    yield _Step("each controller", text)
+
+
+def _k0s_start(server: Server) -> list[str]:
+    """Return the commands that start a controller and wait for it. Its unit is active long before that."""
+    is_ready = server.command("kubectl", "get", "--raw=/readyz")
+    return [server.line("start"), f"until {is_ready}; do sleep 5; done"]
+
+
+def _k0s_force_new_cluster(first: _Host) -> Iterator[_Step]:
+    server = first.server
+    yield _Step(first.name, "keep a copy of the data.", [first.archive("cp -a", server.etcd_dir)])
+    text = f'set `force-new-cluster: "true"` in spec.storage.etcd.extraArgs of {server.config}'
+    yield _Step(first.name, f"{text}. Then start it as the only member.", _k0s_start(server))
+    text = "remove that setting, or every start drops the other members again. Then restart."
+    yield _Step(first.name, text, [server.line("stop"), *_k0s_start(server)])
+
+
+def _k0s_restore(first: _Host, backup: Backup) -> Iterator[_Step]:
+    """k0s restores only an archive, and takes the member's peer URL from the k0s.yaml in it."""
+    server = first.server
+    path = backup.location
+    if not backup.is_on_server:
+        path = f"/root/{posixpath.basename(path).removesuffix('.age')}"
+        yield _Step(first.name, f"copy {backup.location} to {path}, not encrypted.")
+
+    folder = quote(f"{server.root}.restore-{first.stamp}")
+    if path.endswith((".tar.gz", ".tgz")):
+        text = "unpack the archive"
+        fill = [f"tar -xzf {quote(path)} -C {folder}"]
+    else:
+        text = "put the snapshot together with this controller's certificates"
+        own_files = join(f"{server.root}/{name}" for name in ("pki", "manifests"))
+        fill = [f"cp {quote(path)} {folder}/etcd-snapshot.db", f"cp -a {own_files} {folder}"]
+    config = quote(server.config)
+    # A controller without a configuration file has the defaults.
+    own_config = f"if [ -e {config} ]; then cat {config}; fi >{folder}/k0s.yaml"
+    text += f". The restored member gets its address from k0s.yaml, so use that of {first.name}."
+    yield _Step(first.name, text, [f"mkdir -m 700 {folder}", *fill, own_config])
+
+    restore = server.command("restore", "--config-out=restored.yaml", "-")
+    pack = f"(cd {folder} && tar -cz -- * | {restore})"
+    commands = [first.archive("mv", server.root), pack, *_k0s_start(server)]
+    yield _Step(first.name, "restore it, and start the controller.", commands)
+
+
+def _k0s_join(first: _Host, host: _Host) -> Iterator[_Step]:
+    server = host.server
+    file = "".join(server.join_sources) or "/etc/k0s/join-token"
+    create = first.server.command("token", "create", "--role=controller", "--expiry=1h", "--wait")
+    text = f"{host.when}create a token, and copy it to {file} on {host.name}."
+    yield _Step(first.name, text, [create])
+
+    text = "join as a new controller."
+    commands = [host.archive("mv", server.root), *_k0s_start(server)]
+    if not server.join_sources:
+        option = join([f"--token-file={file}"])
+        instead = "" if host.is_read else ", in place of any other token"
+        text = (
+            f"add {option} to the command of {server.service_name}{instead}, or it founds a second cluster. "
+            f"Then {text} If the option is missing, these commands stop at grep."
         )
+        name = quote(server.service_name)
+        command = f"cat /etc/init.d/{name}" if server.is_openrc else f"systemctl show -p ExecStart {name}"
+        commands[:0] = [*_reload(server), f"{command} | grep -oF -- {quote(file)}"]
+    yield _Step(host.name, text, [*host.late_stop(), *commands])

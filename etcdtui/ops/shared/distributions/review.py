@@ -33,7 +33,7 @@ def with_distribution(plan: Plan, state: ClusterState) -> Plan:
         notes.append(warning(f"{name} promotes a learner by itself, and removes it after 5 stalled minutes"))
     for removal in all_args(steps, RemoveMember):
         if removal.member is not None and (row := state.row_of_member(removal.member)) is not None:
-            notes += _after_removal(row, (row.node and row.node.server) or server)
+            notes += _after_removal(row, server)
     return replace(plan, notes=(*plan.notes, *notes))
 
 
@@ -92,11 +92,13 @@ def _outages(plan: Plan, state: ClusterState, name: Distribution) -> Iterator[No
         yield warning(text + (restart if name.is_rancher else ""))
 
 
-def _after_removal(row: EndpointRow, server: Server) -> Iterator[Note]:
+def _after_removal(row: EndpointRow, other: Server) -> Iterator[Note]:
     """The host of a removed member still has its service, which starts when the host comes back."""
+    own = row.node.server if row.node else None
+    server = own or other
     name = server.distribution
     host = sanitize(row.node.name if row.node else row.name)
-    service = shlex.quote(server.service or name.default_service)
+    service = shlex.quote(server.service_name)
     disable = f"rc-update del {service}" if server.is_openrc else f"systemctl disable {service}"
     if name.is_rancher:
         yield warning(
@@ -104,13 +106,19 @@ def _after_removal(row: EndpointRow, server: Server) -> Iterator[Note]:
         )
     else:
         yield warning(f"if {host} comes back without its data and a join token, k0s founds a second cluster")
-    yield task(f"before {host} is on the network again, run there: `{disable}; {server.full_stop()}`")
+    text = f"before {host} is on the network again, run there: `{disable}; {server.full_stop()}`"
+    yield task(text if own else f"{text} (its unit and paths may differ)")
     if name.is_rancher:
         # A member is named after its Kubernetes node, with eight random digits.
         node = (row.member.name.rpartition("-")[0] if row.member else "") or "NAME"
         yield task(
-            f"delete its Kubernetes node, on another server: `{server.kubectl('delete', 'node', node)}`"
+            f"delete its Kubernetes node, on another server: `{other.kubectl('delete', 'node', node)}`"
         )
-        yield task(f"to let {host} rejoin, first set `server:` to a running server in its {server.config}")
+        yield task(f"to let {host} rejoin, first set `server:` and `token:` in its {server.config}")
     else:
-        yield task(f"to let {host} rejoin, move {server.root} away there, and join it with a new token")
+        member = sanitize(row.member.name.lower()) if row.member else ""
+        delete = other.command("kubectl", "delete", "etcdmember", member or "NAME")
+        yield task(f"k0s still lists it as joined: on another controller, run `{delete}`")
+        yield task(
+            f"to let {host} rejoin, give its service a new token in --token-file, and move {server.root} away"
+        )

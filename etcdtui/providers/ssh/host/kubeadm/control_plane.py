@@ -271,6 +271,7 @@ class ControlPlane:
             can_restart=(server.is_static_pod or bool(server.unit)) and self._host.etcd.server is None,
             files=tuple(filter(None, map(flags.get, ("etcd-cafile", "etcd-certfile", "etcd-keyfile")))),
             endpoints=_endpoints(flags),
+            server=self._host.etcd.server,
         )
         if server.pid is None:
             reason = f" ({server.last_error})" if server.last_error else ""
