@@ -7,14 +7,18 @@ import sys
 import time
 from collections.abc import Callable, Iterator, Sequence
 from typing import Any
+from urllib.parse import urlsplit
 
 import etcdtui
 from etcdtui.cli.etcdctl.cluster import Cluster, explained, opened, reason
 from etcdtui.cli.etcdctl.go_text import go_duration_text, quoted, truth
 from etcdtui.cli.etcdctl.lines import ERROR, LineError, pick
 from etcdtui.cli.etcdctl.output import Texts, form_of, header, plain, show, write
+from etcdtui.config.profiles import EndpointsProfile
+from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdError, EtcdtuiError, ProviderError
 from etcdtui.etcd.errors import is_permission_denied
+from etcdtui.model.state.advertised import is_loopback
 from etcdtui.model.text import si_bytes
 from etcdtui.tasks import parallel
 
@@ -45,7 +49,35 @@ def urls(cluster: Cluster, args: argparse.Namespace) -> Sequence[str]:
         return cluster.detected_endpoints()
     with explained("failed to fetch endpoints from etcd cluster member list: {}"):
         response = cluster.first(lambda api: api.ask("MemberList", cluster.timeout, linearizable=True))
-    return [url for member in response.members for url in member.clientURLs]
+    listed = [url for member in response.members for url in member.clientURLs]
+    shared = {url for url in listed if listed.count(url) > 1 and is_loopback(url)}
+    if not shared or isinstance(cluster.profile, EndpointsProfile):
+        return listed
+
+    # All members advertise one loopback URL, as on k0s. It would lead to the same member each time.
+    by_member = _endpoints_by_member(cluster)
+    return [
+        by_member.get(member.ID) or _at_peer_host(url, member.peerURLs) if url in shared else url
+        for member in response.members
+        for url in member.clientURLs
+    ]
+
+
+def _endpoints_by_member(cluster: Cluster) -> dict[int, str]:
+    def member_id(url: str) -> int:
+        with suppress(EtcdError, ProviderError):
+            return int(cluster.at(url).ask("Status", cluster.timeout).header.member_id)
+        return 0
+
+    endpoints = cluster.detected_endpoints()
+    return dict(zip(parallel("endpoint", member_id, endpoints), endpoints, strict=True))
+
+
+def _at_peer_host(url: str, peer_urls: Sequence[str]) -> str:
+    """Return a client URL with the host of the member's peer URL."""
+    parts = urlsplit(url)
+    host = urlsplit(peer_urls[0]).netloc.rpartition(":")[0]
+    return parts._replace(netloc=f"{host}:{parts.port}").geturl()
 
 
 def _query_all(
