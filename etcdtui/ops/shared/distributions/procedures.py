@@ -127,7 +127,7 @@ def _stops(hosts: Sequence[_Host]) -> Iterator[_Step]:
                 "server is stopped, or its old data can form a second cluster."
             )
         if not host.is_read:
-            text += " Its unit and paths below are those of another server: check them."
+            text += " Its unit and paths below are copied from another server: check them."
         yield _Step(host.name, text, [host.server.full_stop()])
 
 
@@ -225,7 +225,7 @@ def _k0s_restore(first: _Host, backup: Backup) -> Iterator[_Step]:
     config = quote(server.config)
     # A controller without a configuration file has the defaults.
     own_config = f"if [ -e {config} ]; then cat {config}; fi >{folder}/k0s.yaml"
-    text += f". The restored member gets its address from k0s.yaml, so use that of {first.name}."
+    text += ". The restored member gets its address from k0s.yaml, so use this host's file."
     yield _Step(first.name, text, [f"mkdir -m 700 {folder}", *fill, own_config])
 
     restore = server.command("restore", "--config-out=restored.yaml", "-")

@@ -273,7 +273,7 @@ class EtcdHost(Host):
     def loopback_name(self, url: str) -> str:
         """Return the name that etcd advertises for a URL of `own_urls`, if it serves only on loopback.
 
-        No client can reach such a member at the host's address, so its certificate need not have that one.
+        No client can reach such a member at the host's address, so its certificate may lack that address.
         """
         served = self.served_at(url)
         listeners = split_urls(self.etcd.settings.get("listen-client-urls", ""))

@@ -189,7 +189,7 @@ def test_k0s_is_ready_before_it_creates_a_token():
 @pytest.mark.parametrize("has_config", [True, False])
 @pytest.mark.parametrize("name", ["a.db", "a.tar.gz"])
 def test_k0s_restores_an_archive_with_the_configuration_of_its_own_host(tmp_path, name, has_config):
-    """The program only unpacks its input. This does not prove that k0s accepts the archive."""
+    """The fake k0s only unpacks its input. This does not prove that k0s accepts the archive."""
     root, saved, config = tmp_path / "my data", tmp_path / "saved", tmp_path / "k0s.yaml"
     for folder in (root, saved):
         (folder / "manifests").mkdir(parents=True)
