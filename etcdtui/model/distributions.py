@@ -112,11 +112,11 @@ class Server:
         return f"{self.root}/pki/etcd/ca.crt", f"{client}.crt", f"{client}.key"
 
     def control(self, verb: str) -> list[str]:
-        """Return the command that controls the service. Without a quorum, a start would block."""
+        """Return the command that starts or stops the service. Without a quorum, a start would block."""
         name = self.service_name
         if self.is_openrc:
             return ["rc-service", name, verb]
-        if verb in ("start", "restart"):
+        if verb == "start":
             return ["systemctl", verb, "--no-block", name]
         return ["systemctl", verb, name]
 

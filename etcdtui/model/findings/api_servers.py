@@ -35,7 +35,8 @@ def readiness(row: EndpointRow, server: Dependent) -> Finding:
     code = Code.API_SERVER_DISCONNECTED if is_disconnected else Code.API_SERVER_NOT_READY
     fix = fix_of(server)
     manual = run(f"{fix.text}:", fix.command) if fix.command else fix.text
-    return critical(code, server.sentence(), row=row, manual=manual)
+    cause = f"It is starting, or {server.server.distribution} is stopped or failing." if server.server else ""
+    return critical(code, server.sentence(), row=row, manual=manual, cause=cause)
 
 
 def fix_of(server: Dependent) -> Note:
@@ -47,12 +48,8 @@ def fix_of(server: Dependent) -> Note:
 def _instruction(server: Dependent) -> str:
     if (owner := server.server) is not None:
         # These hosts have no unit for a kubelet, and a k0s controller may have no kubelet at all.
-        verb = "restart" if server.run else "start"
-        return sanitize(
-            f"{owner.distribution} runs it: read `{owner.log_command()}`, and fix the error. "
-            f"Then {verb} it with `{owner.line(verb)}`",
-            400,
-        )
+        # No start is advised: with the data of a former member, it can form a second cluster.
+        return sanitize(f"read `{owner.log_command()}`: {owner.distribution} starts and restarts it", 400)
     if not server.run:
         return (
             f"read {_LOG} and `journalctl -u kubelet`, and fix the error in its manifest or its files. "

@@ -145,7 +145,8 @@ def test_crash_is_explained_and_its_loop_can_be_stopped(
 @pytest.mark.long
 def test_k0s_serves_only_on_loopback(hosts: Lab, tmp_path: Path) -> None:
     with running(hosts, K0S), opened(hosts, tmp_path) as seen:
-        facts = read_facts(seen.provider, seen.settled(), 60)
+        seen.settled()
+        facts = read_facts(seen.provider, seen.session.settled(), 60)
         servers = [fact for fact in facts.certificates if fact.role is Role.SERVER]
         assert len(servers) == 3 and not [fact.problems for fact in servers if fact.problems]
         notes = " ".join(note.text for note in seen.session.prepare("stop-node", seen.row("n3")).notes)

@@ -255,4 +255,4 @@ def test_controller_with_the_address_of_another_ones_archive_is_reported(saved_o
 @pytest.mark.parametrize("run", ["", "7"])
 def test_advice_for_an_api_server_names_the_service_and_no_kubelet(distribution, run):
     text = fix_of(Dependent("api", "n1", Readiness.NOT_READY, run=run, server=server(distribution))).text
-    assert "journalctl -u own.service" in text and "kube" not in text
+    assert "journalctl -u own.service" in text and "kube" not in text and "systemctl" not in text
