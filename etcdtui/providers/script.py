@@ -4,7 +4,11 @@ from __future__ import annotations
 
 import importlib
 import pkgutil
+import re
 import sys
+
+HEADER = re.compile(r"\A(#.*\n)+\n")
+"""The comment at the start of a ``.sh`` file, up to a blank line. It is not sent, and no review shows it."""
 
 
 class Script(str):
@@ -34,7 +38,8 @@ class Script(str):
 
 def script_file(module: str, name: str) -> Script:
     """Read a part of a `Script` from a ``.sh`` file next to a module. It starts on a new line."""
-    text = Script("\n", (pkgutil.get_data(module, name) or b"").decode())
+    content = (pkgutil.get_data(module, name) or b"").decode()
+    text = Script("\n", HEADER.sub("", content))
     text.name = name
     return text
 

@@ -15,7 +15,7 @@ import tempfile
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 
-from etcdtui.providers.script import Script, scripts_in
+from etcdtui.providers.script import HEADER, Script, scripts_in
 from tests.lint.generated_scripts import GENERATED
 from tests.lint.shell_words import calls, programs
 
@@ -115,7 +115,7 @@ def misplaced_scripts(scripts: Mapping[str, Script], folder: Path = ROOT / "etcd
         for line in sorted(set(long_literals(path.read_text()))):
             yield f"{path.relative_to(folder)}:{line}: move this script to a .sh file, and use script_file()"
     for path in sorted(folder.rglob("*.sh")):
-        text = path.read_text().strip()
+        text = HEADER.sub("", path.read_text()).strip()
         if not any(text in whole for whole in scripts.values()):
             yield f"{path.relative_to(folder)}: is not part of any script"
 
