@@ -49,6 +49,17 @@ def script(text: Script, *args: str) -> list[str]:
     return ["sh", "-c", text, "sh", *args]
 
 
+NAMED_INPUTS = Script(r"""
+while [ "${1?}" != -- ]; do eval "${1%%=*}=\${1#*=}"; shift; done; shift
+""")
+"""Assigns the arguments from `named` to variables, and leaves those after them. No value is evaluated."""
+
+
+def named(**inputs: str) -> list[str]:
+    """Return the first arguments of a script that has `NAMED_INPUTS`."""
+    return [*(f"{name}={value}" for name, value in inputs.items()), "--"]
+
+
 def scripts_in(name: str) -> dict[str, Script]:
     """Return the scripts that a module or a package defines or imports, by their qualified names."""
     top = importlib.import_module(name)

@@ -27,7 +27,7 @@ from etcdtui.model.text import name_list, sanitize, si_bytes
 from etcdtui.providers.certs import provided
 from etcdtui.providers.certs.issue import BACKDATE_PERIOD, utc_now
 from etcdtui.providers.preludes import EXISTS
-from etcdtui.providers.script import Script, script, script_file
+from etcdtui.providers.script import NAMED_INPUTS, Script, named, script, script_file
 from etcdtui.providers.setup.bootstrap import PreflightResult, changes, is_bootstrapped
 from etcdtui.providers.ssh.bootstrap import files
 from etcdtui.providers.ssh.bootstrap.steps import MAX_PARALLEL_HOSTS
@@ -53,6 +53,7 @@ FSYNC_SAMPLES = 100
 PROBE = Script(
     SAFELY,
     EXISTS,
+    NAMED_INPUTS,
     script_file(__name__, "preflight_probe.sh"),
     needs="awk cat date dd df dirname grep ls rm uname",
     optional="getent timeout",
@@ -416,7 +417,16 @@ def _probe(host: Host, member: MemberPlan, boot: HostsBootstrap, check_ports: bo
     asked = time.time()
     clock = checked(run(["date", "+clock %s.%N"]), host.name).text
     answered = time.time()
-    wal_dir = files.separate_wal_dir(boot, data_dir)
-    argv = script(PROBE, data_dir, config, unit, binary, directories, tools, " ".join(names), wal_dir, *ports)
+    inputs = named(
+        data=data_dir,
+        wal=files.separate_wal_dir(boot, data_dir),
+        config=config,
+        unit=unit,
+        program=binary,
+        folders=directories,
+        tools=tools,
+        names=" ".join(names),
+    )
+    argv = script(PROBE, *inputs, *ports)
     text = checked(run(argv, timeout=PROBE_TIMEOUT), host.name).text
     return parse(text + clock, asked, answered)

@@ -1,4 +1,14 @@
-data=$1 config=$2 unit=$3 program=$4 folders=$5 tools=$6 names=$7 wal=$8; shift 8
+# Checks whether a host can take a new member. To measure the disk, it writes a temporary file.
+# Inputs:
+#   data, wal            the data directory, and a separate WAL directory or nothing
+#   config, unit         the files that would be written; no unit without systemd
+#   program              the installed etcd, if that is to be used
+#   folders              the directories that must be writable, separated by spaces
+#   tools, names         the programs that must exist and the names that must resolve, likewise
+#   the other arguments  the ports that must be free
+# Output: a line "WORD VALUE" for each fact, for `parse`.
+
+: "${data?}" "${wal?}" "${config?}" "${unit?}" "${program?}" "${folders?}" "${tools?}" "${names?}"
 echo "clock $(date +%s.%N)"
 echo "machine $(uname -s) $(uname -m)"
 if [ -n "$program" ]; then
