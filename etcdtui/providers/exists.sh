@@ -1,3 +1,8 @@
+# Functions that tell a missing path from one that cannot be read.
+# Inputs: is_absent PATH; exists PATH.
+# Output: their status. If the answer is unknown, is_absent is false and sets $unread, and exists exits with
+#   1.
+
 is_absent() {
     unread=''
     [ ! -e "$1" ] || return 1

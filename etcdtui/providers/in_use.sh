@@ -1,4 +1,8 @@
-# A process in a container has other paths for the same files, so files are compared by their inodes.
+# Functions that find out whether a process uses a path. A process in a container has other paths for the same
+# files, so files are compared by their inodes.
+# Inputs: scan_processes PATH..., and then use_of PATH for one of them. Set $is_hidden if etcd cannot be seen.
+# Output: use_of prints why the path is or may be in use, or nothing.
+
 walk() { # FORMAT PATH: prints stat's line for a path and all below it, and fails if one is unreadable
     stat -c "$1" -- "$2" || return 1
     [ -d "$2" ] && [ ! -L "$2" ] || return 0

@@ -1,3 +1,7 @@
+# Functions that keep, next to a file, the evidence that etcdtui has made it.
+# Inputs: $made_list, the name of the list; mark_made FILE FINAL_PATH; is_made PATH; prune_made PATH.
+# Output: the status of is_made. The others do not fail.
+
 made_line() { made_as=$(stat -c '%s %Y' -- "$1") && printf '%s %s\n' "$made_as" "${2##*/}"; }
 mark_made() (
     list=${2%/*}/$made_list

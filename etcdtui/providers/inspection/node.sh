@@ -1,3 +1,8 @@
+# Describes a node for a diagnosis: its clock, addresses, sockets, limits, file systems and files.
+# Inputs: etcd's PID and working directory, its place ("host", "container" or "pod") and its unit; then words
+#   "directory=PATH" and "source=FILE"; then "--" and the files. DIRECTORY/* stands for its WAL files.
+# Output: a line for each fact, for `parse_node` and `parse_surroundings`, and then "finished".
+
 pid=$1 cwd=$2 place=$3 unit=$4; shift 4; PATH=$PATH:/sbin:/usr/sbin
 exec 2>/dev/null
 date '+clock %s %z'

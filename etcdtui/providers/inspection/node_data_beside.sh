@@ -1,6 +1,11 @@
+# Lists the data directories in a directory whose WAL no process has locked.
+# Inputs: the directory.
+# Output: a line of `of_file` for each, and then "finished".
+
+parent=$1
 # etcd locks its WAL. Every account can read the locks, but only root sees the open files of other accounts.
 locks=$(cat /proc/locks) || exit
-for wal in "${1%/}"/*/member/wal; do
+for wal in "${parent%/}"/*/member/wal; do
     set -- "$wal"/*.wal
     [ -f "$1" ] || continue
     # Only the inode is compared: on btrfs and overlays, stat reports another device than the locks do.

@@ -1,4 +1,8 @@
-# Arguments: pairs of an absolute path, and of what follows it in the names of interest.
+# Lists the names in or next to the paths that etcd uses, among which leftovers may be.
+# Inputs: pairs of an absolute path and a joint: "/" searches the directory, "." the names that extend the
+#   path, and an empty one nothing.
+# Output: pairs of a word (place, link, prefix, list, name or unread) and a value. Each field ends with a NUL.
+
 resolve() { # PATH: sets `resolved`. Most paths are real already, and need no process.
     resolved=$1 rest=$1
     case $1/ in
@@ -8,21 +12,22 @@ resolve() { # PATH: sets `resolved`. Most paths are real already, and need no pr
     [ -z "$rest" ] || resolved=$(readlink -f -- "$1") || resolved=$1
 }
 while [ $# -gt 0 ]; do
-    resolve "$1"; real=$resolved
+    place=$1 joint=$2; shift 2
+    resolve "$place"; real=$resolved
     printf 'place\0%s\0' "$real"
     # A renamed symlink stays next to the link, and a backup is next to the target.
-    resolve "${1%/*}"; folder=$resolved
+    resolve "${place%/*}"; folder=$resolved
     # The symlinks on the way are in use too.
-    hop=${folder%/}/${1##*/} hops=''
+    hop=${folder%/}/${place##*/} hops=''
     while [ -L "$hop" ] && [ ${#hops} -lt 40 ] && target=$(readlink -- "$hop"); do
         printf 'link\0%s\0' "$hop"
         case $target in /*) ;; *) target=${hop%/*}/$target;; esac
         hop=$(readlink -f -- "${target%/*}/")/${target##*/} hops=$hops.
     done
-    case $2 in .) link=${folder%/}/${1##*/};; *) link=$real;; esac
+    case $joint in .) link=${folder%/}/${place##*/};; *) link=$real;; esac
     for base in "$real" "$link"; do
-        [ -n "$2" ] || break
-        prefix=${base%/}$2
+        [ -n "$joint" ] || break
+        prefix=${base%/}$joint
         if ! problem=$(listable "${prefix%/*}/" 2>&1); then
             printf 'unread\0%s\0' "$problem"
             break
@@ -34,5 +39,4 @@ while [ $# -gt 0 ]; do
         done
         [ "$link" != "$real" ] || break
     done
-    shift 2
 done

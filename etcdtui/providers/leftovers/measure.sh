@@ -1,7 +1,12 @@
-# Arguments: 1 if etcd's processes cannot be seen from here, the use to report instead of checking it, and the paths.
-# Prints for each path: kilobytes, seconds since it was made, why it is in use, the evidence that it is ours,
-# where it has data, the note of that data, and a line for each of its files.
-describe() {
+# Describes leftovers, so that `cleanup` can decide which may go.
+# Inputs: 1 if etcd's processes cannot be seen from here, the use to report instead of checking it, then the
+#   paths.
+# Output: for each path, seven fields that end with a NUL: kilobytes, seconds since it was made, why it is in
+#   use, the evidence that it is ours, where it has data, the note of that data, and a line for each of its
+#   files.
+
+is_hidden=$1 unchecked=$2; shift 2
+describe() { # DIRECTORY DEPTH: the depth is a dot for each level
     for file in "$1"/* "$1"/.[!.]*; do
         if [ -d "$file" ]; then
             [ "$2" != .... ] && ls -- "$file" >/dev/null && (describe "$file" "$2.") || return 1
@@ -24,7 +29,6 @@ evidence_of() {
     [ ! -f "$1/etcd" ] || echo binary
     [ ! -f "$1/$made_list" ] || echo work
 }
-is_hidden=$1 unchecked=$2; shift 2
 [ -n "$unchecked" ] || scan_processes "$@"
 now=$(date +%s)
 for path; do

@@ -1,4 +1,7 @@
-# Arguments: 1 if etcd's processes cannot be seen from here, the kind, and the paths.
+# Deletes leftovers of one kind. Of a fence, it deletes only a file that is one.
+# Inputs: 1 if etcd's processes cannot be seen from here, the kind, then the paths.
+# Output: none. It fails at the first path that is or may be in use.
+
 set -e
 is_hidden=$1 kind=$2; shift 2
 [ "$kind" = fence ] || scan_processes "$@"

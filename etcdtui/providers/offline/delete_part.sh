@@ -1,4 +1,8 @@
-# The arguments from $3 are the directories that etcd's settings name.
+# Deletes the work directory of a restore or recovery, unless it is in use.
+# Inputs: the data directory and the work directory, which `DATA` has assigned to $data and $other; then the
+#   directories that etcd's settings name. $part is the ending of a work directory.
+# Output: if it is kept, the reason and the exit code $in_use.
+
 case $other in *"$part" | *"$part".[0-9]*) ;; *) exit 1;; esac
 shift 2
 exists "$other" || [ -L "$other" ] || exit 0

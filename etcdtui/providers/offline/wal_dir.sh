@@ -1,4 +1,9 @@
-# Arguments: the data directory, the WAL directory, the direction, and the command.
+# Runs a command that moves `member`, for an etcd whose WAL has a directory of its own. Afterwards, the WAL of
+# the data in the data directory is in that directory. It also completes a move that was interrupted.
+# Inputs: the data directory, the WAL directory, the direction ("out" first moves the WAL into `member`), then
+#   the command.
+# Output: the output and the exit code of the command, which gets ETCDTUI_WAL_DIR and ETCDTUI_HOLDS_WAL.
+
 set -e
 data=$1 wal=$2 direction=$3; shift 3
 case $data:$wal in /?*:/?*) ;; *) echo "not an absolute path: $data, $wal" >&2; exit 1;; esac

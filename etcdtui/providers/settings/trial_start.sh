@@ -1,3 +1,8 @@
+# Starts a temporary etcd for about 30 seconds at most, to see whether it accepts its settings.
+# Inputs: $work, a directory to create; $etcd; $config, the text of its file; etcd's flags as the arguments.
+#   $serving matches the log of a successful start, and $low_memory is a message.
+# Output: "running" or "exit status N", and the start of the logs; or why there was no trial.
+
 : "${work:?}" "${etcd:?}" "${config?}"
 g=/sys/fs/cgroup
 limit=$(cat $g/memory.max $g/memory/memory.limit_in_bytes 2>/dev/null)

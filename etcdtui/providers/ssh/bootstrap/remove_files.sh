@@ -1,3 +1,8 @@
+# Deletes a member's unit, configuration and certificates if etcdtui has written them, and its records.
+# Inputs: the unit file, the configuration file, the directory of the certificates, the install record and the
+#   PID file. The unit file or the PID file is empty.
+# Output: lines "removed PATH".
+
 unit=$1 config=$2 tls=$3 record=$4 pid=$5
 for file in "$unit" "$config"; do
     [ -n "$file" ] || continue

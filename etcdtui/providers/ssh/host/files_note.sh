@@ -1,3 +1,8 @@
+# Functions that record what a bootstrap creates, so that it can be undone.
+# Inputs: the install record, or nothing to record nothing; it is shifted away. note WORD...; noted WORD...;
+#   folders DIRECTORY, which creates it with its parents.
+# Output: the status of noted. Sets $record.
+
 record=$1; shift
 noted() { [ -n "$record" ] && grep -qxF -- "$*" "$record" 2>/dev/null; }
 note() {

@@ -1,3 +1,8 @@
+# Functions that undo the lines of an install record. Without a record, the script says so and ends.
+# Inputs: the install record, which is shifted away. noted WORD...; drop WORD...; aside DIRECTORY; finish,
+#   which deletes the record and its empty directories if no other lines are left.
+# Output: aside prints the new name, and sets $to to it.
+
 set -e
 record=$1; shift
 [ -e "$record" ] || { echo "no unfinished bootstrap is recorded"; exit 0; }

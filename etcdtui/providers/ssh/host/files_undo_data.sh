@@ -1,3 +1,7 @@
+# Undoes a bootstrap's use of a data directory. Data is renamed, never deleted.
+# Inputs: $record from files_undo.sh, and the data directory.
+# Output: what it has removed or moved.
+
 data=${1:?}
 if noted "data $data"; then
     if [ -d "$data" ]; then rmdir -- "$data" 2>/dev/null && echo "removed $data" || aside "$data"; fi

@@ -1,3 +1,7 @@
+# Reverts a symlink that a bootstrap has set, unless it points somewhere else by now.
+# Inputs: $record from files_undo.sh, the symlink, and the target that was set.
+# Output: what it has changed.
+
 link=$1 target=$2
 was=$(sed -n "s|^link $link ||p" "$record" | head -n 1)
 if [ -n "$was" ]; then

@@ -1,3 +1,8 @@
+# Creates or replaces a file, and notes that in the install record.
+# Inputs: $record from files_note.sh; the path, the size in bytes, the mode, the owner, and the suffix of a
+#   backup. The last two may be empty. The content is on stdin.
+# Output: "same" or "written".
+
 set -e
 path=$1 size=$2 mode=$3 owner=$4 backup=$5
 file=$(real "$path"); part=$file.etcdtui-part

@@ -1,3 +1,8 @@
+# Deletes the files that a bootstrap has created, and restores those that it has replaced.
+# Inputs: $record from files_undo.sh; the unit file, whose service is stopped if the bootstrap has created it,
+#   or nothing; then the files.
+# Output: a line for each file that it has changed.
+
 unit=$1; shift
 if [ -n "$unit" ] && noted "file $unit" && [ -e "$unit" ]; then
     systemctl disable --quiet "$(basename "$unit")" || :

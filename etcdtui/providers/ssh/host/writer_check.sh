@@ -1,3 +1,7 @@
+# Checks that files can be created or replaced. It changes nothing.
+# Inputs: the kilobytes that must be free, then the paths.
+# Output: none. It fails with the first obstacle.
+
 set -e
 least=$1; shift
 for path; do

@@ -1,3 +1,8 @@
+# Replaces files after all have arrived. Each old one is kept as FILE.before-ID, and FILE.before-ID.absent
+# says that there was none.
+# Inputs: the ID, then the paths. For each path, stdin has a line "MODE BYTES :BASE64 end".
+# Output: none.
+
 set -e
 backup=before-$1; shift
 trap 'for path; do if file=$(real "$path"); then rm -f -- "$file.etcdtui-part"; fi; done' EXIT

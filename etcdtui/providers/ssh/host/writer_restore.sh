@@ -1,3 +1,7 @@
+# Undoes writer_replace.sh. The files that it had written are kept as FILE.undone-ID.
+# Inputs: the ID, then the paths.
+# Output: the paths that were restored.
+
 set -e
 backup=before-$1 undone=undone-$1; shift
 for path; do

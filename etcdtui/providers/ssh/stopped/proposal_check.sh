@@ -3,6 +3,7 @@
 # Inputs: the UID that will run etcd, the UID of the login, then pairs of "file" or "binary" and a path.
 # Output: for each pair, a line with "missing", "untrusted" or "trusted", the owner, the etcd version and
 #   the path, separated by tabs.
+
 account=$1 login=$2; shift 2
 runner=$me
 

@@ -1,6 +1,7 @@
 # Prints the files that may say how etcd was started. Other files do not leave the host.
 # Inputs: the pattern of the log lines to keep, then the paths.
 # Output: for each path, its text and a NUL.
+
 pattern=$1; shift
 for path; do
     case $path in

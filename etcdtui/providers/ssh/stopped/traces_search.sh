@@ -2,6 +2,7 @@
 # Inputs: the reach ("named", "usual" or "deep"), its time limit in seconds, then the named files and directories.
 # Output: lines of "wal UID INODE HEAD DIRECTORY", "db DATA_DIR", "file PATH", "real PATH<tab>REAL_PATH",
 #   "unread ERROR" and "incomplete REASON".
+
 reach=$1 limit=$2; shift 2
 
 report() {

@@ -1,3 +1,7 @@
+# Functions that avoid running a program that another account could have replaced. root runs it as nobody.
+# Inputs: ours PATH; trusted PROGRAM; safely PROGRAM ARGUMENT...; version PROGRAM.
+# Output: the status of ours and trusted; the program's output; the version of etcd, or nothing. Sets $me.
+
 me=$(id -u) also=0 # "also" is one more account whose files count as ours
 ours() {
     local path mode group bits sticky=0

@@ -1,3 +1,7 @@
+# Writes the record of unfinished operations to the first path that takes it.
+# Inputs: the text, then the paths. An empty text deletes all of them.
+# Output: none. It fails if no path takes it.
+
 text=$1; shift; umask 022; set -C
 [ -n "$text" ] || exec rm -f -- "$@"
 for file; do

@@ -1,4 +1,7 @@
-# Arguments: the WAL directory, and the user of etcd.
+# Finds what would keep a new member from creating its WAL directory, or be deleted by that.
+# Inputs: the WAL directory, and the user of etcd or nothing.
+# Output: lines "link", "mount", "wal", "other FILE" and "closed PARENT".
+
 wal=$1 user=$2
 [ ! -L "$wal" ] || echo link
 if exists "$wal"; then

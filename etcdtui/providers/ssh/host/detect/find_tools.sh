@@ -1,3 +1,9 @@
+# Reports the binaries and the room that a recovery has for a member's data.
+# Inputs: the two arguments of tools_find_tool.sh, and its results; then the directory with the data, 1 if the
+#   service manager vouches for the binary, and a separate WAL directory or nothing.
+# Output: lines "etcd PATH", "version VERSION", "tool PATH", "why REASON", and "copies N" that fit on the
+#   disk.
+
 data=$3 started=$4 wal=$5
 # etcd runs as the owner of the data. If that is root, refuse a binary that others can replace, unless systemd
 # starts it anyway. For a static pod, the same path on the host is not the binary in the container.

@@ -1,3 +1,7 @@
+# Resolves the symlinks in absolute paths, which need not exist.
+# Inputs: the paths.
+# Output: for each, the real path and "DEVICE:INODE" or nothing. Each field ends with a NUL.
+
 for path; do
     rest=$path real='' links=0
     while [ -n "$rest" ]; do

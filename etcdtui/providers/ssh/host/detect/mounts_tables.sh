@@ -1,3 +1,8 @@
+# Lists what is mounted and what should be, and whether a member's data is there.
+# Inputs: the path of fstab, etcd's unit or nothing, the WAL directory, the database, then the directories of
+#   units.
+# Output: lines that start with mounted, fstab, unit, setting, enabled, needs, fenced, data or unread.
+
 fstab=$1 service=$2 wal=$3 database=$4; shift 4
 cut -d ' ' -f 1,2,5 /proc/self/mountinfo | sed 's/^/mounted /'
 ! exists "$fstab" || sed 's/^/fstab /' "$fstab" || exit; echo

@@ -1,6 +1,11 @@
+# Finds a trusted etcdutl or etcdctl that can restore a snapshot.
+# Inputs: etcd's binary, and its image or nothing.
+# Output: sets $program (etcd), $tool (empty if none is usable) and $why (the reason for that).
+
+given=$1 image=$2
 export ETCDCTL_API=3
-program=$(command -v -- "$1" || echo "$1") tool='' why=''
-from_image "$2"
+program=$(command -v -- "$given" || echo "$given") tool='' why=''
+from_image "$image"
 real=$(readlink -f -- "$program" || echo "$program")
 for each in "$(dirname "$program")/etcdutl" "$(dirname "$real")/etcdutl" "$(dirname "$real")/etcdctl" \
     "$(command -v etcdutl)" "$(command -v etcdctl)"; do

@@ -1,3 +1,7 @@
+# Functions that recognize etcd and its releases, so that no other file is run or replaced.
+# Inputs: is_etcd FILE; is_release DIRECTORY; version PROGRAM; link_to PROGRAM.
+# Output: the status of the first two. The others print a version or a symlink, or nothing.
+
 # A Go binary contains the names of its packages. Only the etcd server has etcdmain.
 is_etcd() {
     [ -f "$1" ] && [ "$(head -c 4 -- "$1" | tail -c 3)" = ELF ] &&

@@ -1,3 +1,7 @@
+# A function that creates etcd's system account and its groups, if they are missing.
+# Inputs: account USER GROUP SHELL HOME. GROUP and HOME may be empty.
+# Output: "made account USER", or nothing.
+
 account() (
     user=$1 group=$2 shell=$3 home=$4
     PATH=$PATH:/usr/sbin:/sbin

@@ -1,13 +1,18 @@
+# A function that creates a data directory or takes over an existing one, and notes a new or empty one.
+# Inputs: data_directory PATH OWNER. OWNER may be empty.
+# Output: "made PATH", or nothing.
+
 data_directory() {
-    if [ ! -d "$1" ]; then
-        folders "$(dirname "$1")"
-        note data "$1"
-        mkdir -p "$1"
-        PATH=$PATH:/usr/sbin:/sbin restorecon -- "$1" 2>/dev/null || :
-        echo "made $1"
-    elif ! noted data "$1" && [ -z "$(ls -A "$1" | head -n 1)" ]; then
-        note held "$1"
+    local data="$1" owner="$2"
+    if [ ! -d "$data" ]; then
+        folders "$(dirname "$data")"
+        note data "$data"
+        mkdir -p "$data"
+        PATH=$PATH:/usr/sbin:/sbin restorecon -- "$data" 2>/dev/null || :
+        echo "made $data"
+    elif ! noted data "$data" && [ -z "$(ls -A "$data" | head -n 1)" ]; then
+        note held "$data"
     fi
-    chmod 700 "$1"
-    [ -z "$2" ] || chown "$2:" "$1"
+    chmod 700 "$data"
+    [ -z "$owner" ] || chown "$owner:" "$data"
 }

@@ -1,3 +1,8 @@
+# Functions for the renewal of kubeadm's certificates, and a work directory that is deleted at the exit.
+# Inputs: $etc, kubeadm's directory; admin_kubectl API_PATH; replace FILE, with the content on stdin; swap OLD
+#   NEW FILE; quietly COMMAND...
+# Output: sets $work. All functions but replace print their result.
+
 admin_kubectl() { kubectl --kubeconfig "$etc/admin.conf" --request-timeout=5s get --raw "$1"; }
 replace() { to=$(real "$1") || exit; stage "${to:?}" '' 600; commit "$to.etcdtui-part" "$to"; }
 swap() { # OLD NEW FILE: prints the kubeconfig FILE with the credentials of NEW instead of those of OLD

@@ -1,15 +1,21 @@
-entry() { printf '\n%% %s %s %s\n' "$1" "$2" "$3"; }
+# A function that lists the certificates of the control plane whose etcd trusts a CA. It prints no private
+# key.
+# Inputs: kubeadm_files CA_FILE; $etc, kubeadm's directory; the names in $leaves, $cas and $kubeconfigs.
+# Output: for each entry, a line "% KIND NAME PATH" and its public content.
+
+entry() { printf '\n%% %s %s %s\n' "$1" "$2" "$3"; } # KIND NAME PATH
 readable() { [ -f "$1" ] && { [ -r "$1" ] || ! entry hidden - "$1"; }; }
 plain() { readable "$2" && entry file "$1" "$2" && certificates "$2"; }
-embedded() {
+embedded() { # NAME KUBECONFIG
     readable "$2" && [ -n "$(field_of client-certificate-data "$2")" ] || return 1
     entry file "$1" "$2"
     field_of client-certificate-data "$2" | base64 -d 2>/dev/null | certificates -
 }
 kubeadm_files() {
-    pki=${1%/etcd/ca.crt} manifest=$etc/manifests/kube-apiserver.yaml
+    local ca_file="$1"
+    pki=${ca_file%/etcd/ca.crt} manifest=$etc/manifests/kube-apiserver.yaml
     if [ "$pki" != "$etc/pki" ] && [ ! -f "$pki/apiserver-etcd-client.crt" ]; then # as with kubespray
-        grep -qsF -e "--etcd-cafile=$1" "$manifest" || return 0
+        grep -qsF -e "--etcd-cafile=$ca_file" "$manifest" || return 0
         pki=$(sed -n 's|^[^#]*--tls-cert-file=\(/.*\)/apiserver\.crt.*|\1|p' "$manifest")
     fi
     [ -d "$pki" ] || return 0

@@ -1,3 +1,7 @@
+# Lists the processes and units that use an etcd binary.
+# Inputs: the binary, its version, then the units to check.
+# Output: lines "PID VERSION UNIT". A unit that names the binary has a line with PID 0 and no version.
+
 program=$1 real=$(readlink -f -- "$1") current=$2; shift 2
 for process in $(grep -lsxF -e etcd -e "${program##*/}" /proc/[0-9]*/comm); do
     process=${process%/comm} runs=$current

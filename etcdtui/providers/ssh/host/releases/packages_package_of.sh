@@ -1,3 +1,7 @@
+# A function that finds the package to which a file belongs.
+# Inputs: package_of PATH.
+# Output: "INSTALL_TOOL PACKAGE", or nothing.
+
 package_of() {
     local path name
     path=$(readlink -f -- "${1%/*}/")/${1##*/}

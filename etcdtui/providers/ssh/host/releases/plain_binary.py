@@ -17,4 +17,3 @@ REPLACE = Script(
     script_file(__name__, "plain_binary_replace.sh"),
     needs="cat cp mkdir mv rm sha256sum sync",
 )
-"""Arguments: the binary, the directory of the new version, and the directory that keeps the current one."""

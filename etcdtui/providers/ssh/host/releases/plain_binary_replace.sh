@@ -1,3 +1,7 @@
+# Replaces an etcd binary and the etcdctl and etcdutl next to it, and keeps the current ones.
+# Inputs: the binary, the directory of the new version, and the directory that keeps the current one.
+# Output: none.
+
 set -e
 binary=${1:?} new=${2:?} old=${3:?} bin=${1%/*}
 ours "$bin" && ours "$new" || { echo "other accounts than root can write to $bin" >&2; exit 1; }

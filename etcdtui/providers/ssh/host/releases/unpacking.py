@@ -13,4 +13,3 @@ SCRIPT = Script(
     needs="chmod date find gzip mv rm tar uname",
     optional="flock timeout",
 )
-"""Arguments: the install record, the tarball, the directory of the release, and its version."""

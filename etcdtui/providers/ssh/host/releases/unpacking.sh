@@ -1,3 +1,7 @@
+# Unpacks a release of etcd, and checks its version. A damaged directory in its place is renamed.
+# Inputs: $record from files_note.sh; the tarball, the directory of the release, and its version.
+# Output: none. It fails with the reason.
+
 set -e
 tarball=$1 target=${2:?} wanted=$3
 no() { echo "$*" >&2; exit 1; }

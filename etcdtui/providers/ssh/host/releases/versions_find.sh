@@ -1,4 +1,10 @@
-program=$(command -v -- "$1") || { echo "there is no $1" >&2; exit 1; }
+# Finds out how etcd is installed, and which other versions are next to it.
+# Inputs: etcd's binary, and the name of the directory that keeps the versions of a plain binary.
+# Output: lines "current VERSION PATH", "package TOOL NAME", "binary PATH", "exposed", "link PATH" and
+#   "release VERSION PATH".
+
+given=$1 versions=$2
+program=$(command -v -- "$given") || { echo "there is no $given" >&2; exit 1; }
 is_etcd "$program" || { echo "$program is not etcd, and is not run to find out more" >&2; exit 1; }
 link=$(link_to "$program") ending=
 [ "$link" != "$program" ] || ending=/etcd
@@ -9,8 +15,8 @@ package=$(package_of "${link:-$binary}")
 if [ -z "$link" ]; then
     echo "binary $binary"
     ours "${binary%/*}" || { echo exposed; exit 0; }
-    for each in "${binary%/*}/$2"/*/etcd; do
-        found=$(version "$each") && [ "$each" = "${binary%/*}/$2/v$found/etcd" ] &&
+    for each in "${binary%/*}/$versions"/*/etcd; do
+        found=$(version "$each") && [ "$each" = "${binary%/*}/$versions/v$found/etcd" ] &&
             echo "release $found ${each%/*}"
     done
     exit 0

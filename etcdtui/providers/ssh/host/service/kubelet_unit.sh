@@ -1,3 +1,8 @@
+# Describes the kubelet's unit, and what may keep it from starting.
+# Inputs: none.
+# Output: lines NAME=VALUE: properties of the unit, Uptime, Now, and Swap if swap is an obstacle. Then its
+#   client certificate.
+
 systemctl show -pLoadState -pActiveState -pSubState -pMainPID -pExecMainStartTimestampMonotonic kubelet
 read -r up _ < /proc/uptime; echo "Uptime=$up"; echo "Now=$(date +%s)"
 config=/var/lib/kubelet/config.yaml conf=/etc/kubernetes/kubelet.conf

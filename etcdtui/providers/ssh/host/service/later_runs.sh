@@ -1,5 +1,9 @@
-# Prints the directories whose database is newer than the one in "$1". "$2" is printed whatever its age.
-own=$1/member/snap/db
+# Searches the host for data directories whose database is newer than that of a member.
+# Inputs: the member's data directory, and one that is printed whatever its age, or nothing.
+# Output: a directory on each line.
+
+data=$1 logged=$2
+own=$data/member/snap/db
 is_other() { [ -f "$1/member/snap/db" ] && [ ! "$1/member/snap/db" -ef "$own" ]; }
 below() {
     for dir in "$1" "$1"/* "$1"/*/*; do
@@ -8,8 +12,8 @@ below() {
     done
 }
 
-if [ -n "$2" ] && is_other "$2"; then printf '%s\n' "$2"; fi
-parent=${1%/*}
+if [ -n "$logged" ] && is_other "$logged"; then printf '%s\n' "$logged"; fi
+parent=${data%/*}
 [ -z "${parent%/*}" ] || below "${parent%/*}"
 for top in /*; do
     case $top in /bin | /boot | /dev | /lib* | /net | /proc | /run | /sbin | /sys | /tmp | /usr) ;; *) below "$top" ;; esac

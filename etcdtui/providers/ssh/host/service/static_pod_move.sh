@@ -1,3 +1,7 @@
+# Moves a static pod's manifest into or out of the kubelet's directory, and never over another file.
+# Inputs: its current path and its new path.
+# Output: "already" if it had been moved.
+
 from=${1:?} to=${2:?}
 if [ -e "$from" ] && [ -e "$to" ]; then echo "both $from and $to exist: one of them must go" >&2; exit 1; fi
 if [ -e "$to" ]; then echo already; exit 0; fi

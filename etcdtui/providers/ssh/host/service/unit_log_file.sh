@@ -1,5 +1,8 @@
-# Arguments: the file, the number of lines, a separator, the unit, and the command that prints its last entries.
-# Prints the end of the file, and then the entries that the journal has got since its last write.
+# Prints the log of a unit that writes to a file and to the journal.
+# Inputs: the file, the number of lines, a separator, the unit, then the command that prints its last entries.
+# Output: the end of the file. Then the separator and the entries that the journal has got since the file's
+#   last write, if there are any.
+
 file=$1 lines=$2 separator=$3 unit=$4; shift 4
 has_fewer_entries_since() {
     journalctl --no-pager -q -u "$unit" --since "$1" -o json 2>/dev/null |

@@ -1,3 +1,9 @@
+# Checks what etcd's settings name: files, addresses and its binary.
+# Inputs: etcd's PID and working directory, which may be empty; then pairs of a kind and a value. The kinds
+#   are address, binary, data, mode, kubeadm and those of `tls_content`. Stdin has the flags for the binary,
+#   one on each line.
+# Output: for each pair, a line "@ STATUS" and its public content.
+
 pid=$1 cwd=$2; shift 2
 root=''; [ -z "$pid" ] || [ ! -d "/proc/$pid/root/." ] || root=/proc/$pid/root
 uid='' gid='' groups='' capabilities=''
@@ -19,11 +25,12 @@ absent() { if is_absent "$1"; then echo '@ missing'; else echo '@ hidden'; fi; }
 shared() { # prints the mode and the path if accounts other than root, the owner and etcd can write to it
     # shellcheck disable=SC2046
     set -- "$1" $(stat -c '%a %g %u' -- "$1")
-    if [ $((0$2 & 2)) = 0 ]; then
-        [ $((0$2 & 16)) != 0 ] && [ -n "$root" ] || return 0
-        case $3 in 0 | "$gid" | "$(id -g "$4" 2>/dev/null)") return 0;; esac
+    local path="$1" mode="$2" group="$3" owner="$4"
+    if [ $((0$mode & 2)) = 0 ]; then
+        [ $((0$mode & 16)) != 0 ] && [ -n "$root" ] || return 0
+        case $group in 0 | "$gid" | "$(id -g "$owner" 2>/dev/null)") return 0;; esac
     fi
-    printf '%s %s' "$2" "$1" | tr '\n' '?'; echo
+    printf '%s %s' "$mode" "$path" | tr '\n' '?'; echo
 }
 while [ $# -gt 1 ]; do
     kind=$1 value=$2; shift 2

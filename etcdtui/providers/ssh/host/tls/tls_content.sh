@@ -1,3 +1,7 @@
+# Functions that print the public content of a TLS file. A private key never leaves the host.
+# Inputs: certificates FILE; public_key FILE; tls_content KIND FILE, where KIND is certificate, crl or key.
+# Output: PEM text, or a CRL in Base64. tls_content starts with a line "@ STATUS".
+
 certificates() { # a certificate file may contain the private key too
     head -c 1000000 -- "$1" | tr -d '@%' | awk '
         /-----BEGIN/ { on = /BEGIN CERTIFICATE-----/ && !/KEY-----/ }
