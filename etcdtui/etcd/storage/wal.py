@@ -62,10 +62,7 @@ def read_wal(file: File, name: str) -> tuple[tuple[int, int, int, int], int]:
     index = first_index(name) - 1
     committed = 0
     filled = file.filled()
-    start = _find_frame_before(file, filled)
-    if start and _lacks_a_sector(file, start):
-        # Verifying this frame needs the checksum of the one before it.
-        start = _find_frame_before(file, start)
+    start = _start_of_last_frames(file)
     for kind, data, *_ in _complete_frames(file, start):
         fields = integer_fields(data)
         if kind == ENTRY:
@@ -85,6 +82,40 @@ def read_wal(file: File, name: str) -> tuple[tuple[int, int, int, int], int]:
     if not member:
         raise ValueError(f"{name} has no member ID")
     return (cluster, member, term, max(index, 0)), committed
+
+
+def find_damage(file: File) -> int | None:
+    """Return the offset at which damage hides later frames from `read_wal`, or None.
+
+    A torn write and garbage after the last frame do not count, because etcd drops them.
+    """
+    start = _start_of_last_frames(file)
+    frames = list(_complete_frames(file, start))
+    end = frames[-1].end if frames else start
+    if end + 8 > file.size or not any(file.read(end, min(CHUNK - end % CHUNK, file.size - end))):
+        return None
+    if _lacks_a_sector(file, end) and not _has_wrong_last_checksum(file, frames):
+        return None
+
+    rest = file.read(end, min(file.size, max(end, file.filled()) + CHUNK) - end)
+    offsets = (end + match.start() - 8 for match in RECORD_START.finditer(rest))
+    has_later_frame = any(at > end and at % 8 == 0 and _read_frame(file, at) for at in offsets)
+    return end if has_later_frame else None
+
+
+def _has_wrong_last_checksum(file: File, frames: list[_Frame]) -> bool:
+    if len(frames) < 2 or frames[-1].kind == CRC:
+        return False
+    previous, last = frames[-2:]
+    return crc32c()(previous.checksum, file.read(*last.data_range)) != last.checksum
+
+
+def _start_of_last_frames(file: File) -> int:
+    start = _find_frame_before(file, file.filled())
+    if start and _lacks_a_sector(file, start):
+        # Verifying this frame needs the checksum of the one before it.
+        return _find_frame_before(file, start)
+    return start
 
 
 def commit_record(file: File, name: str, committed: int) -> CommitRecord | None:
