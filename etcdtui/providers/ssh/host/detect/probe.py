@@ -10,7 +10,7 @@ from pathlib import PurePosixPath
 from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.model.settings.environment import parse_variables
 from etcdtui.providers.preludes import EXISTS
-from etcdtui.providers.script import Script, script_file
+from etcdtui.providers.script import NAMED_INPUTS, Script, named, script_file
 from etcdtui.providers.ssh.host.detect.containers import Container, parse_container
 from etcdtui.providers.ssh.host.detect.shell_command import SHELLS, may_start_etcd
 from etcdtui.providers.ssh.host.detect.unit import shown_commands
@@ -36,7 +36,12 @@ arguments() { # CMDLINE...: prints "FILE:ARGUMENT" lines
 )
 # This runs every second, so it starts a small, fixed number of processes and avoids the slow pgrep.
 PROBE = Script(
-    ARGUMENTS, EXISTS, script_file(__name__, "probe.sh"), needs="dirname stat", optional="systemctl"
+    ARGUMENTS,
+    EXISTS,
+    NAMED_INPUTS,
+    script_file(__name__, "probe.sh"),
+    needs="dirname stat",
+    optional="systemctl",
 )
 
 
@@ -228,12 +233,23 @@ def probe_arguments(
         known_units: the usual units of distributions, which may start them through a wrapper.
         wants_container: whether to list the containers even if an etcd runs outside of them.
     """
-    # systemd 219 takes one property for each -p.
-    properties = " ".join(f"-p{name}" for name in UNIT_PROPERTIES)
-    stopped = stopped_manifest(manifest) if manifest else ""
-    arguments = [unit, manifest, pidfile, "1" if full else "0", properties, data, stopped, wal]
-    survey = bus_path(unit) if unit else "", known_units, "1" if wants_container else ""
-    return [*arguments, *survey] if full else arguments
+    survey = {
+        "bus_path": bus_path(unit) if unit else "",
+        "known_units": known_units,
+        "wants_container": "1" if wants_container else "",
+    }
+    return named(
+        unit=unit,
+        # systemd 219 takes one property for each -p.
+        unit_properties=" ".join(f"-p{name}" for name in UNIT_PROPERTIES),
+        manifest=manifest,
+        stopped_manifest=stopped_manifest(manifest) if manifest else "",
+        pidfile=pidfile,
+        data=data,
+        wal=wal,
+        full="1" if full else "0",
+        **(survey if full else {}),
+    )
 
 
 def stopped_manifest(path: str) -> str:

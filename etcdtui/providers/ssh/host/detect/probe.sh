@@ -1,4 +1,13 @@
-unit=$1 manifest=$2 pidfile=$3 deep=$4 data=$6 wal=$8 path=$9 known=${10}
+# Reports etcd's processes, its service and its data directory on a host. An empty input is not probed.
+# Inputs:
+#   unit, unit_properties       the systemd unit, and the options for `systemctl show`
+#   manifest, stopped_manifest  the manifest of a static pod, and its place while the pod is stopped
+#   pidfile, data, wal          the PID file, the data directory and a separate WAL directory
+#   full                        1 if survey.sh follows, otherwise 0
+# Output: lines for `parse_probe`. For survey.sh, it sets $processes and $shown, and defines `line`.
+
+: "${unit?}" "${unit_properties?}" "${manifest?}" "${stopped_manifest?}"
+: "${pidfile?}" "${data?}" "${wal?}" "${full?}"
 # Omit values with control characters, because a line break in a path could forge further output.
 line() { case $2 in *[[:cntrl:]]*) echo "$1";; *) printf '%s %s\n' "$1" "$2";; esac; }
 about='' commands='' processes='' shown=''
@@ -21,7 +30,7 @@ if [ -n "$about" ]; then
 fi
 if [ -n "$unit" ]; then
     # shellcheck disable=SC2086
-    shown=$(systemctl show $5 -- "$unit" 2>/dev/null)
+    shown=$(systemctl show $unit_properties -- "$unit" 2>/dev/null)
     set -f; IFS='
 '
     for property in $shown; do printf 'unit %s\n' "$property"; done
@@ -29,7 +38,7 @@ if [ -n "$unit" ]; then
 fi
 if [ -n "$manifest" ]; then
     if [ -e "$manifest" ]; then echo 'manifest present'
-    elif [ -e "$7" ]; then echo 'manifest aside'
+    elif [ -e "$stopped_manifest" ]; then echo 'manifest aside'
     elif is_absent "$manifest"; then echo 'manifest absent'
     else echo 'manifest hidden'; fi
 fi
@@ -37,7 +46,7 @@ if [ -r "$pidfile" ]; then read -r first < "$pidfile"; printf 'pidfile %s\n' "$f
 elif [ -n "$pidfile" ] && ! is_absent "$pidfile"; then echo 'pidfile hidden'; fi
 if [ -n "$data" ]; then
     if [ -d "$data" ]; then echo 'data present'
-        [ "$deep" = 0 ] || stat -c 'owner %u' -- "$data" 2>/dev/null
+        [ "$full" = 0 ] || stat -c 'owner %u' -- "$data" 2>/dev/null
     elif [ -x "$(dirname "$data")" ] && is_absent "$data/"; then echo 'data absent'
     else echo 'data hidden'; fi
     for place in "$data" "$wal"; do

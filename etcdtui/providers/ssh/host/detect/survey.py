@@ -16,6 +16,6 @@ FULL_PROBE = Script(
     needs="awk basename head readlink sort tail",
     optional="busctl getent",
 )
-"""Takes the same arguments as `PROBE`."""
+"""Takes the `probe_arguments` of a full probe."""
 IF_ROOTLESS = Script('[ ! -d "${XDG_DATA_HOME:-$HOME/.local/share}/containers" ] || exec "$@"')
 """Runs a command if the account has used Podman. Otherwise Podman would set up its storage."""

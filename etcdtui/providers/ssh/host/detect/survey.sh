@@ -1,4 +1,13 @@
-wants_container=${11}
+# Continues probe.sh: finds what runs each etcd process, and the units, containers and static pods that could
+# start one.
+# Inputs:
+#   unit, processes, shown  from probe.sh: the unit, the PIDs of etcd, and the properties of the unit
+#   bus_path                the unit's name as a part of a D-Bus path
+#   known_units             the usual units of distributions, separated by spaces
+#   wants_container         1 to list the containers even if an etcd runs outside of them
+# Output: lines for `parse_probe`.
+
+: "${bus_path=}" "${known_units=}" "${wants_container=}"
 swarm='{{with index .Config.Labels "com.docker.swarm.service.name"}}{{.}}{{end}}'
 about="{{.HostConfig.AutoRemove}} {{.Name}} $swarm"
 units=$unit running=''
@@ -27,9 +36,10 @@ mounts() {
 }
 # Prints the unit whose docker, nerdctl or ctr process runs a container, matched by ID, name or etcd flags.
 client() {
+    local id="$1" name="$2" flags="$3"
     for q in $(grep -lxE 'docker|nerdctl|ctr' /proc/[0-9]*/comm 2>/dev/null); do
         case " $(tr '\0=' '  ' 2>/dev/null < "${q%comm}cmdline")" in
-        *" $1 "* | *" $2 "* | *" $3") ;;
+        *" $id "* | *" $name "* | *" $flags") ;;
         *) continue;;
         esac
         # Ignore user units, because a user can name any program docker.
@@ -104,7 +114,7 @@ done
 if [ -n "$unit" ]; then
     # busctl prints a line for each property, and stops at one that an old systemd lacks.
     properties='ExecStart Environment EnvironmentFiles ExecStartEx'
-    busctl get-property org.freedesktop.systemd1 "/org/freedesktop/systemd1/unit/$path" \
+    busctl get-property org.freedesktop.systemd1 "/org/freedesktop/systemd1/unit/$bus_path" \
         org.freedesktop.systemd1.Service $properties 2>/dev/null | for property in $properties; do
             ! IFS= read -r value || line unit "bus $property=$value"
         done
@@ -149,7 +159,7 @@ for d in /etc/systemd/system /run/systemd/system /run/systemd/generator \
         if [ -r "$file" ]; then set -- "$@" "$file"; else printf 'etcd %s\n' "${file##*/}"; fi
     done
 done
-[ $# = 0 ] || awk -v etcd="$starts" -v usual=" $known " '
+[ $# = 0 ] || awk -v etcd="$starts" -v usual=" $known_units " '
     FNR == 1 { text = ""; name = FILENAME; sub(/.*\//, "", name) }
     { text = text " " $0 }
     /\\$/ { sub(/\\$/, "", text); next }

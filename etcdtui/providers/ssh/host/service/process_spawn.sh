@@ -1,3 +1,9 @@
+# Starts etcd in the background, unless the process in its PID file has the same command.
+# Inputs: the log file, the PID file and the working directory; each may be empty. Stdin has a `set` command
+#   with the variables as NAME=VALUE, "--" and the command, so that no secret is among the arguments of this
+#   script.
+# Output: the PID.
+
 log=$1 pidfile=$2 folder=$3; shift 3
 eval "$(cat)" # sets the arguments: the variables, "--", and the command
 [ $# -gt 0 ] || { echo 'the command did not arrive' >&2; exit 1; }
