@@ -10,7 +10,7 @@ from collections.abc import Mapping
 
 import pytest
 
-from etcdtui.providers.ssh.host.detect.probe import parse_probe, probe_arguments
+from etcdtui.providers.ssh.host.detect.probe import UNIT_PROPERTIES, parse_probe
 from etcdtui.providers.ssh.host.detect.survey import FULL_PROBE
 from etcdtui.providers.ssh.host.detect.unit import Start, start_of
 from tests.labs.hosts.lab import Lab
@@ -114,8 +114,8 @@ def read_back(text: str, files: Mapping[str, str]) -> Start:
 _PROBE_ALL = """
 for number in $1; do
     systemctl start "generated-$number"
-    set -- "$1" "$2" "$3" "$4" "generated-$number.service" "generated_2d${number}_2eservice"
-    probed=$(sh -c "$3" sh "$5" '' '' 1 "$4" '' '' '' "$6" '' | base64 -w 0)
+    probed=$(sh -c "$3" sh "unit=generated-$number.service" "bus_path=generated_2d${number}_2eservice" \\
+        "unit_properties=$4" full=1 manifest= stopped_manifest= pidfile= data= wal= -- | base64 -w 0)
     echo "$number $(base64 -w 0 "$2/$number") $probed"
 done
 """
@@ -152,7 +152,7 @@ def test_units_are_parsed_like_systemd(hosts: Lab) -> None:
         machine.run(
             "sh", stdin=f"{script}chmod +x {FOLDER}/etcd*; chmod 777 {FOLDER}; systemctl daemon-reload"
         )
-        properties = probe_arguments("x", "", "", "", "", full=True)[4]
+        properties = " ".join(f"-p{name}" for name in UNIT_PROPERTIES)
         seen = ""
         for first in range(0, every, 4):
             numbers = " ".join(str(number) for number in range(first, min(first + 4, every)))
