@@ -276,6 +276,8 @@ class Manager(NamedTuple):
     pause: tuple[str, ...] = ()
     """The steps that pause it; empty if it is paused."""
     resume: tuple[str, ...] = ()
+    stop_harm: str = ""
+    """Its answer to a stop that lowers the replicas, if that is certain to come."""
 
 
 class ObjectOwner(Protocol):
