@@ -1,3 +1,8 @@
+# Functions that describe what surrounds etcd: its variables, limits, cgroups, file systems and host.
+# Inputs: of_process PID; of_use PID; of_directory MOUNTINFO ROOT PATH; of_host UNIT; of_listeners;
+#   of_source FILE.
+# Output: lines for `parse_surroundings`. Only the variables of Go and of proxies have a value.
+
 of_process() { # PID
     tr '\0\n' '\n ' < "/proc/$1/environ" | awk -F = '{
         name = $1; value = substr($0, length(name) + 2); kind = tolower(name)
@@ -33,22 +38,24 @@ of_use() { # PID
         cat /proc/[0-9]*/status | awk -v uid="$uid" '/^Uid:/ { own = $2 == uid }
             own && /^Threads:/ { sum += $2 } END { print "threads", sum + 0 }'
 }
-of_directory() { # MOUNTINFO ROOT PATH
-    place=$3
-    while [ -n "$place" ] && [ ! -d "$2$place" ]; do
+of_directory() {
+    local mountinfo="$1" root="$2" path="$3"
+    place=$path
+    while [ -n "$place" ] && [ ! -d "$root$place" ]; do
         # stat tells a missing target from one that this account may not see.
-        if [ -z "$2" ] && [ -L "$place" ] && LC_ALL=C stat -L -- "$place" 2>&1 | grep -q 'No such file'; then
-            printf 'dangling %s\t%s -> %s\n' "$3" "$place" "$(readlink "$place")"
+        if [ -z "$root" ] && [ -L "$place" ] &&
+            LC_ALL=C stat -L -- "$place" 2>&1 | grep -q 'No such file'; then
+            printf 'dangling %s\t%s -> %s\n' "$path" "$place" "$(readlink "$place")"
         fi
         place=${place%/*}
     done
-    real=$place; [ -n "$2" ] || real=$(cd -P -- "$place/" && pwd -P) || return
-    numbers=$(stat -f -c '%a %b %S %d %c' -- "$2$place/") || return
+    real=$place; [ -n "$root" ] || real=$(cd -P -- "$place/" && pwd -P) || return
+    numbers=$(stat -f -c '%a %b %S %d %c' -- "$root$place/") || return
     real=$real/ awk '{ at = $5 == "/" ? "" : $5; gsub(/\\040/, " ", at) }
         index(ENVIRON["real"], at "/") == 1 && length(at) >= best {
             best = length(at); found = $5 " " $6 "," $NF ",type=" $(NF - 2) }
-        END { if (found) printf "filesystem %s ", found }' "$1"
-    printf '%s %s\n' "$numbers" "$3"
+        END { if (found) printf "filesystem %s ", found }' "$mountinfo"
+    printf '%s %s\n' "$numbers" "$path"
 }
 of_host() { # UNIT
     (cd /proc/sys && grep -H '' fs/file-nr net/netfilter/nf_conntrack_count net/netfilter/nf_conntrack_max)
