@@ -1,3 +1,13 @@
+# Creates the data of a single-member cluster from an archive. Does nothing if the data directory has data.
+# Inputs:
+#   data, archive         the empty data directory, and the archive
+#   copied, applies       1 to leave the archive unchanged; 1 to apply the WAL
+#   etcd, flags, seconds  the binary, its flags quoted for the shell, and the timeout for each start
+#   tool                  the restore tool; empty to keep the WAL
+#   wal, offset, record   the commit record to write; see `commit_arguments`
+#   the other arguments   the flags of the restore tool
+# Output: after a failure, the reason or the end of etcd's or the tool's log, on stderr.
+
 set -e
 data=${1:?} archive=${2:?} copied=$3 applies=$4 etcd=$5 tool=$6 flags=$7; shift 7
 seconds=$1 wal=$2 offset=$3 record=$4; shift 4
