@@ -1,4 +1,4 @@
-"""Checks the shell scripts that run on hosts and in pods: their syntax, and the tools that they declare.
+"""Checks the shell scripts that run on hosts and in pods: their syntax, headers and declared tools.
 
 Usage: python -m tests.lint.scripts [PART OF A SCRIPT'S QUALIFIED NAME...]
 """
@@ -49,6 +49,7 @@ NOT_PORTABLE = re.compile(
 """Options that BusyBox 1.35, coreutils 8.22 or systemd 219 reject."""
 _MAY_START_AT_ROOT = re.compile(r'"?\$(\w+|\{\w+(%[^}]*)?\})"?/')
 """A path that starts with a variable and a slash. If the variable is empty, it leads somewhere else."""
+_HEADER_PARTS = re.compile(r"# (?!Inputs:)\S.*\n# Inputs:.*\n# Output: \S", re.DOTALL)
 
 
 def all_scripts() -> dict[str, Script]:
@@ -120,6 +121,14 @@ def misplaced_scripts(scripts: Mapping[str, Script], folder: Path = ROOT / "etcd
             yield f"{path.relative_to(folder)}: is not part of any script"
 
 
+def missing_headers(folder: Path = ROOT / "etcdtui") -> Iterator[str]:
+    for path in sorted(folder.rglob("*.sh")):
+        header = HEADER.match(path.read_text())
+        if not header or not _HEADER_PARTS.match(header[0]):
+            wanted = 'a comment with its purpose, "# Inputs:" and "# Output:", and then a blank line'
+            yield f"{path.relative_to(folder)}: must start with {wanted}"
+
+
 def shellcheck(scripts: Mapping[str, Script]) -> Iterator[str]:
     if not (program := shutil.which("shellcheck")):
         if os.environ.get("CI") == "true":
@@ -145,7 +154,7 @@ def shellcheck(scripts: Mapping[str, Script]) -> Iterator[str]:
 def main(parts: list[str]) -> int:
     scripts = {name: text for name, text in all_scripts().items() if any(p in name for p in parts or [""])}
     problems = [*wrong_tools(scripts), *unsafe_commands(scripts), *shellcheck(scripts)]
-    problems += [] if parts else [*unchecked_scripts(), *misplaced_scripts(scripts)]
+    problems += [] if parts else [*unchecked_scripts(), *misplaced_scripts(scripts), *missing_headers()]
     print(*problems, f"{len(scripts)} scripts, {len(problems)} problems", sep="\n")
     return 1 if problems else 0
 

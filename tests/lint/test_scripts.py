@@ -5,7 +5,7 @@ import shutil
 import pytest
 
 from etcdtui.providers.script import Script
-from tests.lint.scripts import misplaced_scripts, shellcheck, unsafe_commands, wrong_tools
+from tests.lint.scripts import misplaced_scripts, missing_headers, shellcheck, unsafe_commands, wrong_tools
 from tests.lint.shell_words import programs
 
 
@@ -58,6 +58,23 @@ def test_only_ci_requires_shellcheck(monkeypatch, tmp_path, ci, problems):
     monkeypatch.setenv("PATH", str(tmp_path))
     monkeypatch.setenv("CI", ci)
     assert len(list(shellcheck({}))) == problems
+
+
+@pytest.mark.parametrize(
+    ("text", "problems"),
+    [
+        ("# Lists.\n# Inputs: none.\n# Output: names.\n\nls\n", 0),
+        ("# Lists.\n# Inputs:\n#   path  a directory\n# Output: names,\n#   sorted.\n\nls\n", 0),
+        ("ls\n", 1),
+        ("# Inputs: none.\n# Output: names.\n\nls\n", 1),
+        ("# Lists.\n# Output: names.\n\nls\n", 1),
+        ("# Lists.\n# Inputs: none.\n\n# Output: names.\nls\n", 1),
+        ("# Lists.\n# Inputs: none.\n# Output: names.\nls\n", 1),
+    ],
+)
+def test_header_is_required(tmp_path, text, problems):
+    (tmp_path / "a.sh").write_text(text)
+    assert len(list(missing_headers(tmp_path))) == problems
 
 
 def test_long_literals_and_unused_files_are_rejected(tmp_path):
