@@ -24,7 +24,7 @@ from etcdtui.providers.offline.archive import MOVE, PART, UNDOABLE_ARCHIVE, Arch
 from etcdtui.providers.offline.data_dir import DataFiles, StoredData, inspect_survivor
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.preludes import BECOME, IN_USE, LIKE
-from etcdtui.providers.script import Script, script, script_file
+from etcdtui.providers.script import NAMED_INPUTS, Script, named, script, script_file
 
 READY = "ready to serve client requests"
 """The message that etcd logs once it has applied its own first entry, and so all earlier entries."""
@@ -185,15 +185,11 @@ SCRIPT = Script(
     AS_OWNER,
     IN_USE,
     f"part={PART} ready='{READY}' commit='{COMMIT.splitlines()[-1]}'",
+    NAMED_INPUTS,
     script_file(__name__, "sole_member.sh"),
     needs="cp dd env grep ln sleep tail",
 )
-"""Creates the data of a single-member cluster from archived data.
-
-Arguments: the empty data directory; the archive directory; 1 to leave the archive unchanged; 1 to apply the
-WAL; the etcd binary; the restore tool, or an empty string to keep the WAL; etcd's flags, quoted for the
-shell; the timeout in seconds for each start of etcd; `commit_arguments`; the restore flags.
-"""
+"""Creates the data of a single-member cluster from archived data."""
 TIMEOUT = 3600.0
 """Generous, because etcd may have to read a large database and replay a long WAL."""
 _START_TIMEOUT = 600
@@ -268,12 +264,22 @@ class RecoverableData(NodeData):
             sole = replace(sole, flags=(*sole.flags, *self.bump_flags(sole.tool, bump)))
 
         flags = temporary_flags(self.member_name, Place("data"), self.member_settings(), means.version)
-        arguments = (
-            self.data_dir, archive.data, str(int(keep)), str(int(sole.applies)), means.etcd, sole.tool,
-            shlex.join(flags), str(_START_TIMEOUT + time_for(sole.size)), *commit_arguments(sole.commit),
-            *sole.flags,
-        )  # fmt: skip
-        if (output := self.call(self.with_wal(script(SCRIPT, *arguments)), sole.timeout)).code:
+        wal, offset, record = commit_arguments(sole.commit)
+        inputs = named(
+            data=self.data_dir,
+            archive=archive.data,
+            copied=str(int(keep)),
+            applies=str(int(sole.applies)),
+            etcd=means.etcd,
+            flags=shlex.join(flags),
+            seconds=str(_START_TIMEOUT + time_for(sole.size)),
+            tool=sole.tool,
+            wal=wal,
+            offset=offset,
+            record=record,
+        )
+        output = self.call(self.with_wal(script(SCRIPT, *inputs, *sole.flags)), sole.timeout)
+        if output.code:
             lines = output.err.splitlines()
             reason = sanitize(exit_reason(lines) or (lines[-1] if lines else "no reason given"), 240)
             raise NodeError(f"{self.node}: cannot create a new cluster from its data: {reason}")

@@ -9,8 +9,8 @@
 # Output: after a failure, the reason or the end of etcd's or the tool's log, on stderr.
 
 set -e
-data=${1:?} archive=${2:?} copied=$3 applies=$4 etcd=$5 tool=$6 flags=$7; shift 7
-seconds=$1 wal=$2 offset=$3 record=$4; shift 4
+: "${data:?}" "${archive:?}" "${copied?}" "${applies?}" "${etcd?}" "${flags?}" "${seconds?}" "${tool?}"
+: "${wal?}" "${offset?}" "${record?}"
 ! holds "$data" || exit 0
 like=$archive/member # the account that etcd runs as
 as_owner "$like"
@@ -37,7 +37,7 @@ pause() {
     [ $n -lt $((seconds * 10)) ] || failed
     sleep 0.1
 }
-alone() {
+alone() { # DATA_DIR: starts etcd with --force-new-cluster, and stops it when it is ready
     ln -sf -- "$etcd" "$work/alone"
     ln -sfn -- "$1" "$work/data"
     eval "set -- $flags"
