@@ -4,7 +4,11 @@ from __future__ import annotations
 
 import importlib
 import pkgutil
+import re
 import sys
+
+HEADER = re.compile(r"\A(#.*\n)+\n")
+"""The comment at the start of a ``.sh`` file, up to a blank line. It is not sent, and no review shows it."""
 
 
 class Script(str):
@@ -34,7 +38,8 @@ class Script(str):
 
 def script_file(module: str, name: str) -> Script:
     """Read a part of a `Script` from a ``.sh`` file next to a module. It starts on a new line."""
-    text = Script("\n", (pkgutil.get_data(module, name) or b"").decode())
+    content = (pkgutil.get_data(module, name) or b"").decode()
+    text = Script("\n", HEADER.sub("", content))
     text.name = name
     return text
 
@@ -42,6 +47,17 @@ def script_file(module: str, name: str) -> Script:
 def script(text: Script, *args: str) -> list[str]:
     """Return the command that runs a script with arguments."""
     return ["sh", "-c", text, "sh", *args]
+
+
+NAMED_INPUTS = Script(r"""
+while [ "${1?}" != -- ]; do eval "${1%%=*}=\${1#*=}"; shift; done; shift
+""")
+"""Assigns the arguments from `named` to variables, and leaves those after them. No value is evaluated."""
+
+
+def named(**inputs: str) -> list[str]:
+    """Return the first arguments of a script that has `NAMED_INPUTS`."""
+    return [*(f"{name}={value}" for name, value in inputs.items()), "--"]
 
 
 def scripts_in(name: str) -> dict[str, Script]:

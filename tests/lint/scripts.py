@@ -1,4 +1,4 @@
-"""Checks the shell scripts that run on hosts and in pods: their syntax, and the tools that they declare.
+"""Checks the shell scripts that run on hosts and in pods: their syntax, headers and declared tools.
 
 Usage: python -m tests.lint.scripts [PART OF A SCRIPT'S QUALIFIED NAME...]
 """
@@ -15,7 +15,7 @@ import tempfile
 from collections.abc import Iterator, Mapping
 from pathlib import Path
 
-from etcdtui.providers.script import Script, scripts_in
+from etcdtui.providers.script import HEADER, Script, scripts_in
 from tests.lint.generated_scripts import GENERATED
 from tests.lint.shell_words import calls, programs
 
@@ -49,6 +49,7 @@ NOT_PORTABLE = re.compile(
 """Options that BusyBox 1.35, coreutils 8.22 or systemd 219 reject."""
 _MAY_START_AT_ROOT = re.compile(r'"?\$(\w+|\{\w+(%[^}]*)?\})"?/')
 """A path that starts with a variable and a slash. If the variable is empty, it leads somewhere else."""
+_HEADER_PARTS = re.compile(r"# (?!Inputs:)\S.*\n# Inputs:.*\n# Output: \S", re.DOTALL)
 
 
 def all_scripts() -> dict[str, Script]:
@@ -115,9 +116,17 @@ def misplaced_scripts(scripts: Mapping[str, Script], folder: Path = ROOT / "etcd
         for line in sorted(set(long_literals(path.read_text()))):
             yield f"{path.relative_to(folder)}:{line}: move this script to a .sh file, and use script_file()"
     for path in sorted(folder.rglob("*.sh")):
-        text = path.read_text().strip()
+        text = HEADER.sub("", path.read_text()).strip()
         if not any(text in whole for whole in scripts.values()):
             yield f"{path.relative_to(folder)}: is not part of any script"
+
+
+def missing_headers(folder: Path = ROOT / "etcdtui") -> Iterator[str]:
+    for path in sorted(folder.rglob("*.sh")):
+        header = HEADER.match(path.read_text())
+        if not header or not _HEADER_PARTS.match(header[0]):
+            wanted = 'a comment with its purpose, "# Inputs:" and "# Output:", and then a blank line'
+            yield f"{path.relative_to(folder)}: must start with {wanted}"
 
 
 def shellcheck(scripts: Mapping[str, Script]) -> Iterator[str]:
@@ -145,7 +154,7 @@ def shellcheck(scripts: Mapping[str, Script]) -> Iterator[str]:
 def main(parts: list[str]) -> int:
     scripts = {name: text for name, text in all_scripts().items() if any(p in name for p in parts or [""])}
     problems = [*wrong_tools(scripts), *unsafe_commands(scripts), *shellcheck(scripts)]
-    problems += [] if parts else [*unchecked_scripts(), *misplaced_scripts(scripts)]
+    problems += [] if parts else [*unchecked_scripts(), *misplaced_scripts(scripts), *missing_headers()]
     print(*problems, f"{len(scripts)} scripts, {len(problems)} problems", sep="\n")
     return 1 if problems else 0
 
