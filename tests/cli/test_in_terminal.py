@@ -53,7 +53,7 @@ def test_intended_outage_is_confirmed_with_the_name(shell, single, command):
     shell.answers[OUTAGE_PROMPT] = "prod"
     output = shell.run(line)
     assert "Data loss:" in output and "Writes:" in output and "refused" not in output.lower()
-    assert '"quorum-after-loss"' in shell.cli("audit", "-o", "json").stdout
+    assert '"quorum-after-loss"' in shell.cli("audit", "--last", "100", "-o", "json").stdout
     single.assert_serves(1)
 
 
