@@ -88,7 +88,7 @@ class ActionService:
         """Run a reviewed plan. Blocks until it finishes."""
         session = self._session
         before = self._session.state()
-        overridden = " (safety check overridden)" if consent.is_given else ""
+        overridden = " (safety check overridden)" if consent.is_given and not consent.confirms_outage else ""
         session.note(Severity.OK, f"{plan.title}: started{overridden}", plan=plan.id)
         result = self._run(plan, consent, progress, cancel)
         has_run = result.outcome is Outcome.DONE or bool(result.broken)

@@ -1,6 +1,7 @@
 """Prompts and output that only a terminal gets."""
 
 import json
+import re
 
 import pytest
 
@@ -52,7 +53,8 @@ def test_intended_outage_is_confirmed_with_the_name(shell, single, command):
 
     shell.answers[OUTAGE_PROMPT] = "prod"
     output = shell.run(line)
-    assert "Data loss:" in output and "Writes:" in output and "refused" not in output.lower()
+    assert "Data loss:" in output and "Writes:" in output and not re.search("(?i)refused|waived", output)
+    assert ("the snapshot was saved" in output) == command.startswith("restore")
     assert '"quorum-after-loss"' in shell.cli("audit", "--last", "100", "-o", "json").stdout
     single.assert_serves(1)
 

@@ -105,7 +105,7 @@ def do_tasks(cli: Cli, profile: str, size: tuple[int, int], etcdctl: Callable[..
         tmux.press(":", *"snap", "Enter", then="Snapshots  2")
         tmux.shows("1d00h")
         tmux.press("j", "R", then="Enter: review")
-        tmux.press("Enter", then="Enter twice")
+        tmux.press("Enter", then="Enter: continue")
         name = tmux.text().partition("type the cluster name (")[2].partition(")")[0]
         tmux.press(*name, "Enter", then="Enter: run")
         tmux.press("Enter")

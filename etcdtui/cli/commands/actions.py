@@ -159,7 +159,8 @@ def _ask(
     if outages := _refusals(args, plan, verdicts):
         question = f"To confirm the outage, type the cluster name ({sanitize(plan.short_name)}):"
         confirm(question, "--yes or --dry-run", "cancelled", review(), plan.accepted_names)
-        return dataclasses.replace(consent, waived=consent.waived.union(waivable(outages)))
+        waived = consent.waived.union(waivable(outages))
+        return dataclasses.replace(consent, waived=waived, confirms_outage=not consent.is_given)
 
     cluster = "" if has_selector(args) else f"{plan.short_name}: "
     confirm(sanitize(cluster) + _named(session, plan.title), "--yes or --dry-run", "cancelled", review())

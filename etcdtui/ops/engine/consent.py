@@ -23,6 +23,8 @@ class Consent:
     """The names of single checks to waive."""
     shown_losses: frozenset[str] | None = None
     """If set, `accept_data_loss` passes only the checks with these names."""
+    confirms_outage: bool = False
+    """Whether the operator has confirmed an intended outage, and has accepted no other risk."""
 
     @classmethod
     def to_review(cls, verdicts: Iterable[Answer]) -> Consent:

@@ -668,7 +668,10 @@ class _Run:
     def _waive(self, refused: Sequence[Answer]) -> None:
         """Log refusals that the operator has consented to, and report each one once."""
         names = list(dict.fromkeys(verdict.check.name for verdict in refused))
-        if any(verdict.loses_data for verdict in refused):
+        is_confirmed = self.consent.confirms_outage and all(verdict.is_outage for verdict in refused)
+        if is_confirmed:
+            decision = "the outage was confirmed"
+        elif any(verdict.loses_data for verdict in refused):
             decision = "data loss was accepted to override"
         elif self.consent.override is not None:
             decision = f"{self.consent.override!r} was typed to override"
@@ -681,7 +684,8 @@ class _Run:
             waiver = Waiver(verdict.check.name, verdict.reason)
             if waiver not in self.waived:
                 self.waived.append(waiver)
-                self._report(StepPhase.GUARD, waiver.sentence(), is_notice=True)
+                if not is_confirmed:
+                    self._report(StepPhase.GUARD, waiver.sentence(), is_notice=True)
 
     def _refuse(
         self,

@@ -190,14 +190,14 @@ START = "start-node"
 
 
 def tour(state: ClusterState, selected: EndpointRow | None, key_of: Callable[[str], str]) -> Line:
-    """Return the next hint; empty if there is no leader or the kill and start actions have no keys.
+    """Return the next hint; empty without a leader to spare, or if the kill and start actions have no keys.
 
     Args:
         key_of: returns the key of an action by its ID, or a fallback key if the action has none.
     """
     leader = state.leader_row
     other = key_of("")
-    if leader is None or other in (key_of(KILL), key_of(START)):
+    if leader is None or len(state.voters) < 3 or other in (key_of(KILL), key_of(START)):
         return ()
     kill = Span(key_of(KILL), "key", f"app.perform('{KILL}','{leader.key}')")
     start = Span(key_of(START), "key")

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import threading
 from collections.abc import Sequence
+from dataclasses import replace
 from typing import TYPE_CHECKING, NamedTuple, cast
 
 from textual.app import ComposeResult
@@ -274,7 +275,7 @@ class Review(PlanPanel[Approval]):
         if self.overridable:
             self.query_one("#question", Static).update(Content(self._question))
             # The field for the cluster name takes all letters while it has the focus.
-            self.hint("Enter twice: run · Esc: cancel · Tab, then d: details")
+            self.hint("Enter: continue · Esc: cancel · Tab, then d: details")
             if force or not before:
                 self.query_one("#override").focus()
         else:
@@ -335,7 +336,8 @@ class Review(PlanPanel[Approval]):
     def action_run(self) -> None:
         """Approve the plan if it can run."""
         if self.allowed:
-            self.dismiss(Approval(Consent.to_review(self._verdicts)))
+            consent = Consent.to_review(self._verdicts)
+            self.dismiss(Approval(replace(consent, confirms_outage=self.refused and self.is_intended)))
 
 
 BAR_WIDTH = 20

@@ -37,7 +37,7 @@ def restarts(*numbers):
         (simple(), restarts(2, 3, 1), "pause briefly"),
         (simple(down=(3,)), restarts(2), "stop at step 1"),
         (simple(down=(3,)), [step(StartNode, 3), *restarts(2)], "continue"),
-        (simple(down=(3,)), [step(StopNode, 2)], "stop, and still fail"),
+        (simple(down=(3,)), [step(StopNode, 2)], "stop, and do not resume"),
         (simple(down=(3,)), [step(RemoveMember, 3), step(AddMember, 4, learner=True)], "continue"),
         (simple(), [step(StopNode, 2), *restarts(3)], "stop at step 2"),
         (simple(), [step(StopAll), step(StartAll)], "stop at step 1"),

@@ -52,7 +52,9 @@ async def test_intended_outage_is_confirmed_and_a_later_doubt_is_refused():
     outage = replace(doubt, reason="0 of 3 voters", is_outage=True)
     async with console(session, (80, 24)) as (app, pilot):
         app.push_screen(review := Review(plan, (outage,), session.state()))
-        text = await shows(app, pilot, "To confirm the outage, type the cluster name (demo)", "Enter twice")
+        text = await shows(
+            app, pilot, "To confirm the outage, type the cluster name (demo)", "Enter: continue"
+        )
         assert "refused" not in text and "verride" not in text
         await pilot.press("y")
         assert not review.allowed

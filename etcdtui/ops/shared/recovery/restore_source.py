@@ -7,8 +7,8 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 
 from etcdtui.debug_log import suppress
-from etcdtui.model.notes import Note, Topic, warning
-from etcdtui.model.text import sanitize, si_bytes
+from etcdtui.model.notes import Note, Topic, effect, warning
+from etcdtui.model.text import duration, sanitize, si_bytes
 from etcdtui.ops.arguments.recovery import CheckSnapshot
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.executors import Context, executor
@@ -44,6 +44,10 @@ def restore_source(
     related = lineage.lineage(status, origin, request.state, held)
     loss, *details = lineage.lost_writes(request.state, path, status, origin, held)
     notes = (replace(loss, topic=Topic.LOSS), *details)
+
+    if origin is not None:
+        age = duration(request.state.wall_time - origin.time)
+        notes = (*notes, effect(f"the snapshot was saved {age} before this plan", topic=Topic.AGE))
 
     sent = path
     copy_of = ""

@@ -141,8 +141,10 @@ class Manager:
         return self._command(action, pid)
 
     def _command(self, action: Action, pid: int | None) -> Control:
+        if not self.host.etcd.why:
+            raise NodeError(f"{self.host.name}: not connected yet", "check the login to this host")
         raise NodeError(
-            f"{self.host.name}: cannot tell how etcd is started: {self.host.etcd.why or 'not connected yet'}",
+            f"{self.host.name}: cannot tell how etcd is started: {self.host.etcd.why}",
             "set `unit`, `manifest` or `pid_file` in the profile",
         )
 
