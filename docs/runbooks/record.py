@@ -12,6 +12,7 @@ import shlex
 import shutil
 import subprocess
 import sys
+from itertools import takewhile
 from pathlib import Path
 
 from etcdtui.ops.shared.backups.snapshots import directory_for
@@ -25,6 +26,29 @@ CHANGES = (
 )  # fmt: skip
 MAX_WIDTH = 170
 MAX_LINES = 32
+MAX_REVIEW_LINES = 12
+MAX_TABLE_ROWS = 6
+SHOWN_CHECKS = ("ok: quorum:", "ok: alarms:")
+
+
+def review_head(lines: list[str]) -> list[str]:
+    """Return the leading lines of a review, without its passed checks and its steps."""
+    head = list(takewhile(lambda text: not text.startswith(("ok: ", "1. ")), lines))
+    return [*head[:MAX_REVIEW_LINES], "..."]
+
+
+def shortened(lines: list[str]) -> list[str]:
+    """Replace the later rows of a table, and most passed health checks, with an ellipsis."""
+    shown: list[str] = []
+    rows = 0
+    for text in lines:
+        rows = rows + 1 if text.startswith("| ") else 0
+        is_minor_check = text.startswith("ok: ") and not text.startswith(SHOWN_CHECKS)
+        if rows <= MAX_TABLE_ROWS and not is_minor_check:
+            shown.append(text)
+        elif shown[-1:] != ["..."]:
+            shown.append("...")
+    return shown
 
 
 def output(line: str) -> str:
@@ -44,6 +68,10 @@ def output(line: str) -> str:
         if done.returncode:
             raise SystemExit(f"failed: {line}")
         lines = ["...", *(text for text in lines if text.startswith(("summary:", "warning:", "next:")))]
+    elif is_change:
+        lines = review_head(lines)
+    else:
+        lines = shortened(lines)
     if len(lines) > MAX_LINES:
         lines[MAX_LINES - 4 : -3] = ["..."]
     cut = (text if len(text) <= MAX_WIDTH else f"{text[: MAX_WIDTH - 3]}..." for text in lines)
