@@ -9,10 +9,12 @@ import argparse
 import ast
 import inspect
 import re
-from collections.abc import Callable, Iterator
+from collections import Counter, defaultdict
+from collections.abc import Callable, Iterable, Iterator
 from itertools import pairwise
 from pathlib import Path
 from tempfile import TemporaryDirectory
+from typing import NamedTuple
 
 from etcdtui import exit_codes
 from etcdtui.cli.etcdctl.lines import LINES
@@ -71,12 +73,6 @@ def _metrics() -> Rows:
         yield f"`etcdtui_{name}`", text
 
 
-def _commands() -> Rows:
-    yield "subject", "commands"
-    for subject, names in sections().items():
-        yield subject, ", ".join(f"`{name}`" for name in names)
-
-
 def _action_keys() -> Rows:
     yield "key", "action", "ID", "only on"
     # A provider has its parts before it connects.
@@ -86,6 +82,8 @@ def _action_keys() -> Rows:
     for action in ACTIONS:
         offered = [name for name, provider in providers.items() if action.offered(provider)]
         limited = ", ".join(offered) if len(offered) < len(providers) else ""
+        if offered == [name for name in providers if name != "endpoints"]:
+            limited = "nodes"
         yield _key(action.key), lower_first(action.title), f"`action.{action.id}`", limited
 
 
@@ -114,36 +112,89 @@ def _table(rows: Rows) -> Iterator[str]:
     yield from (head, "|---" * len(titles) + "|", *lines, "")
 
 
-def _arguments(arguments: list[argparse.Action]) -> Rows:
-    yield "argument", "meaning"
-    for argument in arguments:
-        choices = "|".join(argument.choices or ())
-        value = "" if argument.nargs == 0 else str(argument.metavar or choices or argument.dest.upper())
-        words = f"{', '.join(argument.option_strings)} {value}".strip()
-        text = as_sentence(argument.help or "").replace("%%", "%")
-        yield f"`{words}`".replace("|", r"\|"), text.replace("|", r"\|")
+class _Argument(NamedTuple):
+    name: str
+    """Its first flag, or the placeholder of a positional argument."""
+    spelling: str
+    meaning: str
+
+    @classmethod
+    def of(cls, action: argparse.Action) -> _Argument:
+        choices = "|".join(action.choices or ())
+        value = "" if action.nargs == 0 else str(action.metavar or choices or action.dest.upper())
+        name = action.option_strings[0] if action.option_strings else value
+        spelling = f"{', '.join(action.option_strings)} {value}".strip()
+        return cls(name, spelling, as_sentence(action.help or "").replace("%%", "%"))
+
+    @property
+    def line(self) -> str:
+        return f"- `{self.spelling}`: {self.meaning}"
+
+
+def _own_arguments(command: argparse.ArgumentParser) -> list[_Argument]:
+    return [
+        _Argument.of(action)
+        for title, actions in argument_sections(command).items()
+        for action in actions
+        if title not in SHARED_SECTIONS and action.dest != "profile"
+    ]
+
+
+def _common_arguments(commands: Iterable[argparse.ArgumentParser]) -> list[_Argument]:
+    """Return the arguments that three or more commands have. A name gets only its most frequent meaning."""
+    uses = Counter(argument for command in commands for argument in _own_arguments(command))
+    by_name: dict[str, _Argument] = {}
+    for argument, count in uses.most_common():
+        if count >= 3:
+            by_name.setdefault(argument.name, argument)
+    return list(by_name.values())
+
+
+def _command_section(
+    name: str, command: argparse.ArgumentParser, common: list[_Argument], described_at: dict[_Argument, str]
+) -> Iterator[str]:
+    """Yield the lines of one command, and add the arguments that they describe to `described_at`."""
+    lines = []
+    common_flags = []
+    repeated = defaultdict(list)
+    for argument in _own_arguments(command):
+        if argument in common:
+            if argument.name.startswith("-"):  # a positional argument is in the heading
+                common_flags.append(f"`{argument.name}`")
+        elif argument in described_at:
+            repeated[described_at[argument]].append(f"`{argument.name}`")
+        else:
+            described_at[argument] = name
+            lines.append(argument.line)
+
+    lines += [f"- {', '.join(names)}: As for `{other}`." for other, names in repeated.items()]
+    if common_flags:
+        lines.append(f"- [Common](#common-arguments): {', '.join(common_flags)}")
+
+    heading = usage(command).removeprefix("etcdtui ").removesuffix(" [options]")
+    yield from (f"### {heading}", "", command.description or "", "")
+    yield from (*lines, "") if lines else ()
 
 
 def _flags() -> Iterator[str]:
-    commands = {leaf.prog.removeprefix("etcdtui "): leaf for leaf in leaf_commands(build_parser())}
+    leaves = {leaf.prog.removeprefix("etcdtui "): leaf for leaf in leaf_commands(build_parser())}
+    commands = {name: leaf for name, leaf in leaves.items() if name.split()[0] not in LINES}
     for title in SHARED_SECTIONS:
-        yield from (f"## {upper_first(title)}", "")
-        yield from _table(_arguments(argument_sections(commands["stop"])[title]))
+        lines = (_Argument.of(action).line for action in argument_sections(commands["stop"])[title])
+        yield from (f"## {upper_first(title)}", "", *lines, "")
+
+    common = _common_arguments(commands.values())
+    yield from ("## Common arguments", "", *(argument.line for argument in common), "")
+
+    described_at: dict[_Argument, str] = {}
     for subject, names in sections().items():
-        listed = [
-            name for first in names for name in commands if name.split()[0] == first and first not in LINES
-        ]
+        listed = [name for first in names for name in commands if name.split()[0] == first]
         yield from (f"## Commands: {subject}", "") if listed else ()
         for name in listed:
-            command = commands[name]
-            own = [
-                argument
-                for title, arguments in argument_sections(command).items()
-                for argument in arguments
-                if title not in SHARED_SECTIONS and argument.dest != "profile"
-            ]
-            yield from (f"### {name}", "", f"    {usage(command)}", "", command.description or "", "")
-            yield from _table(_arguments(own)) if own else ()
+            yield from _command_section(name, commands[name], common, described_at)
+
+    names_of_etcdctl = ", ".join(f"`{name}`" for name in sections()["commands of etcdctl"])
+    yield from ("## Commands of etcdctl", "", f"{names_of_etcdctl} keep [etcdctl's flags](etcdctl.md).", "")
 
 
 def _leftovers() -> Rows:
@@ -153,7 +204,6 @@ def _leftovers() -> Rows:
 
 
 TABLES: dict[str, Callable[[], Iterator[str]]] = {
-    "commands": lambda: _table(_commands()),
     "findings": lambda: _table(_findings()),
     "alert-durations": lambda: _table(_alert_durations()),
     "metrics": lambda: _table(_metrics()),
