@@ -1,4 +1,4 @@
-"""Runs a row of the incident table in docs/findings.md against a cluster in which it was staged.
+"""Runs a row of the incident table in incidents.md against a cluster in which it was staged.
 
 To add an incident, add a row to the table and a test that stages it and calls `resolve_incident` with the
 row's first cell as a string literal. `test_incidents.py` fails if a row has no such call.
@@ -17,7 +17,7 @@ from pathlib import Path
 
 from tests.support.waiting import wait_until
 
-DOCUMENT = Path(__file__).parents[2] / "docs" / "findings.md"
+DOCUMENT = Path(__file__).with_suffix(".md")
 
 
 def incident_table():

@@ -1,4 +1,4 @@
-"""Stages the incident table of docs/findings.md on real etcd; see `tests.cli.incidents`."""
+"""Stages the incident table of tests/cli/incidents.md on real etcd; see `tests.cli.incidents`."""
 
 from __future__ import annotations
 
