@@ -50,7 +50,11 @@ def without_command(copy: DataCopy, found: Found) -> DetectedService:
 
 
 def propose(host: Host, copy: DataCopy, found: Found, around: Surroundings) -> DetectedService:
-    """Return the service with a command, or else with `Found.missing`. Raises ProviderError."""
+    """Return the service with a command, or else with `Found.missing`. Raises ProviderError.
+
+    The first draft that fits is used: from the last start in a log of etcd 3.5 or newer, from a file that
+    names the data, or from another member. Incomplete drafts go last, because they use the defaults of etcd.
+    """
     traces = around.traces
     own = list(own_drafts(copy, traces, around.addresses))
     drafts = [*own, *around.sibling_drafts, default_draft(copy, around.addresses)]
