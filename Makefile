@@ -157,7 +157,7 @@ coverage: $(DEV)
 	$(BIN)/python -m tests.lint.never_run "$(COVERAGE)/data"
 
 ## Compare the speed with etcd's own tools.
-# It updates docs/measurements.md. Selected parts are only printed, unless PARTS has --save: make bench PARTS="undelete scale"
+# It updates docs/measurements.md and README.md. Selected parts are only printed, unless PARTS has --save: make bench PARTS="undelete scale"
 bench: $(DEV) tools compiled
 	$(BIN)/python -m bench $(PARTS)
 

@@ -1,4 +1,4 @@
-"""Runs the benchmarks. A run without arguments, or with --save, updates docs/measurements.md."""
+"""Runs the benchmarks. A run without arguments, or with --save, updates docs/measurements.md and README.md."""
 
 from __future__ import annotations
 
@@ -99,8 +99,13 @@ def main(argv: Sequence[str]) -> int:
     run.seconds = time.monotonic() - began
     if args.save or not (args.parts or args.quick):
         earlier = result.load() if args.parts else []
-        result.save([*earlier, run], {name: topic for name, (topic, _) in PARTS.items()})
+        result.save([*earlier, run], list_topics())
     return int(has_failed or not all(row.is_met for rows in run.parts.values() for row in rows))
+
+
+def list_topics() -> dict[str, str]:
+    """Return the heading of each part, in the order of the page."""
+    return {name: topic for name, (topic, _) in PARTS.items()}
 
 
 def _environment(directory: str) -> dict[str, str]:

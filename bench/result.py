@@ -1,4 +1,4 @@
-"""Writes the results to bench/results.json and into docs/measurements.md."""
+"""Writes the results to bench/results.json and into docs/measurements.md and README.md."""
 
 from __future__ import annotations
 
@@ -17,9 +17,19 @@ from tests.support.tools import release
 
 RESULTS = Path(__file__).with_name("results.json")
 PAGE = Path(__file__).parents[1] / "docs/measurements.md"
+README = Path(__file__).parents[1] / "README.md"
 BEGIN, END = "<!-- make bench: begin -->", "<!-- make bench: end -->"
-"""The text of the page between these lines is generated."""
+"""The text between these lines is generated, in both files."""
 _HEADER = "| work | peer | etcdtui | peer's result | ratio | goal | met | rounds |\n" + "|---" * 8 + "|"
+HEADLINES = {
+    "a killed leader is shown as down": ("See that the leader was killed", ", with `watch -n 1`"),
+    "`etcdtui status`, 1 of 5 members down": (
+        "Get the status while 1 of 5 members is down",
+        ", its default timeout",
+    ),
+    "list the folders above 200,000 keys": ("List the folders above 200,000 keys", ""),
+}
+"""The rows that the README shows, by `Row.work`: the task's name there, and a remark on the peer's figure."""
 
 
 def _describe_machine() -> str:
@@ -66,11 +76,40 @@ def save(runs: Sequence[Run], topics: Mapping[str, str]) -> None:
         run.skipped = {name: why for name, why in run.skipped.items() if name not in last.parts}
     runs = [*(run for run in earlier if run.parts), last]
     RESULTS.write_text(json.dumps({"runs": [asdict(run) for run in runs]}, indent=2) + "\n")
-    before, _, rest = PAGE.read_text().partition(BEGIN)
-    PAGE.write_text(f"{before}{BEGIN}\n\n{_render(runs, topics)}\n\n{END}{rest.partition(END)[2]}")
+    for file, text in render_files(runs, topics).items():
+        file.write_text(text)
 
 
-def _render(runs: Sequence[Run], topics: Mapping[str, str]) -> str:
+def render_files(runs: Sequence[Run], topics: Mapping[str, str]) -> dict[Path, str]:
+    """Return the text of the page and of the README, with the figures of these runs."""
+    return {
+        PAGE: _replace_generated(PAGE, _render_page(runs, topics)),
+        README: _replace_generated(README, _render_headlines(runs, topics)),
+    }
+
+
+def _replace_generated(file: Path, generated: str) -> str:
+    before, _, rest = file.read_text().partition(BEGIN)
+    return f"{before}{BEGIN}\n\n{generated}\n\n{END}{rest.partition(END)[2]}"
+
+
+def _render_headlines(runs: Sequence[Run], topics: Mapping[str, str]) -> str:
+    """Return the README's table. It leaves out a row that was not measured."""
+    measured = {row.work: (part, row) for run in runs for part, rows in run.parts.items() for row in rows}
+    lines = ["| task | etcdtui | with etcdctl |", "|---|---|---|"]
+
+    for work, (task, remark) in HEADLINES.items():
+        if work not in measured:
+            continue
+        part, row = measured[work]
+        anchor = topics[part].lower().replace(",", "").replace(" ", "-")
+        ours, peer = _format_figures(row)
+        lines.append(f"| [{task}](docs/measurements.md#{anchor}) | {ours} | {peer}{remark} |")
+
+    return "\n".join(lines)
+
+
+def _render_page(runs: Sequence[Run], topics: Mapping[str, str]) -> str:
     blocks = [*_describe_machines(runs)]
     for run in runs:
         blocks += [f"The part `{name}` is incomplete: {reason}." for name, reason in run.skipped.items()]
@@ -98,9 +137,13 @@ def _describe_machines(runs: Sequence[Run]) -> Iterator[str]:
 
 def table_line(row: Row) -> str:
     """Return a row as a line of a Markdown table."""
-    figures = (f"{_round(figure)} {row.unit}" for figure in (row.ours, row.peer))
+    figures = _format_figures(row)
     verdict = (_round(row.ratio), f"≤ {row.goal:g}", "yes" if row.is_met else "**no**", str(row.rounds))
     return f"| {' | '.join((row.work, row.peer_name, *figures, *verdict))} |"
+
+
+def _format_figures(row: Row) -> tuple[str, str]:
+    return f"{_round(row.ours)} {row.unit}", f"{_round(row.peer)} {row.unit}"
 
 
 def _round(figure: float) -> str:

@@ -30,10 +30,12 @@ def page(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Path:
     """Return a results page of an earlier run. The real ssh benchmark is included, with sshd hidden."""
     monkeypatch.setattr(result, "RESULTS", tmp_path / "results.json")
     monkeypatch.setattr(result, "PAGE", tmp_path / "measurements.md")
+    monkeypatch.setattr(result, "README", tmp_path / "README.md")
     parts = {"broken": ("A", broken), "ssh": bench.PARTS["ssh"], "fast": ("A", fast), "slow": ("B", slow)}
     monkeypatch.setattr(bench, "PARTS", parts)
     monkeypatch.setattr(shutil, "which", lambda *_args, **_kwargs: None)
     result.PAGE.write_text(f"intro\n{result.BEGIN}\nearlier run\n{result.END}\nlimits\n")
+    result.README.write_text(result.PAGE.read_text())
     return result.PAGE
 
 
@@ -49,6 +51,15 @@ def test_full_run_replaces_the_results_and_lists_missing_parts(page: Path) -> No
     assert "`broken` is incomplete: it failed with TimeoutError" in text
     assert "| slow work | a script | 3 s | 2 s | 1.5 | ≤ 1.2 | **no** | 1 |" in text
     assert [list(run.parts) for run in result.load()] == [["fast", "slow"]]
+
+
+def test_run_writes_its_headlines_into_the_readme(page: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(result, "HEADLINES", {"slow work": ("Wait", ", by hand"), "no such work": ("X", "")})
+    bench.main([])
+
+    row = "| [Wait](docs/measurements.md#b) | 3 s | 2 s, by hand |"
+    assert result.README.read_text().endswith(f"|---|\n{row}\n\n{result.END}\nlimits\n")
+    assert "| 3 s | 2 s |" in page.read_text()
 
 
 def test_saved_parts_replace_only_their_own_rows(page: Path) -> None:
@@ -93,9 +104,3 @@ def test_partial_run_saves_nothing(page: Path, argv: str, code: int) -> None:
 def test_growing_load_affects_both_sides_alike() -> None:
     durations = iter(range(1, 5))
     assert interleave(durations.__next__, durations.__next__, 2) == (2, 2.5, 2.5)
-
-
-def test_page_shows_the_saved_run() -> None:
-    text = result.PAGE.read_text()
-    for rows in (rows for run in result.load() for rows in run.parts.values()):
-        assert all(result.table_line(row) in text for row in rows)

@@ -13,6 +13,8 @@ from pathlib import Path
 
 import pytest
 
+from bench import result
+from bench.__main__ import list_topics
 from docs import reference
 from etcdtui.cli.entrypoint import command_first
 from etcdtui.cli.parsing.parser import build_parser
@@ -148,6 +150,15 @@ def test_generated_tables_are_current() -> None:
     assert sorted(reference.PLACE.findall("".join(pages.values()))) == sorted(reference.TABLES)
     stale = [name for name, text in pages.items() if reference.with_current_tables(text) != text]
     assert not stale, "run `make docs`"
+
+
+def test_readme_and_measurements_show_the_same_saved_benchmarks() -> None:
+    runs = result.load()
+    for file, text in result.render_files(runs, list_topics()).items():
+        assert file.read_text() == text, f"{file.name} differs from bench/results.json"
+
+    measured = {row.work for run in runs for rows in run.parts.values() for row in rows}
+    assert result.HEADLINES.keys() <= measured
 
 
 def test_every_key_is_documented() -> None:
