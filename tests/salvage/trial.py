@@ -1,6 +1,6 @@
 """Salvages damaged copies of aged stores. Real etcd restores and serves each result.
 
-``python -m tests.salvage.trial --stores DIR`` prints the table in docs/measurements.md. It fails if a
+``python -m tests.salvage.trial --stores DIR`` prints the table in its README.md. It fails if a
 "complete" is wrong, a result is worse than the database alone, etcd cannot serve it, or salvage crashes.
 ``--case NUMBER`` repeats one case on the same stores, and leaves its files in DIR.
 """
