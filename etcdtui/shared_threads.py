@@ -1,7 +1,12 @@
 """A thread pool shared by all open clusters, so that a hundred clusters need few more threads than one.
 
 A blocked task, such as a poll of an unresponsive member, does not delay other tasks. Its thread no longer
-counts against the limit, and another thread is started.
+counts against the limit, and another thread is started. With a thread for each endpoint and list, 40 clusters
+of three members needed 368 threads. The threads are daemons, because Textual's thread workers delay quitting.
+
+Reads are blocking calls. gRPC's futures are not cheaper, because it starts and stops a polling thread for
+each channel and call. Polling five members on loopback with two cores took 2.02 ms with futures, 1.84 ms in
+sequence, and 1.72 ms in five threads; after a pause of 50 ms, 3.41, 3.06 and 2.87 ms (medians of 200 polls).
 """
 
 from __future__ import annotations

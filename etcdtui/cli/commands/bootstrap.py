@@ -123,7 +123,11 @@ def wizard_from(args: argparse.Namespace, origin: SshProfile | KubeProfile) -> P
 
 
 def _run_wizard(args: argparse.Namespace, first: Draft) -> Profile | None:
-    """Return the profile that the wizard has saved; None if it was cancelled, or ended by a signal."""
+    """Return the profile that the wizard has saved; None if it was cancelled, or ended by a signal.
+
+    The profile is saved before the first change, so that `bootstrap NAME` can resume an interrupted bootstrap
+    and `destroy NAME` can clean up. If the cluster is never created, the console offers to bootstrap it.
+    """
     from etcdtui.ui.prompter import ConsolePrompter
     from etcdtui.ui.wizard.app import WizardApp
 

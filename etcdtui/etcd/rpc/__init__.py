@@ -2,6 +2,18 @@
 
 Other layers use only `dial`. Import this package before gRPC or etcd3: it sets the environment variables that
 gRPC reads at import, and installs the importer for etcd3's protobuf messages.
+
+Requests use the channel and the messages of etcd3, but not methods such as ``client.status()``:
+
+- etcd3 0.12 knows the API of etcd 3.3: no learners, no downgrade, and none of the newer status fields.
+- Its exceptions drop gRPC's error details, which distinguish "down" from "no leader" and "not permitted".
+- It has one timeout per client instead of one deadline per request.
+- It authenticates in its constructor and never renews the token. Authenticating needs quorum, so the console
+  could not open during an outage.
+
+etcd3 is pinned to 0.12, because `generated` depends on its modules. A second, hand-written client would save
+about 0.2 s of imports per command, but two clients differ in the certificates that they accept and in how
+they handle GOAWAY.
 """
 
 from __future__ import annotations

@@ -30,6 +30,11 @@ class Transport(paramiko.Transport):  # type: ignore[misc]  # paramiko has no ty
     thread or the server closes the channel in between, the message follows the close message, which must be
     the last one (RFC 4254, 5.3). OpenSSH then drops the whole connection, including all other channels, with
     "packet referred to nonexistent channel" (paramiko issues 1115 and 1705).
+
+    A loop that opened and closed channels lost 32 connections in 40 s, and none with this class. Reconnecting
+    is not enough, because a change that loses its connection has an unknown outcome. The workaround uses
+    private names, so paramiko's version is capped. It can go once sshd accepts a late message, which a test
+    checks.
     """
 
     def __init__(self, sock: Any, tasks: Tasks) -> None:
