@@ -1,4 +1,4 @@
-"""Runs the benchmarks. A run without arguments, or with --save, updates docs/measurements.md and README.md."""
+"""Runs the benchmarks. A run without arguments, or with --save, updates the manual and the README."""
 
 from __future__ import annotations
 

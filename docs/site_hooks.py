@@ -32,6 +32,7 @@ OTHER_PAGES = {
     ROOT / "tests/mutants/README.md": "methods/mutants.md",
     ROOT / "tests/routine/README.md": "methods/routine.md",
     ROOT / "tests/salvage/README.md": "methods/salvage.md",
+    ROOT / "tests/labs/hosts/installations/README.md": "methods/installations.md",
     ROOT / "tests/labs/kube/README.md": "methods/kubernetes-lab.md",
     DECISIONS: "decisions/index.md",
 }

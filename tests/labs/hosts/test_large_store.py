@@ -1,7 +1,7 @@
 """Every action that copies or rewrites the data, on three systemd hosts with a store of 3 GB.
 
 A test creates the cluster unless the previous one has left it healthy, so ``-k`` can select any action. With
-``-s``, it prints its row for docs/measurements.md. The tests need 30 GB of disk space. ``LARGE_STORE_MB``
+``-s``, it prints its row for bench/README.md. The tests need 30 GB of disk space. ``LARGE_STORE_MB``
 sets another size.
 """
 
