@@ -81,7 +81,7 @@ def _writes(plan: Plan, state: ClusterState | None) -> Note:
     if not quorum_status(state).has_quorum:
         return warning("already fail: there is no quorum")
     if gives_up_quorum(plan, state):
-        return warning("stop, and do not resume when the plan ends")
+        return warning("stop, and do not resume afterwards")
     if number := _first_step_without_quorum(plan, state):
         if restarts_only_voter(plan, state):
             return warning("stop while the only voter restarts, and so do reads")

@@ -1,4 +1,4 @@
-"""Tells an outage that belongs to an action from one that the operator should avoid.
+"""Decides whether an outage belongs to an action, or is a risk to avoid.
 
 To the runner and to scripts, both are refusals. A review states an intended outage, and asks the operator to
 confirm it. If it looked like an error, routine work would teach operators to override errors.
