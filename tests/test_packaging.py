@@ -22,6 +22,7 @@ def test_release_notes_come_from_the_changelog() -> None:
         [ROOT / "packaging/notes", __version__], capture_output=True, text=True, check=True
     ).stdout
     assert "### Added" in notes
+    assert "## Unreleased" not in notes
     assert f"## {__version__}" not in notes
     unknown = subprocess.run([ROOT / "packaging/notes", "99.0"], capture_output=True, text=True, check=False)
     assert unknown.returncode == 1
