@@ -150,7 +150,7 @@ def bump_note(is_bumped: bool | Unknown) -> Note:
         text = f"not checked: whether the restore tool has --bump-revision ({reason}); the summary will tell"
         return warning(text, topic=Topic.UNCERTAIN_BUMP)
     if not is_bumped:
-        text = "this etcd version cannot bump the revision: restart all clients with watches afterwards"
+        text = "the revision is not bumped, as the restore tool is too old: restart all clients with watches"
         return warning(text, topic=Topic.UNCERTAIN_BUMP)
 
     text = "the revision is bumped (--bump-revision --mark-compacted), so that watchers notice"
