@@ -20,9 +20,9 @@ from tests.support.etcd import raise_alarm, running
 
 
 def flood_findings(cli, url):
-    return [
-        item for item in cli.json("diagnose", "--endpoints", url, "-o", "json") if item["check"] == "flood"
-    ]
+    # The search for a flood has a time limit, which grows with the timeout.
+    findings = cli.json("diagnose", "--endpoints", url, "--timeout", "10s", "-o", "json")
+    return [item for item in findings if item["check"] == "flood"]
 
 
 @pytest.mark.slow
