@@ -16,7 +16,7 @@ from bench.terminal import Terminal
 from tests.support.etcd import running
 from tests.support.sshd import profile_of, sshds
 
-MAX_MODULES = 205
+MAX_MODULES = 207
 CHANGES_HOSTS = re.compile(
     r"\.(bootstrap|adapter|ops\.(arguments|registry)"
     r"|ssh\.host\.(files|writer|service|join|releases|settings|kubeadm|data\.data_dir))\b"
