@@ -79,7 +79,7 @@ async def scenes(session: Session, place: Place) -> None:
         await shows(app, pilot, "has lost its data")
         keep(app, "kube-drift")
         await pilot.press("escape", "R")
-        await shows(app, pilot, "will be deleted")
+        await until(pilot, lambda: "y: run" in screen_text(app), 120)
         keep(app, "kube-replace")
         await pilot.press("escape")
 
