@@ -132,7 +132,7 @@ def test_old_members_cannot_start_once_the_survivor_is_rewritten(tmp_path):
         put(provider, "n1", "blue")
         stop(provider, "n2", "n3")
         plan = recovery(session)
-        assert any(text.startswith("the revision is") for text in plan.consequences)
+        assert any(note.text.startswith("the revision is") for note in plan.notes)
         cut_after(session, plan, "data.copy", "n1")
         reboot(provider, "n2", "n3")
         wait_until(lambda: all(own.run_state.has_ended for own in session.fresh(5).nodes), "both exit")
