@@ -81,8 +81,8 @@ def summary(
     remarks += [remark(note) for note in leading_warnings(plan) if note.topic is Topic.OWNER]
     for topic, (first, *further) in impact(plan, verdicts, state).items():
         answer = remark(first, f"{LABELS[topic]}:".ljust(_LABEL_WIDTH))
-        is_confirmed = topic is Topic.OUTAGE or (topic is Topic.LOSS and plan.has(Trait.REPLACES_DATA))
-        remarks.append(answer._replace(kind="warning") if outages and is_confirmed else answer)
+        is_at_stake = topic is Topic.OUTAGE or (topic is Topic.LOSS and plan.has(Trait.REPLACES_DATA))
+        remarks.append(answer._replace(kind="warning") if outages and is_at_stake else answer)
         remarks += [remark(note, " " * _LABEL_WIDTH) for note in further]
     remarks += [remark(note, is_detail=note.topic is Topic.ROUTINE) for note in notes_of(NoteKind.WARNING)]
     remarks += [Remark("warning", sanitize(v.reason)) for v in verdicts if v.ok and v.warning]
