@@ -98,14 +98,21 @@ from etcdtui.ops.arguments.rolling import (
 )
 from etcdtui.ops.arguments.settings import Reconfigure
 from etcdtui.ops.engine.guards import GUARDS
-from etcdtui.ops.engine.preconditions import Precondition, Repeat, Table, listed
+from etcdtui.ops.engine.preconditions import Precondition, Repeat, Table
 from etcdtui.ops.shared.checks.disk_space import check_database_space
 from etcdtui.ops.shared.checks.foreign_wal import ARCHIVE_WAL, check_wal_of_member
 from etcdtui.ops.shared.checks.observed import check_identity, check_settled
 from etcdtui.ops.shared.checks.only_copy import check_only_copy, check_records_readable
 from etcdtui.ops.shared.checks.permissions import NEED_ROOT_ROLE, check_root_role
 from etcdtui.ops.shared.checks.quorum import check_quorum_after_loss
-from etcdtui.ops.shared.checks.risks import check_only_control_plane, check_risk
+from etcdtui.ops.shared.checks.risks import (
+    check_certificate_differs,
+    check_clients_keep_access,
+    check_data_is_older,
+    check_halt_is_certain,
+    check_only_control_plane,
+    check_snapshot_of_cluster,
+)
 from etcdtui.ops.shared.checks.run_state import check_node_not_back, check_node_running, check_node_stopped
 from etcdtui.ops.shared.checks.tools import check_tools
 from etcdtui.ops.shared.cleanup.deletion import check_deletions
@@ -231,49 +238,139 @@ PRECONDITIONS = (
     Precondition(AsExpected.check, _ALL_STEPS, check_expectations, Repeat.BEFORE_STEP),
     Precondition("tools", _ALL_STEPS, check_tools, Repeat.NEVER, is_slow=_always),
     Precondition(RecordsReadable.check, _ALL_STEPS, check_records_readable, Repeat.NEVER),
-    # -- listed by the planner: nodes
-    listed(NodeRunning, check_node_running),
-    listed(NodeStopped, check_node_stopped),
-    listed(NodeNotBack, check_node_not_back),
-    listed(QuorumAfterLoss, check_quorum_after_loss),
-    listed(KeepsData, check_keeps_data, Repeat.BEFORE_STEP),
-    listed(OthersHealthy, check_others_healthy),
-    listed(CanLead, check_can_lead),
-    # -- listed by the planner: members
-    listed(EtcdAllows, check_etcd_allows),
-    listed(QuorumAfterChange, check_quorum_after_change),
-    listed(VotersAsPlanned, check_voters_as_planned),
-    listed(QuorumIfCutOff, check_quorum_if_cut_off),
-    listed(HoldsNoVote, check_holds_no_vote),
-    listed(NoMember, check_no_member),
-    # -- listed by the planner: versions
-    listed(CanUpgrade, check_can_upgrade),
-    listed(CanDowngrade, check_can_downgrade),
-    listed(CanSwitchBack, check_can_switch_back, Repeat.BEFORE_STEP),
-    # -- listed by the planner: maintenance, keys and users
-    listed(RevisionExists, check_revision_exists),
-    listed(CanDefragment, check_can_defragment),
-    listed(AlarmCauseResolved, check_alarm_cause_resolved),
-    listed(WritesAccepted, check_writes_accepted),
-    listed(UndeleteFits, check_undelete_fits),
-    listed(PurgeIsSafe, check_purge_is_safe),
-    listed(RevokeIsSafe, check_revoke_is_safe),
-    listed(CanChangeUsers, check_can_change_users),
-    # -- listed by the planner: recovery
-    listed(QuorumLost, check_quorum_lost),
-    listed(NoQuorum, check_no_quorum),
-    listed(SalvageNeeded, check_salvage_needed),
-    # -- listed by the planner: bootstrap
-    listed(NoOtherCluster, check_no_other_cluster),
-    listed(ServesNobody, check_serves_nobody),
-    listed(NameTyped, check_name_typed),
-    # -- listed by the planner: risks that are part of the plan
-    listed(DataIsOlder, check_risk, Repeat.BEFORE_STEP),
-    listed(HaltIsCertain, check_risk, Repeat.BEFORE_STEP),
-    listed(SnapshotOfCluster, check_risk),
-    listed(OnlyControlPlane, check_only_control_plane),
-    listed(ClientsKeepAccess, check_risk),
-    listed(CertificateDiffers, check_risk),
+    # -- by the arguments that a step lists: nodes
+    Precondition(
+        NodeRunning.check, (NodeRunning,), check_node_running, Repeat.ONLY_BEFORE_STEP, is_live=True
+    ),
+    Precondition(
+        NodeStopped.check, (NodeStopped,), check_node_stopped, Repeat.ONLY_BEFORE_STEP, is_live=True
+    ),
+    Precondition(
+        NodeNotBack.check, (NodeNotBack,), check_node_not_back, Repeat.ONLY_BEFORE_STEP, is_live=True
+    ),
+    Precondition(
+        QuorumAfterLoss.check,
+        (QuorumAfterLoss,),
+        check_quorum_after_loss,
+        Repeat.ONLY_BEFORE_STEP,
+        is_live=True,
+    ),
+    Precondition(KeepsData.check, (KeepsData,), check_keeps_data, Repeat.BEFORE_STEP, is_live=True),
+    Precondition(
+        OthersHealthy.check, (OthersHealthy,), check_others_healthy, Repeat.ONLY_BEFORE_STEP, is_live=True
+    ),
+    Precondition(CanLead.check, (CanLead,), check_can_lead, Repeat.ONLY_BEFORE_STEP, is_live=True),
+    # -- by the arguments that a step lists: members
+    Precondition(EtcdAllows.check, (EtcdAllows,), check_etcd_allows, Repeat.ONLY_BEFORE_STEP, is_live=True),
+    Precondition(
+        QuorumAfterChange.check,
+        (QuorumAfterChange,),
+        check_quorum_after_change,
+        Repeat.ONLY_BEFORE_STEP,
+        is_live=True,
+    ),
+    Precondition(
+        VotersAsPlanned.check,
+        (VotersAsPlanned,),
+        check_voters_as_planned,
+        Repeat.ONLY_BEFORE_STEP,
+        is_live=True,
+    ),
+    Precondition(
+        QuorumIfCutOff.check,
+        (QuorumIfCutOff,),
+        check_quorum_if_cut_off,
+        Repeat.ONLY_BEFORE_STEP,
+        is_live=True,
+    ),
+    Precondition(
+        HoldsNoVote.check, (HoldsNoVote,), check_holds_no_vote, Repeat.ONLY_BEFORE_STEP, is_live=True
+    ),
+    Precondition(NoMember.check, (NoMember,), check_no_member, Repeat.ONLY_BEFORE_STEP, is_live=True),
+    # -- by the arguments that a step lists: versions
+    Precondition(CanUpgrade.check, (CanUpgrade,), check_can_upgrade, Repeat.ONLY_BEFORE_STEP, is_live=True),
+    Precondition(
+        CanDowngrade.check, (CanDowngrade,), check_can_downgrade, Repeat.ONLY_BEFORE_STEP, is_live=True
+    ),
+    Precondition(
+        CanSwitchBack.check, (CanSwitchBack,), check_can_switch_back, Repeat.BEFORE_STEP, is_live=True
+    ),
+    # -- by the arguments that a step lists: maintenance, keys and users
+    Precondition(
+        RevisionExists.check, (RevisionExists,), check_revision_exists, Repeat.ONLY_BEFORE_STEP, is_live=True
+    ),
+    Precondition(
+        CanDefragment.check, (CanDefragment,), check_can_defragment, Repeat.ONLY_BEFORE_STEP, is_live=True
+    ),
+    Precondition(
+        AlarmCauseResolved.check,
+        (AlarmCauseResolved,),
+        check_alarm_cause_resolved,
+        Repeat.ONLY_BEFORE_STEP,
+        is_live=True,
+    ),
+    Precondition(
+        WritesAccepted.check, (WritesAccepted,), check_writes_accepted, Repeat.ONLY_BEFORE_STEP, is_live=True
+    ),
+    Precondition(
+        UndeleteFits.check, (UndeleteFits,), check_undelete_fits, Repeat.ONLY_BEFORE_STEP, is_live=True
+    ),
+    Precondition(
+        PurgeIsSafe.check, (PurgeIsSafe,), check_purge_is_safe, Repeat.ONLY_BEFORE_STEP, is_live=True
+    ),
+    Precondition(
+        RevokeIsSafe.check, (RevokeIsSafe,), check_revoke_is_safe, Repeat.ONLY_BEFORE_STEP, is_live=True
+    ),
+    Precondition(
+        CanChangeUsers.check, (CanChangeUsers,), check_can_change_users, Repeat.ONLY_BEFORE_STEP, is_live=True
+    ),
+    # -- by the arguments that a step lists: recovery
+    Precondition(QuorumLost.check, (QuorumLost,), check_quorum_lost, Repeat.ONLY_BEFORE_STEP, is_live=True),
+    Precondition(NoQuorum.check, (NoQuorum,), check_no_quorum, Repeat.ONLY_BEFORE_STEP, is_live=True),
+    Precondition(
+        SalvageNeeded.check, (SalvageNeeded,), check_salvage_needed, Repeat.ONLY_BEFORE_STEP, is_live=True
+    ),
+    # -- by the arguments that a step lists: bootstrap
+    Precondition(
+        NoOtherCluster.check, (NoOtherCluster,), check_no_other_cluster, Repeat.ONLY_BEFORE_STEP, is_live=True
+    ),
+    Precondition(
+        ServesNobody.check, (ServesNobody,), check_serves_nobody, Repeat.ONLY_BEFORE_STEP, is_live=True
+    ),
+    Precondition(NameTyped.check, (NameTyped,), check_name_typed, Repeat.ONLY_BEFORE_STEP, is_live=True),
+    # -- by the arguments that a step lists: risks that are part of the plan
+    Precondition(DataIsOlder.check, (DataIsOlder,), check_data_is_older, Repeat.BEFORE_STEP, is_live=True),
+    Precondition(
+        HaltIsCertain.check, (HaltIsCertain,), check_halt_is_certain, Repeat.BEFORE_STEP, is_live=True
+    ),
+    Precondition(
+        SnapshotOfCluster.check,
+        (SnapshotOfCluster,),
+        check_snapshot_of_cluster,
+        Repeat.ONLY_BEFORE_STEP,
+        is_live=True,
+    ),
+    Precondition(
+        OnlyControlPlane.check,
+        (OnlyControlPlane,),
+        check_only_control_plane,
+        Repeat.ONLY_BEFORE_STEP,
+        is_live=True,
+    ),
+    Precondition(
+        ClientsKeepAccess.check,
+        (ClientsKeepAccess,),
+        check_clients_keep_access,
+        Repeat.ONLY_BEFORE_STEP,
+        is_live=True,
+    ),
+    Precondition(
+        CertificateDiffers.check,
+        (CertificateDiffers,),
+        check_certificate_differs,
+        Repeat.ONLY_BEFORE_STEP,
+        is_live=True,
+    ),
 )
 
 

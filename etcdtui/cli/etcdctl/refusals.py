@@ -15,7 +15,7 @@ from etcdtui.exit_codes import REFUSED
 from etcdtui.model.cluster import ClusterState, EndpointRow, State
 from etcdtui.model.releases.versions import minor_version
 from etcdtui.model.state import membership
-from etcdtui.ops.actions.members.checks import check_etcd_allows, predict
+from etcdtui.ops.actions.members.checks import etcd_allows, predict
 from etcdtui.ops.arguments.members import EtcdAllows
 from etcdtui.ops.engine.executors import CALL_TIMEOUT
 from etcdtui.runtime.session import Session
@@ -57,7 +57,7 @@ def _require_root(session: Session) -> None:
 
 def predicted(change: EtcdAllows, state: ClusterState) -> str:
     """Return etcd's error for a membership change; empty unless it is certain."""
-    answer = check_etcd_allows(change, state)
+    answer = etcd_allows(change, state)
     # A member that etcdtui cannot reach may still be connected to its peers.
     is_certain = not answer.ok and not answer.overridable and bool(state.answers)
     return predict(change, state).message if is_certain else ""

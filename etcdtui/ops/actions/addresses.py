@@ -30,11 +30,12 @@ from etcdtui.ops.actions.settings.preconditions import read_settings
 from etcdtui.ops.arguments.cluster import ClusterHealthy, HasQuorum
 from etcdtui.ops.arguments.recovery import CheckNewestData, NoQuorum
 from etcdtui.ops.engine.action import Action, Kind, Reach, Request, Scope, WordList, make_plan, option
-from etcdtui.ops.engine.answers import Answer, allow, refuse
+from etcdtui.ops.engine.answers import allow, refuse
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.node_data import read_data
 from etcdtui.ops.engine.plan import Plan, Step, checks, wait_step
 from etcdtui.ops.engine.plan_migration import notes_of
+from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.engine.safety.service import read_dependents
 from etcdtui.ops.shared.ca_key import CaKeyOption
 from etcdtui.ops.shared.checks.archived_data import require_finished
@@ -398,10 +399,11 @@ def _without_quorum(
     return replace(plan, founds=recovery.new_cluster_id, clusters=recovery_steps.held_clusters(pairs, held))
 
 
-def check_no_quorum(_args: NoQuorum, state: ClusterState) -> Answer:
-    if state.members_known and quorum_status(state).has_quorum:
-        return refuse("the cluster has a quorum again: make a new plan", final=True)
-    return allow()
+def check_no_quorum(facts: Facts) -> Answers:
+    if facts.state.members_known and quorum_status(facts.state).has_quorum:
+        yield refuse("the cluster has a quorum again: make a new plan", final=True)
+    else:
+        yield allow()
 
 
 @executor(CheckNewestData)

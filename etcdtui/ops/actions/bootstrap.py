@@ -32,6 +32,7 @@ from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, mak
 from etcdtui.ops.engine.answers import Answer, allow, refuse
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.plan import Plan, Step
+from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.engine.verifications import CheckResult, run_check, verification
 from etcdtui.ops.shortcuts import can_bootstrap, shortcut
 from etcdtui.providers.base import Provider
@@ -67,7 +68,7 @@ def _bootstrap_step(provider: Bootstrappable, step: BootstrapStep) -> Step:
 
 def _refuse_other_clusters(no_other_cluster: NoOtherCluster, state: ClusterState) -> None:
     """Raise GuardRefused if another cluster or an unknown member is running on the planned nodes."""
-    if not (verdict := check_no_other_cluster(no_other_cluster, state)).ok:
+    if not (verdict := _no_other_cluster(no_other_cluster, state)).ok:
         raise GuardRefused(verdict.reason)
 
 
@@ -83,25 +84,27 @@ def _removal_step(step: BootstrapStep, no_other_cluster: NoOtherCluster, gate: C
     )
 
 
-def check_name_typed(_args: NameTyped, state: ClusterState) -> Answer:
-    return refuse(
-        f"cannot be undone: type the cluster name, {sanitize(state.name)}, to confirm", overridable=True
-    )
+def check_name_typed(facts: Facts) -> Answers:
+    name = sanitize(facts.state.name)
+    yield refuse(f"cannot be undone: type the cluster name, {name}, to confirm", overridable=True)
 
 
-def check_serves_nobody(_args: ServesNobody, state: ClusterState) -> Answer:
+def check_serves_nobody(facts: Facts) -> Answers:
+    state = facts.state
     status = quorum_status(state)
     name = sanitize(state.name)
-    if state.members_known and status.has_quorum:
-        remedy = f"resume the bootstrap, or type {name} to remove it"
-        return refuse(f"{name} is already serving ({status.sentence()}): {remedy}", overridable=True)
     # The cluster may still be serving if an election is in progress or this console lacks a permission.
     answering = sum(row.reading.answered for row in state.voters)
     unseen = not state.members_known and any(is_unknown(row) for row in state.rows)
-    if unseen or (status.voters and answering + status.unknown >= status.quorum):
+
+    if state.members_known and status.has_quorum:
+        remedy = f"resume the bootstrap, or type {name} to remove it"
+        yield refuse(f"{name} is already serving ({status.sentence()}): {remedy}", overridable=True)
+    elif unseen or (status.voters and answering + status.unknown >= status.quorum):
         report = f"cannot determine whether {name} is already serving ({status.sentence()})"
-        return refuse(f"{report}: try again, or type {name} to remove it", overridable=True)
-    return allow("no cluster is serving there yet")
+        yield refuse(f"{report}: try again, or type {name} to remove it", overridable=True)
+    else:
+        yield allow("no cluster is serving there yet")
 
 
 def _run_step(args: ProviderStep, context: Context) -> StepResult:
@@ -112,7 +115,11 @@ executor(CheckForBootstrap)(_run_step)
 executor(RunBootstrapStep)(_run_step)
 
 
-def check_no_other_cluster(args: NoOtherCluster, state: ClusterState) -> Answer:
+def check_no_other_cluster(facts: Facts) -> Answers:
+    yield _no_other_cluster(facts.arguments(NoOtherCluster), facts.state)
+
+
+def _no_other_cluster(args: NoOtherCluster, state: ClusterState) -> Answer:
     if not state.members_known:
         return allow("no cluster is running there")
     known = [*args.peers, *(args.grown or ())]

@@ -15,16 +15,16 @@ from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdError, OutcomeUnknown, PlanStale, UsageError
 from etcdtui.etcd.errors import is_request_too_large, is_response_too_large, may_have_happened
 from etcdtui.etcd.values import KeyValue
-from etcdtui.model.cluster import ClusterState
 from etcdtui.model.durations import parse_duration, spell_duration
 from etcdtui.model.notes import Note, Topic, effect, warning
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.ops.arguments.keys import ChangeKey, DeleteKey, PutKey, WritesAccepted
 from etcdtui.ops.engine.action import Request, make_plan
-from etcdtui.ops.engine.answers import Answer, allow, refuse
+from etcdtui.ops.engine.answers import allow, refuse
 from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor, get_secret, put_secret
 from etcdtui.ops.engine.plan import Plan, Step
+from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.shared.keys.names import to_bytes, to_text
 from etcdtui.ops.shared.maintenance.executors import voter
 
@@ -145,13 +145,16 @@ def kubernetes_warning(key: bytes) -> str:
     return "Kubernetes stores its objects in this cluster: other data uses up its space"
 
 
-def check_writes_accepted(args: WritesAccepted, state: ClusterState) -> Answer:
-    figures = quorum_status(state)
+def check_writes_accepted(facts: Facts) -> Answers:
+    figures = quorum_status(facts.state)
+    is_full = any(alarm.kind == "NOSPACE" for alarm in facts.state.alarms or ())
+
     if not figures.has_quorum:
-        return refuse(f"keys cannot be changed without a quorum: {figures.sentence()}")
-    if args.grows and any(alarm.kind == "NOSPACE" for alarm in state.alarms or ()):
-        return refuse("the alarm NOSPACE is raised: etcd rejects new values")
-    return allow(figures.sentence())
+        yield refuse(f"keys cannot be changed without a quorum: {figures.sentence()}")
+    elif is_full and facts.arguments(WritesAccepted).grows:
+        yield refuse("the alarm NOSPACE is raised: etcd rejects new values")
+    else:
+        yield allow(figures.sentence())
 
 
 @executor(PutKey)

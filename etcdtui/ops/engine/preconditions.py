@@ -16,7 +16,7 @@ from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import Note, NoteKind, warning
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown
-from etcdtui.ops.arguments.base import Args, StepArgs
+from etcdtui.ops.arguments.base import CheckArgs, StepArgs
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.answers import Answer, C, Check, refuse
 from etcdtui.ops.engine.cancelling import down_after
@@ -71,6 +71,8 @@ class Facts:
     """The errors from reading the records of the cluster's earlier data."""
     readers: dict[Any, Any] = field(default_factory=dict)
     """The cache of `reader`, by class."""
+    listed: Check | None = None
+    """The entry of `Step.guards` to judge, if that is why the precondition is asked."""
 
     @property
     def state(self) -> ClusterState:
@@ -89,6 +91,10 @@ class Facts:
     def may_read_data(self) -> bool:
         return not (self.is_diagnosis and self.provider.inspector.needs_helper_pod)
 
+    def arguments(self, kind: type[C]) -> C:
+        """Return the arguments that the planner has listed for this precondition."""
+        return kind.read(self.listed.args if self.listed else {})
+
     def reader(self, kind: Callable[[Provider, ClusterState], R]) -> R:
         """Return the one reader of a class that all preconditions share, so that nothing is read twice."""
         if kind not in self.readers:
@@ -101,8 +107,8 @@ class Facts:
 class Precondition:
     name: str
     """The name under which the operator can waive it."""
-    verbs: tuple[type[StepArgs], ...]
-    """The types of steps that need it; empty for all."""
+    needed_by: tuple[type[StepArgs | CheckArgs], ...]
+    """The types of steps that need it, or of the arguments that a step lists for it. Empty for all steps."""
     check: Callable[[Facts], Answers]
     """May also raise GuardRefused or UsageError, which nothing waives."""
     repeat: Repeat = Repeat.BEFORE_STOP
@@ -113,32 +119,21 @@ class Precondition:
     is_live: bool = False
     """Whether it reads only the polled state. An open review then keeps its answer current."""
 
-    def applies_to(self, steps: Iterable[Step]) -> bool:
-        return not self.verbs or any(step.is_a(*self.verbs) for step in steps)
+    def occasions(self, facts: Facts) -> list[Facts]:
+        """Return the facts for each time that it must be asked about `facts.steps`."""
+        verbs = [kind for kind in self.needed_by if issubclass(kind, StepArgs)]
+        if not self.needed_by or any(step.is_a(*verbs) for step in facts.steps):
+            return [facts]
+        return [replace(facts, listed=check) for check in listed_in(facts.steps) if self.takes(check)]
+
+    def takes(self, check: Check) -> bool:
+        return check.is_a(*(kind for kind in self.needed_by if issubclass(kind, CheckArgs)))
 
 
 Table = Sequence[Precondition]
 
 
-def listed(
-    kind: type[C], judge: Callable[[C, ClusterState], Answer], repeat: Repeat = Repeat.ONLY_BEFORE_STEP
-) -> Precondition:
-    """Return a live precondition that needs the planner's arguments, which a step lists in `Step.guards`."""
-    return listed_by_name(kind.check, lambda args, state: judge(kind.read(args), state), repeat)
-
-
-def listed_by_name(
-    name: str, judge: Callable[[Args, ClusterState], Answer], repeat: Repeat = Repeat.ONLY_BEFORE_STEP
-) -> Precondition:
-    def check(facts: Facts) -> Answers:
-        for arguments in _listed_in(facts.steps):
-            if arguments.name == name:
-                yield replace(judge(arguments.args, facts.state), check=arguments)
-
-    return Precondition(name, (), check, repeat, is_live=True)
-
-
-def _listed_in(steps: Iterable[Step]) -> list[Check]:
+def listed_in(steps: Iterable[Step]) -> list[Check]:
     return [check for step in steps for check in step.guards]
 
 
@@ -154,12 +149,12 @@ class Evaluation(NamedTuple):
         return tuple(answer for answer in self.answers if not answer.ok)
 
 
-def _when_due(precondition: Precondition, facts: Facts) -> Facts | None:
-    """Return the facts with the steps that a precondition must judge now; None if there are none."""
+def _when_due(precondition: Precondition, facts: Facts) -> list[Facts]:
+    """Return the occasions of a precondition among the steps that it must judge now."""
     steps = _due_steps(precondition.repeat, facts.plan, facts.index)
-    return (
-        replace(facts, steps=steps) if precondition.applies_to(steps) and (steps or not facts.index) else None
-    )
+    if facts.index and not steps:
+        return []
+    return precondition.occasions(replace(facts, steps=steps))
 
 
 def _due_steps(repeat: Repeat, plan: Plan, index: int) -> tuple[Step, ...]:
@@ -183,20 +178,21 @@ def _refusal_if_failed(answer: Answer | Unknown | Note) -> Answer | Unknown | No
     return answer
 
 
-def _ask(precondition: Precondition, facts: Facts) -> Evaluation:
+def _ask(precondition: Precondition, occasions: Iterable[Facts]) -> Evaluation:
     answers = []
     notes = []
-    for answer in map(_refusal_if_failed, precondition.check(facts)):
-        if isinstance(answer, Unknown):
-            notes.append(warning(sanitize(f"not checked: {answer.reason}", 500)))
-        elif isinstance(answer, Note):
-            if facts.moment is Moment.REVIEW:
-                notes.append(answer)
-        else:
-            check = answer.check if answer.check.name else Check(precondition.name)
-            named = replace(answer, reason=sanitize(answer.reason), check=check)
-            if named not in answers:
-                answers.append(named)
+    for facts in occasions:
+        for answer in map(_refusal_if_failed, precondition.check(facts)):
+            if isinstance(answer, Unknown):
+                notes.append(warning(sanitize(f"not checked: {answer.reason}", 500)))
+            elif isinstance(answer, Note):
+                if facts.moment is Moment.REVIEW:
+                    notes.append(answer)
+            else:
+                check = facts.listed or (answer.check if answer.check.name else Check(precondition.name))
+                named = replace(answer, reason=sanitize(answer.reason), check=check)
+                if named not in answers:
+                    answers.append(named)
     return Evaluation(tuple(answers), tuple(notes))
 
 
@@ -205,17 +201,16 @@ def _ask_live(table: Table, facts: Facts) -> list[Answer]:
     live = [precondition for precondition in table if precondition.is_live]
     answers: list[Answer] = []
     for precondition in live:
-        if due := _when_due(precondition, facts):
-            answers += _ask(precondition, due).answers
+        answers += _ask(precondition, _when_due(precondition, facts)).answers
 
     remaining = facts.plan.steps[facts.index :]
     known = {precondition.name for precondition in live}
-    for check in _listed_in(remaining[:1]):
-        if check.name not in known:
+    for check in listed_in(remaining[:1]):
+        if check.name not in known and not any(precondition.takes(check) for precondition in table):
             text = f"unknown safety check {sanitize(check.name)!r}: the plan is from another etcdtui version"
             answers.append(replace(refuse(text), check=check))
 
-    order = _listed_in(remaining)
+    order = listed_in(remaining)
     return sorted(answers, key=lambda answer: order.index(answer.check) if answer.check in order else -1)
 
 
@@ -264,8 +259,8 @@ class RunningChecks:
         refusals: list[Answer] = []
         notes: list[Note] = []
         for precondition in self._table:
-            due = None if precondition.is_live else _when_due(precondition, facts)
-            if due is None or self._has_just_passed(precondition, facts):
+            due = [] if precondition.is_live else _when_due(precondition, facts)
+            if not due or self._has_just_passed(precondition, facts):
                 continue
 
             evaluation = self._attempt(precondition, due)
@@ -290,9 +285,9 @@ class RunningChecks:
         has_refused = any(refusal.check.name == precondition.name for refusal in facts.plan.refusals)
         return not has_refused and time.monotonic() - passed_at < REUSE_PERIOD
 
-    def _attempt(self, precondition: Precondition, facts: Facts) -> Evaluation:
+    def _attempt(self, precondition: Precondition, occasions: Iterable[Facts]) -> Evaluation:
         try:
-            return _ask(precondition, facts)
+            return _ask(precondition, occasions)
         except EtcdtuiError as error:
             # The same error would have refused a new plan.
             return Evaluation((replace(refuse(sanitize(str(error))), check=Check(precondition.name)),))

@@ -10,14 +10,14 @@ from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.answers import refuse
 from etcdtui.ops.engine.outage import intended_outages
 from etcdtui.ops.engine.review import summary
-from etcdtui.ops.shared.checks.quorum import check_quorum_after_loss
+from etcdtui.ops.shared.checks.quorum import quorum_after_loss
 from tests.ops.worlds import PlanningProvider, simple
 
 
 def planned(action, state):
     plan = action.plan(Request(state, PlanningProvider(), state.rows[0]))
     (loss,) = filter(None, (check.args_of(QuorumAfterLoss) for check in plan.steps[0].guards))
-    return plan, check_quorum_after_loss(loss, state)
+    return plan, quorum_after_loss(loss, state)
 
 
 @pytest.mark.parametrize(

@@ -20,7 +20,6 @@ from etcdtui.errors import (
 from etcdtui.etcd.access import Credentials
 from etcdtui.etcd.errors import is_transient
 from etcdtui.etcd.values import Permission, prefix_range
-from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import StepResult
 from etcdtui.model.state.client_access import ROOT as ROOT
 from etcdtui.model.state.client_access import can_log_in
@@ -31,9 +30,10 @@ from etcdtui.ops.arguments.access import CanChangeUsers, CreateRoot, CreateUser,
 from etcdtui.ops.arguments.cluster import ClusterHealthy
 from etcdtui.ops.engine import executors
 from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, make_plan, option
-from etcdtui.ops.engine.answers import Answer, allow, refuse
+from etcdtui.ops.engine.answers import allow, refuse
 from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor
 from etcdtui.ops.engine.plan import Check, Plan, Step, checks
+from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.shared.clients import lockout
 from etcdtui.ops.shared.maintenance.executors import voter
 from etcdtui.providers.base import Provider
@@ -70,12 +70,13 @@ def _switch_step(step: Step, undo: Step | None) -> Step:
     return replace(step, guards=guards, verify=healthy, verify_timeout=SETTLE_TIMEOUT, undo=undo, again=True)
 
 
-def check_can_change_users(_args: CanChangeUsers, state: ClusterState) -> Answer:
+def check_can_change_users(facts: Facts) -> Answers:
     """Check that the cluster has a quorum. User changes go through Raft like any other write."""
-    status = quorum_status(state)
+    status = quorum_status(facts.state)
     if status.has_quorum:
-        return allow(status.sentence())
-    return refuse(f"users cannot be changed without a quorum: {status.sentence()}")
+        yield allow(status.sentence())
+    else:
+        yield refuse(f"users cannot be changed without a quorum: {status.sentence()}")
 
 
 @executor(CreateRoot)

@@ -22,7 +22,6 @@ from etcdtui.etcd.api import EtcdReader, EtcdWriter
 from etcdtui.etcd.errors import is_lease_missing
 from etcdtui.etcd.lease_uses import Purpose, Use, UseFinder
 from etcdtui.etcd.values import KeyValue, Lease
-from etcdtui.model.cluster import ClusterState
 from etcdtui.model.key_names import key_name
 from etcdtui.model.kubernetes.keys import ROOTS
 from etcdtui.model.kubernetes.objects import is_binary_object
@@ -32,9 +31,10 @@ from etcdtui.ops.actions.leases.attached import current_revision, later_writes, 
 from etcdtui.ops.arguments.keys import WritesAccepted
 from etcdtui.ops.arguments.leases import RevokeIsSafe, RevokeLease
 from etcdtui.ops.engine.action import Request, make_plan
-from etcdtui.ops.engine.answers import Answer, allow, refuse
+from etcdtui.ops.engine.answers import allow, refuse
 from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor, raise_if_cancelled, report_progress
 from etcdtui.ops.engine.plan import Plan, Step
+from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.shared.keys import deleted_keys, undelete_flags
 from etcdtui.ops.shared.keys.names import count_keys, join_names
 from etcdtui.ops.shared.maintenance.executors import voter
@@ -123,10 +123,11 @@ def _effects(lease: Lease) -> Iterator[Note | str]:
         yield effect("the keys are saved first; undelete restores them without a lease", topic=Topic.UNDO)
 
 
-def check_revoke_is_safe(args: RevokeIsSafe, _state: ClusterState) -> Answer:
-    if args.risks:
-        return refuse("; ".join(args.risks), overridable=True)
-    return allow("no leader key of Patroni, and no API server of Kubernetes")
+def check_revoke_is_safe(facts: Facts) -> Answers:
+    if risks := facts.arguments(RevokeIsSafe).risks:
+        yield refuse("; ".join(risks), overridable=True)
+    else:
+        yield allow("no leader key of Patroni, and no API server of Kubernetes")
 
 
 @executor(RevokeLease)

@@ -35,6 +35,7 @@ from etcdtui.ops.arguments.members import (
 )
 from etcdtui.ops.engine.answers import Answer, allow, refuse
 from etcdtui.ops.engine.node_text import describe_node
+from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.engine.verifications import CheckResult, verification
 from etcdtui.ops.shared.checks.quorum import quorum_unknown
 from etcdtui.ops.shared.rolling.checks import is_healthy, unhealthy_members
@@ -92,7 +93,11 @@ def refusal(prediction: Prediction) -> str:
     return f'etcd says "{prediction.message}": {prediction.explanation}{remedy}'
 
 
-def check_etcd_allows(args: EtcdAllows, state: ClusterState) -> Answer:
+def check_etcd_allows(facts: Facts) -> Answers:
+    yield etcd_allows(facts.arguments(EtcdAllows), facts.state)
+
+
+def etcd_allows(args: EtcdAllows, state: ClusterState) -> Answer:
     """Check that etcd would allow a change, now or after a wait."""
     if not state.members_known:
         return refuse(f"the member list is not known: {sanitize(state.members_error) or 'no answer'}")
@@ -148,7 +153,11 @@ def after_change(args: MembershipChange, state: ClusterState) -> QuorumStatus:
     return QuorumStatus(voters, healthy, now.known)
 
 
-def check_quorum_after_change(args: QuorumAfterChange, state: ClusterState) -> Answer:
+def check_quorum_after_change(facts: Facts) -> Answers:
+    yield quorum_after_change(facts.arguments(QuorumAfterChange), facts.state)
+
+
+def quorum_after_change(args: QuorumAfterChange, state: ClusterState) -> Answer:
     if problem := quorum_unknown(state):
         return problem
     after = after_change(args, state)
@@ -168,43 +177,54 @@ def check_quorum_after_change(args: QuorumAfterChange, state: ClusterState) -> A
     return refuse(f"{descriptions[args.change]} would leave {text}", overridable=True)
 
 
-def check_voters_as_planned(args: VotersAsPlanned, state: ClusterState) -> Answer:
-    if problem := quorum_unknown(state):
-        return problem
+def check_voters_as_planned(facts: Facts) -> Answers:
+    args = facts.arguments(VotersAsPlanned)
+    state = facts.state
     now = len(state.voters)
-    planned = args.voters
-    if args.change == "remove" and find(args, state.members) is None:
-        return allow(f"{member_name_in(args, state)} has already been removed")
-    if now == planned:
-        return allow(f"{plural(now, 'voter')}, as planned")
-    text = f"{plural(now, 'voter')} instead of {planned}: the membership changed after this plan was created"
-    return refuse(f"{text}; dismiss it and scale again", final=True)
 
-
-def check_quorum_if_cut_off(args: QuorumIfCutOff, state: ClusterState) -> Answer:
-    """Check that the other voters keep quorum if they cannot reach this member."""
     if problem := quorum_unknown(state):
-        return problem
-    row = state.row_of_member(args.member)
+        yield problem
+    elif args.change == "remove" and find(args, state.members) is None:
+        yield allow(f"{member_name_in(args, state)} has already been removed")
+    elif now == args.voters:
+        yield allow(f"{plural(now, 'voter')}, as planned")
+    else:
+        count = f"{plural(now, 'voter')} instead of {args.voters}"
+        text = f"{count}: the membership changed after this plan was created"
+        yield refuse(f"{text}; dismiss it and scale again", final=True)
+
+
+def check_quorum_if_cut_off(facts: Facts) -> Answers:
+    """Check that the other voters keep quorum if they cannot reach this member."""
+    state = facts.state
+    row = state.row_of_member(facts.arguments(QuorumIfCutOff).member)
     now = quorum_status(state)
-    if now.voters <= 1 or row is None or not row.is_voter:
-        return allow(f"quorum does not depend on this member: {now.sentence()}")
-    after = after_losing(state, [row])
-    text = f"if its peers cannot reach {sanitize(row.name)} at these URLs: {after.sentence()}"
-    return Answer(after.has_quorum, text, overridable=True)
+
+    if problem := quorum_unknown(state):
+        yield problem
+    elif now.voters <= 1 or row is None or not row.is_voter:
+        yield allow(f"quorum does not depend on this member: {now.sentence()}")
+    else:
+        after = after_losing(state, [row])
+        text = f"if its peers cannot reach {sanitize(row.name)} at these URLs: {after.sentence()}"
+        yield Answer(after.has_quorum, text, overridable=True)
 
 
-def check_holds_no_vote(args: HoldsNoVote, state: ClusterState) -> Answer:
+def check_holds_no_vote(facts: Facts) -> Answers:
     """Check that a node's member is removed, a learner or unstarted, so it does not vote."""
+    args = facts.arguments(HoldsNoVote)
+    state = facts.state
     member = find(args, state.members)
     name = member_name_in(args, state)
+
     if member is None and state.members_error and state.answers:
-        return refuse(f"the member list is outdated: {sanitize(state.members_error)}", overridable=True)
-    if member is None:
-        return allow(f"{name} is no longer a member")
-    if member.is_learner or not member.started:
-        return allow(f"{name} does not count for quorum")
-    return refuse(f"{name} is a voter: remove it before its node is decommissioned")
+        yield refuse(f"the member list is outdated: {sanitize(state.members_error)}", overridable=True)
+    elif member is None:
+        yield allow(f"{name} is no longer a member")
+    elif member.is_learner or not member.started:
+        yield allow(f"{name} does not count for quorum")
+    else:
+        yield refuse(f"{name} is a voter: remove it before its node is decommissioned")
 
 
 # -- verifications -------------------------------------------------------------------------

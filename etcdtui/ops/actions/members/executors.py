@@ -21,7 +21,7 @@ from etcdtui.model.notes import Note, StepResult, unchecked
 from etcdtui.model.state.membership import MIN_CONNECTED, initial_cluster, member_by_urls
 from etcdtui.model.state.quorum import is_healthy_voter, transferee
 from etcdtui.model.text import sanitize
-from etcdtui.ops.actions.members.checks import check_quorum_after_change, find, member_name_in, predict
+from etcdtui.ops.actions.members.checks import find, member_name_in, predict, quorum_after_change
 from etcdtui.ops.actions.members.pods import halt
 from etcdtui.ops.arguments.members import (
     AddMember,
@@ -311,7 +311,7 @@ def _next_voter(state: ClusterState, previous: int, exclude: int | None) -> int:
 
 def _require_quorum(change: QuorumAfterChange, context: Context) -> None:
     """Raise GuardRefused if the change would now lose quorum, because other members have failed."""
-    verdict = check_quorum_after_change(change, context.fresh())
+    verdict = quorum_after_change(change, context.fresh())
     if not verdict.ok:
         raise GuardRefused(verdict.reason)
 

@@ -31,7 +31,7 @@ from etcdtui.ops.arguments.members import (
     SetSize,
     StaysHealthy,
 )
-from etcdtui.ops.engine.answers import Answer, allow, refuse
+from etcdtui.ops.engine.answers import allow, refuse
 from etcdtui.ops.engine.executors import Context, Done, executor
 from etcdtui.ops.engine.plan import Step, guarded_like, with_guard
 from etcdtui.ops.engine.preconditions import Answers, Facts
@@ -153,14 +153,17 @@ def check_pods_join(facts: Facts) -> Answers:
             yield refuse(doubt, overridable=True)
 
 
-def check_no_member(args: NoMember, state: ClusterState) -> Answer:
+def check_no_member(facts: Facts) -> Answers:
+    args = facts.arguments(NoMember)
+    state = facts.state
     member = member_by_urls(state.members, args.peer_urls)
+
     if not state.members_known or state.members_error:
-        return refuse("the member list is not known")
-    if member is not None:
-        text = f"a previous {sanitize(args.node)} is still member {member.hex_id}: remove it first"
-        return refuse(text)
-    return allow(f"{sanitize(args.node)} is not a member yet")
+        yield refuse("the member list is not known")
+    elif member is not None:
+        yield refuse(f"a previous {sanitize(args.node)} is still member {member.hex_id}: remove it first")
+    else:
+        yield allow(f"{sanitize(args.node)} is not a member yet")
 
 
 # -- verifications ---------------------------------------------------------------------------

@@ -28,10 +28,11 @@ from etcdtui.ops.arguments.recovery import (
     UnarchiveData,
 )
 from etcdtui.ops.engine.action import Action, Reach, Request, Scope, make_plan, target
-from etcdtui.ops.engine.answers import Answer, refuse
+from etcdtui.ops.engine.answers import refuse
 from etcdtui.ops.engine.cancelling import stopped_nodes
 from etcdtui.ops.engine.node_text import node_detail
 from etcdtui.ops.engine.plan import Plan, Step, checks
+from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.engine.safety.transition import is_down
 from etcdtui.ops.shared.checks.quorum import lost_rows
 from etcdtui.ops.shared.nodes import pods
@@ -57,13 +58,17 @@ from etcdtui.providers.offline.data_dir import largest
 from etcdtui.suggestions import Command, is_plain_word
 
 
-def check_keeps_data(args: KeepsData, state: ClusterState) -> Answer:
+def check_keeps_data(facts: Facts) -> Answers:
     """Refuse to stop nodes that may lose their data. Can be overridden if the others form a quorum."""
+    args = facts.arguments(KeepsData)
+    state = facts.state
     after = after_losing(state, lost_rows(args, state))
+
     if state.members_known and after.has_quorum:
-        return refuse(args.reason, overridable=True)
-    text = f"{args.reason}; {after.healthy} of {after.voters} voters would keep their data"
-    return refuse(f"{text}, quorum is {after.quorum}")
+        yield refuse(args.reason, overridable=True)
+    else:
+        text = f"{args.reason}; {after.healthy} of {after.voters} voters would keep their data"
+        yield refuse(f"{text}, quorum is {after.quorum}")
 
 
 def stopped_first(plan: Plan, state: ClusterState, provider: Provider) -> Plan:

@@ -4,12 +4,12 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 
-from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import Note, Topic, effect, warning
 from etcdtui.model.text import sanitize, si_bytes
 from etcdtui.ops.actions.purge.selection import Selection
 from etcdtui.ops.arguments.keys import PurgeIsSafe
-from etcdtui.ops.engine.answers import Answer, allow, refuse
+from etcdtui.ops.engine.answers import allow, refuse
+from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.shared.keys import undelete_flags
 from etcdtui.ops.shared.keys.names import count_keys, join_names
 
@@ -62,8 +62,9 @@ def _effects(selection: Selection) -> Iterator[Note | str]:
     yield effect("the keys are saved first, and undelete restores them", topic=Topic.UNDO)
 
 
-def check_purge_is_safe(args: PurgeIsSafe, _state: ClusterState) -> Answer:
+def check_purge_is_safe(facts: Facts) -> Answers:
     """Refuse a purge that can damage more than its keys."""
-    if args.risks:
-        return refuse("; ".join(args.risks), overridable=True)
-    return allow("no protected kinds, finalizers or dependents")
+    if risks := facts.arguments(PurgeIsSafe).risks:
+        yield refuse("; ".join(risks), overridable=True)
+    else:
+        yield allow("no protected kinds, finalizers or dependents")

@@ -27,6 +27,7 @@ from etcdtui.ops.engine.action import Action, Kind, Reach, Request, Scope, make_
 from etcdtui.ops.engine.answers import Answer, allow, refuse
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.plan import Plan, Step, with_guard
+from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.shared.backups import snapshots
 from etcdtui.ops.shared.checks.archived_data import require_finished
 from etcdtui.ops.shared.maintenance.compare import compare_step, count_step
@@ -42,7 +43,11 @@ from etcdtui.providers.capabilities import data_of, is_managed
 from etcdtui.suggestions import Command
 
 
-def check_salvage_needed(args: SalvageNeeded, state: ClusterState) -> Answer:
+def check_salvage_needed(facts: Facts) -> Answers:
+    yield _salvage_needed(facts.arguments(SalvageNeeded), facts.state)
+
+
+def _salvage_needed(args: SalvageNeeded, state: ClusterState) -> Answer:
     quorum = quorum_to_elect(state)
     command = Command.action("replace-member", sanitize(args.node))
 
@@ -91,7 +96,7 @@ def plan_salvage(request: Request) -> Plan:
     """Plan to restore the readable data of the best node on all nodes, or first to stop the pods."""
     provider = request.provider
     name = target(request, "salvage")[1].name
-    answer = check_salvage_needed(SalvageNeeded(name), request.state)
+    answer = _salvage_needed(SalvageNeeded(name), request.state)
     if not answer.ok and not answer.overridable:
         raise GuardRefused(answer.reason)
 

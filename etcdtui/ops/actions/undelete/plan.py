@@ -5,7 +5,6 @@ from __future__ import annotations
 from contextlib import closing
 
 from etcdtui.errors import AlreadyDone, GuardRefused, PlanStale
-from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import StepResult, Topic, effect
 from etcdtui.model.state.space import spaces
 from etcdtui.model.text import plural, sanitize, si_bytes
@@ -17,9 +16,10 @@ from etcdtui.ops.actions.undelete.writer import Writer
 from etcdtui.ops.arguments.backups import UndeleteFits, UndeleteKeys
 from etcdtui.ops.arguments.keys import WritesAccepted
 from etcdtui.ops.engine.action import Request, make_plan
-from etcdtui.ops.engine.answers import Answer, allow, refuse
+from etcdtui.ops.engine.answers import allow, refuse
 from etcdtui.ops.engine.executors import Context, executor, report_progress
 from etcdtui.ops.engine.plan import Plan, Step, all_args
+from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.shared.keys.compare import LiveCluster, OldValueSource
 from etcdtui.ops.shared.keys.names import join_names, to_text
@@ -90,15 +90,17 @@ def _plan(
     return make_plan(request, "undelete", f"bring {change}", (step,), notes, (), closing=f"Brought {change}")
 
 
-def check_undelete_fits(args: UndeleteFits, state: ClusterState) -> Answer:
-    for row, space in spaces(state):
-        grown = max(space.size, (space.in_use or space.size) + args.bytes)
+def check_undelete_fits(facts: Facts) -> Answers:
+    added = facts.arguments(UndeleteFits).bytes
+    for row, space in spaces(facts.state):
+        grown = max(space.size, (space.in_use or space.size) + added)
         if space.quota and grown * 100 >= space.quota * QUOTA_FULL_PERCENT and grown > space.size:
             text = (
                 f"{sanitize(row.name)} would have {si_bytes(grown)} of its quota of {si_bytes(space.quota)}"
             )
-            return refuse(f"{text}: then the cluster rejects all writes", overridable=True)
-    return allow(f"{si_bytes(args.bytes)} fit into the database")
+            yield refuse(f"{text}: then the cluster rejects all writes", overridable=True)
+            return
+    yield allow(f"{si_bytes(added)} fit into the database")
 
 
 @executor(UndeleteKeys)

@@ -7,13 +7,18 @@ from etcdtui.model.state.quorum import QuorumStatus, after_losing, describe_stop
 from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.nodes import Loss, QuorumAfterLoss
 from etcdtui.ops.engine.answers import Answer, allow, refuse
+from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.engine.safety.transition import is_down
 
 MAX_STATUS_AGE = 5.0
 """A status older than this many seconds (or two refreshes, if longer) no longer proves a member healthy."""
 
 
-def check_quorum_after_loss(args: QuorumAfterLoss, state: ClusterState) -> Answer:
+def check_quorum_after_loss(facts: Facts) -> Answers:
+    yield quorum_after_loss(facts.arguments(QuorumAfterLoss), facts.state)
+
+
+def quorum_after_loss(args: QuorumAfterLoss, state: ClusterState) -> Answer:
     """Check that enough voters stay healthy when some go down."""
     if problem := quorum_unknown(state):
         return problem

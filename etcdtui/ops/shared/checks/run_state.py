@@ -7,6 +7,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.nodes import NodeNotBack, NodeRunning, NodeStopped
 from etcdtui.ops.engine.answers import Answer, allow, refuse
 from etcdtui.ops.engine.node_text import describe_node, node_detail
+from etcdtui.ops.engine.preconditions import Answers, Facts
 
 
 def _node(name: str, state: ClusterState) -> Node | Answer:
@@ -18,34 +19,39 @@ def _node(name: str, state: ClusterState) -> Node | Answer:
     return node or refuse(f"node {sanitize(name)} no longer exists")
 
 
-def check_node_running(args: NodeRunning, state: ClusterState) -> Answer:
+def check_node_running(facts: Facts) -> Answers:
     """Refuse if the node's process has exited."""
-    node = _node(args.node, state)
+    node = _node(facts.arguments(NodeRunning).node, facts.state)
     if isinstance(node, Answer):
-        return node
-    if node.run_state.has_ended:
-        return refuse(f"{sanitize(node.name)} is not running{node_detail(node)}")
-    return allow(describe_node(node))
+        yield node
+    elif node.run_state.has_ended:
+        yield refuse(f"{sanitize(node.name)} is not running{node_detail(node)}")
+    else:
+        yield allow(describe_node(node))
 
 
-def check_node_stopped(args: NodeStopped, state: ClusterState) -> Answer:
+def check_node_stopped(facts: Facts) -> Answers:
     """Refuse if the node has a process, even a frozen one."""
-    node = _node(args.node, state)
+    node = _node(facts.arguments(NodeStopped).node, facts.state)
     if isinstance(node, Answer):
-        return node
-    if node.run_state.has_process:
-        return refuse(f"{sanitize(node.name)} is already {node.run_state}{node_detail(node)}")
-    return allow(describe_node(node))
+        yield node
+    elif node.run_state.has_process:
+        yield refuse(f"{sanitize(node.name)} is already {node.run_state}{node_detail(node)}")
+    else:
+        yield allow(describe_node(node))
 
 
-def check_node_not_back(args: NodeNotBack, state: ClusterState) -> Answer:
+def check_node_not_back(facts: Facts) -> Answers:
     """Refuse if the node's member responds and has a leader again."""
-    node = _node(args.node, state)
+    name = facts.arguments(NodeNotBack).node
+    node = _node(name, facts.state)
     if isinstance(node, Answer):
-        return node
+        yield node
+        return
 
-    row = state.row_of_node(node.name)
+    row = facts.state.row_of_node(node.name)
     status = row.reading.answer if row is not None else None
     if node.run_state.has_process and status is not None and status.leader:
-        return refuse(f"{sanitize(node.name)} is already running{node_detail(node)}")
-    return allow(describe_node(node))
+        yield refuse(f"{sanitize(node.name)} is already running{node_detail(node)}")
+    else:
+        yield allow(describe_node(node))

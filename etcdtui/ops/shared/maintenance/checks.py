@@ -15,7 +15,8 @@ from etcdtui.ops.arguments.maintenance import (
     SpaceReclaimed,
 )
 from etcdtui.ops.arguments.rolling import HealthyAgain
-from etcdtui.ops.engine.answers import Answer, allow, refuse
+from etcdtui.ops.engine.answers import allow, refuse
+from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.engine.verifications import CheckResult, run_check, verification
 
 NEGLIGIBLE_FREE_BYTES = 1_000_000
@@ -30,14 +31,17 @@ FUTURE_REVISION_ERROR = "mvcc: required revision is a future revision"
 # -- compacting ------------------------------------------------------------------------------
 
 
-def check_revision_exists(args: RevisionExists, state: ClusterState) -> Answer:
-    now = max((status.revision for status in state.answers), default=None)
+def check_revision_exists(facts: Facts) -> Answers:
+    revision = facts.arguments(RevisionExists).revision
+    now = max((status.revision for status in facts.state.answers), default=None)
+
     if now is None:
-        return refuse("no member answers, so the revision is unknown")
-    if args.revision > now:
-        text = f"revision {args.revision} does not exist yet, the current one is {now}"
-        return refuse(f"{text}: etcd refuses it ({FUTURE_REVISION_ERROR})")
-    return allow(f"revision {now} is the current one")
+        yield refuse("no member answers, so the revision is unknown")
+    elif revision > now:
+        text = f"revision {revision} does not exist yet, the current one is {now}"
+        yield refuse(f"{text}: etcd refuses it ({FUTURE_REVISION_ERROR})")
+    else:
+        yield allow(f"revision {now} is the current one")
 
 
 # -- defragmenting ---------------------------------------------------------------------------
@@ -49,24 +53,27 @@ def describe_reclaimed(name: str, before: int, after: int) -> str:
     return f"{name}: {si_bytes(before)} -> {si_bytes(after)}, {given} reclaimed"
 
 
-def check_can_defragment(args: CanDefragment, state: ClusterState) -> Answer:
+def check_can_defragment(facts: Facts) -> Answers:
     """Check that a member can be defragmented while the others keep serving."""
-    row = state.row_of_member(args.member)
-    name = sanitize(state.label(args.member))
+    member = facts.arguments(CanDefragment).member
+    state = facts.state
+    row = state.row_of_member(member)
+    name = sanitize(state.label(member))
+
     if row is None or not row.reading.answered or row.reading.status is None:
-        return refuse(f"{name} does not answer: it cannot be defragmented")
-    if not row.is_voter:
-        return refuse(f"{name} is a learner, which etcd cannot defragment")
-    if len(state.voters) == 1:
+        yield refuse(f"{name} does not answer: it cannot be defragmented")
+    elif not row.is_voter:
+        yield refuse(f"{name} is a learner, which etcd cannot defragment")
+    elif len(state.voters) == 1:
         text = f"{name} is the only voter: no reads or writes while its database is rewritten"
-        return refuse(f"{text}, {about(space_of(row.reading.status))}", overridable=True)
-    if state.leader_id == args.member:
-        target = transferee(state)
-        if target is None:
-            return refuse(f"{name} is the leader and no other voter can take over", overridable=True)
-        return allow(f"{name} is the leader: leadership is transferred to {sanitize(target.name)} first")
-    others = "the other members keep the quorum" if state.server else "the others keep serving"
-    return allow(f"{name} is not the leader: {others}")
+        yield refuse(f"{text}, {about(space_of(row.reading.status))}", overridable=True)
+    elif state.leader_id != member:
+        others = "the other members keep the quorum" if state.server else "the others keep serving"
+        yield allow(f"{name} is not the leader: {others}")
+    elif (target := transferee(state)) is None:
+        yield refuse(f"{name} is the leader and no other voter can take over", overridable=True)
+    else:
+        yield allow(f"{name} is the leader: leadership is transferred to {sanitize(target.name)} first")
 
 
 def about(space: Space) -> str:
@@ -104,18 +111,24 @@ def _space_reclaimed(args: SpaceReclaimed, state: ClusterState) -> CheckResult:
 # -- alarms ----------------------------------------------------------------------------------
 
 
-def check_alarm_cause_resolved(args: AlarmCauseResolved, state: ClusterState) -> Answer:
+def check_alarm_cause_resolved(facts: Facts) -> Answers:
     """Check that an alarm's cause is resolved. Only NOSPACE can be checked."""
+    args = facts.arguments(AlarmCauseResolved)
     if args.kind != "NOSPACE":
-        return allow()
-    usage = spaces(state, args.quota)
+        yield allow()
+        return
+
+    usage = spaces(facts.state, args.quota)
     for row, space in usage:
         if space.quota and space.size * 100 >= space.quota * QUOTA_FULL_PERCENT:
             text = f"{sanitize(row.name)} uses {si_bytes(space.size)} of its quota of {si_bytes(space.quota)}"
-            return refuse(f"{text}: etcd raises the alarm again with the next write", overridable=True)
+            yield refuse(f"{text}: etcd raises the alarm again with the next write", overridable=True)
+            return
+
     if any(not space.quota for _, space in usage):
-        return allow("the quota is unknown: etcd before 3.6 does not report it")
-    return allow("every database is below its quota")
+        yield allow("the quota is unknown: etcd before 3.6 does not report it")
+    else:
+        yield allow("every database is below its quota")
 
 
 @verification(AlarmGone)

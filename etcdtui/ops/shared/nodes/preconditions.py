@@ -19,7 +19,7 @@ from etcdtui.ops.engine.preconditions import Answers, Facts, Moment
 from etcdtui.ops.engine.resume import serves_again
 from etcdtui.ops.engine.safety.expectations import differences
 from etcdtui.ops.engine.safety.identity import removed_by
-from etcdtui.ops.shared.checks.quorum import check_quorum_after_loss
+from etcdtui.ops.shared.checks.quorum import quorum_after_loss
 from etcdtui.ops.shared.nodes.data_checks import data_without_leader, quorum_to_elect
 from etcdtui.ops.shared.nodes.steps import loss
 from etcdtui.providers.offline.data_dir import find_gap
@@ -57,7 +57,7 @@ def check_stops(facts: Facts) -> Answers:
         if row.node and row.node.name in stopped and row.member_id not in removed
     ]
     if voters:
-        yield check_quorum_after_loss(QuorumAfterLoss.read(loss(voters, "stopping").args), state)
+        yield quorum_after_loss(QuorumAfterLoss.read(loss(voters, "stopping").args), state)
 
 
 def check_election(facts: Facts) -> Answers:

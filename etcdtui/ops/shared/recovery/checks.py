@@ -13,6 +13,7 @@ from etcdtui.ops.arguments.recovery import (
     ServesAlone,
 )
 from etcdtui.ops.engine.answers import Answer, allow, refuse
+from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.engine.verifications import CheckResult, undone_stop, verification
 
 
@@ -72,7 +73,11 @@ def _alone(args: ServesAlone, state: ClusterState) -> CheckResult:
     )
 
 
-def check_quorum_lost(args: QuorumLost, state: ClusterState) -> Answer:
+def check_quorum_lost(facts: Facts) -> Answers:
+    yield _quorum_lost(facts.arguments(QuorumLost), facts.state)
+
+
+def _quorum_lost(args: QuorumLost, state: ClusterState) -> Answer:
     status = quorum_status(state)
     if state.data_loss is not None and state.data_loss.keeper:
         return refuse(

@@ -30,6 +30,7 @@ from etcdtui.ops.arguments.rolling import (
 )
 from etcdtui.ops.engine.answers import Answer, allow, refuse
 from etcdtui.ops.engine.node_text import describe_node, node_detail
+from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.engine.verifications import CheckResult, running_voters, verification
 
 NODE_FAILURE_GRACE = 20.0
@@ -54,21 +55,24 @@ def _leader_moved(args: LeaderMoved, state: ClusterState) -> CheckResult:
     return CheckResult(leads(args, state), text)
 
 
-def check_can_lead(args: CanLead, state: ClusterState) -> Answer:
+def check_can_lead(facts: Facts) -> Answers:
     """Check that the target is a healthy voter in sync with the leader."""
-    if leads(args, state):
-        return allow(f"{sanitize(state.label(state.leader_id))} leads already")
+    args = facts.arguments(CanLead)
+    state = facts.state
     row = state.row_of_member(args.target)
     leader = state.leader_row
     name = sanitize(state.label(args.target))
-    if row is None or not is_healthy_voter(state, row):
-        return refuse(f"{name} is not a healthy voter and cannot lead")
-    if leader is None or not leader.reading.answered:
-        return refuse("the leader does not answer, and only it can transfer leadership")
-    behind = raft_lag(row, leader)
-    if behind > TRANSFER_LAG:
-        return refuse(f"{name} is {behind} raft entries behind the leader", overridable=True)
-    return allow(f"{name} is a healthy voter and up to date")
+
+    if leads(args, state):
+        yield allow(f"{sanitize(state.label(state.leader_id))} leads already")
+    elif row is None or not is_healthy_voter(state, row):
+        yield refuse(f"{name} is not a healthy voter and cannot lead")
+    elif leader is None or not leader.reading.answered:
+        yield refuse("the leader does not answer, and only it can transfer leadership")
+    elif (behind := raft_lag(row, leader)) > TRANSFER_LAG:
+        yield refuse(f"{name} is {behind} raft entries behind the leader", overridable=True)
+    else:
+        yield allow(f"{name} is a healthy voter and up to date")
 
 
 # -- releases ------------------------------------------------------------------------------
@@ -116,14 +120,14 @@ def is_healthy(state: ClusterState, row: EndpointRow) -> bool:
     return is_healthy_voter(state, row)
 
 
-def check_others_healthy(args: OthersHealthy, state: ClusterState) -> Answer:
+def check_others_healthy(facts: Facts) -> Answers:
+    state = facts.state
     if not state.members_known:
-        return refuse(
-            "the member list is unknown, so the members' health cannot be checked", overridable=True
-        )
-    if unhealthy := unhealthy_members(state, set(args.apart)):
-        return refuse(f"not all members are healthy: {', '.join(unhealthy)}", overridable=True)
-    return allow(f"all other members are healthy: {quorum_status(state).sentence()}")
+        yield refuse("the member list is unknown, so the members' health cannot be checked", overridable=True)
+    elif unhealthy := unhealthy_members(state, set(facts.arguments(OthersHealthy).apart)):
+        yield refuse(f"not all members are healthy: {', '.join(unhealthy)}", overridable=True)
+    else:
+        yield allow(f"all other members are healthy: {quorum_status(state).sentence()}")
 
 
 @verification(HealthyAgain)
@@ -263,21 +267,24 @@ def _ready(args: DowngradeReady, state: ClusterState) -> CheckResult:
 # -- gates ---------------------------------------------------------------------------------
 
 
-def check_can_upgrade(args: CanUpgrade, state: ClusterState) -> Answer:
+def check_can_upgrade(facts: Facts) -> Answers:
+    args = facts.arguments(CanUpgrade)
     gates = version_gates if args.stopped else upgrade_gates
-    return _evaluated(gates(state, _version(args)))
+    yield _evaluated(gates(facts.state, _version(args)))
 
 
-def check_can_downgrade(args: CanDowngrade, state: ClusterState) -> Answer:
-    return _evaluated(downgrade_gates(state, _version(args)))
+def check_can_downgrade(facts: Facts) -> Answers:
+    yield _evaluated(downgrade_gates(facts.state, _version(facts.arguments(CanDowngrade))))
 
 
-def check_can_switch_back(args: CanSwitchBack, state: ClusterState) -> Answer:
+def check_can_switch_back(facts: Facts) -> Answers:
     """Check that a member can go back to an older version.
 
     The cluster version is raised a few seconds after all members run a higher minor version. From then on,
     etcd rejects older members (``server/etcdserver/cluster_util.go``, isCompatibleWithCluster).
     """
+    args = facts.arguments(CanSwitchBack)
+    state = facts.state
     low = lowest(state)
     wanted = _version(args)
     silent = any(row.member and not row.reading.answered for row in state.rows)
@@ -285,14 +292,16 @@ def check_can_switch_back(args: CanSwitchBack, state: ClusterState) -> Answer:
     # Since etcd 3.6, the storage version shows the cluster version even while a member is down.
     stored = (parse_version(status.storage_version or "") for status in state.answers)
     is_raised = any(version is not None and version.minor > wanted.minor for version in stored)
+
     if low is None or (silent and not is_raised) or low.minor <= wanted.minor:
-        return allow(f"the cluster still accepts members with etcd {sanitize(args.version)}")
-    if enabled is not None and enabled.minor == wanted.minor:
-        return allow(f"a downgrade to etcd {wanted.minor} is enabled")
-    return refuse(
-        f"every member runs etcd {low.minor}, so the cluster no longer accepts {sanitize(args.version)}: "
-        "finish the upgrade, or restore a snapshot into a new cluster"
-    )
+        yield allow(f"the cluster still accepts members with etcd {sanitize(args.version)}")
+    elif enabled is not None and enabled.minor == wanted.minor:
+        yield allow(f"a downgrade to etcd {wanted.minor} is enabled")
+    else:
+        yield refuse(
+            f"every member runs etcd {low.minor}, so the cluster no longer accepts {sanitize(args.version)}: "
+            "finish the upgrade, or restore a snapshot into a new cluster"
+        )
 
 
 def _version(args: CanUpgrade | CanDowngrade | CanSwitchBack) -> Version:

@@ -38,7 +38,7 @@ from etcdtui.ops.engine.executors import (
     raise_if_cancelled,
     report_progress,
 )
-from etcdtui.ops.shared.checks.quorum import check_quorum_after_loss
+from etcdtui.ops.shared.checks.quorum import quorum_after_loss
 from etcdtui.ops.shared.nodes.executors import stop
 from etcdtui.ops.shared.nodes.restart_check import check_restart
 from etcdtui.ops.shared.nodes.steps import start_again
@@ -97,10 +97,10 @@ def _upgrade_with_command(args: RestartWithVersion, context: Context) -> StepRes
     node = args.node
     installation = on_hosts(context.provider).installation(node)
     quorum = QuorumAfterLoss(nodes=(node,), doing="restarting")
-    is_overridden = not check_quorum_after_loss(quorum, context.state()).ok
+    is_overridden = not quorum_after_loss(quorum, context.state()).ok
 
     def keeps_quorum() -> bool:
-        return check_quorum_after_loss(quorum, context.fresh()).ok
+        return quorum_after_loss(quorum, context.fresh()).ok
 
     def waiting(text: str) -> None:
         report_progress(text)
@@ -116,7 +116,7 @@ def _upgrade_with_command(args: RestartWithVersion, context: Context) -> StepRes
     # The command may have changed the settings, and another member may have failed while it ran.
     check_restart(context.provider, context.settled(fresh=True), [node])
     if not is_overridden and not wait_until(keeps_quorum, CALL_TIMEOUT, 0.5):
-        reason = check_quorum_after_loss(quorum, context.state()).reason
+        reason = quorum_after_loss(quorum, context.state()).reason
         raise GuardRefused(f"{installed.text}, but {reason}", "resume the plan when the others are healthy")
     stop(lifecycle_of(context.provider), node, STOP_TIMEOUT)
     return installed.then(start_again(node, context))
