@@ -57,7 +57,7 @@ class Operator:
     def perform(self, name: str, keys: str) -> None:
         """Review and run an action."""
         pressed = self.console.press(keys)
-        review = self.wait(r"Run \(y\)", pressed)
+        review = self.wait(r"\bRun\b", pressed)
         self.wait("y: run", pressed)
         running = self.wait("Done", self.console.press("y"))
 

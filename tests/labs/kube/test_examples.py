@@ -105,6 +105,6 @@ def test_wizard_saves_a_profile_and_opens_its_review(shell, place):
         terminal.press(*["PageDown"] * 5)
         terminal.wait_for("y: save the profile", 60)
         terminal.press("y")
-        terminal.wait_for(r"Run \(y\)", 60)
+        terminal.wait_for("y: run", 60)
     assert f"namespace: {place.name}" in shell.cli("render", "etcd").stdout
     assert not place.get("statefulsets")["items"]
