@@ -212,14 +212,21 @@ class StoreError(AuditError):
 
 
 class GuardRefused(EtcdtuiError):
-    """A precondition refused the action as unsafe. Nothing was changed."""
+    """The action was refused, for example by a precondition or the change lock. Nothing was changed."""
 
     exit_code = exit_codes.REFUSED
     overridable = False
     """Whether the refusal can be overridden by typing the cluster's name."""
 
 
-class ManagedElsewhere(GuardRefused):
+class CannotPlan(GuardRefused):
+    """The action has no valid steps in this cluster, for example because a host is missing.
+
+    A risk is no such reason. It needs a precondition, because `resume` and `undo` do not call the planner.
+    """
+
+
+class ManagedElsewhere(CannotPlan):
     """Another tool manages a node's etcd.
 
     Args:

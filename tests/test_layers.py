@@ -113,6 +113,21 @@ def test_operation_parts_are_in_their_designated_files() -> None:
     assert not strangers
 
 
+def test_only_the_named_places_in_ops_refuse_outside_the_table() -> None:
+    """See decision 21. A planner raises CannotPlan, and a precondition yields its refusal."""
+    refusal = re.compile(r"raise GuardRefused\b|raise \w+\.as_error\(\)|= GuardRefused\(")
+    ops = ROOT / "etcdtui/ops"
+    places = {str(file.relative_to(ops)) for file in ops.rglob("*.py") if refusal.search(file.read_text())}
+    assert places == {
+        "engine/preconditions.py",  # the vetoes of the table
+        "engine/runner.py",  # one plan at a time
+        "shared/nodes/proposed.py",  # a prompt that was not answered
+        "shared/nodes/executors.py",
+        "shared/rolling/executors.py",
+        "actions/members/executors.py",
+    }
+
+
 def test_test_files_that_need_etcd_or_kubernetes_are_named_accordingly() -> None:
     def having(pattern: str, folder: str) -> list[Path]:
         return [file for file in (ROOT / folder).rglob("test_*.py") if re.search(pattern, file.read_text())]

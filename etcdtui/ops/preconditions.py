@@ -5,9 +5,10 @@ CONTRIBUTING.md has the recipe for a new one.
 
 from __future__ import annotations
 
-from etcdtui.ops.actions.access.auth import check_can_change_users
-from etcdtui.ops.actions.addresses import check_no_quorum
+from etcdtui.ops.actions.access.auth import check_auth_admits_clients, check_can_change_users
+from etcdtui.ops.actions.addresses import check_endpoints_stay, check_no_quorum
 from etcdtui.ops.actions.bootstrap import check_name_typed, check_no_other_cluster, check_serves_nobody
+from etcdtui.ops.actions.certs.trust import check_kubeadm_ca_is_trusted, check_round_keeps_clients
 from etcdtui.ops.actions.cleanup.preconditions import (
     check_not_needed,
     check_staged_data,
@@ -21,18 +22,26 @@ from etcdtui.ops.actions.members.checks import (
     check_quorum_if_cut_off,
     check_voters_as_planned,
 )
+from etcdtui.ops.actions.members.peer_urls import check_stays_learner
 from etcdtui.ops.actions.members.pods import check_no_member, check_pods_join
-from etcdtui.ops.actions.nodes.start_stop import check_keeps_data
+from etcdtui.ops.actions.members.readiness import (
+    check_can_archive,
+    check_healthy_to_scale,
+    check_learner_stays_up,
+    check_pods_reach_members,
+)
+from etcdtui.ops.actions.nodes.start_all import check_resumed_start
+from etcdtui.ops.actions.nodes.start_stop import check_keeps_data, check_pod_has_its_turn
 from etcdtui.ops.actions.purge.review import check_purge_is_safe
 from etcdtui.ops.actions.recovery.preconditions import check_rebuilt_nodes
 from etcdtui.ops.actions.recovery.salvage import check_salvage_needed
 from etcdtui.ops.actions.settings.preconditions import check_new_settings
 from etcdtui.ops.actions.settings.v2_default import check_v2_stays_on
 from etcdtui.ops.actions.undelete.plan import check_undelete_fits
-from etcdtui.ops.arguments.access import CanChangeUsers, ClientsKeepAccess
+from etcdtui.ops.arguments.access import CanChangeUsers, ClientsKeepAccess, EnableAuth
 from etcdtui.ops.arguments.backups import SnapshotOfCluster, UndeleteFits
 from etcdtui.ops.arguments.bootstrap import NameTyped, NoOtherCluster, ServesNobody
-from etcdtui.ops.arguments.certs import CertificateDiffers
+from etcdtui.ops.arguments.certs import CertificateDiffers, RecordRound
 from etcdtui.ops.arguments.cleanup import RemoveLeftovers
 from etcdtui.ops.arguments.cluster import OnlyControlPlane, OnlyCopy, RecordsReadable, SameCluster, Settled
 from etcdtui.ops.arguments.expectations import AsExpected, OwnerReverted, WritesKept
@@ -56,6 +65,7 @@ from etcdtui.ops.arguments.members import (
     RemoveMember,
     ReplaceVolume,
     SetSize,
+    UpdatePeerUrls,
     VotersAsPlanned,
 )
 from etcdtui.ops.arguments.nodes import (
@@ -96,7 +106,7 @@ from etcdtui.ops.arguments.rolling import (
     SharesBinary,
     SwitchVersion,
 )
-from etcdtui.ops.arguments.settings import Reconfigure
+from etcdtui.ops.arguments.settings import EndpointsStay, Reconfigure
 from etcdtui.ops.engine.guards import GUARDS
 from etcdtui.ops.engine.preconditions import Precondition, Repeat, Table
 from etcdtui.ops.shared.checks.disk_space import check_database_space
@@ -148,7 +158,10 @@ from etcdtui.ops.shared.rolling.installations import check_shared_binary
 from etcdtui.ops.shared.rolling.preconditions import check_version_change
 from etcdtui.ops.shared.rolling.removal_marks import check_removal_marks
 from etcdtui.ops.shared.statefulset.owner_plans import check_not_reverted, check_owner_paused
-from etcdtui.ops.shared.statefulset.startable import check_hold_can_end, check_pods_return
+from etcdtui.ops.shared.statefulset.startable import (
+    check_hold_can_end,
+    check_pods_return,
+)
 from etcdtui.providers.base import Provider
 
 TAKE_DATA_OUT_OF_SERVICE = (
@@ -183,9 +196,22 @@ PRECONDITIONS = (
     Precondition(
         NoCorruptAlarm.check, (StartNode, KillNode), check_no_corrupt_alarm, Repeat.NEVER, is_live=True
     ),
+    # -- by the type of step: these only veto, so they come before the slow reads
+    Precondition(OthersHealthy.check, _ALL_STEPS, check_healthy_to_scale, Repeat.NEVER),
+    Precondition("reaches-members", (AddMember, SetSize), check_pods_reach_members, Repeat.NEVER),
+    Precondition("stays-learner", (UpdatePeerUrls,), check_stays_learner, Repeat.BEFORE_STEP),
+    Precondition("learner-stays-up", (PromoteMember,), check_learner_stays_up, Repeat.BEFORE_STEP),
+    Precondition(PodReturns.check, (StopNode, RestartNode, KillNode), check_pod_has_its_turn, Repeat.NEVER),
+    Precondition("can-archive", (ArchiveOldData,), check_can_archive, Repeat.NEVER, is_slow=_always),
+    Precondition("one-cluster", (StartNode, StartAll), check_resumed_start, Repeat.NEVER, is_slow=_always),
+    Precondition(ClientsKeepAccess.check, (Reconfigure,), check_kubeadm_ca_is_trusted, Repeat.NEVER),
     # -- by the type of step: these may read the nodes
     Precondition(SameCluster.check, _ALL_STEPS, check_same_member, Repeat.NEVER, is_slow=_always),
     Precondition(ClientsKeepAccess.check, (Reconfigure,), check_new_settings, leads=True),
+    Precondition(ClientsKeepAccess.check, (EnableAuth,), check_auth_admits_clients, Repeat.NEVER, leads=True),
+    Precondition(
+        ClientsKeepAccess.check, (RecordRound,), check_round_keeps_clients, Repeat.NEVER, is_slow=_always
+    ),
     Precondition(CanUpgrade.check, _CHANGE_VERSION, check_version_change, is_slow=_always, leads=True),
     Precondition(CanUpgrade.check, _CHANGE_VERSION, check_v2_stays_on, is_slow=_always, leads=True),
     Precondition(CanUpgrade.check, _CHANGE_VERSION, check_removal_marks, Repeat.NEVER, is_slow=_always),
@@ -261,6 +287,7 @@ PRECONDITIONS = (
     ),
     Precondition(CanLead.check, (CanLead,), check_can_lead, Repeat.ONLY_BEFORE_STEP, is_live=True),
     # -- by the arguments that a step lists: members
+    Precondition(EndpointsStay.check, (EndpointsStay,), check_endpoints_stay, Repeat.NEVER, is_slow=_always),
     Precondition(EtcdAllows.check, (EtcdAllows,), check_etcd_allows, Repeat.ONLY_BEFORE_STEP, is_live=True),
     Precondition(
         QuorumAfterChange.check,

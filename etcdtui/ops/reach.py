@@ -6,7 +6,7 @@ from dataclasses import replace
 from pathlib import Path
 
 from etcdtui.debug_log import suppress
-from etcdtui.errors import GuardRefused, ManagedElsewhere
+from etcdtui.errors import CannotPlan, ManagedElsewhere
 from etcdtui.etcd.storage.database import DAMAGED, read_file
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node
 from etcdtui.model.notes import unchecked, warning
@@ -33,7 +33,7 @@ def plan_within_reach(action: Action, request: Request) -> Plan:
 
 
 def draft_plan(action: Action, request: Request) -> Plan:
-    """Plan an action, without the safety passes. Raises GuardRefused if the profile lacks a needed host."""
+    """Plan an action, without the safety passes. Raises CannotPlan if the profile lacks a needed host."""
     try:
         # A diagnosis has no reader.
         with for_review(request.reader is not None):
@@ -45,7 +45,7 @@ def draft_plan(action: Action, request: Request) -> Plan:
 
 
 def adapt_to_nodes(plan: Plan, request: Request) -> Plan:
-    """Adapt a plan to distributions and lost pods. Raises GuardRefused or UsageError."""
+    """Adapt a plan to distributions and lost pods. Raises CannotPlan or UsageError."""
     is_reviewed = request.reader is not None
     action = find_action(plan.action)
     fields = set(action.fields if action else ())
@@ -105,7 +105,7 @@ def _plan(action: Action, request: Request) -> Plan:
     name = action.command
     purpose = purpose_of(action.id)
     if Reach.OWN_HOST in action.reach and row is not None and row.node is None:
-        raise GuardRefused(f"{name} needs the host of {sanitize(row.name)}", hint)
+        raise CannotPlan(f"{name} needs the host of {sanitize(row.name)}", hint)
     # A diagnosis has no reader, and must not ask for a password.
     if action.reach & (Reach.OWN_HOST | Reach.ALL_HOSTS) and request.reader is not None:
         provider.host_access.require_root()
@@ -133,10 +133,10 @@ def _peer_urls_in(snapshot: Path) -> list[tuple[str, ...]]:
 
 
 def require_nodes(plan: Plan, provider: Provider, state: ClusterState) -> None:
-    """Raise GuardRefused if a stored plan was made with more hosts than the profile has now."""
+    """Raise CannotPlan if a stored plan was made with more hosts than the profile has now."""
     if provider.host_access is None or not provider.observer.reach_hint():
         return
     needed = {step.node for step in plan.steps if step.node}
     if missing := sorted(needed - provider.host_access.hosts().keys()):
         hint = "use the same --ssh as when the plan was started"
-        raise GuardRefused(f"{sanitize(state.name)}: the plan needs {name_list(missing)}", hint)
+        raise CannotPlan(f"{sanitize(state.name)}: the plan needs {name_list(missing)}", hint)

@@ -6,14 +6,13 @@ import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 
-from etcdtui.errors import AlreadyDone, GuardRefused, NodeError, UsageError
+from etcdtui.errors import AlreadyDone, CannotPlan, NodeError, UsageError
 from etcdtui.model.bootstrap.plan import HostsBootstrap
 from etcdtui.model.cluster import ClusterState, Node
 from etcdtui.model.notes import Note, routine, task
 from etcdtui.model.settings.effective import hosts_of, listen_addresses, with_hosts
 from etcdtui.model.settings.member import MemberSettings
 from etcdtui.model.state.advertised import parse_ip
-from etcdtui.model.state.dependents import Dependent
 from etcdtui.model.state.quorum import quorum_of, quorum_status
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import split
@@ -29,11 +28,12 @@ from etcdtui.ops.actions.settings import set_unset as settings_actions
 from etcdtui.ops.actions.settings.preconditions import read_settings
 from etcdtui.ops.arguments.cluster import ClusterHealthy, HasQuorum
 from etcdtui.ops.arguments.recovery import CheckNewestData, NoQuorum
+from etcdtui.ops.arguments.settings import EndpointsStay, Reconfigure
 from etcdtui.ops.engine.action import Action, Kind, Reach, Request, Scope, WordList, make_plan, option
-from etcdtui.ops.engine.answers import allow, refuse
+from etcdtui.ops.engine.answers import Veto, allow, refuse
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.node_data import read_data
-from etcdtui.ops.engine.plan import Plan, Step, checks, wait_step
+from etcdtui.ops.engine.plan import Plan, Step, checks, wait_step, with_guard
 from etcdtui.ops.engine.plan_migration import notes_of
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.engine.safety.service import read_dependents
@@ -156,7 +156,7 @@ def plan_change_address(request: Request) -> Plan:
     for node in state.nodes:
         if node.unreachable:
             hint = "if its SSH address has changed too, correct it in the profile first"
-            raise GuardRefused(f"{sanitize(node.name)} is unreachable: {sanitize(node.detail)}", hint)
+            raise CannotPlan(f"{sanitize(node.name)} is unreachable: {sanitize(node.detail)}", hint)
     addresses = _requested(request)
     nodes = {node.name: node for node in state.nodes if node.peer_urls or _listed_urls(state, node)}
     if free := sorted(addresses.keys() - nodes.keys()):
@@ -168,7 +168,6 @@ def plan_change_address(request: Request) -> Plan:
         for name, address in addresses.items()
     }
     dependents = read_dependents(provider, nodes)
-    _require_endpoints(provider, dependents.known, moves)
     changes = {name: _changes(settings, moves.get(name), moves) for name, settings in current.items()}
     edits = {
         name: settings_of(provider).preview_settings(name, changed)
@@ -222,27 +221,41 @@ def plan_change_address(request: Request) -> Plan:
     )
     change = sanitize(", ".join(f"{name} to {address}" for name, address in addresses.items()))
     steps = (*first, *certificates[len(first) :], *plan.steps, *profile_steps)
+    steps = _with_endpoint_check(steps, tuple(nodes), moves)
     return replace(
         plan, title=f"move {change}", closing=f"Moved {change}", steps=steps, notes=notes_of(notes)
     )
 
 
-def _require_endpoints(
-    provider: Provider, dependents: Iterable[Dependent], moves: Mapping[str, _Move]
-) -> None:
-    """Raise GuardRefused if etcd would stop listening on every endpoint of a working dependent."""
+def _with_endpoint_check(
+    steps: tuple[Step, ...], nodes: tuple[str, ...], moves: Mapping[str, _Move]
+) -> tuple[Step, ...]:
+    """List the check on the last step that moves a node, so that a resumed plan still has it."""
     closed = {old: new for move in moves.values() for old, new in move.listening.items() if old != new}
-    for dependent in dependents:
+    moving = [index for index, step in enumerate(steps) if step.is_a(Reconfigure) and step.node in moves]
+    if not closed or not moving:
+        return steps
+    last = moving[-1]
+    return (*steps[:last], *with_guard(steps[last:], EndpointsStay(nodes, closed)))
+
+
+def check_endpoints_stay(facts: Facts) -> Answers:
+    """Refuse if etcd would stop listening on every endpoint of a working dependent."""
+    args = facts.arguments(EndpointsStay)
+    closed = args.closed
+    resolve = on_hosts(facts.provider).resolve_on
+
+    for dependent in read_dependents(facts.provider, args.nodes).known:
         hosts = hosts_of(dependent.endpoints)
         moved = {
             host: closed[ip]
             for host in hosts
-            for ip in ((host,) if parse_ip(host) else on_hosts(provider).resolve_on(dependent.node, host))
+            for ip in ((host,) if parse_ip(host) else resolve(dependent.node, host))
             if ip in closed and ip not in closed.values()
         }
         if dependent.is_ready and moved and len(moved) == len(hosts):
             urls = sanitize(",".join(dependent.endpoints))
-            raise GuardRefused(
+            yield Veto(
                 f"{dependent.label} would lose its connection to etcd, because it only uses {urls}",
                 f"first add {with_hosts(urls, moved)} to its --etcd-servers",
             )
@@ -331,12 +344,12 @@ def _without_quorum(
     state = request.state
     kept = [name for name in urls if name not in moves or not moves[name].has_lost_address]
     if len(kept) >= quorum_of(max(len(urls), len(state.voters))):
-        raise GuardRefused(
+        raise CannotPlan(
             f"there is no quorum, but {sanitize(', '.join(kept))} can form one on their current addresses",
             "start them first, or name every member whose address has changed",
         )
     if absent := recovery_steps.unmanaged_members(request):
-        raise GuardRefused(f"{', '.join(absent)} has no node in this profile", "add its host first")
+        raise CannotPlan(f"{', '.join(absent)} has no node in this profile", "add its host first")
     require_finished(request)
     pairs = recovery_steps.pairs_of(request)
     held = recovery_steps.held_data(provider, pairs)
@@ -351,7 +364,7 @@ def _without_quorum(
             f"{sanitize(', '.join(unread))}: its data cannot be read, so the newest member is unknown"
         )
     if held.keys() >= urls.keys() and all(data.empty for data in held.values()):
-        raise GuardRefused(
+        raise CannotPlan(
             "no node has member data, so there is no cluster to move",
             "mount the data, or for a new cluster correct the URLs in etcd's settings and start it",
         )

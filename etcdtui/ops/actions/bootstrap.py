@@ -8,7 +8,7 @@ from fnmatch import fnmatchcase
 
 from msgspec import UNSET
 
-from etcdtui.errors import GuardRefused, NotOffered, UsageError
+from etcdtui.errors import CannotPlan, NotOffered, UsageError
 from etcdtui.model.bootstrap.plan import exposure
 from etcdtui.model.cluster import ClusterState, Member, Node, RunState
 from etcdtui.model.notes import NoteKind, StepResult, Topic, effect, suggestion, warning
@@ -67,9 +67,9 @@ def _bootstrap_step(provider: Bootstrappable, step: BootstrapStep) -> Step:
 
 
 def _refuse_other_clusters(no_other_cluster: NoOtherCluster, state: ClusterState) -> None:
-    """Raise GuardRefused if another cluster or an unknown member is running on the planned nodes."""
+    """Raise CannotPlan if another cluster or an unknown member is running on the planned nodes."""
     if not (verdict := _no_other_cluster(no_other_cluster, state)).ok:
-        raise GuardRefused(verdict.reason)
+        raise CannotPlan(verdict.reason)
 
 
 def _removal_step(step: BootstrapStep, no_other_cluster: NoOtherCluster, gate: CheckArgs) -> Step:

@@ -6,7 +6,7 @@ import os
 from collections.abc import Callable, Iterable
 from dataclasses import replace
 
-from etcdtui.errors import AlreadyDone, GuardRefused, UsageError
+from etcdtui.errors import AlreadyDone, CannotPlan, UsageError
 from etcdtui.model.cluster import ClusterState, State
 from etcdtui.model.notes import Note, effect, routine
 from etcdtui.model.releases.upgrade import (
@@ -289,10 +289,10 @@ def _rolling_steps(
 
 
 def _require_gates(gates: Iterable[Gate]) -> None:
-    """Raise GuardRefused for the first precondition that is not met and cannot be overridden."""
+    """Raise CannotPlan for the first precondition that is not met and cannot be overridden."""
     for gate in gates:
         if gate.hard and not gate.ok:
-            raise GuardRefused(gate.text)
+            raise CannotPlan(gate.text)
 
 
 def plan_upgrade(request: Request) -> Plan:

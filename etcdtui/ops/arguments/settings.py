@@ -8,7 +8,7 @@ from typing import Any
 from msgspec import UNSET, UnsetType, field
 
 from etcdtui.model.settings.setting import Changes
-from etcdtui.ops.arguments.base import Args, Arguments, Lock, StepArgs, Trait
+from etcdtui.ops.arguments.base import Args, Arguments, CheckArgs, Lock, StepArgs, Trait
 
 
 class Restart(StrEnum):
@@ -59,6 +59,14 @@ class ExpectedSettings(Arguments, frozen=True):
     """The `Reconfigure.args` for the verifier of a running process."""
 
     changes: Changes
+
+
+class EndpointsStay(CheckArgs, frozen=True):
+    check = "endpoints-stay"
+    nodes: tuple[str, ...]
+    """The nodes whose dependents must keep an endpoint."""
+    closed: dict[str, str]
+    """The new address for each one on which etcd stops listening."""
 
 
 class UpdateProfile(StepArgs, frozen=True):

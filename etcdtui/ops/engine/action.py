@@ -224,7 +224,7 @@ class Action:
     offered: Callable[[Provider], bool] = lambda _provider: True
     """Returns whether a provider has the parts that the action needs."""
     plan: Callable[[Request], Plan]
-    """Builds the plan without changing anything. Raises UsageError or GuardRefused if no plan is possible."""
+    """Builds the plan without changing anything. Raises UsageError or CannotPlan if no plan is possible."""
     fields: tuple[Field, ...] = ()
     """The `fields` of the action's `Options`."""
     has_options_for: Callable[[Provider, EndpointRow | None], bool] = lambda _provider, _row: True

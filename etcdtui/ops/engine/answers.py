@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field
-from typing import TypeVar
+from typing import NamedTuple, TypeVar
 
+from etcdtui.errors import GuardRefused
 from etcdtui.ops.arguments.base import CHECKS, Args, CheckArgs, Trait
+from etcdtui.suggestions import Command
 
 C = TypeVar("C", bound=CheckArgs)
 
@@ -59,6 +61,17 @@ class Answer:
     def yields(self, *, override: bool, accept_data_loss: bool) -> bool:
         """Return whether the plan may run with these decisions of the operator."""
         return self.ok or (self.overridable and override) or (self.loses_data and accept_data_loss)
+
+
+class Veto(NamedTuple):
+    """A refusal that nothing waives, and that takes the place of the review. The fields are an error's."""
+
+    message: str
+    hint: str = ""
+    command: Command | None = None
+
+    def as_error(self, kind: type[GuardRefused] = GuardRefused) -> GuardRefused:
+        return kind(self.message, self.hint, command=self.command)
 
 
 def allow(reason: str = "") -> Answer:

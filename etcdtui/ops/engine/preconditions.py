@@ -18,7 +18,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.base import CheckArgs, StepArgs
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.answers import Answer, C, Check, refuse
+from etcdtui.ops.engine.answers import Answer, C, Check, Veto, refuse
 from etcdtui.ops.engine.cancelling import down_after
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.resume import InterruptedPlan
@@ -29,7 +29,7 @@ R = TypeVar("R")
 REUSE_PERIOD = 10.0
 """Seconds for which the answers of a slow precondition count as fresh."""
 
-Answers = Iterator[Answer | Unknown | Note]
+Answers = Iterator[Answer | Veto | Unknown | Note]
 """Refusals, facts that could not be read, and notes for the review. No answer is a pass."""
 
 
@@ -110,7 +110,7 @@ class Precondition:
     needed_by: tuple[type[StepArgs | CheckArgs], ...]
     """The types of steps that need it, or of the arguments that a step lists for it. Empty for all steps."""
     check: Callable[[Facts], Answers]
-    """May also raise GuardRefused or UsageError, which nothing waives."""
+    """Raises an error only for an invalid input or a failed read. A live one yields no `Veto`."""
     repeat: Repeat = Repeat.BEFORE_STOP
     is_slow: Callable[[Provider], bool] = lambda _provider: False
     """Whether it takes seconds, so that it is not repeated within `REUSE_PERIOD`."""
@@ -171,7 +171,7 @@ def _due_steps(repeat: Repeat, plan: Plan, index: int) -> tuple[Step, ...]:
     return plan.steps[index:end]
 
 
-def _refusal_if_failed(answer: Answer | Unknown | Note) -> Answer | Unknown | Note:
+def _refusal_if_failed(answer: Answer | Veto | Unknown | Note) -> Answer | Veto | Unknown | Note:
     """A read that has failed may hide a refusal. One that can never work only gives a warning."""
     if isinstance(answer, Unknown) and answer.has_failed:
         return refuse(sanitize(f"not checked: {answer.reason}", 500), overridable=True)
@@ -183,6 +183,8 @@ def _ask(precondition: Precondition, occasions: Iterable[Facts]) -> Evaluation:
     notes = []
     for facts in occasions:
         for answer in map(_refusal_if_failed, precondition.check(facts)):
+            if isinstance(answer, Veto):
+                raise answer.as_error()
             if isinstance(answer, Unknown):
                 notes.append(warning(sanitize(f"not checked: {answer.reason}", 500)))
             elif isinstance(answer, Note):
@@ -217,7 +219,7 @@ def _ask_live(table: Table, facts: Facts) -> list[Answer]:
 def review(table: Table, facts: Facts) -> Plan:
     """Ask the preconditions that read the nodes, and return the plan with their refusals and notes.
 
-    Raises GuardRefused, UsageError or ProviderError.
+    Raises GuardRefused for a `Veto`, UsageError or ProviderError.
     """
     refusals: list[Answer] = []
     notes = list(facts.plan.notes)

@@ -31,7 +31,6 @@ from etcdtui.etcd.errors import may_have_happened
 from etcdtui.model.cluster import ClusterState, EndpointRow, RunState, State
 from etcdtui.model.notes import Note, NoteKind, StepResult, Topic, archived, task, warning
 from etcdtui.model.text import natural_order, sanitize
-from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.base import Trait
 from etcdtui.ops.arguments.cluster import RepeatClosingCheck, Wait, WaitForDependents
 from etcdtui.ops.engine.answers import Answer, refuse
@@ -58,7 +57,6 @@ from etcdtui.ops.engine.fan_out import companions
 from etcdtui.ops.engine.idle import IdleBreaker
 from etcdtui.ops.engine.link import MAX_LOSSES, Link, LinkTimeout
 from etcdtui.ops.engine.lock import HeldLock, held
-from etcdtui.ops.engine.node_data import foreign_data, unread_warning
 from etcdtui.ops.engine.node_text import node_detail
 from etcdtui.ops.engine.plan import (
     Check,
@@ -76,7 +74,7 @@ from etcdtui.ops.engine.records.audit import Phase
 from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.engine.safety import node_records
 from etcdtui.ops.engine.safety.closing import Closing, ClosingCheck, check_step
-from etcdtui.ops.engine.safety.identity import identity_answers
+from etcdtui.ops.engine.safety.runner_checks import RUNNER_CHECKS, NextStep, check_own_data
 from etcdtui.ops.engine.safety.split_brain import stop_foreign_nodes
 from etcdtui.ops.engine.safety.transition import is_in_transition
 from etcdtui.ops.engine.verifications import CheckResult, run_check
@@ -592,26 +590,21 @@ class _Run:
         return [*self._ask_live(self.index), *unmet]
 
     def _require_own_cluster(self, step: Step) -> None:
-        """Stop the plan if the cluster, the change lock or the node's data belongs to someone else now."""
-        if split := stop_foreign_nodes(self.context.provider, self.plan, self.index, self.state):
-            self._refuse(step, split, final=True)
+        """Stop the plan if one of the `RUNNER_CHECKS` refuses."""
+        now = self._before(self.index)
+        answers = (answer for check in RUNNER_CHECKS for answer in check(now))
+        try:
+            for answer in answers:
+                if isinstance(answer, Note):
+                    self.notes.append(answer)
+                elif not answer.ok:
+                    self._refuse(step, answer.reason, final=answer.final)
+        except PlanStale as stale:
+            self.log.write(Phase.REFUSED, self.index, result=stale.message)
+            raise
 
-        for verdict in identity_answers(self.plan, self.state, self.index):
-            if not verdict.ok and not self.index:
-                self.log.write(Phase.REFUSED, self.index, result=verdict.reason)
-                raise PlanStale(verdict.reason, "make a new plan")
-            if not verdict.ok:
-                self._refuse(step, verdict.reason, final=verdict.final)
-
-        if self.lock is not None and (lost := self.lock.check(self.state)):
-            self._refuse(step, lost)
-
-        foreign = foreign_data(self.context.provider, self.plan, step, self.state)
-        if isinstance(foreign, Unknown):
-            # The step archives that data. A refusal would leave a cluster with a bad sector stopped.
-            self.notes.append(unread_warning(step.node, foreign))
-        elif foreign:
-            self._refuse(step, foreign)
+    def _before(self, index: int) -> NextStep:
+        return NextStep(self.plan, index, self.state, self.context.provider, self.lock)
 
     def _take_handed_poll(self) -> bool:
         """Return whether the poll that has just ended is as good as a new one, only once."""
@@ -782,10 +775,8 @@ class _Run:
 
     def _is_clear(self, index: int) -> bool:
         """Return whether a later step passes its checks. The current step has checked the cluster."""
-        foreign = foreign_data(self.context.provider, self.plan, self.plan.steps[index], self.state)
-        if isinstance(foreign, Unknown) or foreign:
-            return False
-        return not self._ask_live(index)
+        objections = list(check_own_data(self._before(index)))
+        return not objections and not self._ask_live(index)
 
     def _run_silently(self, index: int) -> StepResult:
         with reporting_to(lambda _text, _fraction: None):

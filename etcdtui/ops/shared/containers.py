@@ -6,7 +6,7 @@ import shlex
 from collections.abc import Iterator, Sequence
 
 from etcdtui.debug_log import suppress
-from etcdtui.errors import GuardRefused, ManagedElsewhere, ProviderError
+from etcdtui.errors import CannotPlan, ManagedElsewhere, ProviderError
 from etcdtui.model.cluster import EndpointRow, State
 from etcdtui.model.settings.setting import Changes
 from etcdtui.model.state.membership import initial_cluster_flag
@@ -77,7 +77,7 @@ def leave_replacement(request: Request, row: EndpointRow) -> None:
     healthy = [voter for voter in state.voters if voter is not row and is_healthy_voter(state, voter)]
     if not healthy:
         # Its data may be needed for a recovery.
-        raise GuardRefused("no other member is healthy", f"see {Command('diagnose')}")
+        raise CannotPlan("no other member is healthy", f"see {Command('diagnose')}")
     access = on_hosts(request.provider)
     other = healthy[0]
     inside = access.container_exec(other.node.name) if other.node else ()

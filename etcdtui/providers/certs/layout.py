@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import NamedTuple
 
-from etcdtui.errors import GuardRefused
+from etcdtui.errors import CannotPlan
 from etcdtui.providers.certs.neighbors import Neighbor
 from etcdtui.providers.settings.node_config import NodeConfig, tls_paths
 
@@ -36,7 +36,7 @@ class TlsLayout:
     """Whether a path means the same file on all nodes, as a key of a Secret does."""
     kubeadm: Mapping[str, str] | None = None
     """kubeadm's name for each certificate by its path, if kubeadm is installed and created them."""
-    refusal: GuardRefused | None = None
+    refusal: CannotPlan | None = None
     """Set if another tool must renew the files."""
     neighbors: tuple[Neighbor, ...] = ()
     """The members of other clusters that use some of these files."""

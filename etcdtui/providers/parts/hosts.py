@@ -90,7 +90,7 @@ class HostAccess(Protocol):
         unless_lost: bool = False,
         former: Sequence[Sequence[str]] = (),
     ) -> None:
-        """Raise GuardRefused if a member's host is missing. May block for a few seconds.
+        """Raise CannotPlan if a member's host is missing. May block for a few seconds.
 
         Args:
             unless_lost: whether hosts that are off the network may be missing.
@@ -98,7 +98,7 @@ class HostAccess(Protocol):
         """
 
     def require_channels(self, node: str) -> None:
-        """Raise GuardRefused if a node responds, but allows too few commands at once. May prompt."""
+        """Raise CannotPlan if a node responds, but allows too few commands at once. May prompt."""
 
     def container_exec(self, node: str) -> Sequence[str]:
         """Return the words that run a command in a node's container; empty if it has none."""

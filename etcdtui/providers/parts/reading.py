@@ -208,7 +208,7 @@ class Inspector(NamedTuple):
     cannot be asked.
     """
     tls_layout: Callable[[str], TlsLayout] | None = None
-    """Locates the TLS files. Raises GuardRefused if they cannot be replaced."""
+    """Locates the TLS files. Raises CannotPlan if they cannot be replaced."""
     node_storage: Callable[[str], NodeStorage] | None = None
     """The mounts. Never prompts, and may raise OutcomeUnknown."""
     inspect_data: Callable[[str], StoredData] | None = None

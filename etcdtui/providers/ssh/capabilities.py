@@ -10,7 +10,7 @@ from typing import TYPE_CHECKING, Concatenate, ParamSpec, Protocol, TypeVar
 
 from etcdtui import paths
 from etcdtui.debug_log import suppress
-from etcdtui.errors import GuardRefused, NodeError, NodesLocked, ProviderError
+from etcdtui.errors import CannotPlan, NodeError, NodesLocked, ProviderError
 from etcdtui.model.releases.versions import version_key
 from etcdtui.model.settings.setting import Changes, Setting
 from etcdtui.providers.capabilities import NewNode, Release
@@ -81,7 +81,7 @@ class _Part:
     def _configurable_host(self, node: str) -> EtcdHost:
         """Return a node's host.
 
-        Raises GuardRefused if etcdtui may not change etcd's settings there.
+        Raises CannotPlan if etcdtui may not change etcd's settings there.
         """
         from etcdtui.providers.ssh.host.detect.supervision import Action
 
@@ -90,7 +90,7 @@ class _Part:
         return host
 
     def _data_host(self, node: str) -> EtcdHost:
-        """Return a node's host. Raises GuardRefused if etcdtui may not replace etcd's data there."""
+        """Return a node's host. Raises CannotPlan if etcdtui may not replace etcd's data there."""
         from etcdtui.providers.ssh.host.detect.supervision import Action
 
         host = self._host(node)
@@ -395,7 +395,7 @@ class SshHostAccess(_Part):
             try:
                 self._provider.reserve_sessions(self._host(node))
             except NoSession as error:
-                raise GuardRefused(error.message, error.hint) from None
+                raise CannotPlan(error.message, error.hint) from None
 
     def missing_tools(self, node: str, work: Collection[Work]) -> tuple[str, ...]:
         from etcdtui.providers.ssh.host.required_tools import missing_tools

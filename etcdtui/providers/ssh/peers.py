@@ -10,7 +10,7 @@ from typing import NamedTuple
 from urllib.parse import urlsplit
 
 from etcdtui.debug_log import suppress
-from etcdtui.errors import GuardRefused, ProviderError
+from etcdtui.errors import CannotPlan, ProviderError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.text import sanitize
 from etcdtui.providers.offline.data_dir import inspect
@@ -141,12 +141,12 @@ def require_hosts(
             status is not Status.LOST or _try_port(peer) is _Port.OPEN
         ):
             problem = f"{action} needs the host of {sanitize(peer.name)}: {host.connection.why()}"
-            raise GuardRefused(problem, "check the login that --ssh uses")
+            raise CannotPlan(problem, "check the login that --ssh uses")
     if missing:
         names = sanitize(", ".join(peer.name for peer in missing))
         addresses = sanitize(",".join(dict.fromkeys(peer.address for peer in peers)))
         is_healthy = state.members_known and len(state.answers) >= len(state.members)
-        raise GuardRefused(
+        raise CannotPlan(
             f"{action} also needs the {'hosts' if len(missing) > 1 else 'host'} of {names}",
             f"add --ssh {addresses}{'' if is_healthy else '; list lost hosts too'}",
         )

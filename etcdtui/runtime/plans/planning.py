@@ -13,6 +13,7 @@ from typing import Any
 from etcdtui.config.profiles import ChangeLock
 from etcdtui.errors import (
     AlreadyDone,
+    CannotPlan,
     EtcdtuiError,
     GuardRefused,
     PlanStale,
@@ -55,19 +56,19 @@ from etcdtui.runtime.plans.stale import StalePlan
 
 
 def _refuse_other_cluster(action: Action, state: ClusterState, row: EndpointRow) -> None:
-    """Raise GuardRefused if the action would touch the etcd of another cluster."""
+    """Raise CannotPlan if the action would touch the etcd of another cluster."""
     node = row.node
     status = row.reading.status
     if node is None or status is None or not state.is_foreign(row):
         return
     name = sanitize(node.name)
     if not was_replaced_by(status.cluster_id, state.cluster_id):
-        raise GuardRefused(
+        raise CannotPlan(
             f"{name} runs the etcd of another cluster: {sanitize(node.detail)}",
             "use a profile of that cluster; if a restore has replaced it, stop etcd on the host first",
         )
     if not action.takes_old_member:
-        raise GuardRefused(f"{name} has the data from before a restore or recovery", "replace it")
+        raise CannotPlan(f"{name} has the data from before a restore or recovery", "replace it")
 
 
 def executed_before(plan: Plan, interrupted: InterruptedPlan | None) -> tuple[Step, ...]:

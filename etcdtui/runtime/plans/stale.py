@@ -6,7 +6,7 @@ from dataclasses import replace
 from typing import NamedTuple
 
 from etcdtui.errors import (
-    GuardRefused,
+    CannotPlan,
 )
 from etcdtui.model.notes import warning
 from etcdtui.ops.engine import resume
@@ -42,11 +42,11 @@ class StalePlan(NamedTuple):
         )
 
     def require_as_reviewed(self, plan: Plan, request: Request) -> None:
-        """Raise GuardRefused if the new plan has a file or a target that the interrupted plan lacks."""
+        """Raise CannotPlan if the new plan has a file or a target that the interrupted plan lacks."""
         state = request.state
         if other := find_unreviewed(self.interrupted.all_steps, plan, state, request.provider):
             hint, command = resume.way_back(self.interrupted, state)
-            raise GuardRefused(other.problem, other.advice(hint), command=command)
+            raise CannotPlan(other.problem, other.advice(hint), command=command)
 
     def sentence(self) -> str:
         return f"the cluster has changed since the interruption ({'; '.join(self.changes)})"

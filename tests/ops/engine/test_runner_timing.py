@@ -22,6 +22,7 @@ from etcdtui.ops.engine.plan import Check, Outcome, Result, Step
 from etcdtui.ops.engine.records.audit import AuditLog
 from etcdtui.ops.engine.records.store import PlanStore, StepStatus
 from etcdtui.ops.engine.runner import Progress, StepPhase, one_plan_per_cluster
+from etcdtui.ops.engine.safety import runner_checks
 from etcdtui.ops.engine.verifications import VERIFICATIONS, CheckResult
 from etcdtui.providers.moment import one_moment, read_once
 from etcdtui.providers.operation import Operation
@@ -349,7 +350,7 @@ def test_data_of_another_cluster_aborts_the_plan(cluster: Cluster, monkeypatch: 
     def foreign(_provider: Any, _plan: Any, step: Step, _state: Any) -> str:
         return "the data is another cluster's" if step.title == START else ""
 
-    monkeypatch.setattr("etcdtui.ops.engine.runner.foreign_data", foreign)
+    monkeypatch.setattr("etcdtui.ops.engine.safety.runner_checks.foreign_data", foreign)
     result = run(planned(cluster), cluster)
     assert (result.outcome, cluster.sent) == (FAILED, [STOP])
     assert "stopped before step 2 of 2 (start n2): the data is another cluster's" in result.message
@@ -583,9 +584,10 @@ def test_command_that_the_review_did_not_show_is_reported(cluster, ran, unreview
 def test_plan_ends_for_good_once_a_started_node_has_formed_another_cluster(
     cluster, monkeypatch, executed, sent, is_verified
 ):
-    monkeypatch.setattr(
-        runner, "stop_foreign_nodes", lambda _p, _plan, done, _s: "split" * (done == executed)
-    )
+    for module in (runner, runner_checks):
+        monkeypatch.setattr(
+            module, "stop_foreign_nodes", lambda _p, _plan, done, _s: "split" * (done == executed)
+        )
     plan = planned(cluster)
     steps = plan.steps if is_verified else (*(replace(step, verify=None) for step in plan.steps), WAIT)
     result = run(replace(plan, steps=steps), cluster)

@@ -25,6 +25,7 @@ from etcdtui.providers.factory import open_provider
 from etcdtui.providers.script import scripts_in
 from etcdtui.providers.ssh.connection.commands import shell, sudo
 from etcdtui.runtime.diagnosis import health
+from tests.ops.resuming import store_after
 from tests.released.hosts import ADDRESSES, NAMESPACES, isolated
 from tests.support.consoles import READ_TIMEOUT
 from tests.support.etcd import etcdctl
@@ -182,20 +183,26 @@ def replace_on_a_failed_disk(hosts):
     start(hosts)
     hosts.kill(1)
     with Faults(hosts).session() as session:
-        session.prepare("replace-member", row := session.state().row_of_node(N1))
+        plan = session.prepare("replace-member", row := session.state().row_of_node(N1))
+        store_after(session.changes.store, plan)
+        assert session.resume(*session.interrupted()).steps
     data = hosts.root / "n1"
     data.rename(hosts.root / "intact")
     # Root can read any file, but not through a loop of symlinks.
     data.symlink_to(data)
-    with Faults(hosts).session() as session, pytest.raises(GuardRefused) as refusal:
-        session.prepare("replace-member", row)
-    return refusal.value.message
+    with Faults(hosts).session() as session:
+        with pytest.raises(GuardRefused) as new:
+            session.prepare("replace-member", row)
+        with pytest.raises(GuardRefused) as resumed:
+            session.resume(*session.interrupted())
+    return [new.value.message, resumed.value.message]
 
 
 @pytest.mark.slow
 @pytest.mark.timeout(300)
 def test_member_whose_data_cannot_be_archived_is_not_removed():
-    assert isolated(replace_on_a_failed_disk).startswith(f"the data of {N1} may be intact")
+    new, resumed = isolated(replace_on_a_failed_disk)
+    assert new.startswith(f"the data of {N1} may be intact") and resumed == new
 
 
 def findings_by_mode(hosts):

@@ -7,7 +7,7 @@ from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from etcdtui.debug_log import suppress
-from etcdtui.errors import AlreadyDone, GuardRefused, NotPermitted, UsageError
+from etcdtui.errors import AlreadyDone, CannotPlan, NotPermitted, UsageError
 from etcdtui.etcd.access import Credentials
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.notes import Note, effect, warning
@@ -46,7 +46,7 @@ def plan_allow(request: Request) -> Plan:
     }
     if stuck := [node for node, node_edits in edits.items() if not node_edits]:
         names = ", ".join(changes[stuck[0]])
-        raise GuardRefused(f"{sanitize(stuck[0])}: cannot edit the source of {names}", "edit it manually")
+        raise CannotPlan(f"{sanitize(stuck[0])}: cannot edit the source of {names}", "edit it manually")
     node_changes = [
         NodeChange(
             node, f"change the settings of {sanitize(node)} and restart it", settings=changes[node],
@@ -72,7 +72,7 @@ def plan_allow(request: Request) -> Plan:
 
 
 def _settings_changes(request: Request, client: ApiClient) -> Changes:
-    """Return the changes that admit a client. Raises GuardRefused if only the client can be changed."""
+    """Return the changes that admit a client. Raises CannotPlan if only the client can be changed."""
     settings = lockout.settings_for(request.provider, request.state, client)
     changes = dict[str, str | None]()
     if not settings:
@@ -80,7 +80,7 @@ def _settings_changes(request: Request, client: ApiClient) -> Changes:
 
     for obstacle in client_access.obstacles(client, settings):
         if obstacle.is_certain and not obstacle.changes:
-            raise GuardRefused(f"etcd rejects {client.label}: {obstacle.reason}", "change its --etcd-* flags")
+            raise CannotPlan(f"etcd rejects {client.label}: {obstacle.reason}", "change its --etcd-* flags")
         changes |= obstacle.changes if obstacle.is_certain else {}
     return changes
 
@@ -99,7 +99,7 @@ def _grant_step(request: Request, clients: Sequence[ApiClient], notes: list[Note
 
 
 def grant_step(request: Request, clients: Sequence[ApiClient], notes: list[Note], *, is_root: bool) -> Step:
-    """Return the step that gives the API servers' users the role root. Raises GuardRefused.
+    """Return the step that gives the API servers' users the role root. Raises CannotPlan.
 
     Args:
         notes: receives the notes for the review.
@@ -111,7 +111,7 @@ def grant_step(request: Request, clients: Sequence[ApiClient], notes: list[Note]
         if not client.user or not client_access.can_log_in(
             client, lockout.settings_for(provider, state, client)
         ):
-            raise GuardRefused(
+            raise CannotPlan(
                 f"{client.label} cannot log in to etcd: that needs TLS, a readable client certificate and "
                 "client-cert-auth",
                 "Kubernetes works only with authentication disabled",

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import contextlib
-from collections.abc import Callable
+from collections.abc import Callable, Sequence
 from dataclasses import replace
 
 from etcdtui.debug_log import suppress
@@ -18,11 +18,12 @@ from etcdtui.errors import (
     UsageError,
 )
 from etcdtui.etcd.access import Credentials
+from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.errors import is_transient
 from etcdtui.etcd.values import Permission, prefix_range
 from etcdtui.model.notes import StepResult
 from etcdtui.model.state.client_access import ROOT as ROOT
-from etcdtui.model.state.client_access import can_log_in
+from etcdtui.model.state.client_access import ApiClient, can_log_in
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import sanitize
 from etcdtui.ops.actions.access.permissions import AccessChange, client_at_risk
@@ -32,7 +33,7 @@ from etcdtui.ops.engine import executors
 from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, make_plan, option
 from etcdtui.ops.engine.answers import allow, refuse
 from etcdtui.ops.engine.executors import CALL_TIMEOUT, Context, executor
-from etcdtui.ops.engine.plan import Check, Plan, Step, checks
+from etcdtui.ops.engine.plan import Check, Plan, Step, all_args, checks
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.shared.clients import lockout
 from etcdtui.ops.shared.maintenance.executors import voter
@@ -200,40 +201,54 @@ def plan_auth_enable(request: Request) -> Plan:
     what = f"authentication on {sanitize(request.state.name)}"
     title = f"enable {what}"
     closing = f"Enabled {what}"
-    plan = make_plan(request, AUTH_ENABLE.id, title, tuple(steps), consequences, (), closing=closing)
-    return _guarded(request, plan, name)
+    return make_plan(request, AUTH_ENABLE.id, title, tuple(steps), consequences, (), closing=closing)
 
 
-def _guarded(request: Request, plan: Plan, new_user: str) -> Plan:
-    """Raise GuardRefused unless Kubernetes keeps its access."""
+def check_auth_admits_clients(facts: Facts) -> Answers:
+    """Refuse to enable authentication unless Kubernetes keeps its access."""
+    if not facts.plan.performs(AUTH_ENABLE.id):
+        return
+
+    request = facts.request
     clients = lockout.kubernetes_clients(request)
     api = lockout.leader_reader(request)
+    new_users = all_args((*facts.executed, *facts.steps), CreateUser)
     if api is None:
-        return lockout.with_override(
-            plan, "this may lock out clients: no member responds, so users are unknown"
+        yield from lockout.possible_lockout(
+            "this may lock out clients: no member responds, so users are unknown"
         )
-    if not clients and not new_user:
-        return plan
-    if api.auth_is_on(CALL_TIMEOUT):
-        # Only the new user's permission can affect clients, if a role of that name exists.
-        if new_user:
-            options = AuthOptions.of(request)
-            permission = Permission(options.access, *prefix_range(options.prefix.encode()))
-            if client := client_at_risk(api, AccessChange("", new_user, permission), CALL_TIMEOUT):
-                reason = f"this may lock out {client}: it narrows the role {sanitize(new_user)}"
-                return lockout.with_override(plan, reason)
-        return plan
-    if not clients:
-        return plan
-    users = {**({new_user: (new_user,)} if new_user else {}), **lockout.read_users(api), ROOT: (ROOT,)}
+    elif not clients and not new_users:
+        return
+    elif api.auth_is_on(CALL_TIMEOUT):
+        for user in all_args(facts.steps, CreateUser):
+            yield from _check_new_role(api, user)
+    elif clients:
+        yield from _check_users(request, api, clients, [user.user for user in new_users])
+
+
+def _check_new_role(api: EtcdReader, user: CreateUser) -> Answers:
+    """The new user's permission affects clients if a role of that name exists."""
+    permission = Permission(user.access, *prefix_range(user.prefix.encode()))
+    if client := client_at_risk(api, AccessChange("", user.user, permission), CALL_TIMEOUT):
+        text = f"this may lock out {client}: it narrows the role {sanitize(user.user)}"
+        yield from lockout.possible_lockout(text)
+
+
+def _check_users(
+    request: Request, api: EtcdReader, clients: Sequence[ApiClient], new_users: Sequence[str]
+) -> Answers:
+    users = {name: (name,) for name in new_users} | lockout.read_users(api) | {ROOT: (ROOT,)}
     if not clients[0].node:
-        # The new user has a password, so it is meant for another client.
-        users.pop(new_user, None)
-    create = f"{lockout.user_commands()}, with that common name"
-    hint = f"first run {Command('allow-api-servers') if clients[0].node else create}"
-    settings = lockout.settings_for(request.provider, request.state, clients[0])
-    hint = hint if can_log_in(clients[0], settings) else "leave authentication disabled"
-    return lockout.guarded(plan, lockout.auth_lockouts(request, clients, users), hint)
+        # A new user has a password, so it is meant for another client.
+        users = {name: roles for name, roles in users.items() if name not in new_users}
+
+    if not can_log_in(clients[0], lockout.settings_for(request.provider, request.state, clients[0])):
+        hint = "leave authentication disabled"
+    elif clients[0].node:
+        hint = f"first run {Command('allow-api-servers')}"
+    else:
+        hint = f"first run {lockout.user_commands()}, with that common name"
+    yield from lockout.check_access(lockout.auth_lockouts(request, clients, users), hint)
 
 
 def _first_user(request: Request, name: str) -> Step:

@@ -13,7 +13,7 @@ from cryptography import x509
 
 from etcdtui import exit_codes, paths
 from etcdtui.debug_log import suppress
-from etcdtui.errors import GuardRefused, UsageError, os_errors
+from etcdtui.errors import CannotPlan, UsageError, os_errors
 from etcdtui.etcd.access import ClientTls
 from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.observed.facts import CertificateFact, Problem, Role
@@ -84,12 +84,12 @@ def read_public(path: Path) -> PublicFile:
 
 
 def member_rows(request: Request) -> dict[str, EndpointRow]:
-    """Return the rows of all members by node. Raises GuardRefused if a member has no known node."""
+    """Return the rows of all members by node. Raises CannotPlan if a member has no known node."""
     state = request.state
     rows = {}
     for row in state.rows:
         if row.member is not None and row.node is None:
-            raise GuardRefused(f"{sanitize(row.name)}: no node is known to run it", "add it to the profile")
+            raise CannotPlan(f"{sanitize(row.name)}: no node is known to run it", "add it to the profile")
         if row.node is None or state.is_foreign(row):
             continue
 

@@ -6,16 +6,15 @@ import time
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 
-from etcdtui.errors import GuardRefused, UsageError
+from etcdtui.errors import CannotPlan, UsageError
 from etcdtui.model.cluster import RunState
 from etcdtui.model.notes import Note, effect, task
 from etcdtui.model.observed.facts import CertificateFact, Problem, Role
 from etcdtui.model.state.dependents import Dependent
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import name_list, sanitize
-from etcdtui.ops.actions.certs.files import Rotation
 from etcdtui.ops.actions.certs.inventory import File
-from etcdtui.ops.actions.certs.renew import RECOVERY_WAIT, RENEW, ROTATE_CA, FileChange, file_steps
+from etcdtui.ops.actions.certs.renew import RECOVERY_WAIT, RENEW, FileChange, file_steps
 from etcdtui.ops.arguments.certs import (
     NewFiles,
     RestartControlPlane,
@@ -37,10 +36,6 @@ from etcdtui.tasks import parallel
 
 def plan_kubeadm_renewal(request: Request) -> Plan:
     """Renew the files of all nodes before the first restart, because an API server needs etcd's quorum."""
-    if Rotation.load(request.provider).rounds == 1:
-        problem = "kubeadm would sign with the new etcd CA, which clients may not trust yet"
-        raise GuardRefused(problem, "first run round 2 of the rotation", command=ROTATE_CA)
-
     pkis, left_out = _read_hosts(request)
     can_recover = quorum_status(request.state).has_quorum or len(pkis) > len(left_out)
     notes: list[Note] = []
@@ -101,7 +96,7 @@ def _read_hosts(request: Request) -> tuple[dict[str, KubeadmPki], list[str]]:
     nodes = sorted({row.node.name for row in rows if row.node and row.node.run_state is not RunState.UNKNOWN})
     if not nodes:
         problem = f"{sanitize(state.name)}: no member's host is reachable"
-        raise GuardRefused(problem, "find the cause", command=Command("diagnose"))
+        raise CannotPlan(problem, "find the cause", command=Command("diagnose"))
 
     read = parallel("certs", lambda node: control_planes(request.provider).kubeadm(node).read(), nodes)
     pkis = {node: pki for node, pki in zip(nodes, read, strict=True) if pki and "apiserver" in pki.files}
@@ -111,9 +106,9 @@ def _read_hosts(request: Request) -> tuple[dict[str, KubeadmPki], list[str]]:
 
     for node, pki in pkis.items():
         if pki.unreadable:
-            raise GuardRefused(f"{File(node, pki.unreadable[0])} is not readable", "use an account with sudo")
+            raise CannotPlan(f"{File(node, pki.unreadable[0])} is not readable", "use an account with sudo")
         if not pki.has_kubeadm:
-            raise GuardRefused(f"{sanitize(node)}: kubeadm is not in root's PATH", "install it there")
+            raise CannotPlan(f"{sanitize(node)}: kubeadm is not in root's PATH", "install it there")
 
     left_out = [row.name for row in rows if row.node is None or row.node.name not in nodes]
     return pkis, left_out
@@ -148,7 +143,7 @@ def _renewable(node: str, pki: KubeadmPki, notes: list[Note]) -> dict[str, Kubea
         problems = _date_problems(file)
         place = File(node, file.path)
         if not load(file.pem):
-            raise GuardRefused(f"{place} is damaged", "restore it, or recreate it with `kubeadm init phase`")
+            raise CannotPlan(f"{place} is damaged", "restore it, or recreate it with `kubeadm init phase`")
         if name == KUBELET and not problems:
             continue
 
@@ -158,8 +153,8 @@ def _renewable(node: str, pki: KubeadmPki, notes: list[Note]) -> dict[str, Kubea
         elif problems or name == "apiserver":
             problem = f"kubeadm cannot renew {place}: {reason}"
             if ca == ETCD_CA:
-                raise GuardRefused(problem, "first renew etcd's certificates", command=RENEW)
-            raise GuardRefused(problem, "get a new certificate from a valid CA")
+                raise CannotPlan(problem, "first renew etcd's certificates", command=RENEW)
+            raise CannotPlan(problem, "get a new certificate from a valid CA")
         else:
             skipped.setdefault(reason, []).append(name)
 

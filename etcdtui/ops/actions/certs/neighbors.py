@@ -5,7 +5,7 @@ from __future__ import annotations
 import contextlib
 from collections.abc import Callable, Mapping, Sequence
 
-from etcdtui.errors import EtcdtuiError, GuardRefused, NodeError
+from etcdtui.errors import CannotPlan, EtcdtuiError, NodeError
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.cluster import EndpointStatus
 from etcdtui.model.notes import Note, effect, warning
@@ -84,7 +84,7 @@ class _Neighbors(contextlib.ExitStack):
 def restart_steps(
     provider: Provider, layouts: Mapping[str, TlsLayout], *, is_offline: bool
 ) -> tuple[list[Step], list[Note]]:
-    """Return the steps and the notes for the review. Raises GuardRefused if a neighbor would be cut off.
+    """Return the steps and the notes for the review. Raises CannotPlan if a neighbor would be cut off.
 
     Args:
         is_offline: whether the certificates have expired, so that no health can be checked.
@@ -117,7 +117,7 @@ def restart_steps(
                 call = joined((service.plan_stop(node), service.plan_start(node)))
                 steps.append(Step.of(args, f"restart {_label(place)}", call, again=True))
     except NodeError as error:
-        raise GuardRefused(
+        raise CannotPlan(
             f"another etcd shares these TLS files and would be cut off: {error.message}",
             "repair that cluster, stop all its members during the rotation, or give it its own files",
         ) from None

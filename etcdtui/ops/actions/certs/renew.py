@@ -9,7 +9,7 @@ from cryptography import x509
 from msgspec import structs
 
 from etcdtui.debug_log import suppress
-from etcdtui.errors import EtcdtuiError, GuardRefused, UsageError
+from etcdtui.errors import CannotPlan, EtcdtuiError, UsageError
 from etcdtui.model.notes import Note, effect, task, warning
 from etcdtui.model.observed.facts import Role, shared_problems
 from etcdtui.model.state.quorum import quorum_status
@@ -195,7 +195,7 @@ def _issuers(inventory: Inventory, leaves: Iterable[Leaf]) -> dict[File, NewLeaf
         for link in (ca, trust_anchor(leaf.chain, trusted)):
             if link is not None and link.not_valid_after_utc <= utc_now():
                 problem = f"the CA of {leaf.file} expired on {link.not_valid_after_utc:%Y-%m-%d}"
-                raise GuardRefused(problem, "replace the CA", command=ROTATE_CA)
+                raise CannotPlan(problem, "replace the CA", command=ROTATE_CA)
 
         key = inventory.key_of(ca, leaf.file.node) if ca else None
         if ca and key:

@@ -8,7 +8,7 @@ from dataclasses import replace
 from cryptography import x509
 from msgspec import structs
 
-from etcdtui.errors import GuardRefused, UsageError
+from etcdtui.errors import CannotPlan, UsageError
 from etcdtui.model.notes import Note, Topic, effect, task, warning
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import sanitize
@@ -37,7 +37,6 @@ from etcdtui.ops.engine.action import Request, make_plan
 from etcdtui.ops.engine.plan import Plan, Step, wait_step
 from etcdtui.ops.engine.safety.service import read_dependents
 from etcdtui.ops.shared.clients.dependents import labels, restart_steps
-from etcdtui.ops.shared.clients.lockout import api_clients
 from etcdtui.ops.shared.reconfigure import change_steps
 from etcdtui.ops.shared.rolling.steps import order_notes, plan_order
 from etcdtui.providers.certs.issue import CA_LIFETIME, utc_now
@@ -49,10 +48,6 @@ from etcdtui.suggestions import Command, Option
 def plan_rotation(request: Request) -> Plan:
     """Plan the first round that is not complete, according to the stored progress and the files."""
     return _Planner(request).plan()
-
-
-def _unread(client: str, flag: str) -> Note:
-    return warning(f"this may lock out {client}: its --etcd-{flag} cannot be read")
 
 
 def _next_round(condition: str, option: str) -> Note:
@@ -137,7 +132,7 @@ class _Planner:
         inventory = self.inventory
         if damaged := [leaf.file for leaf in inventory.leaves.values() if not leaf.chain]:
             renew = RENEW.with_option("from", "DIR")
-            raise GuardRefused(f"{damaged[0]} is damaged", "first replace it", command=renew)
+            raise CannotPlan(f"{damaged[0]} is damaged", "first replace it", command=renew)
 
         notes = []
         options = RotateOptions.of(request)
@@ -235,12 +230,6 @@ class _Planner:
                 f"startup (such as kube-apiserver), then add {Option('clients_have_bundle')}",
             )
 
-        clients = () if self.is_offline else api_clients(request.provider, request.state)
-        for client in clients:
-            if client.trusted and not set(self.new.values()) & set(load(client.trusted)):
-                text = f"this would lock out {client.label}: its --etcd-cafile lacks the new CA"
-                raise GuardRefused(text, f"copy {bundle_file(request.provider)} there, and restart it")
-
         sources = {}
         for leaf in self.leaves:
             ca = self.new[self._old_ca(leaf) or self.old[0]]
@@ -248,7 +237,7 @@ class _Planner:
                 hint = (
                     f"put it next to the CA file, or into {store_directory(request.provider)} as ca-key.pem"
                 )
-                raise GuardRefused(f"found no key of the new CA {sanitize(describe(ca).subject)}", hint)
+                raise CannotPlan(f"found no key of the new CA {sanitize(describe(ca).subject)}", hint)
             sources[leaf.file] = issued_by(leaf, ca, key)
 
         repairs = add_repairs(request, inventory, sources)
@@ -256,7 +245,6 @@ class _Planner:
             request, inventory, leaf_changes(request, inventory, sources)
         )
         steps += copy_steps(request, inventory, inventory.leaves)
-        notes += (_unread(client.label, "cafile") for client in clients if not client.trusted)
         notes += (*repairs, *map(effect, inventory.other_certificates(self.old, self.leaves)))
 
         if self.is_offline:
@@ -292,14 +280,7 @@ class _Planner:
                 f"give them certificates of the new CA, then add {Option('clients_have_certs')}",
             )
 
-        clients = api_clients(self.request.provider, self.request.state)
-        for client in clients:
-            if trust_anchor(load(client.certificate)[:1], self.old):
-                text = f"this would lock out {client.label}: its --etcd-certfile is of the old CA"
-                raise GuardRefused(text, "give it a certificate of the new CA")
-
         notes = [effect("clients with a certificate of the old CA are rejected from now on")]
-        notes += (_unread(client.label, "certfile") for client in clients if client.user is None)
         others = [ca for ca in self.inventory.certificates(*self.inventory.member_cas) if ca not in self.old]
         for root in dict.fromkeys(trust_anchor([ca], others) for ca in self.old):
             if root is not None:
@@ -322,7 +303,7 @@ class _Planner:
         nodes = list(self.inventory.rows)
         if not quorum_status(state).has_quorum:
             problem = f"this round restarts the members, but {quorum_status(state).sentence()}"
-            raise GuardRefused(problem, "if certificates have expired, first renew them", command=RENEW)
+            raise CannotPlan(problem, "if certificates have expired, first renew them", command=RENEW)
 
         notes += order_notes(plan_order(state))
         return change_steps(

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from etcdtui.errors import AlreadyDone, GuardRefused, ProviderError, UsageError
+from etcdtui.errors import AlreadyDone, CannotPlan, ProviderError, UsageError
 from etcdtui.model.leftovers import ARCHIVE, FENCE, KINDS, VOLUME, Leftover, Survey, by_node
 from etcdtui.model.notes import Note, Topic, effect, warning
 from etcdtui.model.text import name_list, plural, sanitize, si_bytes
@@ -60,7 +60,7 @@ def plan_cleanup(request: Request) -> Plan:
 
 
 def _select(word: str, found: Survey) -> list[Leftover]:
-    """Return the leftovers that a word selects. Raises UsageError, or GuardRefused if all are needed."""
+    """Return the leftovers that a word selects. Raises UsageError, or CannotPlan if all are needed."""
     if word == UNNEEDED:
         return [leftover for leftover in found.leftovers if leftover.is_unneeded]
 
@@ -73,7 +73,7 @@ def _select(word: str, found: Survey) -> list[Leftover]:
 
     removable = [leftover for leftover in matches if not leftover.needed]
     if matches and not removable:
-        raise GuardRefused(sanitize(f"{matches[0].path} is needed: {matches[0].needed}"))
+        raise CannotPlan(sanitize(f"{matches[0].path} is needed: {matches[0].needed}"))
     return [leftover for leftover in removable if leftover.is_ours or word == leftover.id]
 
 
@@ -85,9 +85,7 @@ def _on_volumes(selected: Sequence[Leftover], found: Survey) -> list[Leftover]:
     ]
     for leftover in contents:
         if leftover.needed:
-            raise GuardRefused(
-                sanitize(f"{leftover.label} is on the volume, and is needed: {leftover.needed}")
-            )
+            raise CannotPlan(sanitize(f"{leftover.label} is on the volume, and is needed: {leftover.needed}"))
     return contents
 
 

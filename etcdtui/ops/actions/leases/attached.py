@@ -6,7 +6,7 @@ from bisect import bisect_right
 from collections.abc import Iterator
 from contextlib import closing
 
-from etcdtui.errors import DeadlineExceeded, EtcdError, GuardRefused, NotPermitted
+from etcdtui.errors import CannotPlan, DeadlineExceeded, EtcdError, NotPermitted
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.errors import is_response_too_large
 from etcdtui.etcd.values import KeyValue, Lease, prefix_range
@@ -19,13 +19,13 @@ HISTORY_TIMEOUT = 30.0
 
 
 def read_lease(api: EtcdReader, lease_id: int) -> Lease | None:
-    """Return a lease with its keys; None if it does not exist. Raises GuardRefused or EtcdError."""
+    """Return a lease with its keys; None if it does not exist. Raises CannotPlan or EtcdError."""
     try:
         return api.lease(lease_id, CALL_TIMEOUT, keys=True)
     except EtcdError as error:
         if not is_response_too_large(error):
             raise
-        raise GuardRefused(
+        raise CannotPlan(
             f"lease {lease_id:016x} has too many keys to list them", "purge them first"
         ) from None
 

@@ -17,7 +17,7 @@ from itertools import chain
 from pathlib import Path
 
 from etcdtui.debug_log import suppress
-from etcdtui.errors import AlreadyDone, EtcdError, EtcdtuiError, GuardRefused, PlanStale
+from etcdtui.errors import AlreadyDone, CannotPlan, EtcdError, EtcdtuiError, PlanStale
 from etcdtui.etcd.api import EtcdReader, EtcdWriter
 from etcdtui.etcd.errors import is_lease_missing
 from etcdtui.etcd.lease_uses import Purpose, Use, UseFinder
@@ -71,7 +71,7 @@ def _sentences(uses: Mapping[bytes, Use], texts: Mapping[Purpose, str]) -> list[
 
 
 def plan_revoke(request: Request, api: EtcdReader, lease_id: int, lock_key: str) -> Plan:
-    """Return a plan that saves the keys of a lease and revokes it. Raises AlreadyDone or GuardRefused.
+    """Return a plan that saves the keys of a lease and revokes it. Raises AlreadyDone or CannotPlan.
 
     Args:
         lock_key: the key of the profile's change lock.
@@ -84,7 +84,7 @@ def plan_revoke(request: Request, api: EtcdReader, lease_id: int, lock_key: str)
     purposes = tuple(sorted({use.purpose for use in uses.values()}))
     if Purpose.CHANGE_LOCK in purposes:
         hint = f"it expires within {duration(lease.granted_ttl)} after that plan or its console has ended"
-        raise GuardRefused(f"{name} holds etcdtui's change lock, which protects a running plan", hint)
+        raise CannotPlan(f"{name} holds etcdtui's change lock, which protects a running plan", hint)
     file = str(deleted_keys.new_path(request.state.name))
     keys = count_keys(len(lease.keys))
     step = Step.of(

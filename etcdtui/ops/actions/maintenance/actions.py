@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 
 from etcdtui.debug_log import suppress
-from etcdtui.errors import AlreadyDone, EtcdtuiError, GuardRefused, UsageError
+from etcdtui.errors import AlreadyDone, CannotPlan, EtcdtuiError, UsageError
 from etcdtui.etcd.kubernetes import COMPACTION_KEY
 from etcdtui.model.cluster import ClusterState, EndpointRow, revision_at
 from etcdtui.model.findings.settings import compaction_flaw
@@ -431,11 +431,11 @@ def plan_free_space(request: Request) -> Plan:
 
 
 def _require_usable_quota(request: Request, assumed_quota: int | None) -> None:
-    """Raise GuardRefused if the plan would delete the history, and then fail to end the alarm."""
+    """Raise CannotPlan if the plan would delete the history, and then fail to end the alarm."""
     for row, space in spaces(request.state):
         quota = space.quota or running_quota(row, request.reader) or assumed_quota or 0
         if is_unusable_quota(quota):
-            raise GuardRefused(
+            raise CannotPlan(
                 f"{describe_unusable_quota(row.name, quota)}, so deleting the history does not help",
                 f"raise the quota: {Command.action('settings set', settings=f'{QUOTA}=2GiB')}",
             )

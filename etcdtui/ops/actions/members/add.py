@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from etcdtui.errors import AlreadyDone, GuardRefused, ProviderError, UsageError
+from etcdtui.errors import AlreadyDone, CannotPlan, ProviderError, UsageError
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import task
 from etcdtui.model.state.membership import joining_flags, member_by_urls, predict_add
@@ -18,7 +18,6 @@ from etcdtui.ops.engine.plan import Plan
 from etcdtui.ops.shared.ca_key import ca_key_option
 from etcdtui.ops.shared.interrupted.reviewed_inputs import same_host
 from etcdtui.ops.shared.maintenance.compare import compare_step
-from etcdtui.ops.shared.planners.choice import planner_for
 from etcdtui.ops.shortcuts import shortcut
 from etcdtui.providers.capabilities import NewNode, has_hosts, is_managed, provisioning_of
 from etcdtui.suggestions import Option
@@ -45,7 +44,6 @@ def plan_add_member(request: Request) -> Plan:
             f"{sanitize(request.provider.name)}: {request.provider.kind} providers cannot prepare nodes",
             f"start etcd manually and pass its peer URL with {Option('peer_urls')}",
         )
-    planner_for(request.provider).require_joinable(state)
     new_node = _new_node(request)
     budget = DisruptionBudget(request.provider)
     joins = members_steps.join_steps(
@@ -124,7 +122,7 @@ def _add_without_node(request: Request, urls: tuple[str, ...], learner: bool) ->
     state = request.state
     max_learners = members_steps.max_learners(request)
     if member_by_urls(state.members, urls) is not None:
-        raise GuardRefused(refusal(predict_add(state, learner=learner, peer_urls=urls)))
+        raise CannotPlan(refusal(predict_add(state, learner=learner, peer_urls=urls)))
     taken = {member.name for member in state.members}
     free_name = next(f"n{n}" for n in range(1, len(taken) + 2) if f"n{n}" not in taken)
     name = AddOptions.of(request).name or free_name

@@ -47,7 +47,6 @@ from etcdtui.ops.engine.executors import (
     report_progress,
 )
 from etcdtui.ops.engine.recent_poll import recent_state
-from etcdtui.ops.shared.nodes.pods import require_staying
 from etcdtui.ops.shared.planners.choice import planner_for
 from etcdtui.polling import wait_until
 from etcdtui.providers.capabilities import NewNode, on_hosts, provisioning_of
@@ -119,7 +118,6 @@ def _promote(args: PromoteMember, context: Context) -> str:
         raise Refused(f"{name} is not a member", "add it again")
     if not member.is_learner:
         return f"{name} is already a voter"
-    require_staying(context.provider, state, member.id)
 
     def promoted(shot: ClusterState) -> bool:
         current = find(args, shot.members)

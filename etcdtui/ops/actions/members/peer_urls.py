@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from etcdtui.errors import AlreadyDone, GuardRefused
+from etcdtui.errors import AlreadyDone
 from etcdtui.model.cluster import EndpointRow, Member
 from etcdtui.model.releases.upgrade import versions_of
 from etcdtui.model.releases.versions import promotes_by_update
@@ -10,7 +10,9 @@ from etcdtui.model.text import sanitize
 from etcdtui.ops.actions.members import steps as members_steps
 from etcdtui.ops.arguments.members import EtcdAllows, HasPeerUrls, OfMember, QuorumIfCutOff, UpdatePeerUrls
 from etcdtui.ops.engine.action import Action, Kind, Options, Request, Scope, make_plan, option
-from etcdtui.ops.engine.plan import Plan, Step
+from etcdtui.ops.engine.answers import Veto
+from etcdtui.ops.engine.plan import Plan, Step, all_args
+from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.shortcuts import shortcut
 from etcdtui.suggestions import Option
 
@@ -23,12 +25,6 @@ def plan_update_peer_urls(request: Request) -> Plan:
     name = sanitize(row.name)
     if sorted(urls) == sorted(member.peer_urls):
         raise AlreadyDone(f"{name} already has {', '.join(urls)}")
-    versions = filter(None, versions_of(request.state).values())
-    if member.is_learner and (version := promotes_by_update(versions)):
-        raise GuardRefused(
-            f"{name} is a learner, and etcd {version} would immediately make it a voter, even if it is down",
-            "promote it first, or remove it and add it again with the new URLs",
-        )
     update = _update_step(row, member, urls, _update_step(row, member, member.peer_urls, None))
     who = OfMember(member.id, urls, row.node.name if row.node is not None else None)
     steps = [update] if member.is_learner else [update, members_steps.joined_step(name, who)]
@@ -37,6 +33,17 @@ def plan_update_peer_urls(request: Request) -> Plan:
     closing = f"Changed {what}"
     notes = _consequences(row, urls)
     return make_plan(request, UPDATE_PEER_URLS.id, title, tuple(steps), notes, (row,), closing=closing)
+
+
+def check_stays_learner(facts: Facts) -> Answers:
+    """Refuse to update a learner if this version of etcd would promote it."""
+    version = promotes_by_update(filter(None, versions_of(facts.state).values()))
+    for update in all_args(facts.steps, UpdatePeerUrls):
+        row = facts.state.row_of_member(update.member)
+        if version and row and row.member and row.member.is_learner:
+            effect = f"etcd {version} would immediately make it a voter, even if it is down"
+            hint = "promote it first, or remove it and add it again with the new URLs"
+            yield Veto(f"{sanitize(row.name)} is a learner, and {effect}", hint)
 
 
 def _update_step(row: EndpointRow, member: Member, urls: tuple[str, ...], undo: Step | None) -> Step:

@@ -11,7 +11,7 @@ from dataclasses import replace
 
 from msgspec import structs
 
-from etcdtui.errors import AlreadyDone, GuardRefused
+from etcdtui.errors import AlreadyDone, CannotPlan
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState
 from etcdtui.model.notes import Note, Notes, warning
 from etcdtui.model.state.quorum import transferee
@@ -47,7 +47,6 @@ from etcdtui.ops.engine.executors import Context, Done, executor
 from etcdtui.ops.engine.plan import AnyCheck, Check, Step, checks, wait_step
 from etcdtui.ops.shared.maintenance.compare import compare_step
 from etcdtui.ops.shared.nodes import steps as nodes
-from etcdtui.ops.shared.planners.choice import planner_for
 from etcdtui.ops.shared.rolling import steps as rolling_steps
 from etcdtui.ops.shared.rolling.checks import is_healthy
 from etcdtui.providers.base import Provider
@@ -78,7 +77,7 @@ def scale(request: Request, wanted: int) -> Scaling:
     order = orchestrated(provider).replicas.removal_order()
     without_node = [row for row in state.rows if row.member is not None and row.node is None]
     if elsewhere := [row for row in without_node if is_healthy(state, row)]:
-        raise GuardRefused(
+        raise CannotPlan(
             f"{join_names(row.name for row in elsewhere)} is healthy but has no node in this profile",
             "change the membership with add-member and remove-member",
         )
@@ -88,7 +87,7 @@ def scale(request: Request, wanted: int) -> Scaling:
     if without_node and (idle or wanted > len(order)):
         names = join_names(row.name for row in without_node)
         first = "remove its member first" if idle else f"scale to {len(order)} first, which removes it"
-        raise GuardRefused(f"{names} has no node", first)
+        raise CannotPlan(f"{names} has no node", first)
 
     budget = pods.DisruptionBudget(provider)
     joins = _join_idle(request, idle, budget) if idle else Scaling((), ())
@@ -116,8 +115,6 @@ def scale(request: Request, wanted: int) -> Scaling:
 def _join_idle(request: Request, idle: Sequence[EndpointRow], budget: pods.DisruptionBudget) -> Scaling:
     """Plan a member and an empty volume for each of these pods, which exist but have no member."""
     state = request.state
-    members_steps.require_healthy(state)
-    planner_for(request.provider).require_joinable(state)
 
     steps = list[Step]()
     for voters, row in enumerate(idle, len(state.voters)):
@@ -131,7 +128,7 @@ def _join_idle(request: Request, idle: Sequence[EndpointRow], budget: pods.Disru
         )
         if node is None or needs_own_plan:
             hint = f"run {Command.action('replace-member', sanitize(idle[0].name))} first"
-            raise GuardRefused(f"no member of this cluster runs on {join_names(r.name for r in idle)}", hint)
+            raise CannotPlan(f"no member of this cluster runs on {join_names(r.name for r in idle)}", hint)
         steps += budget.around_addition(voters, _replacement(request, row, new_member_on(state, node)))
 
     names = [row.name for row in idle]
@@ -155,8 +152,6 @@ def _grow(request: Request, wanted: int, now: int, budget: pods.DisruptionBudget
     provider = request.provider
     numbered = orchestrated(request.provider)
     state = request.state
-    members_steps.require_healthy(state)
-    planner_for(provider).require_joinable(state)
     new_nodes = numbered.replicas.next_nodes(wanted - now)
     scripted = [new_node for new_node in new_nodes if numbered.replicas.registers_itself(new_node.name)]
     learner = members_steps.learners(state)
@@ -208,7 +203,7 @@ def _shrink(
     rows = {row.node.name: row for row in state.rows if row.node is not None and row.node.name in going}
     nodes_by_name = {node.name: node for node in state.nodes}
     removed = {r.member_id for r in (*rows.values(), *without_node) if r.member_id is not None}
-    exclude = members_steps.require_healthy(state, removed)
+    exclude = members_steps.unhealthy_among(state, removed)
     steps: list[Step] = []
     for orphan in without_node:
         if orphan.member is not None:

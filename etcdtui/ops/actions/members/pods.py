@@ -11,7 +11,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from etcdtui.errors import GuardRefused, NodeError, ProviderError, Refused
+from etcdtui.errors import CannotPlan, NodeError, ProviderError, Refused
 from etcdtui.model.cluster import ClusterState, RunState
 from etcdtui.model.notes import Note
 from etcdtui.model.state.membership import member_by_urls
@@ -46,7 +46,7 @@ from etcdtui.suggestions import Command
 
 
 def require_removable(provider: Provider, node: str) -> None:
-    """Raise GuardRefused if a pod cannot be removed together with its member."""
+    """Raise CannotPlan if a pod cannot be removed together with its member."""
     if provider.orchestration is None:
         return
     # A preStop script that removes the member prevents a stop, but not a removal.
@@ -57,7 +57,7 @@ def require_removable(provider: Provider, node: str) -> None:
     if not is_last and (reason := provider.orchestration.pods.stop_blocked_reason(node)):
         hint = "give it a new member and volume"
         command = Command.action("replace-member", sanitize(node))
-        raise GuardRefused(f"its node must be removed too: {reason}", hint, command=command)
+        raise CannotPlan(f"its node must be removed too: {reason}", hint, command=command)
 
 
 # -- steps ---------------------------------------------------------------------------------

@@ -6,7 +6,7 @@ import time
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
-from etcdtui.errors import GuardRefused, UsageError
+from etcdtui.errors import CannotPlan, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member, Node
 from etcdtui.model.notes import Note, routine, task, warning
 from etcdtui.model.state.quorum import transferee
@@ -97,10 +97,10 @@ def plan_membership_only(request: Request) -> Plan:
 
 
 def _remaining_voters(state: ClusterState, row: EndpointRow, member: Member) -> int:
-    """Return the number of voters left after the removal. Raises GuardRefused if none would be left."""
+    """Return the number of voters left after the removal. Raises CannotPlan if none would be left."""
     remaining = sum(not m.is_learner and m.id != member.id for m in state.members)
     if not remaining:
-        raise GuardRefused(f"{sanitize(row.name)} is the last voter and cannot be removed")
+        raise CannotPlan(f"{sanitize(row.name)} is the last voter and cannot be removed")
     return remaining
 
 
@@ -181,7 +181,7 @@ def _plan_replacement(request: Request) -> Plan:
     # Most pods cannot be stopped first, and a replacement is the only way to give one a new volume.
     needed = ReplaceOptions.of(request).diverged or planner_for(provider).has_volumes
     if is_healthy(state, row) and not needed:
-        raise GuardRefused(
+        raise CannotPlan(
             f"{name} is healthy and does not need to be replaced",
             f"if its data has diverged, use {Option('diverged')}; otherwise stop it first",
         )
@@ -214,7 +214,6 @@ def _plan_replacement(request: Request) -> Plan:
         _archive_step(provider, node, members_steps.member_ref(row, member)),
         *members_steps.join_steps(provider, new_node, learner=members_steps.learners(state)),
     )
-    _require_readable_disk(provider, node)
     consequences: list[Note | str] = [
         _replacement_sentence(state, row, member),
         f"its data is archived; the new member on {sanitize(node.name)} copies everything from the leader",
@@ -249,11 +248,11 @@ def _replace_on_blank_host(request: Request, row: EndpointRow, member: Member, n
 
 
 def _require_other_voter(state: ClusterState, row: EndpointRow | None) -> None:
-    """Raise GuardRefused if no other voter is known, from which a replacement could copy the data."""
+    """Raise CannotPlan if no other voter is known, from which a replacement could copy the data."""
     rows = state.voters if state.members_known else state.rows
     if row is not None and [other.key for other in rows] == [row.key]:
         only = "voter" if state.members_known else "known member"
-        raise GuardRefused(
+        raise CannotPlan(
             f"{sanitize(row.name)} is the only {only}, so a replacement has no member to copy the data from",
             f"if its data is damaged, use {Command('salvage')}, "
             f"or {Command.action('restore', snapshot='SNAPSHOT')}",
@@ -265,17 +264,6 @@ def _replacement_sentence(state: ClusterState, row: EndpointRow, member: Member)
     return (
         f"{sanitize(row.name)} is removed first: the cluster has {remaining} until the new member catches up"
     )
-
-
-def _require_readable_disk(provider: Provider, node: Node) -> None:
-    """Raise GuardRefused if the plan would remove a member, and then fail to archive its data."""
-    if not has_hosts(provider):
-        return
-    if isinstance(
-        archive := attempt(lambda: provisioning_of(provider).plan_archive_old_data(node.name)), Unknown
-    ):
-        hint = "repair or mount its disk first; if the disk is lost for good, use remove-member"
-        raise GuardRefused(f"the data of {sanitize(node.name)} may be intact: {archive.reason}", hint)
 
 
 def _dependency_steps(provider: Provider, node: Node, removal: Step) -> list[Step]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 from dataclasses import replace
 
-from etcdtui.errors import AlreadyDone, GuardRefused, ProviderError, UsageError
+from etcdtui.errors import AlreadyDone, CannotPlan, ProviderError, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.notes import routine
 from etcdtui.model.text import plural, sanitize
@@ -113,7 +113,6 @@ def _requested_voters(request: Request) -> int:
 def _grow(request: Request, wanted: int, count: int) -> Scaling:
     provider = request.provider
     state = request.state
-    members_steps.require_healthy(state)
     try:
         new_nodes = list(provisioning_of(provider).propose_nodes(count))
     except ProviderError as error:
@@ -122,7 +121,7 @@ def _grow(request: Request, wanted: int, count: int) -> Scaling:
             raise
         replace_node = Command.action("replace-member", "NODE")
         hint = f"replace each with {replace_node}, which archives its data and adds it again"
-        raise GuardRefused(f"{error.message}. Former members still have data: {former}", hint) from None
+        raise CannotPlan(f"{error.message}. Former members still have data: {former}", hint) from None
     learner = members_steps.learners(state)
     max_learners = members_steps.max_learners(request)
     steps: list[Step] = []
@@ -138,7 +137,7 @@ def _shrink(request: Request, wanted: int, count: int) -> Scaling:
     provider = request.provider
     state = request.state
     going = members_steps.select_for_removal(state, count, request.leaving)
-    exclude = members_steps.require_healthy(state, (member.id for _, member in going))
+    exclude = members_steps.unhealthy_among(state, (member.id for _, member in going))
     steps: list[Step] = []
     for row, member in going:
         steps += members_steps.removal_steps(provider, state, row, member, exclude)

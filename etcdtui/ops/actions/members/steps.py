@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
 from typing import Any, NamedTuple, TypeVar
 
-from etcdtui.errors import GuardRefused, ProviderError, UsageError
+from etcdtui.errors import CannotPlan, ProviderError, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member
 from etcdtui.model.notes import Note, effect, routine, warning
 from etcdtui.model.releases.versions import learner_fault, parse_version
@@ -45,7 +45,7 @@ from etcdtui.ops.shared.ca_key import ca_key_option
 from etcdtui.ops.shared.nodes import steps as nodes
 from etcdtui.ops.shared.planners.choice import planner_for
 from etcdtui.ops.shared.rolling import steps as rolling_steps
-from etcdtui.ops.shared.rolling.checks import is_healthy, unhealthy_members
+from etcdtui.ops.shared.rolling.checks import is_healthy
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import (
     NewNode,
@@ -71,23 +71,19 @@ JOIN_TIMEOUT = 120.0
 
 
 def require_known_members(state: ClusterState) -> None:
-    """Check that the membership is known and can change. Raises MembersUnknown or GuardRefused."""
+    """Check that the membership is known and can change. Raises MembersUnknown or CannotPlan."""
     name = sanitize(state.name)
     require_member_list(state)
     if state.leader_id is None or not quorum_status(state).has_quorum:
         text = f"{name}: {quorum_status(state).sentence()}"
-        raise GuardRefused(
+        raise CannotPlan(
             f"{text}: the membership cannot change without a quorum", "start the stopped members first"
         )
 
 
-def require_healthy(state: ClusterState, leaving: Iterable[int] = ()) -> list[int]:
-    """Raise GuardRefused if a member that stays is unhealthy. Return the IDs of unhealthy leaving members."""
-    exclude = set(leaving)
-    if unhealthy := unhealthy_members(state, exclude):
-        text = f"not all members are healthy: {', '.join(unhealthy)}"
-        raise GuardRefused(text, "start, replace or remove them first")
-    rows = (row for row in state.rows if row.member is not None and row.member.id in exclude)
+def unhealthy_among(state: ClusterState, member_ids: Iterable[int]) -> list[int]:
+    wanted = set(member_ids)
+    rows = (row for row in state.rows if row.member is not None and row.member.id in wanted)
     return sorted(row.member_id or 0 for row in rows if not is_healthy(state, row))
 
 

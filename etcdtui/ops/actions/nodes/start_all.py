@@ -2,11 +2,11 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 
-from etcdtui.errors import AlreadyDone, GuardRefused, NodeError, ProviderError, UsageError
-from etcdtui.model.cluster import Node, RunState
+from etcdtui.errors import AlreadyDone, CannotPlan, NodeError, ProviderError, UsageError
+from etcdtui.model.cluster import ClusterState, Node, RunState
 from etcdtui.model.notes import Note, Topic, effect, warning
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.state.topology import unidentified_nodes
@@ -14,11 +14,13 @@ from etcdtui.model.text import name_list, sanitize
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.actions.nodes.start_stop import may_be_looping, start_sentence
 from etcdtui.ops.arguments.cluster import ClusterHealthy, HasQuorum
-from etcdtui.ops.arguments.nodes import DataIsOlder
+from etcdtui.ops.arguments.nodes import DataIsOlder, StartAll
 from etcdtui.ops.engine.action import Action, Reach, Request, Scope, make_plan
+from etcdtui.ops.engine.answers import Veto
 from etcdtui.ops.engine.node_data import stored_data, unread_warning
 from etcdtui.ops.engine.plan import Check, Plan, Step, wait_step
-from etcdtui.ops.shared.checks.archived_data import require_finished
+from etcdtui.ops.engine.preconditions import Answers, Facts
+from etcdtui.ops.shared.checks.archived_data import require_finished, unfinished_rebuild
 from etcdtui.ops.shared.nodes.data_checks import (
     CHECK_DISK,
     StartCheck,
@@ -28,6 +30,7 @@ from etcdtui.ops.shared.nodes.data_checks import (
     quorum_to_elect,
     unmounted,
 )
+from etcdtui.ops.shared.nodes.preconditions import voter_data
 from etcdtui.ops.shared.nodes.steps import (
     start_all_step,
     start_step,
@@ -135,15 +138,15 @@ def plan_start_all(request: Request) -> Plan:
     )
 
 
-def _nothing_can_start(request: Request, lost: list[StartCheck], running: int) -> GuardRefused:
+def _nothing_can_start(request: Request, lost: list[StartCheck], running: int) -> CannotPlan:
     """Without a quorum no member can be replaced, so the advice of a single node would lead back here."""
     problems = "; ".join(check.problem for check in lost)
     is_minority = request.state.leader_id is None and 0 < running < quorum_to_elect(request.state)
     are_empty = all(check.held is not None and check.held.empty for check in lost)
     if is_minority and are_empty and not unmounted(request.provider, [check.node for check in lost]):
         hint = "too few members have data to form a quorum, so recover it"
-        return GuardRefused(problems, hint, command=Command("recover-quorum"))
-    return GuardRefused(problems, lost[0].hint)
+        return CannotPlan(problems, hint, command=Command("recover-quorum"))
+    return CannotPlan(problems, lost[0].hint)
 
 
 def _check_node(request: Request, node: Node) -> StartCheck:
@@ -172,26 +175,20 @@ def _start_together(request: Request, down: list[Node]) -> Plan:
     provider = request.provider
     if why := orchestrated(provider).pods.start_blocked_reason():
         scale = "scale down to the running nodes, then scale up again"
-        raise GuardRefused(why, scale if quorum_status(state).has_quorum else RECOVER_HINT)
+        raise CannotPlan(why, scale if quorum_status(state).has_quorum else RECOVER_HINT)
     step = replace(start_all_step(provider), verify=Check.of(ClusterHealthy(tuple(n.name for n in down))))
     consequences: list[Note | str] = [start_sentence(state, down)]
-    if state.leader_id is not None:
-        for node in down:
-            # Without a leader, `_voter_data` compares the nodes with each other.
-            data = stored_data(provider, node.name) if node.run_state is RunState.STOPPED else None
-            if isinstance(data, Unknown):
-                consequences.append(unread_warning(node.name, data))
-            elif data and state.data_loss is None:
-                conflict = conflict_with_serving(provider, node.name, data, state)
-                if conflict:
-                    raise GuardRefused(conflict, "replace it, or start the other nodes one by one")
+    for answer in _check_against_serving(request, down):
+        if isinstance(answer, Veto):
+            raise answer.as_error(CannotPlan)
+        consequences.append(answer)
+
     held = _voter_data(request, {})
     if (gap := find_gap(held, quorum_to_elect(state))) is not None:
         step = _with_data_loss_guard(step, gap)
-    empty = [name for name, data in held.items() if data.empty]
-    if gap is None and state.data_loss is None and quorum_to_elect(state) <= len(empty) < len(held):
-        text = f"{name_list(empty)} have no data, and could form an empty cluster"
-        raise GuardRefused(text, RECOVER_HINT, command=Command("recover-quorum"))
+    for veto in _check_empty_quorum(state, held):
+        raise veto.as_error(CannotPlan)
+
     if unread := [sanitize(node.name) for node in down if state.leader_id is None and node.name not in held]:
         consequences.append(
             effect(
@@ -208,17 +205,65 @@ def _start_together(request: Request, down: list[Node]) -> Plan:
 def _voter_data(request: Request, known: Mapping[str, StoredData]) -> dict[str, StoredData]:
     """Return the data of all voters, or nothing if there is a leader, since no election can happen then.
 
-    Raises GuardRefused if the nodes would form two clusters, or if too much data is archived.
+    Raises CannotPlan if no order of the starts gives one cluster with all data.
     """
     if request.state.leader_id is not None:
         return {}
     held = data_without_leader(request.provider, request.state, known)
-    if sum(not data.empty for data in held.values()) < quorum_to_elect(request.state):
-        require_finished(request)
+    for veto in _check_one_cluster(request, held):
+        raise veto.as_error(CannotPlan)
+    return held
+
+
+def check_resumed_start(facts: Facts) -> Answers:
+    """Compare the nodes' data again. For a new plan, the planner does that with the data that it has read."""
+    if not facts.plan.mode.continues or not facts.plan.performs(START_ALL.id):
+        return
+
+    state = facts.state
+    held = facts.reader(voter_data) if state.leader_id is None else {}
+    if state.leader_id is None:
+        yield from _check_one_cluster(facts.request, held)
+    # The start of a single node checks its own data.
+    if any(step.is_a(StartAll) for step in facts.steps):
+        yield from _check_against_serving(facts.request, state.nodes)
+        yield from _check_empty_quorum(state, held)
+
+
+def _check_one_cluster(request: Request, held: Mapping[str, StoredData]) -> Iterator[Veto]:
+    """Refuse if too much data is archived, or if the nodes would form two clusters."""
+    holders = sum(not data.empty for data in held.values())
+    if holders < quorum_to_elect(request.state) and (veto := unfinished_rebuild(request)):
+        yield veto
     # After a loss of data, `OnlyCopy` refuses, and names the node to recover from.
     if request.state.data_loss is None and (rivals := rival_clusters(held)):
-        raise GuardRefused(rivals, KEEP_ONE)
-    return held
+        yield Veto(rivals, KEEP_ONE)
+
+
+def _check_against_serving(request: Request, nodes: Iterable[Node]) -> Iterator[Veto | Note]:
+    """Refuse data that conflicts with the serving cluster. Without a leader, there is none."""
+    state = request.state
+    if state.leader_id is None:
+        return
+
+    for node in nodes:
+        data = stored_data(request.provider, node.name) if node.run_state is RunState.STOPPED else None
+        if isinstance(data, Unknown):
+            yield unread_warning(node.name, data)
+        elif data and state.data_loss is None:
+            conflict = conflict_with_serving(request.provider, node.name, data, state)
+            if conflict:
+                yield Veto(conflict, "replace it, or start the other nodes one by one")
+
+
+def _check_empty_quorum(state: ClusterState, held: Mapping[str, StoredData]) -> Iterator[Veto]:
+    """Refuse if the nodes without data could elect a leader, unless another check reports that loss."""
+    quorum = quorum_to_elect(state)
+    empty = [name for name, data in held.items() if data.empty]
+    is_reported = state.data_loss is not None or find_gap(held, quorum) is not None
+    if not is_reported and quorum <= len(empty) < len(held):
+        text = f"{name_list(empty)} have no data, and could form an empty cluster"
+        yield Veto(text, RECOVER_HINT, Command("recover-quorum"))
 
 
 def _progress(check: StartCheck) -> tuple[int, int]:

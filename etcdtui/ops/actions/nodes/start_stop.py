@@ -18,7 +18,9 @@ from etcdtui.ops.arguments.nodes import (
     MemberDown,
     NodeNotBack,
     NodeRunning,
+    RestartNode,
     StopAll,
+    StopNode,
 )
 from etcdtui.ops.arguments.recovery import (
     ArchiveData,
@@ -28,7 +30,7 @@ from etcdtui.ops.arguments.recovery import (
     UnarchiveData,
 )
 from etcdtui.ops.engine.action import Action, Reach, Request, Scope, make_plan, target
-from etcdtui.ops.engine.answers import refuse
+from etcdtui.ops.engine.answers import Veto, refuse
 from etcdtui.ops.engine.cancelling import stopped_nodes
 from etcdtui.ops.engine.node_text import node_detail
 from etcdtui.ops.engine.plan import Plan, Step, checks
@@ -260,7 +262,6 @@ def plan_restart_node(request: Request) -> Plan:
     planner = planner_for(provider)
     if node.run_state.has_ended and not _keeps_failing(planner, node):
         raise UsageError(f"{name} is not running{node_detail(node)}", "start it")
-    pods.require_restartable(provider, node.name)
 
     quorum = loss([(row, node)], "restarting")
     consequences: list[Note | str] = [
@@ -294,6 +295,21 @@ RESTART_NODE = Action(
     reads_pod_ahead=True,
     read_ahead=reads_for_restart,
 )
+
+
+def check_pod_has_its_turn(facts: Facts) -> Answers:
+    """Refuse to restart or kill a pod that its StatefulSet would create only after others that are not ready.
+
+    A rolling plan is exempt, because it begins with those others.
+    """
+    parts = facts.provider.orchestration
+    if parts is None or not facts.plan.performs(RESTART_NODE.id, KILL_NODE.id):
+        return
+    for step in facts.steps:
+        if step.is_a(StopNode, RestartNode, KillNode) and (
+            why := parts.pods.return_blocked_reason(step.node)
+        ):
+            yield Veto(why, "first fix the pods that are not ready")
 
 
 def _election_sentence(state: ClusterState, row: EndpointRow) -> str:
@@ -330,7 +346,6 @@ def plan_kill_node(request: Request) -> Plan:
     provider = request.provider
     if node.run_state.has_ended:
         raise AlreadyDone(f"{sanitize(node.name)} is not running{node_detail(node)}")
-    pods.require_restartable(provider, node.name)
     step = Step.of(
         KillNode(node.name),
         f"kill -9 {sanitize(node.name)}",

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import time
 
-from etcdtui.errors import AlreadyDone, GuardRefused, UsageError
+from etcdtui.errors import AlreadyDone, CannotPlan, UsageError
 from etcdtui.model.durations import spell_duration
 from etcdtui.model.health import Remedy
 from etcdtui.model.state.space import defrag_order
@@ -29,7 +29,7 @@ def plan_purge(request: Request) -> Plan:
         raise UsageError("purge needs to read the keys")
     voters = defrag_order(state) or [row for row, _ in state.answering]
     if not voters:
-        raise GuardRefused("no member answers")
+        raise CannotPlan("no member answers")
     if options.older_than is not None:
         stored["created_before"] = time.time() - stored.pop("older_than")
     selection = Selection(request.reader(voters[-1].endpoint), request.scan, stored)

@@ -6,7 +6,7 @@ import re
 from collections.abc import Iterator
 from difflib import get_close_matches
 
-from etcdtui.errors import GuardRefused, UsageError
+from etcdtui.errors import CannotPlan, UsageError
 from etcdtui.etcd.values import KeyValue
 from etcdtui.model.kubernetes.keys import KubernetesKey
 from etcdtui.model.kubernetes.objects import Metadata, encryption
@@ -98,7 +98,7 @@ class Filters:
         """For each filter, as on the command line: whether it has excluded a key."""
 
     def selects(self, kv: KeyValue, parts: KubernetesKey | None, metadata: Metadata | None) -> bool:
-        """Return whether a key passes all filters. Raises GuardRefused if a filter cannot be evaluated."""
+        """Return whether a key passes all filters. Raises CannotPlan if a filter cannot be evaluated."""
         if metadata is not None and len(self._label_names) < _MAX_LABEL_NAMES:
             self._label_names.update(map(str, metadata.labels))
         # A pattern can exclude a key that has no namespace, and a namespace an object that is encrypted.
@@ -173,11 +173,11 @@ def _parse_label(text: str) -> tuple[str, str | None, bool]:
     return (match[2], None, not match[1]) if match[2] else (match[3], match[5], match[4] != "!=")
 
 
-def _cannot_evaluate(flag: Option, kv: KeyValue) -> GuardRefused:
+def _cannot_evaluate(flag: Option, kv: KeyValue) -> CannotPlan:
     if encryption(kv.value):
         reason = "its value is encrypted"
         hint = f"select by prefix, {Option('in_namespace')}, {Option('only')} or {Option('except')}"
     else:
         reason = "it has no such Kubernetes metadata"
         hint = f"use a longer prefix, {Option('only')} or {Option('except')}"
-    return GuardRefused(f"{flag} cannot be evaluated for {sanitize(to_text(kv.key), 200)}: {reason}", hint)
+    return CannotPlan(f"{flag} cannot be evaluated for {sanitize(to_text(kv.key), 200)}: {reason}", hint)

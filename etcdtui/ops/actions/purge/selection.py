@@ -83,7 +83,7 @@ class Selection:
         """Whether missing permissions limited the search for dependents."""
 
     def read(self) -> Iterator[KeyValue]:
-        """Yield the selected keys. The attributes are complete afterwards. Raises GuardRefused."""
+        """Yield the selected keys. The attributes are complete afterwards. Raises CannotPlan."""
         # An empty name opens a temporary file. It holds UIDs and key names, but no values.
         with temporary_file_errors(), closing(sqlite3.connect("")) as database:
             database.execute("CREATE TABLE selected (uid TEXT PRIMARY KEY) WITHOUT ROWID")

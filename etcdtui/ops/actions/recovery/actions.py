@@ -13,7 +13,7 @@ from functools import partial
 from pathlib import Path
 
 from etcdtui.debug_log import suppress
-from etcdtui.errors import GuardRefused, NodeError, UsageError
+from etcdtui.errors import CannotPlan, GuardRefused, NodeError, UsageError
 from etcdtui.etcd.storage.admin_data import read_admin_data
 from etcdtui.model.cluster import ClusterState, DataLoss, EndpointRow, Node
 from etcdtui.model.findings import startup
@@ -200,13 +200,12 @@ def plan_restore(request: Request) -> Plan:
 
 
 def _with_api_access(request: Request, plan: Plan, users: lockout.Users) -> Plan:
-    """Keep the API servers' access although the snapshot enables authentication. Raises GuardRefused."""
+    """Keep the API servers' access although the snapshot enables authentication. Raises CannotPlan."""
     lockouts = lockout.auth_lockouts(request, lockout.kubernetes_clients(request), users)
     known = [client for client, obstacle in lockouts if client.node and obstacle.is_certain]
     if not known:
         # The snapshot may be the only copy of the data, so the operator decides.
-        possible = [(client, replace(obstacle, is_certain=False)) for client, obstacle in lockouts]
-        return lockout.guarded(plan, possible, "")
+        return lockout.with_lockout_risk(plan, lockouts)
 
     problem = f"the snapshot enables authentication, and has no user for {known[0].label}"
     notes = list[Note]()
@@ -215,7 +214,7 @@ def _with_api_access(request: Request, plan: Plan, users: lockout.Users) -> Plan
         grant = api_access.grant_step(request, known, notes, is_root=login is not None and login.user == ROOT)
     except (GuardRefused, UsageError) as error:
         hint = "choose another snapshot, or set the user root with the snapshot's password in the profile"
-        raise GuardRefused(f"{problem}: {error.message}", hint) from None
+        raise CannotPlan(f"{problem}: {error.message}", hint) from None
 
     at = plan.steps.index(CLEAR_ALARMS)
     steps = (*plan.steps[:at], grant, *plan.steps[at:])
@@ -444,12 +443,12 @@ def plan_recover_quorum(request: Request) -> Plan:
 
 
 def require_survivor_mounted(provider: Provider, pairs: tuple[Pair, ...], survivor: str) -> None:
-    """Raise GuardRefused if the survivor's data disk is not mounted, so that it only seems to be empty."""
+    """Raise CannotPlan if the survivor's data disk is not mounted, so that it only seems to be empty."""
     refusals = unmounted(provider, [node.name for _, node in pairs])
     is_none_mounted = len(refusals) == len(pairs)
     for _, node in pairs:
         if node.name in refusals and (is_none_mounted or node.is_named(survivor)):
-            raise refusals[node.name]
+            raise refusals[node.name].as_error(CannotPlan)
 
 
 def find_survivor(pairs: tuple[Pair, ...], held: Mapping[str, StoredData], name: str) -> Pair:

@@ -23,8 +23,9 @@ def check_rebuilt_nodes(facts: Facts) -> Answers:
 
     archived = [archive.node for archive in old_data_steps(facts.steps)]
     names = list(dict.fromkeys(restored + archived))
-    for name, refusal in unmounted(facts.provider, names).items():
+    for name, veto in unmounted(facts.provider, names).items():
         if name in (*restored, source_node(facts.steps)):
-            raise refusal
-        # An unmounted disk may have newer data, or the vote that the quorum lacks.
-        yield refuse(str(refusal), loses_data=True)
+            yield veto
+        else:
+            # An unmounted disk may have newer data, or the vote that the quorum lacks.
+            yield refuse(str(veto.as_error()), loses_data=True)

@@ -11,7 +11,7 @@ from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
 
-from etcdtui.errors import GuardRefused, NodeError
+from etcdtui.errors import CannotPlan, NodeError
 from etcdtui.model.cluster import ClusterState, EndpointRow, RunState, State
 from etcdtui.model.findings import startup
 from etcdtui.model.health import Remedy
@@ -98,7 +98,7 @@ def plan_salvage(request: Request) -> Plan:
     name = target(request, "salvage")[1].name
     answer = _salvage_needed(SalvageNeeded(name), request.state)
     if not answer.ok and not answer.overridable:
-        raise GuardRefused(answer.reason)
+        raise CannotPlan(answer.reason)
 
     require_finished(request)
     pairs = recovery_steps.pairs_of(request)

@@ -11,7 +11,7 @@ from pathlib import Path
 from typing import NamedTuple
 
 from etcdtui.debug_log import suppress
-from etcdtui.errors import EtcdtuiError, GuardRefused, NodeError, ProviderError, UsageError
+from etcdtui.errors import CannotPlan, EtcdtuiError, GuardRefused, NodeError, ProviderError, UsageError
 from etcdtui.etcd.salvage.rescue import MemberFiles, Rescued, rescue
 from etcdtui.etcd.salvage.scratch import ScratchEtcd
 from etcdtui.model.notes import Note, effect, warning
@@ -52,7 +52,7 @@ class NodeCopies:
     def salvage(self, node: str, database_of: str = "") -> Salvaged:
         """Salvage a node, optionally with the database of another one. Raises an EtcdtuiError.
 
-        That is GuardRefused if the failure may not be due to the data, so that no worse data is used instead.
+        That is CannotPlan if the failure may not be due to the data, so that no worse data is used instead.
         """
         output = self._work / f"{next(self._numbers)}.db"
         stored = data_of(self._provider).data_files(node)
@@ -69,7 +69,7 @@ class NodeCopies:
             needed = _COPIES * sum(size for size, _ in stored.list().values())
             if shutil.disk_usage(self._work).free < needed:
                 hint = f"use {Option('directory')} on a disk with {si_bytes(needed)} of free space"
-                raise GuardRefused(f"{sanitize(node)}: {error.message}", hint) from None
+                raise CannotPlan(f"{sanitize(node)}: {error.message}", hint) from None
             raise
 
         if database_of:
@@ -152,14 +152,14 @@ class NodeCopies:
 def _copy(
     node: str, files: DataFiles, member: Path, *patterns: str
 ) -> tuple[Mapping[str, tuple[int, int]], MemberFiles]:
-    """List the files, and then run `copy_files`. Raises GuardRefused if the connection fails."""
+    """List the files, and then run `copy_files`. Raises CannotPlan if the connection fails."""
     try:
         return files.list(), copy_files(files, member, *patterns)
     except NodeError:
         raise
     except EtcdtuiError as error:
         hint = f"run salvage again, or salvage another node with {Option('only')}"
-        raise GuardRefused(f"{sanitize(node)}: its data could not be copied: {error.message}", hint) from None
+        raise CannotPlan(f"{sanitize(node)}: its data could not be copied: {error.message}", hint) from None
 
 
 def _rank(candidates: Sequence[Salvaged], candidate: Salvaged) -> tuple[int, ...]:

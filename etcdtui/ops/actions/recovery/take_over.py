@@ -10,7 +10,7 @@ from contextlib import AbstractContextManager, nullcontext
 from dataclasses import dataclass, replace
 
 from etcdtui.debug_log import suppress
-from etcdtui.errors import AlreadyDone, GuardRefused, PlanStale, ProviderError
+from etcdtui.errors import AlreadyDone, CannotPlan, PlanStale, ProviderError
 from etcdtui.model.cluster import ClusterState, Node, RunState
 from etcdtui.model.notes import Notes, StepResult, Topic, effect, task, warning
 from etcdtui.model.state.quorum import quorum_of
@@ -202,7 +202,7 @@ def _choose_way(request: Request, record: OperationRecord) -> _Way:
         way = _go_forward(request, record, not_emptied)
     elif has_served and not record.is_undo:
         text = f"the new cluster has run, and only {name_list(new)} has its data"
-        raise GuardRefused(text, "bring its other nodes back, or recover its quorum after", command=_DISMISS)
+        raise CannotPlan(text, "bring its other nodes back, or recover its quorum after", command=_DISMISS)
     else:
         _require_enough_read(request, record, copies, unread)
         copies |= {name: replace(copies[name], is_new=True) for name in emptied}
@@ -268,11 +268,11 @@ def _open_archive(
 def _require_enough_read(
     request: Request, record: OperationRecord, copies: Mapping[str, _Copies], unread: Mapping[str, Unknown]
 ) -> None:
-    """Raise GuardRefused if the new cluster could be on the nodes that were not read."""
+    """Raise CannotPlan if the new cluster could be on the nodes that were not read."""
     reasons = sanitize("; ".join(f"{name}: {why.reason}" for name, why in unread.items()), 400)
     if unread and request.provider.inspector.needs_helper_pod:
         stop = Command("stop-all", (WAIVE_OUTAGE,), options=())
-        raise GuardRefused(f"not all volumes can be read: {reasons}", "stop the pods first", command=stop)
+        raise CannotPlan(f"not all volumes can be read: {reasons}", "stop the pods first", command=stop)
 
     involved = 0
     for copy in copies.values():
@@ -281,7 +281,7 @@ def _require_enough_read(
             involved += 1
     if len(record.archives) - involved >= quorum_of(record.voters):
         text = f"the new cluster may be on nodes that were not read: {reasons or 'the profile lacks them'}"
-        raise GuardRefused(text, "bring them back; if they are lost for good, use", command=_DISMISS)
+        raise CannotPlan(text, "bring them back; if they are lost for good, use", command=_DISMISS)
 
 
 def _dismiss(record: OperationRecord) -> _Way:
@@ -388,7 +388,7 @@ def _go_back(
 
 def _require_one_cluster(held: Mapping[str, StoredData]) -> None:
     if rivals := rival_clusters(held):
-        raise GuardRefused(rivals, KEEP_ONE)
+        raise CannotPlan(rivals, KEEP_ONE)
 
 
 def _move_back_steps(request: Request, record: OperationRecord, copies: Sequence[_Copies]) -> list[Step]:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import replace
 from functools import partial
 
-from etcdtui.errors import AlreadyDone, GuardRefused, ProviderError, UsageError
+from etcdtui.errors import AlreadyDone, CannotPlan, GuardRefused, ProviderError, UsageError
 from etcdtui.model.cluster import ClusterState, Node
 from etcdtui.model.notes import effect, warning
 from etcdtui.model.settings.setting import Changes
@@ -41,7 +41,7 @@ _EFFECTS = {
 
 
 def _preview(request: Request, node: Node) -> tuple[Changes, tuple[FileEdit, ...]]:
-    """Return a node's changes and their edits. Raises GuardRefused or ProviderError to skip the node."""
+    """Return a node's changes and their edits. Raises CannotPlan or ProviderError to skip the node."""
     provider = request.provider
     row = request.state.row_of_node(node.name)
     settings = {name: setting.value for name, setting in read_settings(provider, node.name).values.items()}
@@ -54,12 +54,12 @@ def _preview(request: Request, node: Node) -> tuple[Changes, tuple[FileEdit, ...
     # `existing` alone would be worse than `new`: with a list of the others, an empty member rejoins.
     is_identified = settings.keys() >= {"name", "initial-advertise-peer-urls"}
     if not is_identified and len(request.state.rows) > 1:
-        raise GuardRefused(f"{node.name}: name or initial-advertise-peer-urls is not set or not readable")
+        raise CannotPlan(f"{node.name}: name or initial-advertise-peer-urls is not set or not readable")
     has_run = row is not None and row.member is not None and row.member.client_urls
     if not has_run and (isinstance(data := stored_data(provider, node.name), Unknown) or data.empty):
-        raise GuardRefused(f"{node.name} may still need its initial-cluster to join", "start it first")
+        raise CannotPlan(f"{node.name} may still need its initial-cluster to join", "start it first")
     if _needs_stop(edits) and not node.run_state.has_ended and not HardenOptions.of(request).restart:
-        raise GuardRefused(
+        raise CannotPlan(
             f"{node.name}: a change of {edits[0].path} requires a restart", f"use {Option('restart')}"
         )
     return changes, edits

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from functools import partial
 
-from etcdtui.errors import GuardRefused, UsageError
+from etcdtui.errors import UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow
-from etcdtui.model.notes import Note, unchecked, warning
+from etcdtui.model.notes import unchecked
 from etcdtui.model.releases.upgrade import has_older_than
 from etcdtui.model.releases.versions import parse_version
 from etcdtui.model.settings import values
@@ -21,7 +21,7 @@ from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.purposes import Purpose
 from etcdtui.ops.arguments.settings import Reconfigure
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.answers import refuse
+from etcdtui.ops.engine.answers import Veto
 from etcdtui.ops.engine.plan import all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.shared.clients import lockout
@@ -34,7 +34,7 @@ def check_new_settings(facts: Facts) -> Answers:
     edits = [edit for edit in all_args(facts.steps, Reconfigure) if edit.settings]
     if not edits or not facts.plan.pursues(Purpose.CHOSEN_SETTINGS):
         return
-    require_all_nodes(facts.state)
+    yield from check_all_nodes(facts.state)
     names = [edit.node for edit in edits]
     settings = parallel("settings", partial(read_settings, facts.provider), names)
     yield from check_changes(facts.request, dict(zip(names, settings, strict=True)), edits[0].settings)
@@ -43,19 +43,14 @@ def check_new_settings(facts: Facts) -> Answers:
 def check_changes(request: Request, current: Mapping[str, MemberSettings], changes: Changes) -> Answers:
     """Check that changes suit the members and their clients, given each node's current settings."""
     yield from _check_v2_keys(request, current.values(), changes)
-    if risk := lockout.require_gateway(request, changes):
-        yield warning(risk)
-        yield refuse(risk, overridable=True)
+    yield from lockout.check_gateway(request, changes)
 
     for node, settings in current.items():
         if (row := request.state.row_of_node(node)) is not None:
             _validate(request.state, row, settings, changes)
 
-    if risk := lockout.require_access(
-        lockout.settings_lockouts(request, current, changes), "choose another value"
-    ):
-        yield warning(risk)
-        yield refuse(risk, overridable=True)
+    lockouts = lockout.settings_lockouts(request, current, changes)
+    yield from lockout.check_access(lockouts, "choose another value")
 
 
 def read_settings(provider: Provider, node: str) -> MemberSettings:
@@ -65,13 +60,13 @@ def read_settings(provider: Provider, node: str) -> MemberSettings:
     return provider.inspector.node_config(node).settings
 
 
-def require_all_nodes(state: ClusterState) -> None:
+def check_all_nodes(state: ClusterState) -> Iterator[Veto]:
     for node in state.nodes:
         if node.unreachable:
-            raise GuardRefused(f"{sanitize(node.name)} is unreachable: {sanitize(node.detail)}")
+            yield Veto(f"{sanitize(node.name)} is unreachable: {sanitize(node.detail)}")
     for row in state.rows:
         if row.member is not None and row.node is None:
-            raise GuardRefused(f"{sanitize(row.name)} has no node in this profile", "add its host first")
+            yield Veto(f"{sanitize(row.name)} has no node in this profile", "add its host first")
 
 
 def _validate(state: ClusterState, row: EndpointRow, settings: MemberSettings, changes: Changes) -> None:
@@ -91,19 +86,18 @@ def _validate(state: ClusterState, row: EndpointRow, settings: MemberSettings, c
             )
 
 
-def _check_v2_keys(request: Request, current: Iterable[MemberSettings], changes: Changes) -> tuple[Note, ...]:
-    """Raise GuardRefused if the changes turn off the v2 API while it has keys. Returns any warning."""
+def _check_v2_keys(request: Request, current: Iterable[MemberSettings], changes: Changes) -> Answers:
+    """Refuse changes that turn off the v2 API while it has keys."""
     name = "enable-v2"
     default = "true" if has_older_than(request.state, V2_OFF_SINCE) else "false"
     is_on = any(is_same(name, settings.get(name, default), "true") for settings in current)
     if not is_on or is_same(name, changes.get(name, "true"), "true"):
-        return ()
+        return
     keys = existing_keys(request)
     if isinstance(keys, Unknown):
-        return (unchecked("whether there are v2 keys, to which clients would lose access", keys.reason),)
-    if keys:
-        raise GuardRefused(
+        yield unchecked("whether there are v2 keys, to which clients would lose access", keys.reason)
+    elif keys:
+        yield Veto(
             f"without {name}, clients would lose access to {describe_v2_keys(keys)}",
             "move them to the v3 API (Patroni: `etcd3:`), then run ETCDCTL_API=2 etcdctl rm -r KEY",
         )
-    return ()

@@ -10,7 +10,7 @@ from dataclasses import replace
 
 from etcdtui.config import writer
 from etcdtui.debug_log import suppress
-from etcdtui.errors import AlreadyDone, EtcdtuiError, NodeError, UsageError
+from etcdtui.errors import AlreadyDone, CannotPlan, EtcdtuiError, NodeError, UsageError
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.exit_reason import last_run
 from etcdtui.model.cluster import EndpointRow
@@ -22,7 +22,7 @@ from etcdtui.model.settings.pasted import split_assignments
 from etcdtui.model.settings.setting import Changes
 from etcdtui.model.settings.values import DEFAULT_QUOTA, MODE, QUOTA, RETENTION, is_same
 from etcdtui.model.text import name_list, sanitize
-from etcdtui.ops.actions.settings.preconditions import check_changes, read_settings, require_all_nodes
+from etcdtui.ops.actions.settings.preconditions import check_all_nodes, check_changes, read_settings
 from etcdtui.ops.arguments.settings import ExpectedSettings, Restart, UpdateProfile
 from etcdtui.ops.engine.action import (
     Action,
@@ -35,6 +35,7 @@ from etcdtui.ops.engine.action import (
     make_plan,
     option,
 )
+from etcdtui.ops.engine.answers import Veto
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.plan import Args, Plan, Step
 from etcdtui.ops.engine.verifications import CheckResult
@@ -140,14 +141,17 @@ def _plan(request: Request, action: str, title: str, closing: str, changes: Chan
     provider = request.provider
     state = request.state
     rolling = rolling_steps.plan_order(state)
-    require_all_nodes(state)
+    for veto in check_all_nodes(state):
+        raise veto.as_error(CannotPlan)
     current = {node.name: read_settings(provider, node.name) for _, node in rolling.pairs}
     for name in changes:
         # A flag that etcd does not know can be removed: it may be why a member does not start.
         values.check_name(name, {known for settings in current.values() for known in settings.values})
     if any(node.container for node in state.nodes):
         # The operator makes this change by hand, so no step will check it.
-        list(check_changes(request, current, changes))
+        for answer in check_changes(request, current, changes):
+            if isinstance(answer, Veto):
+                raise answer.as_error(CannotPlan)
         leave_settings(request, changes)
     edits: dict[str, tuple[FileEdit, ...]] = {}
     for row, node in rolling.pairs:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from contextlib import closing
 
-from etcdtui.errors import AlreadyDone, GuardRefused, PlanStale
+from etcdtui.errors import AlreadyDone, CannotPlan, PlanStale
 from etcdtui.model.notes import StepResult, Topic, effect
 from etcdtui.model.state.space import spaces
 from etcdtui.model.text import plural, sanitize, si_bytes
@@ -38,7 +38,7 @@ def prepare(
 
     Raises:
         AlreadyDone: no selected key is missing.
-        GuardRefused: none of the missing keys can be restored.
+        CannotPlan: none of the missing keys can be restored.
     """
     steps = [step for entry in store.entries() for step in entry.plan.steps]
     # A plan that cannot be read may need its values too.
@@ -53,7 +53,7 @@ def prepare(
         if selection.restored:
             return _plan(request, source, review, *chosen.total(), overwrites=options.changed), review
         if selection.is_blocked or selection.lost_history:
-            raise GuardRefused("; ".join(review.warnings()))
+            raise CannotPlan("; ".join(review.warnings()))
         text = f"nothing to bring back below {sanitize(to_text(options.prefix))} as of {source.name}"
         if selection.left_out:
             raise AlreadyDone("no key is restored with these options", "; ".join(review.warnings()))

@@ -2,10 +2,11 @@
 
 from __future__ import annotations
 
-from etcdtui.errors import GuardRefused
+from etcdtui.errors import CannotPlan
 from etcdtui.model.cluster import ClusterState, Node, RunState
 from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.ops.engine.action import Request
+from etcdtui.ops.engine.answers import Veto
 from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import data_of, has_hosts
 from etcdtui.suggestions import Command
@@ -13,17 +14,24 @@ from etcdtui.tasks import parallel
 
 
 def require_finished(request: Request) -> None:
-    """Raise GuardRefused if the newest data may be in the archives of an unfinished restore or recovery."""
+    """Raise CannotPlan if a planner would have to choose among data that may be incomplete."""
+    if veto := unfinished_rebuild(request):
+        raise veto.as_error(CannotPlan)
+
+
+def unfinished_rebuild(request: Request) -> Veto | None:
+    """Return a veto if the newest data may be in the archives of an unfinished restore or recovery."""
     state = request.state
     record = next((record for record in reversed(state.unfinished) if record.replaces_data), None)
     if record is None or state.leader_id is not None or not _may_have_archives(request, record.id):
-        return
+        return None
+
     text = f"{record.sentence()}, and the newest data may be in its archives"
     if record.is_own:
         undo = Command("undo", (record.plan,))
         hint = "finish it" if record.is_undo else f"revert it with {undo}, or finish it"
-        raise GuardRefused(text, hint, command=Command("resume", (record.plan,)))
-    raise GuardRefused(text, "end it first", command=Command.action("take-over"))
+        return Veto(text, hint, Command("resume", (record.plan,)))
+    return Veto(text, "end it first", Command.action("take-over"))
 
 
 def unread_operations(provider: Provider, state: ClusterState) -> Unknown | None:

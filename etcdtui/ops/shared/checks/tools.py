@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections import defaultdict
 from functools import partial
 
-from etcdtui.errors import GuardRefused
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown, attempt, split
@@ -22,6 +21,7 @@ from etcdtui.ops.arguments.recovery import (
 )
 from etcdtui.ops.arguments.rolling import InstallVersion, RestartWithVersion, SwitchVersion
 from etcdtui.ops.arguments.settings import Reconfigure
+from etcdtui.ops.engine.answers import Veto
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.providers.base import Provider
@@ -43,16 +43,16 @@ _WORK: dict[type[StepArgs], tuple[Work, ...]] = {
 
 def check_tools(facts: Facts) -> Answers:
     if not facts.is_diagnosis:
-        yield from require_tools(facts.plan, facts.provider, facts.state)
+        yield from check_plan_tools(facts.plan, facts.provider, facts.state)
 
 
-def require_tools(plan: Plan, provider: Provider, state: ClusterState) -> list[Unknown]:
-    """Raise GuardRefused if a node lacks a tool for its steps. Return the nodes that did not answer.
+def check_plan_tools(plan: Plan, provider: Provider, state: ClusterState) -> Answers:
+    """Refuse if a node lacks a tool for its steps, and report the nodes that did not answer.
 
     No override passes this, because recoveries are always confirmed with one.
     """
     if (host_access := provider.host_access) is None:
-        return []
+        return
     work = defaultdict[str, set[Work]](set)
     missing = dict[str, tuple[str, ...] | Unknown]()
     for step in plan.steps:
@@ -68,8 +68,9 @@ def require_tools(plan: Plan, provider: Provider, state: ClusterState) -> list[U
     late = Unknown("no answer in time", has_failed=True)
     known, unread = split({name: missing.get(name, late) for name in work})
     if lacks := [f"{sanitize(name)} lacks {', '.join(tools)}" for name, tools in known.items() if tools]:
-        raise GuardRefused("; ".join(lacks), "install what is missing, and try again")
-    return [unknown.about(f"the tools on {name}") for name, unknown in unread.items()]
+        yield Veto("; ".join(lacks), "install what is missing, and try again")
+    for name, unknown in unread.items():
+        yield unknown.about(f"the tools on {name}")
 
 
 def _nodes(step: Step, provider: Provider, state: ClusterState) -> list[str]:

@@ -7,7 +7,7 @@ from dataclasses import replace
 from typing import TypeVar
 
 from etcdtui.debug_log import suppress
-from etcdtui.errors import EtcdtuiError, GuardRefused
+from etcdtui.errors import EtcdtuiError
 from etcdtui.etcd.api import EtcdReader
 from etcdtui.etcd.kubernetes import holds_kubernetes
 from etcdtui.etcd.patroni import find_clusters
@@ -23,8 +23,10 @@ from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.access import ClientsKeepAccess
 from etcdtui.ops.engine.action import Request
+from etcdtui.ops.engine.answers import Veto, refuse
 from etcdtui.ops.engine.executors import CALL_TIMEOUT
 from etcdtui.ops.engine.plan import Plan, with_guard
+from etcdtui.ops.engine.preconditions import Answers
 from etcdtui.providers.base import Provider
 from etcdtui.suggestions import Command
 
@@ -134,47 +136,50 @@ def settings_lockouts(
     return lockouts
 
 
-def require_gateway(request: Request, changes: Changes) -> str:
-    """Raise GuardRefused if the changes turn off the HTTP API while Patroni uses it.
-
-    Returns a reason for `with_override` if that is unknown.
-    """
+def check_gateway(request: Request, changes: Changes) -> Answers:
+    """Refuse changes that turn off the HTTP API while Patroni uses it."""
     if changes.get("enable-grpc-gateway") != "false":
-        return ""
+        return
+
     clusters = _read(request, lambda api: find_clusters(api, CALL_TIMEOUT))
     if isinstance(clusters, Unknown):
-        return f"this may lock out Patroni: the search for its keys failed: {clusters.reason}"
+        yield from possible_lockout(
+            f"this may lock out Patroni: the search for its keys failed: {clusters.reason}"
+        )
+        return
     for cluster in clusters:
         text = f"this would lock out Patroni ({sanitize(cluster.scope, 80)}), which uses etcd's HTTP API"
-        raise GuardRefused(text, "leave enable-grpc-gateway on")
-    return ""
+        yield Veto(text, "leave enable-grpc-gateway on")
 
 
-def require_access(lockouts: Sequence[Lockout], hint: str) -> str:
-    """Raise GuardRefused for a certain lockout. Return the description of a possible one, if any."""
+def check_access(lockouts: Sequence[Lockout], hint: str) -> Answers:
+    """Refuse a lockout. Only one that is not certain can be waived."""
     for client, obstacle in lockouts:
         if obstacle.is_certain:
-            raise GuardRefused(f"this would lock out {client.label}: {obstacle.reason}", hint)
-    if not lockouts:
-        return ""
-    client, obstacle = lockouts[0]
+            yield Veto(f"this would lock out {client.label}: {obstacle.reason}", hint)
+            return
+    if lockouts:
+        yield from possible_lockout(_describe_possible(*lockouts[0]))
+
+
+def possible_lockout(reason: str) -> Answers:
+    # The override may have been typed for another precondition, so the warning is shown with --yes too.
+    yield warning(reason)
+    yield refuse(reason, overridable=True)
+
+
+def _describe_possible(client: ApiClient, obstacle: Obstacle) -> str:
     return f"this may lock out {client.label}: {obstacle.reason}"
 
 
-def guarded(plan: Plan, lockouts: Sequence[Lockout], hint: str) -> Plan:
-    """Raise GuardRefused for a certain lockout. For a possible one, return a plan that needs an override."""
-    if not (reason := require_access(lockouts, hint)):
+def with_lockout_risk(plan: Plan, lockouts: Sequence[Lockout]) -> Plan:
+    """Return a restore that needs a waiver, if the users in its snapshot may lock out a client."""
+    if not lockouts:
         return plan
+
+    reason = _describe_possible(*lockouts[0])
     if plan.new_cluster_id and all(client.unknown for client, _ in lockouts):
         # A cluster that needs a restore can rarely be read, and that must not block its recovery.
         return replace(plan, notes=(*plan.notes, warning(reason)))
-    return with_override(plan, reason)
-
-
-def with_override(plan: Plan, reason: str) -> Plan:
-    """Return a plan that needs an override because of a possible lockout, if a reason is given."""
-    if not reason or not plan.steps:
-        return plan
     steps = with_guard(plan.steps, ClientsKeepAccess(reason))
-    # The override may have been typed for another precondition, so the warning is shown with --yes too.
     return replace(plan, steps=steps, notes=(warning(reason), *plan.notes))

@@ -9,7 +9,6 @@ from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from etcdtui.errors import GuardRefused
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.leftovers import STAGED
 from etcdtui.model.text import sanitize
@@ -24,6 +23,7 @@ from etcdtui.ops.arguments.recovery import CheckSnapshot, RestoreNode, SaveV2Key
 from etcdtui.ops.arguments.rolling import InstallVersion
 from etcdtui.ops.arguments.settings import Reconfigure
 from etcdtui.ops.engine.action import Action
+from etcdtui.ops.engine.answers import Veto
 from etcdtui.ops.engine.plan import Mode, Plan, Step, all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.engine.resume import InterruptedPlan, way_back
@@ -208,8 +208,7 @@ def check_snapshot_unchanged(facts: Facts) -> Answers:
         replaced = _replaced_file(str(path))
         problem = replaced.problem if path.exists() else f"{sanitize(str(path), 300)} no longer exists"
         hint, command = way_back(interrupted, facts.state)
-        raise GuardRefused(problem, replaced.advice(hint), command=command)
-    yield from ()
+        yield Veto(problem, replaced.advice(hint), command)
 
 
 def _may_read_snapshot(facts: Facts) -> bool:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from etcdtui.errors import GuardRefused
+from etcdtui.errors import CannotPlan
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import Topic, effect, warning
 from etcdtui.model.text import name_list, sanitize
@@ -26,7 +26,7 @@ from etcdtui.tasks import parallel
 
 
 def adapt_stored(plan: Plan, interrupted: InterruptedPlan, reader: CopyReader) -> Plan:
-    """Return the plan with the steps that the nodes need now. Raises GuardRefused."""
+    """Return the plan with the steps that the nodes need now. Raises CannotPlan."""
     if plan.undoes:
         listed = undoes_note(plan.steps)
         plan = _with_way_made(plan, interrupted, reader)
@@ -71,7 +71,7 @@ def _with_way_made(undo: Plan, interrupted: InterruptedPlan, reader: CopyReader)
         has_archive = isinstance(archive, Unknown) or not archive.data.empty
         if name in foreign and not has_archive:
             text = f"cannot undo: {sanitize(name)} has the data of another cluster now, and no archive"
-            raise GuardRefused(text, "keep the cluster as it is", command=interrupted.command("forget"))
+            raise CannotPlan(text, "keep the cluster as it is", command=interrupted.command("forget"))
         if has_archive and name not in moved:
             added.append(make_way_step(reader.provider, node, archive_ids[name], undo.id))
 

@@ -10,7 +10,7 @@ from dataclasses import dataclass, replace
 
 from msgspec import UNSET, UnsetType
 
-from etcdtui.errors import GuardRefused, NodeError, NotOffered, OutcomeUnknown, ProviderError
+from etcdtui.errors import CannotPlan, NodeError, NotOffered, OutcomeUnknown, ProviderError
 from etcdtui.model.cluster import ClusterState, EndpointStatus, Node, RunState
 from etcdtui.model.notes import Note, warning
 from etcdtui.model.observed.mounts import refuse_missing
@@ -20,6 +20,7 @@ from etcdtui.model.state.quorum import is_responding, quorum_of
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import ABSENT, PRESENT, Presence, Unknown, attempt, split
 from etcdtui.ops.arguments.nodes import DataIsOlder
+from etcdtui.ops.engine.answers import Veto
 from etcdtui.ops.engine.node_data import read_data, unread_warning
 from etcdtui.ops.engine.plan import Check, checks
 from etcdtui.ops.engine.records.last_seen import LastSeen, last_seen
@@ -58,25 +59,25 @@ def maybe_intact(provider: Provider, names: Iterable[str]) -> tuple[str, ...]:
     return tuple(name for name in names if _usable_data(provider.inspector.inspect_data, name) is not ABSENT)
 
 
-def unmounted(provider: Provider, names: Sequence[str]) -> dict[str, GuardRefused]:
-    """Return a refusal for each node whose data disk is not mounted, or may not be."""
+def unmounted(provider: Provider, names: Sequence[str]) -> dict[str, Veto]:
+    """Return a veto for each node whose data disk is not mounted, or may not be."""
 
-    def refusal(name: str) -> GuardRefused | None:
+    def refusal(name: str) -> Veto | None:
         try:
             return _missing_mount(provider, name)
         except (ProviderError, OutcomeUnknown) as error:
-            return GuardRefused(f"the mounts of {sanitize(name)} are unknown: {error.message}", CHECK_DISK)
+            return Veto(f"the mounts of {sanitize(name)} are unknown: {error.message}", CHECK_DISK)
 
     return {
         name: reason for name, reason in zip(names, parallel("data", refusal, names), strict=True) if reason
     }
 
 
-def _missing_mount(provider: Provider, name: str) -> GuardRefused | None:
+def _missing_mount(provider: Provider, name: str) -> Veto | None:
     mounts = (
         provider.inspector.node_storage(name).missing() if provider.inspector.node_storage is not None else ()
     )
-    return GuardRefused(*refuse_missing(name, mounts)) if mounts else None
+    return Veto(*refuse_missing(name, mounts)) if mounts else None
 
 
 @dataclass(frozen=True, slots=True)
@@ -107,10 +108,10 @@ class StartCheck:
     def guards(self) -> tuple[Check, ...]:
         """Return a guard that blocks the start unless the operator overrides it, if there is a problem.
 
-        Raises GuardRefused if the problem cannot be overridden.
+        Raises CannotPlan if the problem cannot be overridden.
         """
         if self.problem and not self.overridable:
-            raise GuardRefused(self.problem, self.hint)
+            raise CannotPlan(self.problem, self.hint)
         reason = f"{self.problem}; {self.hint}"
         return checks(DataIsOlder(self.node, reason, self.loses_data)) if self.problem else ()
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from dataclasses import replace
 
+from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import warning
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import name_list
@@ -22,7 +23,8 @@ from etcdtui.ops.engine.safety.identity import removed_by
 from etcdtui.ops.shared.checks.quorum import quorum_after_loss
 from etcdtui.ops.shared.nodes.data_checks import data_without_leader, quorum_to_elect
 from etcdtui.ops.shared.nodes.steps import loss
-from etcdtui.providers.offline.data_dir import find_gap
+from etcdtui.providers.base import Provider
+from etcdtui.providers.offline.data_dir import StoredData, find_gap
 from etcdtui.suggestions import Command
 
 
@@ -60,6 +62,11 @@ def check_stops(facts: Facts) -> Answers:
         yield quorum_after_loss(QuorumAfterLoss.read(loss(voters, "stopping").args), state)
 
 
+def voter_data(provider: Provider, state: ClusterState) -> dict[str, StoredData]:
+    """For `Facts.reader`."""
+    return data_without_leader(provider, state, {})
+
+
 def check_election(facts: Facts) -> Answers:
     """Refuse to start nodes that could elect a leader without all acknowledged writes."""
     plan = facts.plan
@@ -69,7 +76,7 @@ def check_election(facts: Facts) -> Answers:
     # A planner orders its starts so that the newest node wins. The rest of a plan has lost that order.
     if not plan.mode.continues:
         return
-    if gap := find_gap(data_without_leader(facts.provider, state, {}), quorum_to_elect(state)):
+    if gap := find_gap(facts.reader(voter_data), quorum_to_elect(state)):
         way = Command("start-all" if gap.can_lead else "recover-quorum")
         text = f"a leader that lacks acknowledged writes could be elected: {gap.sentence()}; use {way}"
         yield refuse(text, loses_data=True)

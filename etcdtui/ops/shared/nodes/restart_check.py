@@ -9,7 +9,7 @@ from contextvars import ContextVar
 from dataclasses import replace
 from functools import partial
 
-from etcdtui.errors import EtcdtuiError, GuardRefused, UsageError
+from etcdtui.errors import EtcdtuiError, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.notes import Note, routine, warning
 from etcdtui.model.observed.facts import CertificateFact, Role, Unchecked, shared_problems
@@ -23,9 +23,10 @@ from etcdtui.ops.arguments.nodes import StartNode, StopNode
 from etcdtui.ops.arguments.purposes import Purpose
 from etcdtui.ops.arguments.rolling import RestartWithVersion, SwitchVersion
 from etcdtui.ops.arguments.settings import Reconfigure, Restart
+from etcdtui.ops.engine.answers import Veto
 from etcdtui.ops.engine.plan import all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts, Moment
-from etcdtui.ops.shared.nodes.startable import require_startable
+from etcdtui.ops.shared.nodes.startable import check_startable
 from etcdtui.providers.base import Provider
 from etcdtui.providers.settings.facts import read_facts
 from etcdtui.tasks import Tasks
@@ -53,10 +54,10 @@ def check_restart(
     *,
     changes_version: bool = False,
     changed: Changes | None = None,
-) -> tuple[Note | Unknown, ...]:
+) -> tuple[Note | Unknown | Veto, ...]:
     """Return what passed, and what could not be checked.
 
-    Raises GuardRefused if a node would not start, or would be cut off from its peers or clients. Open
+    Returns only a veto if a node would not start, or would be cut off from its peers or clients. Open
     connections outlive an invalid certificate, so the cluster can look healthy until the restart.
 
     Args:
@@ -94,13 +95,14 @@ def check_restart(
             raise UsageError("; ".join(reasons[:MAX_REASONS]), "nothing was changed")
     if reasons:
         more = f" (and {len(reasons) - MAX_REASONS} more)" if len(reasons) > MAX_REASONS else ""
-        raise GuardRefused(
+        veto = Veto(
             f"{sanitize(name_list(names), 200)} would not rejoin after a restart: "
             f"{'; '.join(reasons[:MAX_REASONS])}{more}",
             "fix that first; nothing was restarted",
         )
-    if _may_try.get():
-        require_startable(provider, state, rows, changed or ())
+        return (veto,)
+    if _may_try.get() and (vetoes := tuple(check_startable(provider, state, rows, changed or ()))):
+        return vetoes[:1]
     if failed := [item for item in facts.unchecked if item.has_failed and item.member in names & peers]:
         return tuple(Unknown(f"settings of {item.member}: {item.reason}", has_failed=True) for item in failed)
 

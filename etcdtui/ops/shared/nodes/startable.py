@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable
+from collections.abc import Collection, Iterable, Iterator
 from dataclasses import replace
 from functools import partial
 
-from etcdtui.errors import GuardRefused
 from etcdtui.model.cluster import ClusterState, EndpointRow, RunState
 from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER
 from etcdtui.model.text import sanitize
+from etcdtui.ops.engine.answers import Veto
 from etcdtui.ops.shared.nodes.data_checks import check_start
 from etcdtui.providers.base import Provider
 from etcdtui.providers.moment import end_moment
@@ -20,10 +20,10 @@ _READS = 3
 """etcd changes its files while they are read, so a problem counts only if this many reads agree on it."""
 
 
-def require_startable(
+def check_startable(
     provider: Provider, state: ClusterState, rows: Iterable[EndpointRow], changed: Collection[str] = ()
-) -> None:
-    """Raise GuardRefused if the start of a serving member would be refused, or ProviderError.
+) -> Iterator[Veto]:
+    """Refuse if the start of a serving member would be refused. Raises ProviderError.
 
     Args:
         changed: settings that get new values before the start.
@@ -35,7 +35,7 @@ def require_startable(
         names, parallel("data", partial(_lasting_problem, provider, state), names), strict=True
     ):
         if problem:
-            raise GuardRefused(
+            yield Veto(
                 f"{sanitize(name)} would not start again: {problem}",
                 "nothing was stopped; save a snapshot while it responds, then fix that or replace the member",
             )

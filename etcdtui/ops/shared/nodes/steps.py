@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 
-from etcdtui.errors import GuardRefused
+from etcdtui.errors import CannotPlan
 from etcdtui.model.cluster import EndpointRow, Node, RunState
 from etcdtui.model.notes import StepResult
 from etcdtui.model.text import sanitize
@@ -80,9 +80,9 @@ REPLACE = "replace the member instead"
 
 
 def require_kept_data(provider: Provider, node: Node) -> None:
-    """Raise GuardRefused if a restart may lose the node's data."""
+    """Raise CannotPlan if a restart may lose the node's data."""
     if why := pods.loss_reason(provider, node.name):
-        raise GuardRefused(f"{sanitize(node.name)}: {why}; {REPLACE}")
+        raise CannotPlan(f"{sanitize(node.name)}: {why}; {REPLACE}")
 
 
 def start_step(
@@ -125,7 +125,7 @@ def start_again(node: str, context: Context) -> StepResult:
 def with_data(start: Step, check: StartCheck) -> Step:
     """Add an overridable guard to a start step if the node's data is older than last seen.
 
-    Raises GuardRefused if the node has lost its data.
+    Raises CannotPlan if the node has lost its data.
     """
     accepting = start.with_args(StartNode(start.node, raft_index=check.accepted()))
     return replace(accepting, guards=(*start.guards, *check.guards()))
@@ -163,7 +163,7 @@ def restart_step(
     Args:
         verify: a different verification, used by plans that also restart other nodes.
 
-    Raises GuardRefused if `verify` is given and a restart loses the node's data, because such a plan would
+    Raises CannotPlan if `verify` is given and a restart loses the node's data, because such a plan would
     wipe one member after another.
     """
     if verify is not None:

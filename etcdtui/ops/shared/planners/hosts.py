@@ -61,9 +61,6 @@ class HostPlanner:
         """Start at least these nodes, without guards or undo, and wait only for their processes."""
         return [start_step(self.provider, None, node, wait=False, guard=False) for node in nodes]
 
-    def require_joinable(self, _state: ClusterState, /) -> None:
-        """Raise GuardRefused if no new node could reach the members."""
-
     # -- settings, files and versions ------------------------------------------------------
 
     def calls_around_edit(

@@ -6,11 +6,8 @@ import time
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, replace
 
-from etcdtui.errors import GuardRefused
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, RunState
 from etcdtui.model.notes import Notes, StepResult
-from etcdtui.model.state.advertised import is_loopback
-from etcdtui.model.text import sanitize
 from etcdtui.ops.arguments.nodes import NodesDown, StopAll
 from etcdtui.ops.arguments.recovery import DryRunRestore, NodesRunning, NodesStopped
 from etcdtui.ops.engine.executors import Context
@@ -20,7 +17,6 @@ from etcdtui.providers.base import Provider
 from etcdtui.providers.capabilities import lifecycle_of, provisioning_of
 from etcdtui.providers.operation import Operation, joined
 from etcdtui.providers.parts.orchestration import Orchestration
-from etcdtui.suggestions import Command
 
 MOUNT_REFRESH_INTERVAL = 1.0
 
@@ -55,23 +51,6 @@ class StatefulSetPlanner:
     def bare_starts(self, nodes: Sequence[Node], /) -> list[Step]:
         running = Check.of(NodesRunning(tuple(pod.name for pod in nodes)))
         return [replace(start_all_step(self.provider), verify=running)]
-
-    def require_joinable(self, state: ClusterState, /) -> None:
-        """Raise GuardRefused if a new pod could not connect to a member, which is common with one replica."""
-        for row in state.rows:
-            if (
-                row.member
-                and row.node
-                and row.member.peer_urls
-                and all(map(is_loopback, row.member.peer_urls))
-            ):
-                name = sanitize(row.name)
-                url = sanitize((*row.node.peer_urls, "URL")[0])
-                raise GuardRefused(
-                    f"a new pod cannot reach {name} at its peer URL {sanitize(row.member.peer_urls[0])}",
-                    "make it listen on the pod's address, then change its peer URL",
-                    command=Command.action("update-peer-urls", name, peer_urls=url),
-                )
 
     # -- settings, files and versions ------------------------------------------------------
 

@@ -5,9 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping
 
 from etcdtui.debug_log import suppress
-from etcdtui.errors import GuardRefused, ProviderError
+from etcdtui.errors import ProviderError
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.notes import Note, warning
+from etcdtui.model.notes import warning
 from etcdtui.model.releases.upgrade import (
     DOWNGRADE_COMPAT_FLAG,
     MIN_DOWNGRADE_TO_34,
@@ -27,7 +27,7 @@ from etcdtui.ops.arguments.rolling import (
     SwitchVersion,
 )
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.answers import refuse
+from etcdtui.ops.engine.answers import Veto, refuse
 from etcdtui.ops.engine.plan import all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.providers.capabilities import settings_of
@@ -50,10 +50,10 @@ def check_version_change(facts: Facts) -> Answers:
 
     settings = settings_of(facts.provider)
     given = {sanitize(node.name): settings.node_settings(node.name) for node in facts.state.nodes}
-    _require_compatible(facts.state, target, given)
-    _require_set_once(facts.state, target, given)
+    yield from _check_compatible(facts.state, target, given)
+    yield from _check_set_once(facts.state, target, given)
     yield from _check_settings(target, given)
-    _check_crls(facts.request, target)
+    yield from _check_crls(facts.request, target)
 
     has_gates = any(
         check.is_a(CanUpgrade, CanDowngrade) for step in facts.plan.steps for check in step.guards
@@ -63,34 +63,34 @@ def check_version_change(facts: Facts) -> Answers:
             yield refuse(gate.text, overridable=True)
 
 
-def _check_settings(target: Version, given: NodeSettings) -> tuple[Note, ...]:
+def _check_settings(target: Version, given: NodeSettings) -> Answers:
     """Check that the target version accepts all nodes' settings, and warn about any that it ignores.
 
-    Raises GuardRefused if the target version would not start because of an unknown setting.
+    Refuses if the target version would not start because of an unknown setting.
     """
     to = target.minor
     if text := _by_nodes({name: refused(settings, target) for name, settings in given.items()}):
-        raise GuardRefused(
+        yield Veto(
             f"etcd {to} does not start with these settings: {text}",
             "remove or rename them, and restart the nodes first",
         )
-    text = _by_nodes({name: ignored(settings, target) for name, settings in given.items()})
-    return (warning(f"etcd {to} ignores settings of {text}"),) if text else ()
+    if text := _by_nodes({name: ignored(settings, target) for name, settings in given.items()}):
+        yield warning(f"etcd {to} ignores settings of {text}")
 
 
-def _require_set_once(state: ClusterState, target: Version, given: NodeSettings) -> None:
-    """Raise GuardRefused for a unit like CentOS 7's, which passes some of its variables as flags too."""
+def _check_set_once(state: ClusterState, target: Version, given: NodeSettings) -> Answers:
+    """Refuse for a unit like CentOS 7's, which passes some of its variables as flags too."""
     if target < REJECTS_TWICE_SINCE or not has_older_than(state, REJECTS_TWICE_SINCE):
         return
     if text := _by_nodes({name: set_twice(settings) for name, settings in given.items()}):
-        raise GuardRefused(
+        yield Veto(
             f"etcd {target.minor} does not start with a flag that is also set as a variable: {text}",
             "remove these flags first, and keep their values in the ETCD_ variables",
         )
 
 
-def _check_crls(request: Request, target: Version) -> None:
-    """Raise GuardRefused if the upgrade reaches etcd 3.6, which reads a CRL only in DER format."""
+def _check_crls(request: Request, target: Version) -> Answers:
+    """Refuse if the upgrade reaches etcd 3.6, which reads a CRL only in DER format."""
     provider = request.provider
     low = lowest(request.state)
     if low is None or not low.minor < (3, 6) <= target.minor or provider.inspector.node_config is None:
@@ -106,7 +106,7 @@ def _check_crls(request: Request, target: Version) -> None:
                 if name.endswith("crl-file") and b"-----BEGIN" in file.pem
             )
     if text := _by_nodes(in_pem):
-        raise GuardRefused(
+        yield Veto(
             f"etcd {target.minor} rejects all clients or peers if their CRL is in PEM format: {text}",
             "convert the file with `openssl crl -outform DER` first; the running etcd reads DER too",
         )
@@ -120,10 +120,10 @@ def _by_nodes(by_node: Mapping[str, tuple[str, ...]]) -> str:
     return "; ".join(f"{name_list(names)}: {', '.join(texts)}" for texts, names in same.items() if texts)
 
 
-def _require_compatible(state: ClusterState, target: Version, given: NodeSettings) -> None:
+def _check_compatible(state: ClusterState, target: Version, given: NodeSettings) -> Answers:
     """Check that all nodes have the setting that lets etcd 3.4 start on data written by 3.5.
 
-    Raises GuardRefused if any node lacks it.
+    Refuses if any node lacks it.
     """
     low = lowest(state)
     high = highest(state)
@@ -134,7 +134,7 @@ def _require_compatible(state: ClusterState, target: Version, given: NodeSetting
     # some nodes already have the setting, the upgrade did finish and this is a partial downgrade.
     if without and (low.minor > target.minor or len(without) < len(given)):
         variable = variable_of(DOWNGRADE_COMPAT_FLAG)
-        raise GuardRefused(
+        yield Veto(
             f"etcd {target} does not start on data of 3.5 without {variable}=true: {', '.join(without)}",
             f"set the variable, or {DOWNGRADE_COMPAT_FLAG}: true in the configuration file; 3.5 ignores both",
         )

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass, replace
 
-from etcdtui.errors import GuardRefused, UsageError
+from etcdtui.errors import CannotPlan, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Node, State
 from etcdtui.model.notes import Note, Topic, effect, routine, warning
 from etcdtui.model.releases.upgrade import downgrade_target
@@ -76,7 +76,7 @@ def plan_order(state: ClusterState, stable_for: float = MIN_HEALTHY_PERIOD) -> R
     Raises:
         MembersUnknown: if the member list is unknown.
         UsageError: if no node is known.
-        GuardRefused: if there is no quorum.
+        CannotPlan: if there is no quorum.
     """
     name = sanitize(state.name)
     require_member_list(state)
@@ -87,7 +87,7 @@ def plan_order(state: ClusterState, stable_for: float = MIN_HEALTHY_PERIOD) -> R
             f"use at least {MIN_HEALTHY_PERIOD:g}",
         )
     if not quorum_status(state).has_quorum:
-        raise GuardRefused(f"{name}: {quorum_status(state).sentence()}", "start the stopped members first")
+        raise CannotPlan(f"{name}: {quorum_status(state).sentence()}", "start the stopped members first")
     rows = (state.row_of_member(member.id) for member in state.members)
     pairs = [(row, row.node) for row in rows if row is not None and row.node is not None]
     if not pairs:
@@ -96,7 +96,7 @@ def plan_order(state: ClusterState, stable_for: float = MIN_HEALTHY_PERIOD) -> R
     left_out = [row.name for row in state.rows if row.member and not row.node and row.reading.answered]
     if left_out and (unread := unidentified_nodes(state)):
         problem = f"the node of {name_list(left_out)} is unknown: {sanitize(unread[0].detail)}"
-        raise GuardRefused(problem, f"check {sanitize(unread[0].name)}, and try again")
+        raise CannotPlan(problem, f"check {sanitize(unread[0].name)}, and try again")
     exclude = frozenset(
         row.member.id
         for row in state.rows

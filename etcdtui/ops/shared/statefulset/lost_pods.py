@@ -10,7 +10,7 @@ from dataclasses import replace
 
 from msgspec import structs
 
-from etcdtui.errors import GuardRefused, UsageError
+from etcdtui.errors import CannotPlan, UsageError
 from etcdtui.model.cluster import ClusterState, Node, RunState
 from etcdtui.model.notes import Note, warning
 from etcdtui.model.text import name_list, sanitize
@@ -68,7 +68,7 @@ class LostOption(Options):
 def with_lost_pods(
     plan: Plan, provider: Provider, state: ClusterState, lost: str | None = None, *, may_probe: bool = True
 ) -> Plan:
-    """Return the plan with the steps that move pods to other machines. Raises GuardRefused or UsageError.
+    """Return the plan with the steps that move pods to other machines. Raises CannotPlan or UsageError.
 
     Args:
         lost: the value of `LostOption`; None if the action does not have it.
@@ -91,7 +91,7 @@ def with_lost_pods(
 
 
 def require_able_to_start(provider: Provider, state: ClusterState, nodes: Iterable[Node]) -> None:
-    """Raise GuardRefused if a pod counts as starting, but no machine can run it."""
+    """Raise CannotPlan if a pod counts as starting, but no machine can run it."""
     names = [node.name for node in nodes if node.run_state is RunState.STARTING]
     found = _find_obstacles(provider, state, names, may_probe=True) if provider.orchestration else {}
     if stuck := {name: obstacle for name, obstacle in found.items() if not obstacle.is_latent}:
@@ -134,14 +134,12 @@ def _require_possible(
         raise _refusal(state, blocked, has_option=has_option)
 
 
-def _refusal(
-    state: ClusterState, blocked: Mapping[str, Obstacle], *, has_option: bool = False
-) -> GuardRefused:
+def _refusal(state: ClusterState, blocked: Mapping[str, Obstacle], *, has_option: bool = False) -> CannotPlan:
     text = sanitize("; ".join(obstacle.problem for obstacle in blocked.values()), 1000)
     kinds = {obstacle.kind for obstacle in blocked.values()}
     first = sanitize(min(blocked))
     if Stuck.SILENT in kinds:
-        return GuardRefused(text, "check that node; if it is down, try again once it is shown as not Ready")
+        return CannotPlan(text, "check that node; if it is down, try again once it is shown as not Ready")
     hint = (
         "bring the node back" if Stuck.LOST in kinds else "make the node schedulable again (kubectl uncordon)"
     )
@@ -149,10 +147,10 @@ def _refusal(
         text += ", so the pod would not start again"
     elif has_option:
         flag = str(Option("lost", sanitize(",".join(blocked))))
-        return GuardRefused(
+        return CannotPlan(
             text, f"{hint}; or make sure that the machine is off, and give up its data with {flag}"
         )
-    return GuardRefused(text, f"{hint}, or move the member with {Command.action('replace-member', first)}")
+    return CannotPlan(text, f"{hint}, or move the member with {Command.action('replace-member', first)}")
 
 
 def _without_machines(

@@ -1,24 +1,21 @@
-"""Keeps a plan from deleting a pod that would not come back, and from promoting one that is going away."""
+"""Keeps a plan from deleting a pod that would not come back, and from starting pods that must wait."""
 
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
 
-from etcdtui.errors import GuardRefused
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.text import name_list, sanitize
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.base import Trait
-from etcdtui.ops.arguments.members import PromoteMember
 from etcdtui.ops.arguments.nodes import KillNode, RestartNode, StopAll, StopNode
 from etcdtui.ops.arguments.recovery import EndOperation
 from etcdtui.ops.arguments.rolling import RestartWithVersion
-from etcdtui.ops.engine.answers import refuse
+from etcdtui.ops.engine.answers import Veto, refuse
 from etcdtui.ops.engine.plan import Step, all_args
 from etcdtui.ops.engine.preconditions import Answers, Facts
-from etcdtui.ops.shared.checks.archived_data import require_finished
+from etcdtui.ops.shared.checks.archived_data import unfinished_rebuild
 from etcdtui.ops.shared.clients.dependent_plans import retires_node
-from etcdtui.ops.shared.nodes.pods import require_staying
 from etcdtui.providers.parts.orchestration import Orchestration
 
 
@@ -30,9 +27,6 @@ def check_pods_return(facts: Facts) -> Answers:
     if not (parts := provider.orchestration):
         return
 
-    if not plan.has(Trait.JOINS | Trait.STARTS):
-        for promotion in all_args(plan.steps, PromoteMember):
-            require_staying(provider, state, promotion.member)
     names = list(dict.fromkeys(_deleted_pods(facts.steps, parts, state)))
     stopped = [step.node for step in facts.steps if step.is_a(StopNode) and _keeps_pod(parts, step.node)]
     # The other plans change the template or the data, which may be the repair.
@@ -54,7 +48,7 @@ def check_pods_return(facts: Facts) -> Answers:
             text = sanitize(f"Kubernetes would not {verb} {pods} again: {problem.reason}", 700)
             # The operator may want pods stopped although they cannot start.
             if problem.is_certain and plan.has(Trait.STARTS | Trait.RESTARTS):
-                raise GuardRefused(text, f"nothing was stopped; {problem.remedy} first")
+                yield Veto(text, f"nothing was stopped; {problem.remedy} first")
             reasons.append(text)
     for reason in reasons:
         yield refuse(reason, overridable=True)
@@ -65,9 +59,9 @@ def check_hold_can_end(facts: Facts) -> Answers:
     plan = facts.plan
     parts = facts.provider.orchestration
     ends_operation = bool(plan.origin) or plan.rebuilds or any(step.is_a(EndOperation) for step in plan.steps)
-    if parts and facts.state.unfinished and not ends_operation and parts.pods.is_held():
-        require_finished(facts.request)
-    yield from ()
+    is_held = parts and facts.state.unfinished and not ends_operation and parts.pods.is_held()
+    if is_held and (veto := unfinished_rebuild(facts.request)):
+        yield veto
 
 
 def _deleted_pods(steps: Sequence[Step], parts: Orchestration, state: ClusterState) -> Iterator[str]:

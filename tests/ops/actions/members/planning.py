@@ -6,11 +6,14 @@ from dataclasses import replace
 from typing import Any
 
 from etcdtui.model.cluster import ClusterState, RunState
+from etcdtui.ops.actions.members.peer_urls import check_stays_learner
+from etcdtui.ops.actions.members.readiness import check_healthy_to_scale
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.plan import Plan
 from etcdtui.ops.registry import ACTIONS
 from etcdtui.providers.base import Provider
 from tests.ops.random_worlds import GrowingProvider, Seat, World
+from tests.ops.reviews import reviewed
 
 
 def with_node(state: ClusterState, number: int, **fields: Any) -> ClusterState:
@@ -47,7 +50,8 @@ def make(
     action: str, state: ClusterState, name: str = "", provider: Provider | None = None, **given: Any
 ) -> Plan:
     row = state.find(name) if name else None
-    return BY_ID[action].plan(Request(state, provider or GrowingProvider(), row, given, "p1"))
+    request = Request(state, provider or GrowingProvider(), row, given, "p1")
+    return reviewed(BY_ID[action].plan(request), request, check_healthy_to_scale, check_stays_learner)
 
 
 def verbs(plan: Plan) -> list[str]:

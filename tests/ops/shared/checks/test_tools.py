@@ -8,8 +8,9 @@ from etcdtui.errors import GuardRefused, ProviderError
 from etcdtui.model.cluster import Node
 from etcdtui.ops.arguments.nodes import StartAll, StopNode
 from etcdtui.ops.arguments.recovery import ArchiveData
+from etcdtui.ops.engine.answers import Veto
 from etcdtui.ops.engine.plan import Step
-from etcdtui.ops.shared.checks.tools import require_tools
+from etcdtui.ops.shared.checks.tools import check_plan_tools
 from etcdtui.providers.tools import Work
 
 NODES = {name: Node(name, unreachable=name == "lost") for name in ("n1", "n2", "lost", "silent")}
@@ -32,7 +33,10 @@ class WithoutDd:
 
 def check(*steps):
     provider = WithoutDd()
-    require_tools(SimpleNamespace(steps=[Step.of(args, "", "") for args in steps]), provider, STATE)
+    plan = SimpleNamespace(steps=[Step.of(args, "", "") for args in steps])
+    for answer in check_plan_tools(plan, provider, STATE):
+        if isinstance(answer, Veto):
+            raise answer.as_error()
     return provider.asked
 
 

@@ -14,7 +14,7 @@ from etcdtui.ops.engine.answers import Answer, Check
 from etcdtui.ops.shared.clients import lockout
 from tests.cli.command import Cli
 from tests.providers.local.support import etcdctl
-from tests.support.consoles import cluster, console, prepare, ready
+from tests.support.consoles import cluster, console, cut_off, prepare, ready
 from tests.support.etcd import etcdctl as run_etcdctl
 from tests.support.etcd import running
 from tests.support.pki import make_pki
@@ -88,6 +88,18 @@ def test_limits_that_break_kubernetes_are_refused_only_on_its_store(tmp_path):
         etcdctl(provider, "put", NAMESPACE, "k8s")
         with pytest.raises(GuardRefused, match="would lock out the Kubernetes API servers"):
             prepare(session, "settings-set", options=options)
+
+
+@pytest.mark.slow
+def test_auth_enable_is_not_resumed_once_kubernetes_uses_the_store(tmp_path):
+    options = {"password": "secret123", "again": "secret123"}
+    with cluster(tmp_path / "c", 1) as provider, console(provider, tmp_path) as session:
+        ready(session, 1)
+        cut_off(session, prepare(session, "auth-enable", options=options), 1)
+        assert not session.resume(*session.interrupted()).refusals
+        etcdctl(provider, "put", NAMESPACE, "k8s")
+        with pytest.raises(GuardRefused, match="would lock out the Kubernetes API servers"):
+            session.resume(*session.interrupted())
 
 
 @pytest.mark.slow

@@ -7,7 +7,7 @@ import posixpath
 import time
 
 from etcdtui.debug_log import suppress
-from etcdtui.errors import GuardRefused, NodeError, ProviderError
+from etcdtui.errors import CannotPlan, GuardRefused, NodeError, ProviderError
 from etcdtui.model.settings.tls import FILE_KINDS
 from etcdtui.model.text import sanitize
 from etcdtui.providers.certs.layout import PublicFile, TlsLayout, own_paths
@@ -57,7 +57,7 @@ def read_layout(provider: KubeProviderBase, node: str, client_secret: str) -> Tl
         annotations = content["metadata"].get("annotations") or {}
         if certificate := annotations.get("cert-manager.io/certificate-name"):
             command = f"cmctl renew -n {reader.namespace} {sanitize(certificate)}"
-            refusal = GuardRefused(f"cert-manager manages {source}", f"run `{command}`")
+            refusal = CannotPlan(f"cert-manager manages {source}", f"run `{command}`")
         for key in data_of(source):
             data = content_of(source, key)
             files[f"{source}/{key}"] = PublicFile(pem(*load(data)), public_key_of(data).pem)
@@ -84,10 +84,10 @@ def read_layout(provider: KubeProviderBase, node: str, client_secret: str) -> Tl
 
 
 def _sources(statefulset: Json, path: str) -> list[tuple[str, str]]:
-    """Like `sources_at`. Raises GuardRefused if the kubelet does not update the file."""
+    """Like `sources_at`. Raises CannotPlan if the kubelet does not update the file."""
     mount = mount_at(statefulset, path)
     if mount.get("subPath") or mount.get("subPathExpr"):
-        raise GuardRefused(
+        raise CannotPlan(
             f"{sanitize(path, 200)} is mounted with subPath, so running pods would never see a new file",
             "mount the whole volume, or update the Secret yourself and restart the pods",
             command=Command("rolling-restart"),

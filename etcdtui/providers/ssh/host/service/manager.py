@@ -136,7 +136,7 @@ class Manager:
     # -- commands ------------------------------------------------------------------------------------
 
     def command(self, action: Action, pid: int | None = None) -> Control:
-        """Return the command that starts, stops or kills etcd. Raises GuardRefused if unsupported."""
+        """Return the command that starts, stops or kills etcd. Raises CannotPlan if unsupported."""
         self.host.require(action)
         return self._command(action, pid)
 

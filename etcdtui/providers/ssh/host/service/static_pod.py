@@ -11,7 +11,7 @@ from collections.abc import Callable, Iterable, Sequence
 from urllib.parse import urlsplit
 
 from etcdtui.debug_log import suppress
-from etcdtui.errors import GuardRefused, NodeError
+from etcdtui.errors import CannotPlan, NodeError
 from etcdtui.etcd.log_formats import container_lines
 from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.model.settings.effective import ReadFile
@@ -376,11 +376,11 @@ class StaticPod(Manager):
 
 
 def _manifest_edit(host: Host, source: SettingsSource, text: str, changes: Changes) -> FileEdit:
-    """Return the edit that writes `text` with updated probes. Raises GuardRefused if they would fail."""
+    """Return the edit that writes `text` with updated probes. Raises CannotPlan if they would fail."""
     try:
         text = with_moved_probes(text, source.settings, changes)
     except ValueError as error:
-        raise GuardRefused(
+        raise CannotPlan(
             sanitize(f"{host.name}: {source.manifest}: {error}"),
             "keep an http URL in listen-metrics-urls, such as http://127.0.0.1:2381",
         ) from None

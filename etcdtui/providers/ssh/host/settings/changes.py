@@ -31,7 +31,7 @@ def changed(source: SettingsSource, changes: Changes) -> dict[str, str]:
 def change_settings(
     files: Files, before: SettingsSource, changes: Changes, *, is_restore: bool = False
 ) -> None:
-    """Change the settings of a stopped node for its next start. Raises NodeError or GuardRefused."""
+    """Change the settings of a stopped node for its next start. Raises NodeError or CannotPlan."""
     host = files.host
     host.require(Action.CONFIGURE)
     merged: dict[str, str | None] = {**host.etcd.settings, **changes}

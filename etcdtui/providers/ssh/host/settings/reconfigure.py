@@ -6,7 +6,7 @@ import re
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
-from etcdtui.errors import GuardRefused, NodeError
+from etcdtui.errors import CannotPlan, NodeError
 from etcdtui.model.notes import Note, effect, warning
 from etcdtui.model.settings.config_file import changed_file
 from etcdtui.model.settings.effective import read_settings
@@ -36,7 +36,7 @@ class Reconfiguration:
         self._host = files.host
 
     def preview(self, changes: Changes) -> tuple[FileEdit, ...]:
-        """Return the edits for a change. Raises NodeError or GuardRefused if they cannot be made."""
+        """Return the edits for a change. Raises NodeError or CannotPlan if they cannot be made."""
         edits = _edits(self._host, settings.read(self._host), changes)
         if paths := [edit.path for edit in edits if edit.path != COMMAND_LINE]:
             self._files.check([_real_path(self._host, path) for path in paths] + paths)
@@ -108,7 +108,7 @@ def _edits(host: Host, source: settings.SettingsSource, changes: Changes) -> tup
 
 
 def _require_editable(host: Host, source: settings.SettingsSource) -> None:
-    """Raise GuardRefused if another tool has the settings, and say where the change belongs."""
+    """Raise CannotPlan if another tool has the settings, and say where the change belongs."""
     service = host.etcd
     reason, hint = service.refusal(Action.CONFIGURE)
     is_in_unit = service.supervisor is None and service.contained
@@ -117,7 +117,7 @@ def _require_editable(host: Host, source: settings.SettingsSource) -> None:
         names = (parse_environment_file(text).get("ETCD_NAME") for text in source.files.values())
         reason = "" if service.member_name in names else reason
     if reason:
-        raise GuardRefused(f"{host.name}: {sanitize(reason)}", sanitize(hint, 300))
+        raise CannotPlan(f"{host.name}: {sanitize(reason)}", sanitize(hint, 300))
 
 
 def _real_path(host: Host, path: str) -> str:

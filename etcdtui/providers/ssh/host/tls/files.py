@@ -7,7 +7,7 @@ import re
 from collections.abc import Iterable
 
 from etcdtui.config.remote import HostTls
-from etcdtui.errors import GuardRefused, NodeError
+from etcdtui.errors import CannotPlan, NodeError
 from etcdtui.model.settings.tls import FILE_KINDS
 from etcdtui.model.text import sanitize
 from etcdtui.providers.certs.layout import PublicFile, TlsLayout, own_paths
@@ -45,7 +45,7 @@ def read_layout(
 ) -> TlsLayout:
     """See `Inspector.tls_layout`. `client` has the paths of the client files on the host."""
     if (owner := host.etcd.supervisor) and (way := owner.certificates or _OWNERS.get(owner.name)):
-        raise GuardRefused(f"{host.name}: {owner.name} manages these certificates", way)
+        raise CannotPlan(f"{host.name}: {owner.name} manages these certificates", way)
 
     host.shell.unlock()
     config = read_config(host, probe)

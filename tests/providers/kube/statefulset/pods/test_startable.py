@@ -12,7 +12,6 @@ from etcdtui.errors import GuardRefused
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.statefulset import drift
 from etcdtui.model.unknown import Unknown
-from etcdtui.ops.arguments.members import PromoteMember
 from etcdtui.ops.arguments.nodes import PodReturns, RestartNode
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.plan import Plan, Step
@@ -91,17 +90,6 @@ def test_working_pods_keep_their_template_while_the_new_one_fails(offline, reaso
     for node, expected in (("etcd-0", is_guarded), ("etcd-2", False)):
         plan = reviewed(plan_of(RestartNode(node, "")), Request(state, provider), check_pods_return)
         assert any(refusal.check.is_a(PodReturns) for refusal in plan.refusals) == expected
-
-
-def test_terminating_pod_is_not_promoted(offline):  # noqa: F811
-    api = Objects(Shape())
-    provider = offline(api)
-    state = seen(provider, api.shape)
-    plan = plan_of(PromoteMember(3, (), "etcd-2"))
-    assert reviewed(plan, Request(state, provider), check_pods_return) == plan
-    api.objects[f"{PODS}/etcd-2"]["metadata"]["deletionTimestamp"] = "2026-01-01T00:00:00Z"
-    with pytest.raises(GuardRefused, match="terminating"):
-        reviewed(plan, Request(state, provider), check_pods_return)
 
 
 def test_terminating_and_scaled_away_pods_are_stopping(offline):  # noqa: F811
