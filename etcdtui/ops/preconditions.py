@@ -9,7 +9,7 @@ from etcdtui.ops.actions.access.auth import check_auth_admits_clients, check_can
 from etcdtui.ops.actions.addresses import check_endpoints_stay, check_no_quorum
 from etcdtui.ops.actions.bootstrap import check_name_typed, check_no_other_cluster, check_serves_nobody
 from etcdtui.ops.actions.certs.trust import check_kubeadm_ca_is_trusted, check_round_keeps_clients
-from etcdtui.ops.actions.cleanup.preconditions import (
+from etcdtui.ops.actions.cleanup.still_needed import (
     check_not_needed,
     check_staged_data,
 )
@@ -33,9 +33,9 @@ from etcdtui.ops.actions.members.readiness import (
 from etcdtui.ops.actions.nodes.start_all import check_resumed_start
 from etcdtui.ops.actions.nodes.start_stop import check_keeps_data, check_pod_has_its_turn
 from etcdtui.ops.actions.purge.review import check_purge_is_safe
-from etcdtui.ops.actions.recovery.preconditions import check_rebuilt_nodes
+from etcdtui.ops.actions.recovery.rebuilt_nodes import check_rebuilt_nodes
 from etcdtui.ops.actions.recovery.salvage import check_salvage_needed
-from etcdtui.ops.actions.settings.preconditions import check_new_settings
+from etcdtui.ops.actions.settings.new_settings import check_new_settings
 from etcdtui.ops.actions.settings.v2_default import check_v2_stays_on
 from etcdtui.ops.actions.undelete.plan import check_undelete_fits
 from etcdtui.ops.arguments.access import CanChangeUsers, ClientsKeepAccess, EnableAuth
@@ -136,13 +136,13 @@ from etcdtui.ops.shared.maintenance.checks import (
     check_can_defragment,
     check_revision_exists,
 )
-from etcdtui.ops.shared.nodes.preconditions import (
+from etcdtui.ops.shared.nodes.proposed import show_proposals
+from etcdtui.ops.shared.nodes.remaining_steps import (
     check_election,
     check_expectations,
     check_quorum_returns,
     check_stops,
 )
-from etcdtui.ops.shared.nodes.proposed import show_proposals
 from etcdtui.ops.shared.nodes.remembered import check_remembered_commands, check_secrets
 from etcdtui.ops.shared.nodes.restart_check import check_restarts
 from etcdtui.ops.shared.recovery.checks import check_quorum_lost
@@ -155,8 +155,8 @@ from etcdtui.ops.shared.rolling.checks import (
     check_others_healthy,
 )
 from etcdtui.ops.shared.rolling.installations import check_shared_binary
-from etcdtui.ops.shared.rolling.preconditions import check_version_change
 from etcdtui.ops.shared.rolling.removal_marks import check_removal_marks
+from etcdtui.ops.shared.rolling.version_change import check_version_change
 from etcdtui.ops.shared.statefulset.owner_plans import check_not_reverted, check_owner_paused
 from etcdtui.ops.shared.statefulset.startable import (
     check_hold_can_end,

@@ -25,7 +25,7 @@ from etcdtui.ops.engine.executors import only_reads
 from etcdtui.ops.engine.plan import Outcome, Plan, Result, Step, all_args
 from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.engine.resume import InterruptedPlan
-from etcdtui.ops.shared.backups import files as snapshot_copies
+from etcdtui.ops.shared.backups import local_copies as snapshot_copies
 from etcdtui.ops.shared.checks.only_copy import depends_on_data
 from etcdtui.ops.shared.cleanup.removal import sweep_after
 from etcdtui.ops.shared.copies.archiving import ArchiveJudge, record_consent

@@ -14,7 +14,7 @@ from etcdtui.model.redaction import public_value
 from etcdtui.model.releases.versions import minor_version
 from etcdtui.model.settings.values import DEFAULT_QUOTA, MODE, QUOTA, RETENTION, TYPES, is_per_member, is_same
 from etcdtui.model.text import name_list, sanitize
-from etcdtui.ops.actions.settings.preconditions import read_settings
+from etcdtui.ops.actions.settings.new_settings import read_settings
 from etcdtui.ops.shared.maintenance.executors import running_quota
 from etcdtui.providers.base import Provider
 from etcdtui.providers.certs.layout import TlsLayout
@@ -166,7 +166,7 @@ def certificate_facts(provider: Provider, state: ClusterState) -> ClusterFacts:
 def rotation_note(provider: Provider) -> str:
     """Return a reminder if a CA rotation that was started on this machine is unfinished."""
     # Imported late, because cryptography loads slowly.
-    from etcdtui.ops.actions.certs.files import Rotation
+    from etcdtui.ops.actions.certs.issuing import Rotation
 
     try:
         rounds = Rotation.load(provider).rounds

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from typing import NamedTuple
 
-from etcdtui.model.findings.preconditions import PRECONDITIONS
+from etcdtui.model.findings.safe_advice import RISKY_FIXES
 from etcdtui.model.state.events import Severity
 
 
@@ -28,7 +28,7 @@ def claims_of(findings) -> dict[Claim, str]:
         if finding.certainty == "confirmed" and (finding.proof or not finding.is_observed):
             claims |= dict.fromkeys(_confirmations(finding), finding.message)
         for remedy in finding.remedies[:1]:
-            if remedy.action in PRECONDITIONS:
+            if remedy.action in RISKY_FIXES:
                 claims[Claim("fix", remedy.action, remedy.row)] = finding.message
 
     if not any(finding.is_problem or finding.severity is Severity.NOT_CHECKED for finding in findings):

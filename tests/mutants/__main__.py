@@ -46,7 +46,7 @@ MODULES = (
     "ops.shared.maintenance.compare", "ops.actions.undelete.plan", "ops.shared.copies.comparison",
     "ops.shared.copies.logs", "ops.shared.copies.records", "ops.shared.copies.mark",
     "ops.shared.copies.notes", "ops.shared.copies.given_up", "ops.shared.copies.retirement",
-    "ops.actions.cleanup.preconditions", "ops.shared.cleanup.deletion", "ops.shared.cleanup.survey",
+    "ops.actions.cleanup.still_needed", "ops.shared.cleanup.deletion", "ops.shared.cleanup.survey",
 )  # fmt: skip
 TESTS = ("tests/model", "tests/ops")
 """Only the tests in these folders that start no process are used."""

@@ -26,7 +26,7 @@ class Interrupted:
         store_after(self.store, plan, done)
 
     def resume(self, provider, state):
-        """Return the reviewed rest of the plan. The planner is out of reach, so these are the stored steps."""
+        """Return the reviewed rest of the plan. It has the stored steps, because it cannot plan."""
         session = SimpleNamespace(
             provider=provider,
             read_only=False,

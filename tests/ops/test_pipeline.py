@@ -24,7 +24,7 @@ from etcdtui.ops.pipeline import Situation, make_safe
 from etcdtui.ops.registry import ACTIONS
 from etcdtui.ops.shared.copies.reading import CopyReader
 from etcdtui.ops.shared.interrupted.stored_steps import adapt_stored
-from etcdtui.ops.shared.nodes.preconditions import check_expectations
+from etcdtui.ops.shared.nodes.remaining_steps import check_expectations
 from tests.ops.actions.rolling.planning import says
 from tests.ops.engine.interrupted import START, STOP, left
 from tests.ops.random_worlds import GrowingProvider

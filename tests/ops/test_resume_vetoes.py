@@ -8,7 +8,7 @@ from etcdtui.errors import GuardRefused
 from etcdtui.model.state.client_access import ApiClient
 from etcdtui.model.state.dependents import Dependent, Readiness
 from etcdtui.ops.actions.addresses import _Move, _with_endpoint_check
-from etcdtui.ops.actions.certs.files import Rotation
+from etcdtui.ops.actions.certs.issuing import Rotation
 from etcdtui.ops.arguments.certs import NewFiles, RecordRound
 from etcdtui.ops.arguments.members import PromoteMember
 from etcdtui.ops.arguments.settings import Reconfigure, Restart

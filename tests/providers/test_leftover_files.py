@@ -15,7 +15,13 @@ import pytest
 
 from etcdtui.errors import NodeError
 from etcdtui.model.leftovers import BACKUP_PERIOD, BOOKKEEPING, Area, everything
-from etcdtui.providers.leftovers.files import Place, around_data, find_files, remove_files, write_note_file
+from etcdtui.providers.leftovers.directory_search import (
+    Place,
+    around_data,
+    find_files,
+    remove_files,
+    write_note_file,
+)
 from etcdtui.providers.leftovers.named_paths import paths_in_settings, paths_in_text
 from etcdtui.providers.offline.fence import FENCE, IS_FENCE
 from etcdtui.providers.preludes import MADE

@@ -15,8 +15,8 @@ import pytest
 from etcdtui import paths
 from etcdtui.errors import ProviderError
 from etcdtui.model.cluster import ClusterState
-from etcdtui.ops.actions.certs.files import Rotation
 from etcdtui.ops.actions.certs.inventory import store_directory
+from etcdtui.ops.actions.certs.issuing import Rotation
 from etcdtui.ops.shared.copies.successors import record_successor, was_replaced_by
 from etcdtui.ops.shared.keys.deleted_keys import DeletedKeysFile, is_deleted_keys_file
 from etcdtui.providers.kube.bootstrap.steps import _is_marked, _with_mark

@@ -10,7 +10,7 @@ import subprocess
 import sys
 
 from etcdtui.exit_codes import FAILED, NO_QUORUM
-from etcdtui.model.findings.preconditions import PRECONDITIONS
+from etcdtui.model.findings.safe_advice import RISKY_FIXES
 from tests.runtime.monitoring.receivers import keeping
 from tests.support.tmux import Console
 from tests.support.waiting import wait_until
@@ -118,7 +118,7 @@ class Surfaces(contextlib.ExitStack):
                 sep=" | ",
             )
         assert first["severity"] == "critical" and (first["fix"] or first["manual"])
-        assert not (has_data and any(finding["remedy"] in PRECONDITIONS for finding in findings))
+        assert not (has_data and any(finding["remedy"] in RISKY_FIXES for finding in findings))
         return first
 
     def escalate(self, stage, fault, names, *, last_code=NO_QUORUM):

@@ -14,9 +14,9 @@ from etcdtui.cli.output.verdict import exit_code, next_step, problems
 from etcdtui.model.cluster import NO_ANSWER, ClusterState
 from etcdtui.model.findings import findings
 from etcdtui.model.findings.alert_timers import AlertTimers
-from etcdtui.model.findings.preconditions import PRECONDITIONS
 from etcdtui.model.findings.resolution import Sighting, is_gone
 from etcdtui.model.findings.rules import manual_of
+from etcdtui.model.findings.safe_advice import RISKY_FIXES
 from etcdtui.model.health import EndpointHealth, HealthReport, Instruction
 from etcdtui.model.state.availability import Absence
 from etcdtui.model.state.events import Severity
@@ -61,7 +61,7 @@ def check_verdict(world, state):
     assert step.manual[: len(step.lossless)] == step.lossless
     is_unknown = world.having(Fault.DEAD, Fault.HIDDEN)
     if world.can_return or is_unknown:
-        assert not any(remedy.action in PRECONDITIONS for remedy in step.remedies)
+        assert not any(remedy.action in RISKY_FIXES for remedy in step.remedies)
     lost = world.having(Fault.DEAD, Fault.NO_DISK)
     if state.nodes and 2 * len(lost) >= len(world.faults):
         assert step.last_resort
@@ -93,7 +93,7 @@ def check_commands(world, state):
         assert first.severity is Severity.CRITICAL
         assert first.remedy or manual_of(first)
     if world.can_return:
-        assert not any(finding.remedy in PRECONDITIONS for finding in result.findings)
+        assert not any(finding.remedy in RISKY_FIXES for finding in result.findings)
 
 
 def check_screens(world, state):

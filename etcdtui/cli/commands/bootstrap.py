@@ -81,18 +81,18 @@ def _manifests(profile: KubeProfile, bootstrapped: bool, only: str) -> str:
 
 
 def _hosts(name: str, plan: HostsBootstrap, bootstrapped: bool) -> Iterator[str]:
-    from etcdtui.providers.ssh.bootstrap import files
+    from etcdtui.providers.ssh.bootstrap import member_setup
 
     for member in plan.members:
         yield f"### {member.host}: member {member.name}"
         if plan.tls in (Tls.GENERATED, Tls.PROVIDED):
             folder = etcd_config.tls_dir(plan, member)
             yield f"# {folder}: CA, certificate and key for clients (server*.pem) and peers (peer*.pem)"
-        for file in files.files_of(plan, member, name, bootstrapped=bootstrapped):
+        for file in member_setup.files_of(plan, member, name, bootstrapped=bootstrapped):
             yield f"\n# {file.path} (mode {file.mode:04o}, root:{file.group})"
             yield file.text.rstrip()
         yield "\n# Equivalent command:"
-        yield "# " + files.full_command(plan, member, name).replace("\n", "\n# ") + "\n"
+        yield "# " + member_setup.full_command(plan, member, name).replace("\n", "\n# ") + "\n"
     if plan.discovery.by is Discovery.SRV:
         yield "### DNS"
         yield "\n".join(etcd_config.srv_records(plan))

@@ -276,7 +276,7 @@ def _locations(args: argparse.Namespace) -> list[str]:
 
 
 def verify(args: argparse.Namespace) -> int:
-    from etcdtui.ops.shared.backups.files import locate
+    from etcdtui.ops.shared.backups.local_copies import locate
 
     store, name = locate(args.file)
     if is_address(args.file) or name.endswith(".age"):
@@ -314,7 +314,7 @@ def verify(args: argparse.Namespace) -> int:
 
 
 def delete(args: argparse.Namespace) -> int:
-    from etcdtui.ops.shared.backups.files import locate
+    from etcdtui.ops.shared.backups.local_copies import locate
 
     targets = [locate(word) for word in args.files]
     for store, name in targets:

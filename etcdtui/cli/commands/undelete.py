@@ -25,14 +25,14 @@ from etcdtui.etcd.values import KeyValue
 from etcdtui.model.kubernetes.keys import ROOTS, group_of
 from etcdtui.model.text import plural, sanitize, si_bytes
 from etcdtui.ops.actions.undelete.deletions import Deletion, before_terminating, deletion_json, format_time
-from etcdtui.ops.actions.undelete.files import write_files
+from etcdtui.ops.actions.undelete.export import write_files
 from etcdtui.ops.actions.undelete.plan import discard, prepare
 from etcdtui.ops.actions.undelete.review import Review
 from etcdtui.ops.actions.undelete.scope import Scope, UndeleteFilter
 from etcdtui.ops.actions.undelete.selection import Selection
 from etcdtui.ops.shared.backups.address import is_address
-from etcdtui.ops.shared.backups.files import readable as readable_file
-from etcdtui.ops.shared.backups.files import verified_keys
+from etcdtui.ops.shared.backups.local_copies import readable as readable_file
+from etcdtui.ops.shared.backups.local_copies import verified_keys
 from etcdtui.ops.shared.backups.snapshots import newest_saved
 from etcdtui.ops.shared.keys.compare import Moment, OldValueSource, TracksRecreation, differences
 from etcdtui.ops.shared.keys.deleted_keys import DeletedKeysFile, is_deleted_keys_file

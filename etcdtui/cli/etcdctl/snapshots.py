@@ -15,7 +15,7 @@ from etcdtui.cli.parsing.corrections import shown
 from etcdtui.config.etcdctl_environment import tool_environment
 from etcdtui.errors import UsageError
 from etcdtui.ops.shared.backups.address import CLOUDS
-from etcdtui.ops.shared.backups.files import readable
+from etcdtui.ops.shared.backups.local_copies import readable
 from etcdtui.ops.shared.backups.snapshots import find
 
 

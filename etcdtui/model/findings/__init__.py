@@ -32,8 +32,8 @@ from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.consistency import MEMBER_LAG_WARNING as MEMBER_LAG_WARNING
 from etcdtui.model.findings.fates import polled_outcomes, set_aside
 from etcdtui.model.findings.folding import claims_of, fold
-from etcdtui.model.findings.preconditions import withhold_unsafe
 from etcdtui.model.findings.rules import Poll, Trait, checks_with, detectors, has_trait
+from etcdtui.model.findings.safe_advice import withhold_unsafe
 from etcdtui.model.health import Finding
 from etcdtui.model.state.availability import Absence
 from etcdtui.model.state.events import Severity

@@ -25,7 +25,7 @@ from etcdtui.ops.actions.recovery.actions import (
     require_survivor_mounted,
 )
 from etcdtui.ops.actions.settings import set_unset as settings_actions
-from etcdtui.ops.actions.settings.preconditions import read_settings
+from etcdtui.ops.actions.settings.new_settings import read_settings
 from etcdtui.ops.arguments.cluster import ClusterHealthy, HasQuorum
 from etcdtui.ops.arguments.recovery import CheckNewestData, NoQuorum
 from etcdtui.ops.arguments.settings import EndpointsStay, Reconfigure

@@ -10,7 +10,7 @@ from pathlib import Path
 from etcdtui.model.leftovers import ARCHIVE, Area, Leftover, Survey, Wanted, merge_surveys
 from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.model.settings.tls import FILE_KINDS
-from etcdtui.providers.leftovers.files import (
+from etcdtui.providers.leftovers.directory_search import (
     TIMEOUT,
     Place,
     around_data,

@@ -322,7 +322,7 @@ class SshLeftovers(_Part):
             remove_on_host(self._host(node), self.hosts().values(), leftovers)
 
     def write_note(self, node: str, data_dir: str, text: str) -> None:
-        from etcdtui.providers.leftovers.files import write_note_file
+        from etcdtui.providers.leftovers.directory_search import write_note_file
         from etcdtui.providers.ssh.leftovers import run_on
 
         host = self._host(node)
@@ -362,7 +362,7 @@ class SshSettings(_Part):
         return reconfigure.remarks(edits)
 
     def sign_with(self, node: str, key_path: str, data: bytes) -> bytes:
-        from etcdtui.providers.ssh.host.tls.files import sign
+        from etcdtui.providers.ssh.host.tls.tls_survey import sign
 
         return sign(self._host(node), key_path, data)
 

@@ -14,7 +14,7 @@ from etcdtui.model.settings.config_file import settings_of
 from etcdtui.model.settings.environment import parse_environment_file, parse_variables
 from etcdtui.model.settings.tls import FILE_KINDS
 from etcdtui.model.unknown import Unknown, attempt, split
-from etcdtui.providers.leftovers.files import (
+from etcdtui.providers.leftovers.directory_search import (
     TIMEOUT,
     Place,
     around_data,

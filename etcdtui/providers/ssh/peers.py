@@ -17,7 +17,7 @@ from etcdtui.providers.offline.data_dir import inspect
 from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.connection.hop import Status
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
-from etcdtui.providers.ssh.host.kubeadm.files import KUBECONFIG_FIELD
+from etcdtui.providers.ssh.host.kubeadm.pki_survey import KUBECONFIG_FIELD
 from etcdtui.providers.ssh.host.settings.addresses import with_host
 from etcdtui.providers.ssh.this_host import resolve
 

@@ -11,7 +11,7 @@ from typing import NoReturn
 from etcdtui.config.profiles import Snapshots
 from etcdtui.errors import EtcdtuiError, GuardRefused, ManagedElsewhere, NotOffered, OptionNeeded, UsageError
 from etcdtui.model.cluster import ClusterState, Damage
-from etcdtui.model.findings.preconditions import PRECONDITIONS, withhold_unsafe
+from etcdtui.model.findings.safe_advice import RISKY_FIXES, withhold_unsafe
 from etcdtui.model.health import Finding, Instruction, Remedy, Step
 from etcdtui.model.text import duration, sanitize
 from etcdtui.ops.arguments.cluster import OnlyCopy
@@ -239,7 +239,7 @@ def _instead(remedy: Remedy, error: Exception) -> str:
     if isinstance(error, _JustFailed):
         action = remedy.action.removesuffix("-node")
         return f"remove the obstacle before you retry `{action}`: {sanitize(str(error), 1000)}"
-    if remedy.action not in PRECONDITIONS:
+    if remedy.action not in RISKY_FIXES:
         return ""
     if isinstance(error, ManagedElsewhere) and error.is_distribution:
         return error.advice

@@ -40,7 +40,7 @@ from etcdtui.ops.pipeline import Situation, make_safe
 from etcdtui.ops.preconditions import all_preconditions
 from etcdtui.ops.reach import draft_plan, unlock_records
 from etcdtui.ops.registry import actions_for, find_action
-from etcdtui.ops.shared.backups import files as snapshot_copies
+from etcdtui.ops.shared.backups import local_copies as snapshot_copies
 from etcdtui.ops.shared.copies.reading import CopyReader
 from etcdtui.ops.shared.copies.successors import was_replaced_by
 from etcdtui.ops.shared.interrupted.reviewed_inputs import (

@@ -20,7 +20,7 @@ from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.engine.safety import node_records
 from etcdtui.ops.reach import require_nodes
-from etcdtui.ops.shared.backups import files as snapshot_copies
+from etcdtui.ops.shared.backups import local_copies as snapshot_copies
 from etcdtui.ops.shared.interrupted.intent import closing_plan, current_target, reached_goal
 from etcdtui.ops.shared.interrupted.reviewed_inputs import (
     options_to_continue,

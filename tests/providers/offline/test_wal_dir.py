@@ -18,11 +18,11 @@ import pytest
 
 from etcdtui.errors import NodeError
 from etcdtui.model.leftovers import LATCH_NAME
-from etcdtui.providers.leftovers.files import around_data, find_files
+from etcdtui.providers.leftovers.directory_search import around_data, find_files
 from etcdtui.providers.offline.archive import Output, Restore, RestoreTool
 from etcdtui.providers.offline.data_dir import ShellFiles
 from etcdtui.providers.offline.wal_dir import Direction, layout_problem
-from etcdtui.providers.ssh.bootstrap.files import data_removal
+from etcdtui.providers.ssh.bootstrap.member_setup import data_removal
 from etcdtui.providers.ssh.host.data.data_dir import HostData
 from tests.providers.offline.plain_node import Plain, call
 from tests.support.tools import BOTH, etcd

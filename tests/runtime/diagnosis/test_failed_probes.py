@@ -17,8 +17,8 @@ from etcdtui.config.load import load
 from etcdtui.config.profiles import UiSettings
 from etcdtui.errors import EtcdtuiError, GuardRefused
 from etcdtui.model.findings.codes import Code
-from etcdtui.model.findings.preconditions import PRECONDITIONS
 from etcdtui.model.findings.rules import manual_of
+from etcdtui.model.findings.safe_advice import RISKY_FIXES
 from etcdtui.ops.arguments.nodes import StartNode
 from etcdtui.ops.engine import retry
 from etcdtui.providers.factory import open_provider
@@ -114,7 +114,7 @@ def intact_data(hosts):
 
     def judge(session):
         for finding in session.diagnosis.run().findings:
-            if finding.remedy in PRECONDITIONS or "member remove" in manual_of(finding):
+            if finding.remedy in RISKY_FIXES or "member remove" in manual_of(finding):
                 yield f"the fix replaces data: {finding.message}"
             is_true = finding.code in (Code.NO_FAILURE_TOLERANCE, Code.VERSION_HAS_ISSUES)
             if finding.certainty == "confirmed" and not is_true:

@@ -11,8 +11,8 @@ from etcdtui.model.findings.causes import proofs
 from etcdtui.model.findings.causes.incident import Incident
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.mounts import read_error
-from etcdtui.model.findings.preconditions import PRECONDITIONS
 from etcdtui.model.findings.rules import EXITED, LIST_MEMBERS, READ_LOG, Trait, has_trait, rule_for
+from etcdtui.model.findings.safe_advice import RISKY_FIXES
 from etcdtui.model.health import Finding
 from etcdtui.model.state.availability import is_unreachable
 from etcdtui.model.text import sanitize
@@ -33,7 +33,7 @@ def with_certainty(incident: Incident, findings: Sequence[Finding]) -> tuple[Fin
     ]
 
     def gate(finding: Finding) -> Finding:
-        safe = [remedy for remedy in finding.remedies if remedy.action not in PRECONDITIONS]
+        safe = [remedy for remedy in finding.remedies if remedy.action not in RISKY_FIXES]
         is_doubted = finding.certainty == "likely" or (doubts and has_trait(finding, Trait.OF_CLUSTER))
         if not is_doubted or len(safe) == len(finding.remedies):
             return finding
@@ -50,7 +50,7 @@ def _judge(incident: Incident, finding: Finding) -> Finding:
     if finding.verify or not rows:
         return finding
     row = rows[0]
-    replaces_data = any(remedy.action in PRECONDITIONS for remedy in finding.remedies)
+    replaces_data = any(remedy.action in RISKY_FIXES for remedy in finding.remedies)
     is_unread = not row.reading.answered and (incident.node(row).unread or read_error(incident.state, row))
     if is_unread and (has_trait(finding, Trait.DATA_GONE) or (replaces_data and finding.row == row.key)):
         # A failed disk, a limit or a moved directory causes the same errors as lost or damaged data.

@@ -8,7 +8,7 @@ from etcdtui.model.findings.causes.differences import differences
 from etcdtui.model.findings.causes.incident import Incident, is_running
 from etcdtui.model.findings.causes.variables import unusual_variable
 from etcdtui.model.findings.codes import Code
-from etcdtui.model.findings.preconditions import is_safe
+from etcdtui.model.findings.safe_advice import is_safe
 from etcdtui.model.health import Finding, Instruction, Remedy
 from etcdtui.suggestions import Command, is_plain_word
 

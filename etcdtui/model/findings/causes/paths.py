@@ -9,7 +9,7 @@ from itertools import accumulate, pairwise
 
 from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.findings.base import on_node
-from etcdtui.model.findings.causes.files import account_of, allowed_bits
+from etcdtui.model.findings.causes.broken_files import account_of, allowed_bits
 from etcdtui.model.findings.causes.incident import Cause, Incident
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.observed.evidence import FileStatus

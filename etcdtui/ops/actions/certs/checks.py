@@ -11,13 +11,13 @@ from etcdtui.ops.shared.reconfigure import verifier
 
 @verifier("certs.served")
 def _served(node: str, args: Args, context: Context) -> CheckResult:
-    from etcdtui.ops.actions.certs.files import is_served
+    from etcdtui.ops.actions.certs.issuing import is_served
 
     return is_served(node, NewFiles.read(args), context)
 
 
 @verifier("kubeadm.valid")
 def _kubeadm_valid(node: str, args: Args, context: Context) -> CheckResult:
-    from etcdtui.ops.actions.certs.files import are_kubeadm_files_valid
+    from etcdtui.ops.actions.certs.issuing import are_kubeadm_files_valid
 
     return are_kubeadm_files_valid(node, NewFiles.read(args), context)

@@ -24,21 +24,21 @@ from etcdtui.providers.operation import Operation
 
 @producer("certs.files")
 def _files(node: str, args: Args, context: Context) -> Mapping[str, bytes]:
-    from etcdtui.ops.actions.certs.files import new_files
+    from etcdtui.ops.actions.certs.issuing import new_files
 
     return new_files(node, NewFiles.read(args), context)
 
 
 @executor(ReplaceLocalFiles)
 def _local(args: ReplaceLocalFiles, context: Context) -> str:
-    from etcdtui.ops.actions.certs.files import change_here
+    from etcdtui.ops.actions.certs.issuing import change_here
 
     return change_here(args, context)
 
 
 @executor(RecordRound)
 def _round(args: RecordRound, context: Context) -> str:
-    from etcdtui.ops.actions.certs.files import record_round
+    from etcdtui.ops.actions.certs.issuing import record_round
 
     return record_round(args, context)
 

@@ -14,8 +14,8 @@ from etcdtui.model.notes import Note, effect, task, warning
 from etcdtui.model.observed.facts import Role, shared_problems
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import plural, sanitize
-from etcdtui.ops.actions.certs.files import files_of, handshake
 from etcdtui.ops.actions.certs.inventory import HERE, File, InputRefused, Inventory, Leaf
+from etcdtui.ops.actions.certs.issuing import files_of, handshake
 from etcdtui.ops.actions.certs.options import DaysOption, RenewOptions
 from etcdtui.ops.actions.certs.supplied import supplied_files
 from etcdtui.ops.arguments.certs import NewFiles, NewLeaf, Port, ReplaceLocalFiles

@@ -13,8 +13,8 @@ from etcdtui.model.notes import Note, Topic, effect, task, warning
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import sanitize
 from etcdtui.ops.actions.certs import neighbors
-from etcdtui.ops.actions.certs.files import Rotation, bundle_file
 from etcdtui.ops.actions.certs.inventory import HERE, File, InputRefused, Leaf, store_directory
+from etcdtui.ops.actions.certs.issuing import Rotation, bundle_file
 from etcdtui.ops.actions.certs.options import RotateOptions
 from etcdtui.ops.actions.certs.renew import (
     KUBESPRAY_CLIENTS,

@@ -29,7 +29,7 @@ def check_round_keeps_clients(facts: Facts) -> Answers:
 
 
 def _check_new_ca_is_trusted(facts: Facts) -> Answers:
-    from etcdtui.ops.actions.certs.files import Rotation, bundle_file
+    from etcdtui.ops.actions.certs.issuing import Rotation, bundle_file
     from etcdtui.providers.certs.parse import load
 
     new_cas = {load(new.encode())[0] for new in Rotation.load(facts.provider).cas.values()}
@@ -42,7 +42,7 @@ def _check_new_ca_is_trusted(facts: Facts) -> Answers:
 
 
 def _check_old_ca_is_unused(facts: Facts) -> Answers:
-    from etcdtui.ops.actions.certs.files import Rotation
+    from etcdtui.ops.actions.certs.issuing import Rotation
     from etcdtui.providers.certs.parse import load, trust_anchor
 
     old_cas = [load(old.encode())[0] for old in Rotation.load(facts.provider).cas]
@@ -64,7 +64,7 @@ def check_kubeadm_ca_is_trusted(facts: Facts) -> Answers:
     if not any(NewFiles.read(edit.args).kubeadm for edit in edits if edit.producer and not edit.undo):
         return
 
-    from etcdtui.ops.actions.certs.files import Rotation
+    from etcdtui.ops.actions.certs.issuing import Rotation
     from etcdtui.ops.actions.certs.renew import ROTATE_CA
 
     if Rotation.load(facts.provider).rounds == 1:

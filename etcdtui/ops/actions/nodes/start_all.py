@@ -30,7 +30,7 @@ from etcdtui.ops.shared.nodes.data_checks import (
     quorum_to_elect,
     unmounted,
 )
-from etcdtui.ops.shared.nodes.preconditions import voter_data
+from etcdtui.ops.shared.nodes.remaining_steps import voter_data
 from etcdtui.ops.shared.nodes.steps import (
     start_all_step,
     start_step,

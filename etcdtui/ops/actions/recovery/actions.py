@@ -36,7 +36,7 @@ from etcdtui.ops.engine.action import Action, Goal, Kind, Options, Reach, Reques
 from etcdtui.ops.engine.plan import Plan, Step, wait_step, with_guard
 from etcdtui.ops.shared.backups import save_snapshot, snapshots
 from etcdtui.ops.shared.backups.address import is_address
-from etcdtui.ops.shared.backups.files import forget_steps, local_file
+from etcdtui.ops.shared.backups.local_copies import forget_steps, local_file
 from etcdtui.ops.shared.checks.archived_data import require_finished
 from etcdtui.ops.shared.clients import lockout
 from etcdtui.ops.shared.distributions import procedures

@@ -12,7 +12,7 @@ from etcdtui.model.settings.setting import Changes
 from etcdtui.model.state.membership import hardening_changes, initial_cluster_flag
 from etcdtui.model.text import name_list, sanitize
 from etcdtui.model.unknown import Unknown
-from etcdtui.ops.actions.settings.preconditions import read_settings
+from etcdtui.ops.actions.settings.new_settings import read_settings
 from etcdtui.ops.actions.settings.set_unset import diff_notes
 from etcdtui.ops.arguments.nodes import NodeStopped
 from etcdtui.ops.arguments.settings import Restart

@@ -22,7 +22,7 @@ from etcdtui.model.settings.pasted import split_assignments
 from etcdtui.model.settings.setting import Changes
 from etcdtui.model.settings.values import DEFAULT_QUOTA, MODE, QUOTA, RETENTION, is_same
 from etcdtui.model.text import name_list, sanitize
-from etcdtui.ops.actions.settings.preconditions import check_all_nodes, check_changes, read_settings
+from etcdtui.ops.actions.settings.new_settings import check_all_nodes, check_changes, read_settings
 from etcdtui.ops.arguments.settings import ExpectedSettings, Restart, UpdateProfile
 from etcdtui.ops.engine.action import (
     Action,

@@ -11,7 +11,7 @@ from etcdtui.model.unknown import Unknown
 from etcdtui.ops.engine.answers import refuse
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.shared.recovery.v2_keys import existing_keys
-from etcdtui.ops.shared.rolling.preconditions import target_version
+from etcdtui.ops.shared.rolling.version_change import target_version
 from etcdtui.providers.capabilities import settings_of
 from etcdtui.suggestions import Command
 

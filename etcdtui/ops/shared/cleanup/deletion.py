@@ -21,7 +21,7 @@ from etcdtui.ops.shared.copies.reading import CopyReader
 from etcdtui.ops.shared.copies.recall import recall_or_compare
 from etcdtui.ops.shared.copies.retirement import advised, judge_discarded, pods_losing_volumes, was_member
 from etcdtui.ops.shared.copies.volumes import compare_volume
-from etcdtui.providers.leftovers.files import or_unread
+from etcdtui.providers.leftovers.directory_search import or_unread
 
 _LACKS = "that the cluster lacks"
 

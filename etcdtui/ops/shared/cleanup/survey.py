@@ -19,7 +19,7 @@ from etcdtui.ops.engine.executors import required_lock
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.ops.shared.copies.notes import current_note
 from etcdtui.providers.base import Provider
-from etcdtui.providers.leftovers.files import or_unread
+from etcdtui.providers.leftovers.directory_search import or_unread
 from etcdtui.suggestions import Command
 
 

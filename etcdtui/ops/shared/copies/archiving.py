@@ -46,7 +46,7 @@ from etcdtui.ops.shared.copies.reviewed import old_data_steps
 from etcdtui.ops.shared.copies.stores import Directory, Serving, Snapshot
 from etcdtui.providers.base import UNATTENDED, Provider
 from etcdtui.providers.capabilities import has_pods
-from etcdtui.providers.leftovers.files import or_unread
+from etcdtui.providers.leftovers.directory_search import or_unread
 from etcdtui.providers.offline.raft_log import Effect
 from etcdtui.providers.offline.recent_writes import DataCopy
 from etcdtui.providers.parts.leftovers import Leftovers

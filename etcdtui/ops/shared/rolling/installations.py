@@ -17,7 +17,7 @@ from etcdtui.ops.engine.answers import refuse
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.preconditions import Answers, Facts
 from etcdtui.ops.shared.rolling.options import VersionOptions
-from etcdtui.ops.shared.rolling.preconditions import target_version
+from etcdtui.ops.shared.rolling.version_change import target_version
 from etcdtui.providers.capabilities import on_hosts
 from etcdtui.providers.parts.hosts import Installation
 from etcdtui.suggestions import Option

@@ -14,7 +14,7 @@ from etcdtui.ops.arguments.rolling import RestartWithVersion, SwitchVersion
 from etcdtui.ops.engine.answers import refuse
 from etcdtui.ops.engine.node_data import read_data
 from etcdtui.ops.engine.preconditions import Answers, Facts
-from etcdtui.ops.shared.rolling.preconditions import target_version
+from etcdtui.ops.shared.rolling.version_change import target_version
 from etcdtui.providers.offline.data_dir import StoredData
 from etcdtui.suggestions import Command
 

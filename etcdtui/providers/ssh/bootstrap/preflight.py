@@ -29,7 +29,7 @@ from etcdtui.providers.certs.issue import BACKDATE_PERIOD, utc_now
 from etcdtui.providers.preludes import EXISTS
 from etcdtui.providers.script import NAMED_INPUTS, Script, named, script, script_file
 from etcdtui.providers.setup.bootstrap import PreflightResult, changes, is_bootstrapped
-from etcdtui.providers.ssh.bootstrap import files
+from etcdtui.providers.ssh.bootstrap import member_setup
 from etcdtui.providers.ssh.bootstrap.steps import MAX_PARALLEL_HOSTS
 from etcdtui.providers.ssh.connection.commands.shell import SAFELY, checked
 from etcdtui.providers.ssh.host.detect.mounts import require_mounted
@@ -398,9 +398,9 @@ def _with_member_checks(
 
 def _probe(host: Host, member: MemberPlan, boot: HostsBootstrap, check_ports: bool) -> HostReport:
     """Run the preflight script with the same privileges as the bootstrap."""
-    run = files.command_runner_for(host, boot)
-    unit = f"{ADMIN_UNIT_DIR}/{files.unit_name(boot, member)}" if boot.runner is Runner.SYSTEMD else ""
-    binary = files.etcd_binary_path(boot)
+    run = member_setup.command_runner_for(host, boot)
+    unit = f"{ADMIN_UNIT_DIR}/{member_setup.unit_name(boot, member)}" if boot.runner is Runner.SYSTEMD else ""
+    binary = member_setup.etcd_binary_path(boot)
     directories = boot.config_dir
     tools = ""
     if boot.release.source is not BinarySource.INSTALLED:
@@ -419,7 +419,7 @@ def _probe(host: Host, member: MemberPlan, boot: HostsBootstrap, check_ports: bo
     answered = time.time()
     inputs = named(
         data=data_dir,
-        wal=files.separate_wal_dir(boot, data_dir),
+        wal=member_setup.separate_wal_dir(boot, data_dir),
         config=config,
         unit=unit,
         program=binary,

@@ -39,7 +39,7 @@ from etcdtui.providers.preludes import EXISTS
 from etcdtui.providers.script import Script, script
 from etcdtui.providers.setup.bootstrap import BootstrapStep, PreflightResult
 from etcdtui.providers.setup.host_setup import HostSetup
-from etcdtui.providers.ssh.bootstrap import files, steps
+from etcdtui.providers.ssh.bootstrap import member_setup, steps
 from etcdtui.providers.ssh.bootstrap.discovery import (
     WrongRecords,
     announce,
@@ -50,7 +50,7 @@ from etcdtui.providers.ssh.bootstrap.discovery import (
     retract,
     size_key,
 )
-from etcdtui.providers.ssh.bootstrap.files import BOOTSTRAP_PROBE_TIMEOUT, MemberInstall
+from etcdtui.providers.ssh.bootstrap.member_setup import BOOTSTRAP_PROBE_TIMEOUT, MemberInstall
 from etcdtui.providers.ssh.bootstrap.preflight import preflight_hosts
 from etcdtui.providers.ssh.capabilities import SshHostAccess, SshProvisioning
 from etcdtui.providers.ssh.connection.hop import parse_host
@@ -94,7 +94,7 @@ class SshBootstrapProvider(SshProvider):
         member = self._members.get(name)
         if member is None or is_configured(configured):
             return configured
-        return files.host_profile(self.boot, member)
+        return member_setup.host_profile(self.boot, member)
 
     def data_dirs(self) -> dict[EtcdHost, str]:
         """Return the data directory of each host, falling back to the planned one before the bootstrap."""
@@ -210,12 +210,15 @@ class SshBootstrapProvider(SshProvider):
     def _additional_hosts(self) -> tuple[EtcdHost, ...]:
         hosts = {host.name: host for host in self._inventory.by_id.values()}
         profile_urls = {url.rstrip("/") for url in self.peer_urls()}
-        tokens = {files.token_in(hosts[name].etcd.settings) for name in self._members if name in hosts} - {""}
+        tokens = {
+            member_setup.token_in(hosts[name].etcd.settings) for name in self._members if name in hosts
+        } - {""}
         others = [host for name, host in hosts.items() if name not in self._members and not host.available]
         return tuple(
             host
             for host in others
-            if profile_urls & steps.initial_peer_urls(host) or files.token_in(host.etcd.settings) in tokens
+            if profile_urls & steps.initial_peer_urls(host)
+            or member_setup.token_in(host.etcd.settings) in tokens
         )
 
     def advice(self) -> tuple[str, ...]:
@@ -286,7 +289,7 @@ class SshBootstrapProvider(SshProvider):
     def teardown_steps(self, *, delete: bool) -> tuple[BootstrapStep, ...]:
         """Return the steps that remove everything except the etcd binaries, including on additional hosts."""
         known = [self.host(name).etcd.settings for name in self._members]
-        token = next(filter(None, map(files.token_in, known)), "")
+        token = next(filter(None, map(member_setup.token_in, known)), "")
         if not token:
             # The token stays empty if the host is unreachable. Each teardown step checks the hosts again
             # before it removes anything.
@@ -490,7 +493,10 @@ class _Provisioning(SshProvisioning):
         members[member.name] = initial_cluster.get(node.name, node.peer_url)
         install = MemberInstall(host.name, self._host, self._provider.boot, member, self._provider.name)
         join = install.plan_join(
-            members, files.token_in(sibling.etcd.settings), self._provider._store, self._provider._tarball
+            members,
+            member_setup.token_in(sibling.etcd.settings),
+            self._provider._store,
+            self._provider._tarball,
         )
         return replace(join, check=lambda: self.check_prepare(node))
 

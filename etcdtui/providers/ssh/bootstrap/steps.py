@@ -10,8 +10,8 @@ from etcdtui.errors import EtcdtuiError
 from etcdtui.model.bootstrap.plan import BinarySource, HostsBootstrap, MemberPlan, ReleasePlan
 from etcdtui.model.notes import StepResult
 from etcdtui.providers.operation import Operation
-from etcdtui.providers.ssh.bootstrap import files
-from etcdtui.providers.ssh.bootstrap.files import MemberInstall
+from etcdtui.providers.ssh.bootstrap import member_setup
+from etcdtui.providers.ssh.bootstrap.member_setup import MemberInstall
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.files import stamp
 from etcdtui.providers.ssh.host.join import provisioning
@@ -139,8 +139,8 @@ def initial_peer_urls(host: EtcdHost) -> set[str]:
 
 def plan_remove_additional_data(host: EtcdHost, *, delete: bool) -> Operation:
     """Archive or delete the host's data directory. Raises NodeError if the directory is unknown."""
-    summary, argv = files.data_removal(host.data_dir.path(), host.data_dir.wal_path(), delete=delete)
-    command = host.files.command(argv, files.REMOVAL_TIMEOUT)
+    summary, argv = member_setup.data_removal(host.data_dir.path(), host.data_dir.wal_path(), delete=delete)
+    command = host.files.command(argv, member_setup.REMOVAL_TIMEOUT)
 
     def perform() -> str:
         host.require_stopped("removed")

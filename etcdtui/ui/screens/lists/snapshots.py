@@ -18,7 +18,7 @@ from etcdtui.model.identity import Identity, Relation
 from etcdtui.model.text import duration, sanitize, si_bytes
 from etcdtui.ops.shared.backups.address import is_address
 from etcdtui.ops.shared.backups.catalog import Backup, backups_in
-from etcdtui.ops.shared.backups.files import readable, verified_keys
+from etcdtui.ops.shared.backups.local_copies import readable, verified_keys
 from etcdtui.ops.shared.backups.snapshots import SnapshotStatus, directory_for
 from etcdtui.providers.offline.snapshot_provider import SnapshotProvider
 from etcdtui.runtime.session import Session

@@ -5,7 +5,7 @@ import re
 
 import pytest
 
-from etcdtui.ops.actions.certs import files
+from etcdtui.ops.actions.certs import issuing
 from etcdtui.providers.base import Provider, Timeouts
 from etcdtui.providers.certs.parse import load
 from etcdtui.providers.ssh.host.host import Host
@@ -116,11 +116,11 @@ def test_ports_are_checked_if_the_hosts_are_probed_late(cluster):
 
 
 def test_member_that_does_not_serve_its_new_certificate_is_rolled_back(cluster, monkeypatch):
-    before, real = cluster.files(), files.handshake
+    before, real = cluster.files(), issuing.handshake
     stuck = f":{cluster.ports['n2'][1]}"
     monkeypatch.setattr(Provider, "timeouts", Timeouts(new_certificate=0.0))
     monkeypatch.setattr(
-        files, "handshake", lambda provider, url: b"" if stuck in url else real(provider, url)
+        issuing, "handshake", lambda provider, url: b"" if stuck in url else real(provider, url)
     )
     assert "rolled back" in cluster.certs("renew", "--yes", code=1)
     assert {file.parent.name for file, text in cluster.files().items() if text != before[file]} == {"n1"}

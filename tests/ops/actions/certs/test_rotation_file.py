@@ -6,8 +6,8 @@ from types import SimpleNamespace
 import pytest
 
 from etcdtui.errors import UsageError
-from etcdtui.ops.actions.certs.files import Rotation
 from etcdtui.ops.actions.certs.inventory import store_directory
+from etcdtui.ops.actions.certs.issuing import Rotation
 from tests.ops.actions.certs.support import Authority
 
 

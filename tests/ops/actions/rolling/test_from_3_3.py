@@ -8,11 +8,11 @@ from etcdtui.model.settings.effective import Launch
 from etcdtui.model.settings.environment import of_environment
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.actions import rolling as actions
-from etcdtui.ops.actions.settings import preconditions as settings_checks
+from etcdtui.ops.actions.settings import new_settings as settings_checks
 from etcdtui.ops.actions.settings import v2_default
 from etcdtui.ops.engine.action import Request
 from etcdtui.ops.engine.answers import Veto
-from etcdtui.ops.shared.rolling import preconditions
+from etcdtui.ops.shared.rolling import version_change
 from etcdtui.providers.settings.node_config import without_tolerated
 from tests.ops.actions.rolling.planning import ReleasesProvider, versions
 from tests.ops.reviews import reviewed, with_reader
@@ -31,7 +31,7 @@ def upgrade(start, old="3.3.11", new="3.4.45"):
     return reviewed(
         actions.plan_upgrade(request),
         with_reader(request),
-        preconditions.check_version_change,
+        version_change.check_version_change,
         v2_default.check_v2_stays_on,
     )
 

@@ -16,7 +16,7 @@ import pytest
 
 from etcdtui.errors import EtcdError, UsageError
 from etcdtui.ops.shared.backups.credentials import options
-from etcdtui.ops.shared.backups.files import local_file, readable
+from etcdtui.ops.shared.backups.local_copies import local_file, readable
 from etcdtui.ops.shared.backups.save_snapshot import path_for
 from etcdtui.ops.shared.backups.snapshots import SnapshotError, origin_of, snapshot_status
 from etcdtui.ops.shared.backups.store import SnapshotStore, _in_background

@@ -10,7 +10,7 @@ from etcdtui.model.cluster import DataLoss
 from etcdtui.model.copies import Comparison, OwnWrites, Proof
 from etcdtui.model.leftovers import ARCHIVE, STAGED, Leftover, Survey
 from etcdtui.model.unknown import Unknown
-from etcdtui.ops.actions.cleanup import preconditions
+from etcdtui.ops.actions.cleanup import still_needed
 from etcdtui.ops.arguments.cleanup import RemoveLeftovers, Selected
 from etcdtui.ops.engine.answers import Answer
 from etcdtui.ops.engine.plan import Step
@@ -117,7 +117,7 @@ def test_proof_of_the_review_counts_for_the_steps_unless_the_archive_has_changed
 
 def test_staged_data_needs_consent_only_without_a_leader():
     staged = Leftover(STAGED, "n2", "/data.etcdtui-part")
-    assert refusal(preconditions.check_staged_data, staged, state=DOWN)
-    assert not refusal(preconditions.check_staged_data, staged)
-    assert not refusal(preconditions.check_staged_data, LEFTOVER, state=DOWN)
+    assert refusal(still_needed.check_staged_data, staged, state=DOWN)
+    assert not refusal(still_needed.check_staged_data, staged)
+    assert not refusal(still_needed.check_staged_data, LEFTOVER, state=DOWN)
     assert not refusal(check_deletions, staged, state=DOWN)

@@ -11,8 +11,8 @@ from etcdtui.errors import EtcdtuiError, NotOffered
 from etcdtui.model.cluster import ClusterState, Member, Reading, State
 from etcdtui.model.findings import combine, findings
 from etcdtui.model.findings.codes import Code
-from etcdtui.model.findings.preconditions import PRECONDITIONS
 from etcdtui.model.findings.rules import ranked, unchecked
+from etcdtui.model.findings.safe_advice import RISKY_FIXES
 from etcdtui.model.state.topology import join_rows
 from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.ops.engine.action import Request
@@ -205,7 +205,7 @@ def test_no_failed_read_confirms_a_cause_or_passes_a_guard(poll, make, actions):
     def judge(cluster):
         provider, state = poll(cluster)
         results = diagnose(provider, state)
-        assert not [own for own in results if own.remedy in PRECONDITIONS], cluster.failing
+        assert not [own for own in results if own.remedy in RISKY_FIXES], cluster.failing
         for action in actions:
             assert is_refused(provider, state, *action.split()), (action, cluster.failing)
         if cluster.failing.endswith(("claims", "budgets", "-config", "/pods", "/etcd")):

@@ -21,7 +21,7 @@ from etcdtui.providers.kube.statefulset.pods.machines import Machines
 from etcdtui.providers.kube.statefulset.pods.scaling import Scaling
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.kube.statefulset.settings.node_config import read_launch
-from etcdtui.providers.leftovers.files import (
+from etcdtui.providers.leftovers.directory_search import (
     TIMEOUT,
     around_data,
     find_files,

@@ -15,7 +15,7 @@ from etcdtui.providers.operation import Operation
 from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.ssh.connection.commands.shell import checked
 from etcdtui.providers.ssh.host.files import Files
-from etcdtui.providers.ssh.host.kubeadm.files import KUBEADM_FILES, KUBECONFIG_FIELD, parse_pki
+from etcdtui.providers.ssh.host.kubeadm.pki_survey import KUBEADM_FILES, KUBECONFIG_FIELD, parse_pki
 from etcdtui.providers.ssh.host.service import kubelet
 from etcdtui.providers.ssh.host.writer import WRITER
 

@@ -30,7 +30,7 @@ from etcdtui.providers.ssh.connection.commands.shell import SAFELY, checked
 from etcdtui.providers.ssh.host.detect import detection as detect
 from etcdtui.providers.ssh.host.detect.probe import ProbeResult, Process
 from etcdtui.providers.ssh.host.host import Host
-from etcdtui.providers.ssh.host.kubeadm.files import KUBEADM_FILES, parse_pki
+from etcdtui.providers.ssh.host.kubeadm.pki_survey import KUBEADM_FILES, parse_pki
 from etcdtui.providers.ssh.host.service.managers import manager_of
 from etcdtui.providers.ssh.host.settings.addresses import closest_address, host_addresses
 from etcdtui.providers.ssh.host.shared_reads import full_probe, read_shared

@@ -6,7 +6,7 @@ import subprocess
 
 import pytest
 
-from etcdtui.providers.ssh.host.kubeadm.files import KUBEADM_FILES, parse_pki
+from etcdtui.providers.ssh.host.kubeadm.pki_survey import KUBEADM_FILES, parse_pki
 from etcdtui.providers.ssh.host.tls.content import TLS_CONTENT
 from tests.ops.actions.certs.support import Authority, has_private_key
 

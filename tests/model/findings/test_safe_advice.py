@@ -14,8 +14,8 @@ from etcdtui.model.cluster import DataLoss, RunState
 from etcdtui.model.findings import findings
 from etcdtui.model.findings.base import critical
 from etcdtui.model.findings.hosts import HostFacts, drift
-from etcdtui.model.findings.preconditions import PRECONDITIONS, withhold_unsafe
 from etcdtui.model.findings.rules import manual_of, ranked
+from etcdtui.model.findings.safe_advice import RISKY_FIXES, withhold_unsafe
 from etcdtui.model.health import Remedy
 from etcdtui.model.observed.facts import ClusterFacts
 from etcdtui.model.observed.mounts import MissingMount, NodeStorage
@@ -59,7 +59,7 @@ def advice(results):
 
 
 def test_every_action_either_keeps_the_keys_or_has_preconditions():
-    assert {action.id for action in ACTIONS} - KEEP_THE_KEYS == PRECONDITIONS.keys()
+    assert {action.id for action in ACTIONS} - KEEP_THE_KEYS == RISKY_FIXES.keys()
 
 
 @pytest.mark.slow
@@ -73,7 +73,7 @@ def test_deleting_commands_appear_only_in_reviewed_hints():
     assert found <= REVIEWED
 
 
-@pytest.mark.parametrize("action", sorted(PRECONDITIONS.keys() - {"scale"}))
+@pytest.mark.parametrize("action", sorted(RISKY_FIXES.keys() - {"scale"}))
 @pytest.mark.parametrize("storage", [UNMOUNTED, NodeStorage(unchecked="n3: timeout")])
 def test_planner_withholds_the_fix_and_its_manual_unless_the_disk_is_known(action, storage):
     state = failed("", storage)
@@ -90,7 +90,7 @@ def test_no_random_cluster_with_unmounted_disks_gets_destructive_advice():
         for finding in findings(state):
             row = state.row_by_key(finding.row)
             has_data = row is None or (row.node and (row.member is None or row.member.started))
-            assert not (state.nodes and has_data and finding.remedy in PRECONDITIONS), (seed, finding)
+            assert not (state.nodes and has_data and finding.remedy in RISKY_FIXES), (seed, finding)
 
 
 @pytest.mark.parametrize("error", ["has already been bootstrapped", "tocommit(9) is out of range"])

@@ -11,7 +11,7 @@ from hypothesis import example, given
 from hypothesis import strategies as st
 
 from etcdtui.etcd.values import KeyValue
-from etcdtui.ops.actions.undelete.files import write_files
+from etcdtui.ops.actions.undelete.export import write_files
 
 PARTS = st.sampled_from(
     [b"", b".", b"..", b"a", b"a.value", b"a.yaml", b"%", b"\0", b"\xff", b"x" * 300, b"x" * 301]

@@ -1,6 +1,6 @@
-"""The gate for advice that deletes or replaces data: such a remedy is offered only if its preconditions hold.
+"""The gate for advice that deletes or replaces data: such a remedy is offered only if its conditions hold.
 
-The planner's preconditions are not enough, because a finding's manual instruction is shown when they refuse.
+The plan's preconditions are not enough, because a finding's manual instruction is shown when they refuse.
 """
 
 from __future__ import annotations
@@ -15,7 +15,7 @@ from etcdtui.model.health import Finding, Remedy
 from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import sanitize
 
-_Precondition = Callable[[ClusterState, Sequence[EndpointRow]], str]
+_Condition = Callable[[ClusterState, Sequence[EndpointRow]], str]
 """Takes the rows whose data is at stake. Returns what to do instead, or nothing if the condition holds."""
 
 
@@ -62,7 +62,7 @@ def _never(_state: ClusterState, _rows: Sequence[EndpointRow]) -> str:
 
 _DISKS = (_disks_are_mounted, _disks_were_read)
 _ONE_MEMBER = (*_DISKS, _cluster_has_its_data, _others_have_a_copy, _hosts_were_reached)
-PRECONDITIONS: Mapping[str, tuple[_Precondition, ...]] = {
+RISKY_FIXES: Mapping[str, tuple[_Condition, ...]] = {
     "replace-member": _ONE_MEMBER,
     "remove-member": _ONE_MEMBER,
     "scale": (_cluster_has_its_data,),
@@ -77,8 +77,8 @@ PRECONDITIONS: Mapping[str, tuple[_Precondition, ...]] = {
 """By `Action.id`, for every action that deletes or replaces data."""
 
 
-def _unmet(state: ClusterState, remedy: Remedy) -> tuple[_Precondition, str] | None:
-    conditions = PRECONDITIONS.get(remedy.action, ())
+def _unmet(state: ClusterState, remedy: Remedy) -> tuple[_Condition, str] | None:
+    conditions = RISKY_FIXES.get(remedy.action, ())
     rows = state.rows
     if conditions is _ONE_MEMBER:
         row = state.row_by_key(remedy.row) or state.row_of_node(remedy.row)
@@ -94,7 +94,7 @@ def is_safe(state: ClusterState, remedy: Remedy) -> bool:
 
 
 def withhold_unsafe(state: ClusterState, findings: Iterable[Finding]) -> tuple[Finding, ...]:
-    """Drop the candidates whose preconditions fail. The manual fix goes with the first candidate."""
+    """Drop the candidates whose conditions fail. The manual fix goes with the first candidate."""
 
     def gate(finding: Finding) -> Finding:
         unmet = [_unmet(state, remedy) for remedy in finding.remedies]

@@ -11,7 +11,7 @@ import pytest
 
 from etcdtui.ops.engine.plan import Plan
 from etcdtui.ops.engine.records.store import PlanStore
-from etcdtui.ops.shared.backups import files
+from etcdtui.ops.shared.backups import local_copies
 from tests.support.timeouts import scaled_timeout
 
 
@@ -34,7 +34,7 @@ def restore(copy, plans):
     """An unfinished plan that needs the copy."""
     plan = Plan(
         id="first", action="restore", title="restore", cluster_name="prod", cluster_id=1,
-        steps=files.forget_steps(copy),
+        steps=local_copies.forget_steps(copy),
     )  # fmt: skip
     plans.begin(plan, "prod", "local")
     return plan
@@ -64,10 +64,10 @@ def test_cleanup_waits_for_a_cleanup_that_read_the_plans_earlier(copy, plans, re
     monkeypatch.setattr(PlanStore, "entries", slow_entries)
     monkeypatch.setattr(fcntl, "flock", observed_flock)
     with ThreadPoolExecutor(1) as pool:
-        first = pool.submit(files.delete_unused_copies, plans)
+        first = pool.submit(local_copies.delete_unused_copies, plans)
         assert has_read.wait(scaled_timeout(10))
         plans.retire(restore.id)
-        files.delete_unused_copies(plans)
+        local_copies.delete_unused_copies(plans)
         first.result()
     assert not copy.exists()
 
@@ -82,5 +82,5 @@ def test_cleanup_keeps_the_copy_of_a_plan_that_is_resumed_meanwhile(copy, plans,
         return listed
 
     monkeypatch.setattr(PlanStore, "_files", list_and_resume)
-    files.delete_unused_copies(plans)
+    local_copies.delete_unused_copies(plans)
     assert plans.get("second") is not None and copy.exists()
