@@ -41,7 +41,7 @@ def _save(root: Path, count: int) -> Path:
         value = _object("Secret", name=(name := f"job-{revision:07}"), namespace="ci")
         return KeyValue(f"{PREFIX}{name}".encode(), value, revision, revision, 1, 0)
 
-    file, origin = root / f"{count}.keys", deleted_keys.Origin("1", count, time.time(), "purge")
+    file, origin = root / f"{count}.keys", deleted_keys.DeletionOrigin("1", count, time.time(), "purge")
     deleted_keys.save(file, origin, map(secret, range(1, count + 1)))
     return file
 

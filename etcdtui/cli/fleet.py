@@ -28,7 +28,7 @@ from etcdtui.config.profiles import Config, Profile
 from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.text import plural, sanitize
-from etcdtui.model.views.fleet import COLUMNS, Condition, Summary, sheet, summarize
+from etcdtui.model.views.fleet import COLUMNS, ClusterSummary, FleetCondition, sheet, summarize
 from etcdtui.paths import save_crash
 from etcdtui.providers.factory import open_provider
 from etcdtui.runtime import lost_terminal
@@ -280,13 +280,15 @@ class _Signals:
 
 def status_of(profiles: Sequence[Profile], args: argparse.Namespace) -> int:
     """Print one line per cluster, worst first, and return the most urgent exit code."""
-    summaries = list[Summary]()
+    summaries = list[ClusterSummary]()
     codes = list[int]()
     for name, reply in _replies(
         profiles, args, _in_session(args, _status, judging=True), _STATUS_PARALLELISM
     ):
-        closed = Condition.CLOSED if reply.code == exit_codes.INVALID else Condition.UNREACHABLE
-        summaries.append(reply.details.get("summary") or Summary(name, closed, finding=sanitize(reply.text)))
+        closed = FleetCondition.CLOSED if reply.code == exit_codes.INVALID else FleetCondition.UNREACHABLE
+        summaries.append(
+            reply.details.get("summary") or ClusterSummary(name, closed, finding=sanitize(reply.text))
+        )
         codes.append(reply.code)
     summaries.sort(key=lambda summary: summary.rank)
     if args.output == "json":
@@ -294,7 +296,7 @@ def status_of(profiles: Sequence[Profile], args: argparse.Namespace) -> int:
     else:
         rows = [cells[1:] for _, cells in sheet(summaries, {}).rows]
         print_table(args, [*map(Heading.of, COLUMNS[1:])], rows)
-    if bad := [summary for summary in summaries if summary.condition is not Condition.HEALTHY]:
+    if bad := [summary for summary in summaries if summary.condition is not FleetCondition.HEALTHY]:
         print_error("unhealthy: " + ", ".join(f"{s.name} ({s.condition.value})" for s in bad))
     return worst(codes)
 

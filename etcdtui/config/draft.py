@@ -31,14 +31,14 @@ from etcdtui.model.bootstrap.plan import (
 from etcdtui.model.text import sanitize
 
 
-class Location(StrEnum):
+class Platform(StrEnum):
     """The platform that a new cluster runs on."""
 
     HOSTS = "hosts"
     KUBE = "kubernetes"
 
 
-HOSTS, KUBE = Location
+HOSTS, KUBE = Platform
 WHERE, PLAN, HOW = "where", "plan", "how"
 """Pages of the wizard."""
 
@@ -113,11 +113,11 @@ COLUMNS = {about.key: about for about, _ in settings_of(MemberPlan())}
 """Columns of the member table."""
 
 
-class Origin(NamedTuple):
+class SavedProfile(NamedTuple):
     """The saved profile from which the wizard was opened."""
 
     name: str
-    kind: Location
+    kind: Platform
     file: Path
     keys: Mapping[str, Any]
     """Its keys for which the wizard has no field, such as `known_hosts`."""
@@ -131,10 +131,10 @@ class Draft:
     """Entered text by `FIELDS` key."""
     rows: list[dict[str, str]] = field(default_factory=lambda: [{}, {}, {}])
     """Rows of the member table, each keyed by `COLUMNS`."""
-    origin: Origin | None = None
+    origin: SavedProfile | None = None
 
     @property
-    def kind(self) -> Location:
+    def kind(self) -> Platform:
         return KUBE if self.values.get("kind") == KUBE else HOSTS
 
     @property
@@ -309,7 +309,7 @@ def draft_of(profile: SshProfile | KubeProfile, saved: Mapping[str, Any] | None,
     if saved is not None:
         in_wizard = {"kind", "hosts", *draft.values}
         others = {key: value for key, value in saved.items() if key not in in_wizard}
-        draft.origin = Origin(profile.name, draft.kind, file, others)
+        draft.origin = SavedProfile(profile.name, draft.kind, file, others)
         draft.values["name"] = profile.name
     return draft
 

@@ -19,7 +19,7 @@ _QUEUE_MAX_AGE = 4.0
 """Seconds for which the queue of a lock is cached."""
 
 
-class Purpose(StrEnum):
+class KeyPurpose(StrEnum):
     """The values are stored in plans."""
 
     CHANGE_LOCK = "change-lock"
@@ -30,17 +30,17 @@ class Purpose(StrEnum):
 
 
 _LABELS = {
-    Purpose.CHANGE_LOCK: "etcdtui lock",
-    Purpose.API_SERVER: "API server",
-    Purpose.PATRONI_LEADER: "Patroni leader",
-    Purpose.LOCK_HOLDER: "lock holder",
+    KeyPurpose.CHANGE_LOCK: "etcdtui lock",
+    KeyPurpose.API_SERVER: "API server",
+    KeyPurpose.PATRONI_LEADER: "Patroni leader",
+    KeyPurpose.LOCK_HOLDER: "lock holder",
 }
 
 
 class Use(NamedTuple):
     """The purpose of one key."""
 
-    purpose: Purpose
+    purpose: KeyPurpose
     place: int = 0
     """For a waiter, its place in the queue, from 1."""
     holder: int = 0
@@ -74,9 +74,9 @@ class UseFinder:
         own_name = f"/{lease.id:x}".encode()
         for key in lease.keys:
             if key in self._lock_keys:
-                uses[key] = Use(Purpose.CHANGE_LOCK)
+                uses[key] = Use(KeyPurpose.CHANGE_LOCK)
             elif b"/masterleases/" in key:
-                uses[key] = Use(Purpose.API_SERVER)
+                uses[key] = Use(KeyPurpose.API_SERVER)
             elif key.endswith((b"/leader", own_name)):
                 with suppress(NotPermitted):
                     if (
@@ -90,7 +90,7 @@ class UseFinder:
     def _in_patroni(self, api: EtcdReader, key: bytes) -> Use | None:
         self._pace()
         marker = api.get(key.removesuffix(b"leader") + b"initialize", self._timeout, serializable=True)
-        return None if marker is None else Use(Purpose.PATRONI_LEADER)
+        return None if marker is None else Use(KeyPurpose.PATRONI_LEADER)
 
     def _in_lock(self, api: EtcdReader, key: bytes) -> Use | None:
         """etcd's locks have an empty key NAME/LEASE for each client. The oldest key holds the lock."""
@@ -121,8 +121,8 @@ class UseFinder:
             else None
         )
         return {
-            kv.key: Use(Purpose.LOCK_WAITER, place, (oldest or queue[0]).lease)
+            kv.key: Use(KeyPurpose.LOCK_WAITER, place, (oldest or queue[0]).lease)
             if place
-            else Use(Purpose.LOCK_HOLDER)
+            else Use(KeyPurpose.LOCK_HOLDER)
             for place, kv in enumerate(queue)
         }

@@ -33,7 +33,7 @@ class PatroniCluster(NamedTuple):
     prefix: str = ""
 
 
-class Search(NamedTuple):
+class PatroniSearch(NamedTuple):
     """The result of a search. After an error or at its limit, there may be further clusters."""
 
     clusters: list[PatroniCluster]
@@ -44,7 +44,7 @@ class _TooManyKeys(EtcdtuiError):
     """The search has ended at `MAX_PAGES`."""
 
 
-def search_clusters(reader: EtcdReader, timeout: float, *, with_v2: bool) -> Search:
+def search_clusters(reader: EtcdReader, timeout: float, *, with_v2: bool) -> PatroniSearch:
     """Search for about `timeout` seconds in each API."""
     values: dict[str, str] = {}
     errors: list[EtcdtuiError] = []
@@ -69,7 +69,7 @@ def search_clusters(reader: EtcdReader, timeout: float, *, with_v2: bool) -> Sea
                 break
             except EtcdtuiError as error:
                 errors.append(error)
-    return Search(clusters, errors)
+    return PatroniSearch(clusters, errors)
 
 
 def find_clusters(reader: EtcdReader, timeout: float) -> list[PatroniCluster]:

@@ -68,7 +68,7 @@ Side = Proof | OwnWrites | Unknown
 NOT_COMPARED = Unknown("it was not compared")
 
 
-class Outcome(Enum):
+class CopyOutcome(Enum):
     NOTHING_LOST = auto()
     OWN_WRITES = auto()
     BOTH = auto()
@@ -83,12 +83,12 @@ class Comparison:
     """The writes that going back to the copy would lose. Examined only if the copy has writes of its own."""
 
     @property
-    def outcome(self) -> Outcome:
+    def outcome(self) -> CopyOutcome:
         if isinstance(self.copy, Proof):
-            return Outcome.NOTHING_LOST
+            return CopyOutcome.NOTHING_LOST
         if isinstance(self.copy, Unknown):
-            return Outcome.UNKNOWN
-        return Outcome.BOTH if isinstance(self.kept, OwnWrites) else Outcome.OWN_WRITES
+            return CopyOutcome.UNKNOWN
+        return CopyOutcome.BOTH if isinstance(self.kept, OwnWrites) else CopyOutcome.OWN_WRITES
 
     @property
     def can_go_back(self) -> bool:

@@ -14,7 +14,7 @@ VARINT, FIXED64, BYTES, FIXED32 = 0, 1, 2, 5
 """Protobuf wire types."""
 
 
-class Budget:
+class FieldBudget:
     """Counts decoded fields to bound the work. Raises ValueError when `MAX_PROTOBUF_FIELDS` is exceeded."""
 
     def __init__(self) -> None:
@@ -80,7 +80,7 @@ def signed(value: int) -> int:
     return value - (1 << 64) if value >> 63 else value
 
 
-def guess(data: bytes, budget: Budget, depth: int = 0) -> Any:
+def guess(data: bytes, budget: FieldBudget, depth: int = 0) -> Any:
     """Guess the type of some bytes. Return text, a dict keyed by field number, or the bytes unchanged."""
     text = readable(data)
     # A message that starts with field 1 begins with a newline byte (0x0A), whereas text rarely does.

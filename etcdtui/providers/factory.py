@@ -42,7 +42,7 @@ PASSWORD_COMMAND_TIMEOUT = 60.0
 """The timeout is long because the user may have to unlock a password store."""
 
 
-class OpenCluster(NamedTuple):
+class OpenedProvider(NamedTuple):
     """A provider that a console is about to show."""
 
     provider: Provider
@@ -118,7 +118,7 @@ def open_for_console(
     ask: AskPassword | None = None,
     prompter: Prompter | None = None,
     chooser: Chooser | None = None,
-) -> OpenCluster:
+) -> OpenedProvider:
     """Return a profile's provider for a console. A local cluster is created if it does not exist.
 
     The other arguments and the errors are the same as for `open_provider`.
@@ -134,7 +134,7 @@ def open_for_console(
         if profile.kind == "ssh":
             return _ssh_for_console(cast("SshProfile", profile), other, chooser)
         connect = partial(other.observer.connect, ALL_HOSTS_CONNECT_TIMEOUT)
-        return OpenCluster(other, None if isinstance(profile, EndpointsProfile) else connect)
+        return OpenedProvider(other, None if isinstance(profile, EndpointsProfile) else connect)
     from etcdtui.providers.local.demo import open_demo
 
     provider = open_demo(
@@ -161,7 +161,7 @@ def open_for_console(
         command = "etcdtui demo --stop" + (f" --dir {profile.directory}" if profile.directory else "")
         return f"still running: {', '.join(left)}; `{command}` stops the cluster"
 
-    return OpenCluster(provider, prepare, finish=finish, starts=True)
+    return OpenedProvider(provider, prepare, finish=finish, starts=True)
 
 
 def stop_local(profile: LocalProfile) -> tuple[str, ...]:
@@ -216,7 +216,7 @@ def _etcd_client(profile: SshProfile) -> ClientProfile:
     )
 
 
-def _kube_for_console(profile: KubeProfile, provider: KubePods, chooser: Chooser | None) -> OpenCluster:
+def _kube_for_console(profile: KubeProfile, provider: KubePods, chooser: Chooser | None) -> OpenedProvider:
     """Return the provider with a `prepare` that lets the user choose if several StatefulSets match."""
     from etcdtui.providers.kube.statefulset.selection import AmbiguousTarget
 
@@ -242,10 +242,10 @@ def _kube_for_console(profile: KubeProfile, provider: KubePods, chooser: Chooser
             chooser.leave()
             return ""
 
-    return OpenCluster(provider, prepare, lambda: other[0] if other else None)
+    return OpenedProvider(provider, prepare, lambda: other[0] if other else None)
 
 
-def _ssh_for_console(profile: SshProfile, provider: Provider, chooser: Chooser | None) -> OpenCluster:
+def _ssh_for_console(profile: SshProfile, provider: Provider, chooser: Chooser | None) -> OpenedProvider:
     """Return the provider with a `prepare` that lets the user choose if a host has several clusters."""
     other: list[Profile] = []
 
@@ -264,7 +264,7 @@ def _ssh_for_console(profile: SshProfile, provider: Provider, chooser: Chooser |
             chooser.leave()
             return ""
 
-    return OpenCluster(provider, prepare, lambda: other[0] if other else None)
+    return OpenedProvider(provider, prepare, lambda: other[0] if other else None)
 
 
 def _bootstrap_user(boot: Bootstrap | None) -> str:

@@ -15,7 +15,7 @@ from etcdtui.debug_log import log_error, suppress
 from etcdtui.errors import EtcdtuiError, ProviderError, UsageError
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.views.fleet import Condition, Summary, summarize
+from etcdtui.model.views.fleet import ClusterSummary, FleetCondition, summarize
 from etcdtui.paths import save_crash
 from etcdtui.providers.base import (
     LoginPrompter,
@@ -35,7 +35,7 @@ if TYPE_CHECKING:
 
 QUIET_INTERVAL = 10.0
 """Seconds between the health checks of a listed cluster whose answers do not change."""
-_TROUBLE = (Condition.NO_QUORUM, Condition.CRITICAL)
+_TROUBLE = (FleetCondition.NO_QUORUM, FleetCondition.CRITICAL)
 
 
 class NoCluster(Provider):
@@ -80,7 +80,7 @@ class _Cluster:
         self.profile = profile
         self.prompter = _Prompter(operator)
         self.session: Session | None = None
-        self.summary = Summary(profile.name, Condition.CONNECTING)
+        self.summary = ClusterSummary(profile.name, FleetCondition.CONNECTING)
         self.adopted = False
         """Whether the session was opened elsewhere, so that the fleet must not close it."""
         self.problem = ""
@@ -121,7 +121,7 @@ class Fleet:
         self._lock = threading.Lock()
         self.changes = 0
         """Counter that increases whenever a summary changes."""
-        self.on_trouble: Callable[[Summary], object] = lambda _: None
+        self.on_trouble: Callable[[ClusterSummary], object] = lambda _: None
         """Called in another thread when a cluster loses its quorum or gets a critical finding."""
         self.notes: tuple[str, ...] = ()
         """Notes on where clusters were searched for and what was found."""
@@ -139,7 +139,7 @@ class Fleet:
         for cluster in clusters:
             self._start(cluster)
 
-    def summaries(self) -> tuple[Summary, ...]:
+    def summaries(self) -> tuple[ClusterSummary, ...]:
         """Return the latest summary of each cluster, in profile order."""
         with self._lock:
             return tuple(cluster.summary for cluster in self._clusters.values())
@@ -276,23 +276,28 @@ class Fleet:
                 provider = open_provider(cluster.profile, prompter=cluster.prompter)
                 if isinstance(cluster.profile, LocalProfile) and not _runs(provider):
                     provider.close()
-                    self._report(cluster, Summary(cluster.profile.name, Condition.STOPPED))
+                    self._report(cluster, ClusterSummary(cluster.profile.name, FleetCondition.STOPPED))
                     return
                 self._use(cluster, provider)
             except UsageError as error:
-                self._report(cluster, Summary(cluster.profile.name, Condition.CLOSED, finding=error.message))
+                self._report(
+                    cluster,
+                    ClusterSummary(cluster.profile.name, FleetCondition.CLOSED, finding=error.message),
+                )
                 return
             except EtcdtuiError as error:
                 # For a local profile, this error means that the cluster has not been created yet.
                 local = isinstance(cluster.profile, LocalProfile)
-                condition = Condition.STOPPED if local else Condition.UNREACHABLE
+                condition = FleetCondition.STOPPED if local else FleetCondition.UNREACHABLE
                 finding = "" if local else error.message
-                self._report(cluster, Summary(cluster.profile.name, condition, finding=finding))
+                self._report(cluster, ClusterSummary(cluster.profile.name, condition, finding=finding))
                 return
             except Exception as error:  # noqa: BLE001  # top level of the thread
                 log_error("opening a cluster", error)
                 text = save_crash(error)
-                self._report(cluster, Summary(cluster.profile.name, Condition.UNREACHABLE, finding=text))
+                self._report(
+                    cluster, ClusterSummary(cluster.profile.name, FleetCondition.UNREACHABLE, finding=text)
+                )
                 return
         self._connect(cluster, provider)
 
@@ -353,7 +358,7 @@ class Fleet:
         if not state.pending or (cluster.problem and not state.answers):
             self._report(cluster, summarize(cluster.profile.name, state, cluster.problem))
 
-    def _report(self, cluster: _Cluster, summary: Summary) -> None:
+    def _report(self, cluster: _Cluster, summary: ClusterSummary) -> None:
         old = cluster.summary
         if summary != old:
             with self._lock:

@@ -5,10 +5,10 @@ from __future__ import annotations
 from etcdtui import paths
 from etcdtui.model.cluster import ClusterState
 from etcdtui.providers.base import Provider
-from etcdtui.providers.factory import OpenCluster
+from etcdtui.providers.factory import OpenedProvider
 
 
-def prepare(opened: OpenCluster) -> str:
+def prepare(opened: OpenedProvider) -> str:
     """Connect or start the nodes, and return a result message. Raises ProviderError.
 
     Nodes are not started during an unfinished restore, because clients would write data that an undo

@@ -36,7 +36,7 @@ from etcdtui.ui.widgets.column_store import remember
 if TYPE_CHECKING:
     from etcdtui.config.remote import KubeProfile, SshProfile
     from etcdtui.model.health import Finding, Remedy
-    from etcdtui.model.views.fleet import Summary
+    from etcdtui.model.views.fleet import ClusterSummary
     from etcdtui.ops.engine.action import Action
     from etcdtui.ops.engine.plan import Plan, Result
     from etcdtui.ops.shortcuts import Shortcut
@@ -585,7 +585,7 @@ class AppActions(Console):
         self.open_cluster(session)
         self.last_cluster = previous
 
-    def _notify_trouble(self, summary: Summary) -> None:
+    def _notify_trouble(self, summary: ClusterSummary) -> None:
         """Notify the user of a problem in another cluster, unless the cluster list is open."""
         from etcdtui.ui.screens.lists.clusters import ClustersScreen
 

@@ -3,9 +3,12 @@
 from __future__ import annotations
 
 import asyncio
+import os
+import signal
 import time
 from collections import deque
 from collections.abc import Callable, Sequence
+from typing import Any
 
 from textual.app import App, ReturnType, SuspendNotSupported
 from textual.css.query import NoMatches
@@ -22,7 +25,6 @@ from etcdtui.runtime import lost_terminal
 from etcdtui.runtime.console_signals import on_request
 from etcdtui.tasks import Tasks
 from etcdtui.ui import themes
-from etcdtui.ui.job_control import suspend
 from etcdtui.ui.screens.panel import Panel
 from etcdtui.ui.textual_patches import screens
 from etcdtui.ui.textual_patches.keyboard import ALT, Background
@@ -261,3 +263,17 @@ class InputApp(App[ReturnType]):
         else:
             self._hidden = None
             panel.allow()
+
+
+def suspend(app: App[Any]) -> None:
+    """Give the terminal back to the shell, and return after ``fg``. Raises SuspendNotSupported.
+
+    Textual's own action sends SIGSTOP to this process only. A parent such as make would then keep the
+    terminal, and without a shell nothing could continue the process. The kernel ignores SIGTSTP in that case.
+    """
+    with app.suspend():
+        handler = signal.signal(signal.SIGTSTP, signal.SIG_DFL)
+        try:
+            os.killpg(os.getpgrp(), signal.SIGTSTP)
+        finally:
+            signal.signal(signal.SIGTSTP, handler)

@@ -10,7 +10,7 @@ from etcdtui.config.profiles import EndpointsProfile
 from etcdtui.exit_codes import NO_QUORUM
 from etcdtui.model.findings import metrics
 from etcdtui.model.state.events import Severity
-from etcdtui.model.views.fleet import Condition, summarize
+from etcdtui.model.views.fleet import FleetCondition, summarize
 from etcdtui.providers.factory import open_provider
 from etcdtui.runtime.session import Session
 from etcdtui.ui.rendering.cluster import header_lines
@@ -76,5 +76,5 @@ def test_open_console_never_shows_a_lost_quorum(tmp_path, kind):
         finally:
             session.close()
     assert [event.text for event in session.events() if event.severity is not Severity.OK] == []
-    assert {summarize("lb", state).condition for state in states[-10:]} == {Condition.HEALTHY}
+    assert {summarize("lb", state).condition for state in states[-10:]} == {FleetCondition.HEALTHY}
     assert "Quorum confirmed" in "".join(span.text for span in header_lines(states[-1], False, 80)[1])

@@ -22,7 +22,7 @@ from etcdtui.etcd.errors import explain
 from etcdtui.etcd.rpc.client import GrpcConnection
 from etcdtui.etcd.rpc.metrics import MetricsConnection
 from etcdtui.providers.kube.connection import api, port_forward, websocket
-from etcdtui.providers.ssh.connection.commands.shell import CommandLost, Shell, Watch
+from etcdtui.providers.ssh.connection.commands.shell import CommandLost, Shell, ShellWatch
 from etcdtui.providers.ssh.connection.commands.sudo import logged_name
 
 DELAY = 2.0
@@ -112,7 +112,7 @@ class Reads:
 
         for name in ("run", "lines", "stream", "start"):
             _wrap(Shell, name, command)
-        _wrap(Watch, "ask", probe)
+        _wrap(ShellWatch, "ask", probe)
 
     def _intercept_requests(self):
         def require(connection, path):

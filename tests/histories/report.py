@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict
 
-from etcdtui.model.copies import Outcome
+from etcdtui.model.copies import CopyOutcome
 
 _OUTCOMES = {
-    Outcome.NOTHING_LOST: "nothing lost",
-    Outcome.OWN_WRITES: "own writes",
-    Outcome.BOTH: "both",
-    Outcome.UNKNOWN: "unknown",
+    CopyOutcome.NOTHING_LOST: "nothing lost",
+    CopyOutcome.OWN_WRITES: "own writes",
+    CopyOutcome.BOTH: "both",
+    CopyOutcome.UNKNOWN: "unknown",
 }
 _COLUMNS = ("pairs", "harmless", *_OUTCOMES.values(), "harmless unknown", "wrong")
 
@@ -46,5 +46,5 @@ def _columns_of(result, state):
 
     if comparison := result.comparisons.get(state):
         yield _OUTCOMES[comparison.outcome]
-        if result.is_harmless and comparison.outcome is Outcome.UNKNOWN:
+        if result.is_harmless and comparison.outcome is CopyOutcome.UNKNOWN:
             yield "harmless unknown"

@@ -36,7 +36,7 @@ MODULES = (
     "ops.actions.members.executors", "ops.shared.nodes.data_checks", "ops.engine.lock",
     "ops.engine.preconditions", "ops.engine.safety.identity", "ops.engine.safety.transition",
     "ops.shared.checks.quorum", "ops.shared.checks.run_state", "ops.shared.checks.only_copy",
-    "ops.shared.checks.observed",
+    "ops.shared.checks.observed", "ops.engine.safety.runner_checks", "ops.actions.members.readiness",
     "ops.engine.waiting", "ops.engine.runner", "ops.engine.cancelling", "ops.engine.plan_log",
     "ops.engine.resume", "ops.engine.records.last_seen", "ops.actions.nodes.start_all",
     "ops.shared.rolling.checks", "ops.shared.rolling.executors", "ops.shared.rolling.steps",

@@ -16,7 +16,7 @@ import pytest
 from etcdtui.errors import NodeError
 from etcdtui.model.leftovers import BACKUP_PERIOD, BOOKKEEPING, Area, everything
 from etcdtui.providers.leftovers.directory_search import (
-    Place,
+    UsedPath,
     around_data,
     find_files,
     remove_files,
@@ -47,7 +47,7 @@ def create(root, *names):
 
 
 def search(root, *more):
-    places = [*around_data(f"{root}/data"), Place(Area.CONFIGURATION, f"{root}/etcd.conf", "."), *more]
+    places = [*around_data(f"{root}/data"), UsedPath(Area.CONFIGURATION, f"{root}/etcd.conf", "."), *more]
     found = find_files("n1", places, run)
     assert not found.unread
     return [leftover for leftover in found.leftovers if leftover.kind is not BOOKKEEPING]
@@ -146,7 +146,7 @@ def test_archive_that_a_process_uses_is_not_removed(tmp_path):
 
 def test_unreadable_directory_is_reported(tmp_path):
     (tmp_path / "data").symlink_to("data")
-    (reason,) = find_files("n1", [Place(Area.DATA, f"{tmp_path}/data", "/")], run).unread
+    (reason,) = find_files("n1", [UsedPath(Area.DATA, f"{tmp_path}/data", "/")], run).unread
     assert reason.startswith("n1: ") and "symbolic links" in reason
 
 
@@ -276,7 +276,7 @@ def test_symlink_on_the_way_to_a_certificate_is_needed(tmp_path):
     create(tmp_path, f"data.shelf-{PLAN}/member/snap/db", "real.crt")
     (tmp_path / f"data.shelf-{PLAN}/link").symlink_to("../real.crt")
     (tmp_path / "server.crt").symlink_to(f"data.shelf-{PLAN}/link")
-    assert search(tmp_path, Place(Area.CONFIGURATION, f"{tmp_path}/server.crt"))[0].needed
+    assert search(tmp_path, UsedPath(Area.CONFIGURATION, f"{tmp_path}/server.crt"))[0].needed
 
 
 def test_paths_are_found_in_any_setting():
@@ -309,7 +309,9 @@ def test_name_alone_does_not_make_a_file_ours(tmp_path, tools):
 
     def names(*, is_ours):
         folders = {"cache": Area.CACHE, "pki": Area.CONFIGURATION, "versions": Area.VERSIONS}
-        found = search(tmp_path, *(Place(area, f"{tmp_path}/{name}", "/") for name, area in folders.items()))
+        found = search(
+            tmp_path, *(UsedPath(area, f"{tmp_path}/{name}", "/") for name, area in folders.items())
+        )
         assert not any(replace(item, age=BACKUP_PERIOD + 1).is_unneeded for item in found if not item.is_ours)
         return {os.path.relpath(item.path, tmp_path) for item in found if item.is_ours is is_ours}
 

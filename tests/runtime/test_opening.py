@@ -13,7 +13,7 @@ from etcdtui.config.profiles import EndpointsProfile, UiSettings
 from etcdtui.errors import NotYet
 from etcdtui.etcd.api import EtcdWriter
 from etcdtui.model.state.events import Severity
-from etcdtui.model.views.fleet import Condition
+from etcdtui.model.views.fleet import FleetCondition
 from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.runtime.fleet import Fleet
 from etcdtui.runtime.monitoring.alerts import Alerts
@@ -68,7 +68,7 @@ def test_healthy_cluster_opens_without_a_warning(
     monkeypatch.setattr("etcdtui.runtime.polling.pending.DISCOVERY_TIMEOUT", 600)
     provider = Examining(cluster, late)
     with opening(provider, tmp_path) as (session, fleet):
-        assert fleet.summaries()[0].condition is Condition.CONNECTING
+        assert fleet.summaries()[0].condition is FleetCondition.CONNECTING
         provider.late.clear()
         wait_until(lambda: bool(session.events()), "the first line")
         first = session.events()[0]
@@ -83,6 +83,6 @@ def test_hosts_that_stay_unknown_are_eventually_reported(
     monkeypatch.setattr("etcdtui.runtime.polling.pending.DISCOVERY_TIMEOUT", 0)
     monkeypatch.setattr("etcdtui.runtime.monitoring.alerts.SILENCE_TIMEOUT", 0)
     with opening(Examining(cluster, 3), tmp_path) as (session, fleet):
-        assert fleet.summaries()[0].condition is Condition.UNREACHABLE
+        assert fleet.summaries()[0].condition is FleetCondition.UNREACHABLE
         assert session.events()[0].text.startswith("no endpoint answers")
     assert [state for state, _ in told(tmp_path / "told")] == ["appeared"]

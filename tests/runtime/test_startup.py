@@ -9,7 +9,7 @@ import pytest
 from etcdtui import paths
 from etcdtui.ops.engine.plan import Outcome, Plan, Step
 from etcdtui.ops.engine.records.store import PlanStore, StepStatus
-from etcdtui.providers.factory import OpenCluster
+from etcdtui.providers.factory import OpenedProvider
 from etcdtui.runtime.startup import prepare
 from tests.ops.stored_args import stored_args
 from tests.ops.worlds import PlanningProvider
@@ -28,7 +28,7 @@ def test_no_node_starts_in_the_middle_of_a_restore(
     file = PlanStore(paths.plans_dir()).begin(plan, "lab", "paper")
     file.mark(0, StepStatus.DONE)
     file.end(Outcome.CANCELLED, "its console ended")
-    cluster = OpenCluster(PlanningProvider(), lambda: "3 nodes", starts=True)
+    cluster = OpenedProvider(PlanningProvider(), lambda: "3 nodes", starts=True)
     result = prepare(cluster)
     assert result == "3 nodes" if starts else "no node was started" in result and "restore x.db" in result
     # A provider that only connects is prepared anyway, because it starts no nodes.

@@ -19,7 +19,7 @@ from etcd3 import etcdrpc as pb
 from etcdtui.etcd.salvage import read_wal
 from etcdtui.etcd.salvage.pages import DamagedFile
 from etcdtui.etcd.salvage.read_database import load_database
-from etcdtui.etcd.salvage.store import Store
+from etcdtui.etcd.salvage.store import SalvageStore
 from tests.support import tools
 from tests.support.etcd import make_cluster, raise_alarm, running
 
@@ -224,7 +224,7 @@ def was_killed_in_a_commit(data_dir, scratch):
     with (data_dir / "member/snap/db").open("rb") as stream:
         file = DamagedFile(stream)
         del file.roots[0]
-        store, damage = load_database(file, lambda: Store(scratch), lambda _after, _last: False)
+        store, damage = load_database(file, lambda: SalvageStore(scratch), lambda _after, _last: False)
     store.close()
     return damage.no_meta_page or any(damage.severity)
 

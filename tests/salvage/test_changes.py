@@ -7,7 +7,7 @@ import pytest
 
 from etcdtui.etcd.salvage.pages import DamagedFile
 from etcdtui.etcd.salvage.read_database import load_changes
-from etcdtui.etcd.salvage.store import Store, revision_key
+from etcdtui.etcd.salvage.store import SalvageStore, revision_key
 from etcdtui.model.wire import encode
 
 LAST = 300
@@ -24,13 +24,13 @@ def put_keys(store, last):
 
 @pytest.fixture
 def old(tmp_path):
-    with closing(Store(tmp_path / "old")) as store:
+    with closing(SalvageStore(tmp_path / "old")) as store:
         yield store
 
 
 @pytest.fixture
 def new(tmp_path):
-    with closing(Store(tmp_path / "new")) as store:
+    with closing(SalvageStore(tmp_path / "new")) as store:
         put_keys(store, LAST)
         store.add_record(LAST + 1, 0, b"key-2", True, 0, encode((1, b"key-2")))
         yield store

@@ -21,7 +21,7 @@ from etcdtui.model.health import EndpointHealth, HealthReport, Instruction
 from etcdtui.model.state.availability import Absence
 from etcdtui.model.state.events import Severity
 from etcdtui.model.verdict import judge
-from etcdtui.model.views.fleet import Condition, summarize
+from etcdtui.model.views.fleet import FleetCondition, summarize
 from etcdtui.runtime.diagnosis.health import report_of
 from etcdtui.ui.rendering.cluster import header_lines
 from etcdtui.ui.rendering.footer import useful_keys
@@ -100,11 +100,11 @@ def check_screens(world, state):
     worst = headline(state)
     condition = summarize("prod", state).condition
     line = "".join(span.text for span in header_lines(state, False, 80)[1])
-    assert (condition in (Condition.NO_QUORUM, Condition.UNREACHABLE)) != world.serves_us
+    assert (condition in (FleetCondition.NO_QUORUM, FleetCondition.UNREACHABLE)) != world.serves_us
     assert any(badge in line for badge in OUTAGE_LABELS) != world.serves_us
     assert world.serves_us or worst.severity is Severity.CRITICAL
     if set(world.faults) != {Fault.UP}:
-        assert worst is not None and condition is not Condition.HEALTHY
+        assert worst is not None and condition is not FleetCondition.HEALTHY
     for fault, row in zip(world.faults, state.rows, strict=True) if state.nodes else ():
         keys = useful_keys(state, row)
         hint = hint_of(state, row)

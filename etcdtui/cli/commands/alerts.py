@@ -11,8 +11,8 @@ from etcdtui import exit_codes
 from etcdtui.cli.output.results import print_json
 from etcdtui.cli.target import choose, read_config
 from etcdtui.errors import UsageError
-from etcdtui.runtime.monitoring.alert_targets import Target, targets_of
-from etcdtui.runtime.monitoring.payload import Answer, payload_of
+from etcdtui.runtime.monitoring.alert_targets import AlertTarget, targets_of
+from etcdtui.runtime.monitoring.payload import TargetAnswer, payload_of
 from etcdtui.tasks import parallel
 
 _TEST_MESSAGE = "this is a test of the alerts; no action is needed"
@@ -43,13 +43,13 @@ def send_test(args: argparse.Namespace) -> int:
     return exit_codes.DONE if all(answer.is_ok for answer in answers) else exit_codes.FAILED
 
 
-def _note(answer: Answer) -> str:
+def _note(answer: TargetAnswer) -> str:
     if answer.is_ok and answer.is_second_message:
         return "Apprise cannot resolve an alert in this service, so the resolution is a second message"
     return answer.unresolved
 
 
-def _test(profile: str, target: Target) -> Answer:
+def _test(profile: str, target: AlertTarget) -> TargetAnswer:
     answer = target.send(payload_of(profile, "test", _TEST_MESSAGE, is_active=True, wall_time=time.time()))
     # Alertmanager would notify nobody of an alert that is resolved within its `group_wait`.
     if not answer.is_ok or target.needs_repeats:

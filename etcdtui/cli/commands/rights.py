@@ -14,9 +14,9 @@ from etcdtui.config.profiles import EndpointsProfile, LocalProfile, Profile
 from etcdtui.config.remote import KubeProfile, SshProfile, this_host_name
 from etcdtui.model.bootstrap.plan import Tls
 from etcdtui.providers.kube.connection import permissions
-from etcdtui.providers.kube.connection.permissions import Permission
+from etcdtui.providers.kube.connection.permissions import RbacPermission
 from etcdtui.providers.kube.statefulset.selection import SYSTEM
-from etcdtui.providers.ssh.connection.route import Route
+from etcdtui.providers.ssh.connection.route import HopResolver
 from etcdtui.providers.ssh.connection.ssh_config import account, sudo_caller
 
 SUDOERS = """\
@@ -68,7 +68,7 @@ def text_for(profile: Profile, *, read_only: bool) -> str:
 
 def sudoers(profile: SshProfile) -> str:
     """Return a sudoers file for the accounts that a profile logs in with. Raises ConfigError."""
-    route = Route(profile)
+    route = HopResolver(profile)
     accounts = dict[str, list[str]]()
     if (
         profile.this_host
@@ -124,7 +124,7 @@ def role(profile: KubeProfile, *, read_only: bool) -> dict[str, Any]:
     }
 
 
-def _rules(wanted: Iterable[Permission]) -> list[dict[str, list[str]]]:
+def _rules(wanted: Iterable[RbacPermission]) -> list[dict[str, list[str]]]:
     """Return RBAC rules, with one rule for each group of resources that share the same verbs."""
     verbs: dict[tuple[str, str, str], set[str]] = {}
     for permission in wanted:

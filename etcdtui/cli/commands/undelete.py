@@ -27,14 +27,14 @@ from etcdtui.model.text import plural, sanitize, si_bytes
 from etcdtui.ops.actions.undelete.deletions import Deletion, before_terminating, deletion_json, format_time
 from etcdtui.ops.actions.undelete.export import write_files
 from etcdtui.ops.actions.undelete.plan import discard, prepare
-from etcdtui.ops.actions.undelete.review import Review
-from etcdtui.ops.actions.undelete.scope import Scope, UndeleteFilter
+from etcdtui.ops.actions.undelete.review import UndeleteReview
+from etcdtui.ops.actions.undelete.scope import UndeleteFilter, UndeleteScope
 from etcdtui.ops.actions.undelete.selection import Selection
 from etcdtui.ops.shared.backups.address import is_address
 from etcdtui.ops.shared.backups.local_copies import readable as readable_file
 from etcdtui.ops.shared.backups.local_copies import verified_keys
 from etcdtui.ops.shared.backups.snapshots import newest_saved
-from etcdtui.ops.shared.keys.compare import Moment, OldValueSource, TracksRecreation, differences
+from etcdtui.ops.shared.keys.compare import KeysAtTime, OldValueSource, TracksRecreation, differences
 from etcdtui.ops.shared.keys.deleted_keys import DeletedKeysFile, is_deleted_keys_file
 from etcdtui.ops.shared.keys.key_map import KeyMap
 from etcdtui.ops.shared.keys.names import to_bytes, to_text
@@ -192,10 +192,10 @@ def _to_files(args: argparse.Namespace) -> int:
         session = _cluster(args, stack) if file is None else None
         now = ClusterMoment(session) if session else None
         source = _source(args, file, (lambda: session) if session else None, now)
-        scope = Scope(_for_profile(options, session), source, now)
+        scope = UndeleteScope(_for_profile(options, session), source, now)
         count, warnings = write_files(_exported(scope, selection.left_out), directory)
         selection.lost_history = scope.lost_history()
-        warnings += Review(selection, scope.catalog).warnings()
+        warnings += UndeleteReview(selection, scope.catalog).warnings()
     text = f"{plural(count, 'key')} as of {source.name} written to {directory}"
     if args.output == "json":
         print_outcome("done", text, directory=str(directory), keys=count, warnings=warnings)
@@ -204,7 +204,7 @@ def _to_files(args: argparse.Namespace) -> int:
     return 0
 
 
-def _exported(scope: Scope, left_out: KeyMap[tuple[str, Deletion]]) -> Iterator[KeyValue]:
+def _exported(scope: UndeleteScope, left_out: KeyMap[tuple[str, Deletion]]) -> Iterator[KeyValue]:
     """Yield the keys for ``--to-files``, and add the others to `left_out`."""
     then = scope.source.then
     now = scope.catalog.now
@@ -248,7 +248,7 @@ def diff(args: argparse.Namespace) -> int:
     left_out = Counter[str]()
     with contextlib.ExitStack() as stack:
         file = _open_file(stack, args.source, args)
-        now: Moment | None = _open_file(stack, args.to, args) if _is_file(args.to) else None
+        now: KeysAtTime | None = _open_file(stack, args.to, args) if _is_file(args.to) else None
         cluster = cache(partial(_cluster, args, stack)) if file is None or now is None else None
         if now is None and cluster is not None:
             now = (
@@ -256,7 +256,7 @@ def diff(args: argparse.Namespace) -> int:
             )
         assert now is not None  # noqa: S101  # from a file or from the cluster
         source = _source(args, file, cluster, now)
-        scope = Scope(_for_profile(options, cluster() if cluster else None), source, now)
+        scope = UndeleteScope(_for_profile(options, cluster() if cluster else None), source, now)
         rows = list(_rows(scope, now, left_out, with_status=args.bytes))
     if warning := scope.lost_history():
         print(f"warning: {warning}", file=sys.stderr)
@@ -278,7 +278,9 @@ def diff(args: argparse.Namespace) -> int:
     return 0
 
 
-def _rows(scope: Scope, now: Moment, left_out: Counter[str], *, with_status: bool) -> Iterator[_Row]:
+def _rows(
+    scope: UndeleteScope, now: KeysAtTime, left_out: Counter[str], *, with_status: bool
+) -> Iterator[_Row]:
     """Yield the differences in a scope, and count the others in `left_out`."""
     then = scope.source.then
     for difference in differences(then, now, scope.options.prefix):
@@ -306,7 +308,7 @@ def _changes(rows: Sequence[_Row]) -> list[str]:
     return ["deleted", "changed", "created", *{"recreated"} & {row.change for row in rows}]
 
 
-def _print_counts(args: argparse.Namespace, rows: Sequence[_Row], scope: Scope) -> None:
+def _print_counts(args: argparse.Namespace, rows: Sequence[_Row], scope: UndeleteScope) -> None:
     groups: dict[str, Counter[str]] = {}
     roots = (*scope.catalog.roots, *ROOTS)
     changes = _changes(rows)
@@ -321,7 +323,7 @@ def _print_counts(args: argparse.Namespace, rows: Sequence[_Row], scope: Scope) 
         print_table(args, headings, cells, max_padding=MAX_KEY_PADDING)
 
 
-def _print_rows(args: argparse.Namespace, rows: Sequence[_Row], scope: Scope) -> None:
+def _print_rows(args: argparse.Namespace, rows: Sequence[_Row], scope: UndeleteScope) -> None:
     """Print the differences; deleted keys are sorted by deletion, the oldest first."""
     headings = (
         Heading("change"),
@@ -395,7 +397,7 @@ def _source(
     args: argparse.Namespace,
     file: SnapshotFile | DeletedKeysFile | None,
     cluster: Callable[[], Session] | None,
-    now: Moment | None,
+    now: KeysAtTime | None,
 ) -> OldValueSource:
     """Return the source that ``--from`` and ``--at`` select.
 

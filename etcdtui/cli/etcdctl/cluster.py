@@ -53,7 +53,7 @@ class InDoubtError(LineError):
 
 
 def select(args: argparse.Namespace, config: Config) -> None:
-    """Select the cluster for a session in the same way as `Cluster`.
+    """Select the cluster for a session in the same way as `SelectedCluster`.
 
     Raises LineError if --endpoints lists a non-member.
     """
@@ -99,7 +99,7 @@ def _select(args: argparse.Namespace, config: Config) -> None:
         announce_cluster(args, config, ",".join(args.endpoints), "etcdctl's default endpoint")
 
 
-class Cluster:
+class SelectedCluster:
     """The cluster selected by a command line. Its endpoints are tried in order until one responds."""
 
     def __init__(self, args: argparse.Namespace) -> None:
@@ -285,9 +285,9 @@ def explained(text: str = "{}", code: int = ERROR) -> Iterator[None]:
 
 
 @contextlib.contextmanager
-def opened(args: argparse.Namespace) -> Iterator[Cluster]:
+def opened(args: argparse.Namespace) -> Iterator[SelectedCluster]:
     """Connect to the cluster that the arguments select, and close it afterwards."""
-    with contextlib.closing(Cluster(args)) as cluster:
+    with contextlib.closing(SelectedCluster(args)) as cluster:
         cluster.connect()
         for text in cluster.provider.observer.warnings():
             print_error(f"warning: {text}")

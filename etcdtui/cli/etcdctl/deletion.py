@@ -12,7 +12,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any, NamedTuple
 
-from etcdtui.cli.etcdctl.cluster import Cluster, InDoubtError, explained, reason
+from etcdtui.cli.etcdctl.cluster import InDoubtError, SelectedCluster, explained, reason
 from etcdtui.cli.etcdctl.lines import LineError
 from etcdtui.cli.output.printing import confirm
 from etcdtui.debug_log import suppress
@@ -56,12 +56,12 @@ def ranges_of(requests: Iterable[Mapping[str, Any]]) -> list[KeyRange]:
     return [KeyRange(fields["key"], fields["range_end"]) for fields in requests if fields.get("range_end")]
 
 
-def holds_kubernetes(cluster: Cluster, root: bytes = KUBERNETES) -> bool:
+def holds_kubernetes(cluster: SelectedCluster, root: bytes = KUBERNETES) -> bool:
     where = {"key": root, "range_end": prefix_end(root), "limit": 1, "keys_only": True}
     return bool(cluster.ask("Range", **where).kvs)
 
 
-def _refuse_everything(cluster: Cluster, override: str | None, ranges: Sequence[KeyRange]) -> None:
+def _refuse_everything(cluster: SelectedCluster, override: str | None, ranges: Sequence[KeyRange]) -> None:
     """Refuse to delete all keys or all of Kubernetes. The usual cause is an empty variable in a script."""
     name = cluster.profile.short_name
     if cluster.is_named(override):
@@ -72,7 +72,7 @@ def _refuse_everything(cluster: Cluster, override: str | None, ranges: Sequence[
         raise LineError(f"this deletes every key; override with --override={name}", REFUSED)
 
 
-def preview(cluster: Cluster, args: argparse.Namespace, requests: Sequence[Mapping[str, Any]]) -> int:
+def preview(cluster: SelectedCluster, args: argparse.Namespace, requests: Sequence[Mapping[str, Any]]) -> int:
     """Print what DeleteRange requests would delete, for ``--dry-run``. Raises LineError on a refusal."""
     ranges = [
         KeyRange(fields["key"], fields.get("range_end") or fields["key"] + b"\0") for fields in requests
@@ -88,7 +88,7 @@ def preview(cluster: Cluster, args: argparse.Namespace, requests: Sequence[Mappi
 
 
 def delete_ranges(
-    cluster: Cluster,
+    cluster: SelectedCluster,
     args: argparse.Namespace,
     ranges: Sequence[KeyRange],
     send: Callable[[], Any],
@@ -136,7 +136,7 @@ def delete_ranges(
     return response
 
 
-def _confirm_size(cluster: Cluster, ranges: Sequence[KeyRange]) -> None:
+def _confirm_size(cluster: SelectedCluster, ranges: Sequence[KeyRange]) -> None:
     """Show the keys by kind or prefix and ask, unless they are few and of one kind."""
     with explained():
         try:
@@ -155,7 +155,7 @@ def _ask(facts: str, question: str) -> None:
     confirm(question, "--yes", "cancelled: nothing was deleted")
 
 
-def _count(cluster: Cluster, ranges: Sequence[KeyRange]) -> dict[str, int]:
+def _count(cluster: SelectedCluster, ranges: Sequence[KeyRange]) -> dict[str, int]:
     keys = _RangeReader(cluster, keys_only=True).keys(ranges)
     return deleted_keys.count_by_kind((kv.key for kv in keys), _MAX_GROUPS)
 
@@ -171,7 +171,7 @@ class _RangeReader:
     By default that is the revision of the first response. If it is compacted, the latest one takes its place.
     """
 
-    def __init__(self, cluster: Cluster, revision: int = 0, *, keys_only: bool = False) -> None:
+    def __init__(self, cluster: SelectedCluster, revision: int = 0, *, keys_only: bool = False) -> None:
         self._cluster = cluster
         self._keys_only = keys_only
         self.revision = revision
@@ -221,7 +221,7 @@ class _RangeReader:
 class _SavedCopy:
     """The file that holds the keys of one deletion."""
 
-    def __init__(self, cluster: Cluster, command: str) -> None:
+    def __init__(self, cluster: SelectedCluster, command: str) -> None:
         self._cluster = cluster
         self._command = command
         self._path = deleted_keys.new_path(cluster.profile.name)
@@ -237,7 +237,7 @@ class _SavedCopy:
         try:
             # The first response fixes the revision. Reading a single key is cheap for any size of range.
             reader.read(ranges[0].start, b"", 1)
-            origin = deleted_keys.Origin(
+            origin = deleted_keys.DeletionOrigin(
                 f"{reader.cluster_id:x}", reader.revision, time.time(), self._command
             )
             self._count = deleted_keys.save(self._path, origin, reader.keys(ranges))

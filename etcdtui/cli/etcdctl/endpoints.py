@@ -10,7 +10,7 @@ from typing import Any
 from urllib.parse import urlsplit
 
 import etcdtui
-from etcdtui.cli.etcdctl.cluster import Cluster, explained, opened, reason
+from etcdtui.cli.etcdctl.cluster import SelectedCluster, explained, opened, reason
 from etcdtui.cli.etcdctl.go_text import go_duration_text, quoted, truth
 from etcdtui.cli.etcdctl.lines import ERROR, LineError, pick
 from etcdtui.cli.etcdctl.output import Texts, form_of, header, plain, show, write
@@ -40,7 +40,7 @@ def endpoint(args: argparse.Namespace) -> int:
         return run(cluster, args)
 
 
-def urls(cluster: Cluster, args: argparse.Namespace) -> Sequence[str]:
+def urls(cluster: SelectedCluster, args: argparse.Namespace) -> Sequence[str]:
     """Return the selected endpoints, or with ``--cluster`` all client URLs in the member list.
 
     Raises LineError.
@@ -63,7 +63,7 @@ def urls(cluster: Cluster, args: argparse.Namespace) -> Sequence[str]:
     ]
 
 
-def _endpoints_by_member(cluster: Cluster) -> dict[int, str]:
+def _endpoints_by_member(cluster: SelectedCluster) -> dict[int, str]:
     def member_id(url: str) -> int:
         with suppress(EtcdError, ProviderError):
             return int(cluster.at(url).ask("Status", cluster.timeout).header.member_id)
@@ -81,7 +81,7 @@ def _at_peer_host(url: str, peer_urls: Sequence[str]) -> str:
 
 
 def _query_all(
-    cluster: Cluster, args: argparse.Namespace, what: str, call: str, **fields: Any
+    cluster: SelectedCluster, args: argparse.Namespace, what: str, call: str, **fields: Any
 ) -> tuple[Asked, str]:
     """Query all endpoints in parallel. Return the responses in endpoint order, and the last error."""
 
@@ -103,7 +103,7 @@ def _query_all(
     return responses, last
 
 
-def _status(cluster: Cluster, args: argparse.Namespace) -> int:
+def _status(cluster: SelectedCluster, args: argparse.Namespace) -> int:
     responses, error = _query_all(cluster, args, "status", "Status")
     show(
         args,
@@ -152,7 +152,7 @@ def _status_lines(url: str, m: Any, args: argparse.Namespace) -> Iterator[str]:
     yield ""
 
 
-def _hashkv(cluster: Cluster, args: argparse.Namespace) -> int:
+def _hashkv(cluster: SelectedCluster, args: argparse.Namespace) -> int:
     responses, error = _query_all(cluster, args, "hash", "HashKV", revision=args.rev or 0)
 
     def lines() -> Texts:
@@ -177,7 +177,7 @@ def _hashkv(cluster: Cluster, args: argparse.Namespace) -> int:
     return 0
 
 
-def _health(cluster: Cluster, args: argparse.Namespace) -> int:
+def _health(cluster: SelectedCluster, args: argparse.Namespace) -> int:
     endpoints = urls(cluster, args)
     checked = sorted(
         parallel("endpoint", lambda url: (url, *_check(cluster, url)), endpoints),
@@ -197,7 +197,7 @@ def _health(cluster: Cluster, args: argparse.Namespace) -> int:
     return 0
 
 
-def _check(cluster: Cluster, url: str) -> tuple[float, str]:
+def _check(cluster: SelectedCluster, url: str) -> tuple[float, str]:
     """Return the duration of a linearizable read, and an error message if the endpoint is unhealthy."""
     began = time.monotonic()
     try:
@@ -240,7 +240,7 @@ def _show_health(args: argparse.Namespace, results: Sequence[tuple[str, str, str
     )
 
 
-_VERBS: dict[str, Callable[[Cluster, argparse.Namespace], int]] = {
+_VERBS: dict[str, Callable[[SelectedCluster, argparse.Namespace], int]] = {
     "status": _status,
     "health": _health,
     "hashkv": _hashkv,

@@ -6,7 +6,7 @@ import argparse
 import time
 from typing import Any
 
-from etcdtui.cli.etcdctl.cluster import Cluster, explained, opened
+from etcdtui.cli.etcdctl.cluster import SelectedCluster, explained, opened
 from etcdtui.cli.etcdctl.go_text import quoted
 from etcdtui.cli.etcdctl.keys import integer
 from etcdtui.cli.etcdctl.lines import BAD_ARGUMENTS, BAD_CONNECTION, LineError, expect, pick
@@ -20,7 +20,7 @@ def lease(args: argparse.Namespace) -> int:
     return 0
 
 
-def _grant(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> None:
+def _grant(cluster: SelectedCluster, args: argparse.Namespace, words: list[str]) -> None:
     expect(words, 1, "lease grant command needs TTL argument")
     ttl = integer(words[0], 10, "bad TTL ({})", BAD_ARGUMENTS)
     answer = cluster.change("LeaseGrant", f"LeaseGrant {ttl} s", "failed to grant lease ({})", TTL=ttl)
@@ -28,7 +28,7 @@ def _grant(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> None
     _show(args, answer, f"lease {answer.ID:016x} granted with TTL({answer.TTL}s)", value)
 
 
-def _revoke(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> None:
+def _revoke(cluster: SelectedCluster, args: argparse.Namespace, words: list[str]) -> None:
     expect(words, 1, "lease revoke command needs 1 argument")
     number = _id(words[0])
     description = f"LeaseRevoke {number:x}"
@@ -37,7 +37,7 @@ def _revoke(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> Non
     show_done(args, answer, f"lease {number:016x} revoked")
 
 
-def _timetolive(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> None:
+def _timetolive(cluster: SelectedCluster, args: argparse.Namespace, words: list[str]) -> None:
     expect(words, 1, "lease timetolive command needs lease ID as argument")
     answer = cluster.ask("LeaseTimeToLive", ID=_id(words[0]), keys=bool(args.keys))
     text = f"lease {answer.ID:016x} already expired"
@@ -57,7 +57,7 @@ def _timetolive(cluster: Cluster, args: argparse.Namespace, words: list[str]) ->
     _show(args, answer, text, value, more)
 
 
-def _list(cluster: Cluster, args: argparse.Namespace, _words: list[str]) -> None:
+def _list(cluster: SelectedCluster, args: argparse.Namespace, _words: list[str]) -> None:
     answer = cluster.ask("LeaseLeases")
     ids = [item.ID for item in answer.leases]
 
@@ -75,7 +75,7 @@ def _list(cluster: Cluster, args: argparse.Namespace, _words: list[str]) -> None
     )
 
 
-def _keep_alive(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> None:
+def _keep_alive(cluster: SelectedCluster, args: argparse.Namespace, words: list[str]) -> None:
     expect(words, 1, "lease keep-alive command needs lease ID as argument")
     number = _id(words[0])
     cluster.check_writable()

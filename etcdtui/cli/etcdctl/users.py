@@ -9,7 +9,7 @@ from collections.abc import Callable
 from typing import Any, cast
 
 from etcdtui.cli.etcdctl import deletion
-from etcdtui.cli.etcdctl.cluster import Cluster, explained, opened
+from etcdtui.cli.etcdctl.cluster import SelectedCluster, explained, opened
 from etcdtui.cli.etcdctl.go_text import quoted, truth
 from etcdtui.cli.etcdctl.lines import LineError, expect, pick
 from etcdtui.cli.etcdctl.output import Texts, encoded, header, show, show_done, write
@@ -21,7 +21,7 @@ from etcdtui.exit_codes import REFUSED
 from etcdtui.model.kubernetes.keys import ROOTS
 from etcdtui.ops.actions.access.permissions import AccessChange, client_at_risk
 
-Verb = Callable[[Cluster, argparse.Namespace, list[str]], None]
+Verb = Callable[[SelectedCluster, argparse.Namespace, list[str]], None]
 _ACCESS = {"read": 0, "write": 1, "readwrite": 2}
 """authpb.Permission.Type."""
 
@@ -40,7 +40,7 @@ def auth(args: argparse.Namespace) -> int:
     return _run(args, "auth", {"enable": _enable, "disable": _disable, "status": _status})
 
 
-def _enable(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> None:
+def _enable(cluster: SelectedCluster, args: argparse.Namespace, words: list[str]) -> None:
     expect(words, 0, "auth enable command does not accept any arguments")
     name = cluster.profile.short_name
     if not cluster.is_named(args.override) and any(
@@ -60,13 +60,13 @@ def _enable(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> Non
     write(["Authentication Enabled"])
 
 
-def _disable(cluster: Cluster, _args: argparse.Namespace, words: list[str]) -> None:
+def _disable(cluster: SelectedCluster, _args: argparse.Namespace, words: list[str]) -> None:
     expect(words, 0, "auth disable command does not accept any arguments")
     cluster.change("AuthDisable", "AuthDisable")
     write(["Authentication Disabled"])
 
 
-def _status(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> None:
+def _status(cluster: SelectedCluster, args: argparse.Namespace, words: list[str]) -> None:
     expect(words, 0, "auth status command does not accept any arguments")
     answer = cluster.ask("AuthStatus")
     enabled = truth(answer.enabled)
@@ -74,7 +74,7 @@ def _status(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> Non
     show(args, answer, lambda: [f"Authentication Status: {enabled}", f"AuthRevision: {revision}"])
 
 
-def _keep_clients(cluster: Cluster, args: argparse.Namespace, change: AccessChange) -> None:
+def _keep_clients(cluster: SelectedCluster, args: argparse.Namespace, change: AccessChange) -> None:
     """Refuse a change that may take permissions from Kubernetes or Patroni."""
     if cluster.is_named(args.override):
         return
@@ -100,13 +100,13 @@ def user(args: argparse.Namespace) -> int:
     return _run(args, "user", _USER)
 
 
-def _user_list(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> None:
+def _user_list(cluster: SelectedCluster, args: argparse.Namespace, words: list[str]) -> None:
     expect(words, 0, "user list command requires no arguments")
     answer = cluster.ask("AuthUserList")
     show(args, answer, lambda: answer.users)
 
 
-def _user_get(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> None:
+def _user_get(cluster: SelectedCluster, args: argparse.Namespace, words: list[str]) -> None:
     expect(words, 1, "user get command requires user name as its argument")
     answer = cluster.ask("AuthUserGet", name=words[0])
     if args.detail:
@@ -118,7 +118,7 @@ def _user_get(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> N
     show(args, answer, lambda: [f"User: {words[0]}", " ".join(["Roles:", *answer.roles])])
 
 
-def _user_add(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> None:
+def _user_add(cluster: SelectedCluster, args: argparse.Namespace, words: list[str]) -> None:
     expect(words, 1, "user add command requires user name as its argument")
     name = words[0]
     password = args.new_user_password or ""
@@ -149,14 +149,14 @@ def _new_password(args: argparse.Namespace, name: str) -> str:
     return password
 
 
-def _user_delete(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> None:
+def _user_delete(cluster: SelectedCluster, args: argparse.Namespace, words: list[str]) -> None:
     expect(words, 1, "user delete command requires user name as its argument")
     _keep_clients(cluster, args, AccessChange(user=words[0]))
     answer = cluster.change("AuthUserDelete", f"UserDelete {words[0]}", name=words[0])
     show_done(args, answer, f"User {words[0]} deleted")
 
 
-def _user_passwd(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> None:
+def _user_passwd(cluster: SelectedCluster, args: argparse.Namespace, words: list[str]) -> None:
     expect(words, 1, "user passwd command requires user name as its argument")
     cluster.check_writable()
     fields = {"name": words[0], "password": _new_password(args, words[0])}
@@ -164,7 +164,7 @@ def _user_passwd(cluster: Cluster, args: argparse.Namespace, words: list[str]) -
     show_done(args, answer, "Password updated")
 
 
-def _grant_role(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> None:
+def _grant_role(cluster: SelectedCluster, args: argparse.Namespace, words: list[str]) -> None:
     expect(words, 2, "user grant command requires user name and role name as its argument")
     name, role_name = words
     description = f"UserGrantRole {name} {role_name}"
@@ -172,7 +172,7 @@ def _grant_role(cluster: Cluster, args: argparse.Namespace, words: list[str]) ->
     show_done(args, answer, f"Role {role_name} is granted to user {name}")
 
 
-def _revoke_role(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> None:
+def _revoke_role(cluster: SelectedCluster, args: argparse.Namespace, words: list[str]) -> None:
     expect(words, 2, "user revoke-role requires user name and role name as its argument")
     name, role_name = words
     _keep_clients(cluster, args, AccessChange(name, role_name))
@@ -198,7 +198,7 @@ def role(args: argparse.Namespace) -> int:
     return _run(args, "role", _ROLE)
 
 
-def _role_list(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> None:
+def _role_list(cluster: SelectedCluster, args: argparse.Namespace, words: list[str]) -> None:
     expect(words, 0, "role list command requires no arguments")
     answer = cluster.ask("AuthRoleList")
 
@@ -209,7 +209,7 @@ def _role_list(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> 
     show(args, answer, lambda: answer.roles, lines)
 
 
-def _role_get(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> None:
+def _role_get(cluster: SelectedCluster, args: argparse.Namespace, words: list[str]) -> None:
     expect(words, 1, "role get command requires role name as its argument")
     _show_role(args, cluster.ask("AuthRoleGet", role=words[0]), words[0])
 
@@ -243,13 +243,13 @@ def _permission(permission: Any) -> bytes:
     return text + (b" (prefix " + key + b")" if key and prefix_end(key) == end else b"")
 
 
-def _role_add(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> None:
+def _role_add(cluster: SelectedCluster, args: argparse.Namespace, words: list[str]) -> None:
     expect(words, 1, "role add command requires role name as its argument")
     answer = cluster.change("AuthRoleAdd", f"RoleAdd {words[0]}", name=words[0])
     show_done(args, answer, f"Role {words[0]} created")
 
 
-def _role_delete(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> None:
+def _role_delete(cluster: SelectedCluster, args: argparse.Namespace, words: list[str]) -> None:
     expect(words, 1, "role delete command requires role name as its argument")
     _keep_clients(cluster, args, AccessChange(role=words[0]))
     answer = cluster.change("AuthRoleDelete", f"RoleDelete {words[0]}", role=words[0])
@@ -270,7 +270,7 @@ def _range(args: argparse.Namespace, words: list[str]) -> tuple[bytes, bytes]:
     return key or b"\0", encoded(words[1]) if len(words) > 1 and key else b""
 
 
-def _grant_permission(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> None:
+def _grant_permission(cluster: SelectedCluster, args: argparse.Namespace, words: list[str]) -> None:
     if len(words) < 3:
         text = "role grant command requires role name, permission type, and key [endkey] as its argument"
         raise LineError(text)
@@ -287,7 +287,7 @@ def _grant_permission(cluster: Cluster, args: argparse.Namespace, words: list[st
     show_done(args, answer, f"Role {name} updated")
 
 
-def _revoke_permission(cluster: Cluster, args: argparse.Namespace, words: list[str]) -> None:
+def _revoke_permission(cluster: SelectedCluster, args: argparse.Namespace, words: list[str]) -> None:
     if len(words) < 2:
         text = "role revoke-permission command requires role name and key [endkey] as its argument"
         raise LineError(text)

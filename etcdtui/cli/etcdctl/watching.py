@@ -15,7 +15,7 @@ from functools import partial
 from typing import Any
 
 from etcdtui.cli.etcdctl import keys
-from etcdtui.cli.etcdctl.cluster import Cluster, explained, opened
+from etcdtui.cli.etcdctl.cluster import SelectedCluster, explained, opened
 from etcdtui.cli.etcdctl.go_text import quoted
 from etcdtui.cli.etcdctl.lines import INTERRUPTED, INVALID_INPUT, LineError
 from etcdtui.cli.etcdctl.output import Texts, encoded, header, plain, show
@@ -92,7 +92,7 @@ def _interactive(args: argparse.Namespace) -> int:
 
 
 def _follow(
-    cluster: Cluster, args: argparse.Namespace, fields: dict[str, Any], command: Sequence[str]
+    cluster: SelectedCluster, args: argparse.Namespace, fields: dict[str, Any], command: Sequence[str]
 ) -> None:
     """Print events until etcd cancels the watch. Resume the watch after a lost connection."""
     ended = threading.Event()

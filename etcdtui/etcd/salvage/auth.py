@@ -8,7 +8,7 @@ from __future__ import annotations
 import base64
 from typing import Any
 
-from etcdtui.etcd.salvage.store import Store, repeated
+from etcdtui.etcd.salvage.store import SalvageStore, repeated
 from etcdtui.model.wire import decode, encode
 
 READ, WRITE, _READ_WRITE = range(3)
@@ -38,7 +38,7 @@ def range_end(key: bytes, end: bytes) -> bytes:
 class Auth:
     """The users and roles in a store."""
 
-    def __init__(self, store: Store) -> None:
+    def __init__(self, store: SalvageStore) -> None:
         self._store = store
         self.enabled = store.get(b"auth", b"authEnabled") == b"\1"
         self.revision = store.number(b"auth", b"authRevision") or 1

@@ -7,7 +7,7 @@ from itertools import zip_longest
 
 from etcdtui.etcd.salvage.auth import ROLES, USERS, Auth
 from etcdtui.etcd.salvage.read_wal import Wal
-from etcdtui.etcd.salvage.store import Store, repeated
+from etcdtui.etcd.salvage.store import SalvageStore, repeated
 from etcdtui.model.wire import decode
 
 _MAX_SEARCHES = 100
@@ -26,7 +26,7 @@ class Match(Enum):
     """The database shows that the member applied other writes than the replay did."""
 
 
-def compare(stored: Store, replayed: Store, wal: Wal, *, has_end: bool) -> Match:
+def compare(stored: SalvageStore, replayed: SalvageStore, wal: Wal, *, has_end: bool) -> Match:
     """Compare the records of two stores by revision.
 
     Args:
@@ -51,7 +51,7 @@ def compare(stored: Store, replayed: Store, wal: Wal, *, has_end: bool) -> Match
     return Match.EQUAL if same_keys and _access(stored) == _access(replayed) else Match.DIFFERS
 
 
-def _access(store: Store) -> object:
+def _access(store: SalvageStore) -> object:
     """Return the users and roles without passwords, which etcd 3.4 hashes with a new salt in a replay."""
     users = {name: repeated(user, 3) for name, user in store.items(USERS)}
     roles = {name: sorted(repeated(role, 2)) for name, role in store.items(ROLES)}

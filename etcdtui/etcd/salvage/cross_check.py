@@ -22,7 +22,7 @@ from etcdtui.etcd.salvage.requests import (
     all_operations,
     parse_request,
 )
-from etcdtui.etcd.salvage.store import Store
+from etcdtui.etcd.salvage.store import SalvageStore
 from etcdtui.model.wire import decode
 
 _LARGE_VALUE_BYTES = 1024
@@ -42,7 +42,7 @@ class _DryRun(Replay):
         self._sub += 1
 
 
-def has_wrong_end(store: Store, wal: Wal) -> bool:
+def has_wrong_end(store: SalvageStore, wal: Wal) -> bool:
     """Return whether the last record is not from the last successful write up to ``consistent_index``.
 
     Then that index is wrong, or the last records are lost or damaged.
@@ -70,7 +70,7 @@ def has_wrong_end(store: Store, wal: Wal) -> bool:
     return False
 
 
-def altered_keys(store: Store, wal: Wal) -> Iterator[bytes]:
+def altered_keys(store: SalvageStore, wal: Wal) -> Iterator[bytes]:
     """Yield the current keys whose name or value differs from the request that must have written them.
 
     If the WAL has a put, it has all later puts. But a rejected request can repeat an old put, so a key also

@@ -13,7 +13,7 @@ from etcdtui.etcd.salvage import requests
 from etcdtui.etcd.salvage.auth import ROOT
 from etcdtui.etcd.salvage.read_database import END
 from etcdtui.etcd.salvage.requests import COMPACT, DELETE, FIRST_AUTH, GRANT, HEADER, PUT, REVOKE, TXN
-from etcdtui.etcd.salvage.store import Store, repeated
+from etcdtui.etcd.salvage.store import SalvageStore, repeated
 from etcdtui.model.wire import decode, encode, fields
 
 LOST_LEASE_TTL = 3600
@@ -31,7 +31,7 @@ class Lenient:
     """
 
     def __init__(
-        self, store: Store, holes: Sequence[tuple[int, int]], applied: int, *, lacks_leases: bool
+        self, store: SalvageStore, holes: Sequence[tuple[int, int]], applied: int, *, lacks_leases: bool
     ) -> None:
         self._store = store
         self._applied = applied

@@ -1,4 +1,4 @@
-"""Loads the readable records of a database into a `Store`, and notes which revisions are missing."""
+"""Loads the readable records of a database into a `SalvageStore`, and notes which revisions are missing."""
 
 from __future__ import annotations
 
@@ -10,7 +10,7 @@ from typing import Any, NamedTuple
 
 from etcdtui.debug_log import suppress
 from etcdtui.etcd.salvage.pages import DamagedFile, Item, Walk
-from etcdtui.etcd.salvage.store import BUCKETS, COMPACTION_KEYS, TOMBSTONE, Store, revision_key
+from etcdtui.etcd.salvage.store import BUCKETS, COMPACTION_KEYS, TOMBSTONE, SalvageStore, revision_key
 from etcdtui.etcd.storage.database import BUCKET, key_value_fields, may_have_key
 from etcdtui.model.wire import decode, encode
 
@@ -31,7 +31,7 @@ class _Record(NamedTuple):
     fields: dict[int, Any]
     data: bytes
 
-    def add_to(self, store: Store) -> None:
+    def add_to(self, store: SalvageStore) -> None:
         store.add_record(self.main, self.sub, self.key, self.deleted, self.fields.get(6, 0), self.data)
 
 
@@ -67,8 +67,8 @@ class DatabaseDamage:
 
 
 def load_database(
-    file: DamagedFile, new_store: Callable[[], Store], can_replay: Callable[[int, int], bool]
-) -> tuple[Store, DatabaseDamage]:
+    file: DamagedFile, new_store: Callable[[], SalvageStore], can_replay: Callable[[int, int], bool]
+) -> tuple[SalvageStore, DatabaseDamage]:
     """Load the last transaction, or the previous one if that is less damaged. Other leaf pages fill holes.
 
     Args:
@@ -109,7 +109,7 @@ def load_database(
     return store, replace(damage, is_earlier=is_earlier, no_meta_page=no_meta_page)
 
 
-def load_changes(file: DamagedFile, store: Store) -> bool:
+def load_changes(file: DamagedFile, store: SalvageStore) -> bool:
     """Update a store from the file that it has written and that etcd has continued.
 
     Returns False, and changes nothing, if a compaction may have removed one of the new deletions.
@@ -136,7 +136,7 @@ def _corrected(name: bytes) -> bytes:
     return next((known for known in _NAMES if differ_in_one_byte(name, known)), name)
 
 
-def _load_tree(buckets: _Buckets, walk: Walk, store: Store) -> DatabaseDamage:
+def _load_tree(buckets: _Buckets, walk: Walk, store: SalvageStore) -> DatabaseDamage:
     if not buckets:
         return DatabaseDamage([(0, END)], set(BUCKETS))
     damage = _load_items(buckets, walk, store)
@@ -147,7 +147,7 @@ def _load_tree(buckets: _Buckets, walk: Walk, store: Store) -> DatabaseDamage:
     return damage
 
 
-def _load_items(buckets: _Buckets, walk: Walk, store: Store) -> DatabaseDamage:
+def _load_items(buckets: _Buckets, walk: Walk, store: SalvageStore) -> DatabaseDamage:
     """Load all buckets except the keys."""
     damage = DatabaseDamage(flaws=sum(name != item.key for name, item in buckets.items()))
     for name in BUCKETS:
@@ -181,7 +181,7 @@ def _meta(file: DamagedFile, buckets: _Buckets, key: bytes) -> int:
 
 
 def _count_dropped(
-    earlier: Iterable[Item | None], store: Store, compacted: int, *, has_later_writes: bool
+    earlier: Iterable[Item | None], store: SalvageStore, compacted: int, *, has_later_writes: bool
 ) -> int:
     """Count the records of the previous transaction that the last one lacks without a reason.
 
@@ -230,7 +230,7 @@ def _record(item: Item | None) -> _Record | None:
     return None
 
 
-def _load_keys(items: Iterable[Item | None], store: Store, damage: DatabaseDamage) -> int:
+def _load_keys(items: Iterable[Item | None], store: SalvageStore, damage: DatabaseDamage) -> int:
     """Load the key bucket, and return the last revision in it."""
     compacted = store.compacted
     finished = store.number(b"meta", b"finishedCompactRev")
@@ -255,7 +255,7 @@ def _load_keys(items: Iterable[Item | None], store: Store, damage: DatabaseDamag
     return last[0]
 
 
-def _continues_history(record: _Record, store: Store, compacted: int, finished: int) -> bool:
+def _continues_history(record: _Record, store: SalvageStore, compacted: int, finished: int) -> bool:
     """Return whether a record can follow the previous one of its key, given the compacted revisions."""
     query = "SELECT data FROM records WHERE key = ? ORDER BY main DESC, sub DESC LIMIT 1"
     data = store.value(query, record.key)
@@ -270,7 +270,7 @@ def _continues_history(record: _Record, store: Store, compacted: int, finished: 
     return (fields.get(2), fields.get(4)) == (previous.get(2, record.main), previous.get(4, 0) + 1)
 
 
-def _fill_holes(leaves: Iterable[list[Item]], store: Store, holes: list[tuple[int, int]]) -> None:
+def _fill_holes(leaves: Iterable[list[Item]], store: SalvageStore, holes: list[tuple[int, int]]) -> None:
     """Look for the missing revisions in leaf pages. A record never changes, so any copy of it is right.
 
     But a free page can hold a record that was compacted, and then a deleted key can come back.

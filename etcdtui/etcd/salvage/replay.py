@@ -1,4 +1,4 @@
-"""Applies requests to a `Store` as etcd does (server/etcdserver/apply), for when no etcd can be run.
+"""Applies requests to a `SalvageStore` as etcd does (server/etcdserver/apply), for when no etcd can be run.
 
 It also finds the requests whose outcome differs between etcd versions.
 """
@@ -26,7 +26,7 @@ from etcdtui.etcd.salvage.requests import (
     branch,
     parse_request,
 )
-from etcdtui.etcd.salvage.store import Store, repeated, revision_key
+from etcdtui.etcd.salvage.store import SalvageStore, repeated, revision_key
 from etcdtui.etcd.storage.database import key_value_fields
 from etcdtui.model.wire import decode, encode, signed
 
@@ -41,7 +41,7 @@ _COMPARISONS = (operator.eq, operator.gt, operator.lt, operator.ne)
 _COMPARED_FIELDS = (_VERSION, _CREATED, _MODIFIED, _VALUE, _LEASE)
 
 
-def may_depend_on_version(store: Store, entries: Iterable[bytes]) -> bool:
+def may_depend_on_version(store: SalvageStore, entries: Iterable[bytes]) -> bool:
     """Return whether a `Replay` can have doubts. This is much faster than the replay."""
     if Auth(store).enabled or store.count(b"alarm"):
         return True
@@ -62,7 +62,7 @@ class Replay:
         doubts: the kinds of requests that it rejected, although some etcd versions accept them.
     """
 
-    def __init__(self, store: Store) -> None:
+    def __init__(self, store: SalvageStore) -> None:
         store.load_live()
         self.revision = store.revision
         self.doubts = set[str]()

@@ -29,7 +29,7 @@ from etcdtui.etcd.salvage.read_database import END, DatabaseDamage, load_changes
 from etcdtui.etcd.salvage.read_wal import Wal
 from etcdtui.etcd.salvage.replay import INVALID_READ, Replay, may_depend_on_version
 from etcdtui.etcd.salvage.scratch import FindEtcd, ScratchEtcd, apply_entries, database_in
-from etcdtui.etcd.salvage.store import BUCKETS, Store
+from etcdtui.etcd.salvage.store import BUCKETS, SalvageStore
 from etcdtui.etcd.salvage.v2 import V2Data, recover_v2
 from etcdtui.etcd.storage.database import MAX_DATABASE_BYTES, parse_peer
 from etcdtui.etcd.storage.raft_snapshot import RaftSnapshot, search_snapshots
@@ -97,7 +97,7 @@ def rescue(files: MemberFiles, output: Path, find_etcd: FindEtcd, *, bump: int =
 
     Args:
         output: a file in a private directory, which is also used for temporary files.
-        bump: the number of revisions to skip in the output; see `Store.bump_revision`.
+        bump: the number of revisions to skip in the output; see `SalvageStore.bump_revision`.
 
     Raises UsageError if etcd is using the files, or NodeError if nothing can be saved.
     """
@@ -178,9 +178,9 @@ class _Rescue:
         except EtcdtuiError as error:
             self._why_no_etcd = error.message
 
-    def _new_store(self) -> Store:
+    def _new_store(self) -> SalvageStore:
         return self._stack.enter_context(
-            contextlib.closing(Store(self._work / f"{next(self._numbers)}.sqlite"))
+            contextlib.closing(SalvageStore(self._work / f"{next(self._numbers)}.sqlite"))
         )
 
     def run(self, v2: V2Data | None, raft_snapshot: RaftSnapshot | None) -> Rescued:
@@ -311,7 +311,9 @@ class _Rescue:
             self.store, doubts = self._replay(store, entries)
             self.doubts |= doubts
 
-    def _replay(self, store: Store, entries: Callable[[], Iterator[bytes]]) -> tuple[Store, set[str]]:
+    def _replay(
+        self, store: SalvageStore, entries: Callable[[], Iterator[bytes]]
+    ) -> tuple[SalvageStore, set[str]]:
         """Return the result of applying entries to a store, which is used up, and `Replay.doubts`."""
         result = None
         doubts = set[str]()
@@ -337,8 +339,8 @@ class _Rescue:
         return result, doubts
 
     def _replay_with(
-        self, etcd: ScratchEtcd, store: Store, entries: Iterator[bytes], *, may_update: bool
-    ) -> Store:
+        self, etcd: ScratchEtcd, store: SalvageStore, entries: Iterator[bytes], *, may_update: bool
+    ) -> SalvageStore:
         """Return etcd's result: in a new store or, with `may_update`, possibly in the given one."""
         with tempfile.TemporaryDirectory(dir=self._work) as name:
             database = database_in(Path(name))

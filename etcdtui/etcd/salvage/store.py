@@ -48,7 +48,7 @@ def revision_key(main: int, sub: int = 0) -> bytes:
     return struct.pack(">QcQ", main, b"_", sub)
 
 
-class Store:
+class SalvageStore:
     """The tables are ``records`` (the key bucket), ``items`` (other buckets) and ``live`` (current keys)."""
 
     def __init__(self, path: Path) -> None:

@@ -34,7 +34,7 @@ class Fate(Flag):
     ANY = ENDED | RUNS
 
 
-class Outcome(NamedTuple):
+class MemberFate(NamedTuple):
     fate: Fate
     check: str = ""
     """The check to which its error belongs. That check's problems explain it, whatever its fate."""
@@ -75,7 +75,7 @@ EXPLAINS = {kind: fate for fate, kinds in _BY_FATE.items() for kind in kinds}
 """The fates that a problem can explain, by its code or else by its check. A test demands each code."""
 
 
-def outcome_of(row: EndpointRow, error: str | None = None) -> Outcome:
+def outcome_of(row: EndpointRow, error: str | None = None) -> MemberFate:
     """Return the fate of a member that does not serve.
 
     Args:
@@ -83,11 +83,11 @@ def outcome_of(row: EndpointRow, error: str | None = None) -> Outcome:
     """
     node = row.node
     if row.reading.answered:
-        return Outcome(Fate.NOT_REACHED)
+        return MemberFate(Fate.NOT_REACHED)
     if node is None or node.run_state is RunState.UNKNOWN:
-        return Outcome(Fate.ANY)
+        return MemberFate(Fate.ANY)
     if node.run_state in (RunState.RUNNING, RunState.FROZEN):
-        return Outcome(Fate.RUNS)
+        return MemberFate(Fate.RUNS)
 
     text = node.detail if error is None else error
     failure = recognize(text)
@@ -104,10 +104,10 @@ def outcome_of(row: EndpointRow, error: str | None = None) -> Outcome:
         fate |= Fate.NOT_REACHED
     if node.run_state is RunState.STARTING:
         fate |= Fate.NEVER_RAN | Fate.RUNS
-    return Outcome(fate, failure.check if failure else "")
+    return MemberFate(fate, failure.check if failure else "")
 
 
-def can_explain(problem: Finding | Code, outcome: Outcome) -> bool:
+def can_explain(problem: Finding | Code, outcome: MemberFate) -> bool:
     is_only_expiring = isinstance(problem, Finding) and {Defect.EXPIRING} == {x.kind for x in problem.defects}
     fates = Fate.NONE if is_only_expiring else _fates_of(problem)
     return bool(fates & outcome.fate) or (bool(fates) and problem.check == outcome.check)
@@ -119,14 +119,14 @@ def _fates_of(problem: Finding | Code) -> Fate:
     return EXPLAINS.get(code, EXPLAINS.get(problem.check, Fate.ANY))
 
 
-def polled_outcomes(state: ClusterState) -> dict[str, Outcome]:
+def polled_outcomes(state: ClusterState) -> dict[str, MemberFate]:
     """Return the outcome of each member that is known not to answer, by its name."""
     members = (row for row in state.rows if row.member is not None or not state.members_known)
     silent = (row for row in members if not (row.reading.answered or row.is_pending or row.activity))
     return {row.name: outcome_of(row) for row in silent if row.node is not None or row.state is State.DOWN}
 
 
-def set_aside(findings: Iterable[Finding], outcomes: Mapping[str, Outcome]) -> tuple[Finding, ...]:
+def set_aside(findings: Iterable[Finding], outcomes: Mapping[str, MemberFate]) -> tuple[Finding, ...]:
     """Mark the problems that cannot explain why a member fails. `outcomes` has the failing members."""
     findings = tuple(findings)
     marked = [replace(finding, is_aside=_is_aside(finding, findings, outcomes)) for finding in findings]
@@ -139,7 +139,7 @@ def set_aside(findings: Iterable[Finding], outcomes: Mapping[str, Outcome]) -> t
     )
 
 
-def blocks_start(finding: Finding, outcomes: Mapping[str, Outcome]) -> bool:
+def blocks_start(finding: Finding, outcomes: Mapping[str, MemberFate]) -> bool:
     """Return whether a certificate has not stopped a member, but would keep it from rejoining."""
     is_fatal = finding.is_aside and any(defect.is_fatal for defect in finding.defects)
     return is_fatal and any(
@@ -147,7 +147,7 @@ def blocks_start(finding: Finding, outcomes: Mapping[str, Outcome]) -> bool:
     )
 
 
-def _is_aside(finding: Finding, findings: Sequence[Finding], outcomes: Mapping[str, Outcome]) -> bool:
+def _is_aside(finding: Finding, findings: Sequence[Finding], outcomes: Mapping[str, MemberFate]) -> bool:
     if not outcomes or not finding.is_problem or finding.follows:
         return False
     if any(other.follows == finding.check and other.root in (None, finding.identity) for other in findings):

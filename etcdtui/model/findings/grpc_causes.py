@@ -11,7 +11,7 @@ from functools import partial
 from typing import NamedTuple
 
 from etcdtui.model.health import Instruction, Step
-from etcdtui.model.monitoring.grpc_api import METHODS, Use, methods_for
+from etcdtui.model.monitoring.grpc_api import METHODS, MethodUse, methods_for
 from etcdtui.model.monitoring.traffic import Traffic
 from etcdtui.suggestions import Command
 
@@ -22,13 +22,13 @@ GRPC_OVERHEAD = 1 << 19
 """gRPC drops a request that exceeds the limit by more than this, and etcd does not count it."""
 MAX_STANDBY_RATE = 1.0
 """Attempts per second of a client that waits for a lock."""
-LOCKS = methods_for(Use.LOCK)
+LOCKS = methods_for(MethodUse.LOCK)
 _PUTS = ("Put", "Txn")
 _READS = ("Range", "RangeStream", "Txn")
 _KEYS = (*_PUTS, *_READS, "DeleteRange")
 _WRITES = (*_PUTS, "DeleteRange", "Compact", "LeaseGrant", "LeaseRevoke")
-_MAINTENANCE = methods_for(Use.MAINTENANCE) | {"Snapshot"}
-_FOR_ROOT = _MAINTENANCE | methods_for(Use.ADMINISTRATION) | {"Status", "AuthStatus", "Alarm"}
+_MAINTENANCE = methods_for(MethodUse.MAINTENANCE) | {"Snapshot"}
+_FOR_ROOT = _MAINTENANCE | methods_for(MethodUse.ADMINISTRATION) | {"Status", "AuthStatus", "Alarm"}
 _ONCE_OPEN = frozenset(("MemberList", "Status", "Alarm", "LeaseLeases"))
 """These need a login in 3.5.36, but not in 3.4.23."""
 _WITH_USER = METHODS.keys() - _ONCE_OPEN - {"Authenticate"}
@@ -37,7 +37,7 @@ _ROLE_CHANGES = ("RoleGet", "RoleDelete", "RoleGrantPermission", "RoleRevokePerm
 _MEMBER_CHANGES = ("MemberAdd", "MemberRemove", "MemberUpdate", "MemberPromote")
 
 
-class Facts(NamedTuple):
+class MemberFacts(NamedTuple):
     """The facts about a member that rule causes out. The defaults rule out nothing."""
 
     version: tuple[int, ...] | None = None
@@ -54,10 +54,10 @@ class Reason(NamedTuple):
     """A part of the message that the client gets."""
     codes: tuple[str, ...]
     text: str
-    step: Step | Callable[[Facts], Step]
+    step: Step | Callable[[MemberFacts], Step]
     methods: Collection[str] = ()
     """Empty for all methods."""
-    needs: Callable[[Facts], bool] = lambda _: True
+    needs: Callable[[MemberFacts], bool] = lambda _: True
     earlier: tuple[tuple[int, ...], str] | None = None
     """A version, and the code that versions before it may count instead."""
     also: tuple[str, ...] = ()
@@ -65,13 +65,13 @@ class Reason(NamedTuple):
     passes: bool = False
     """Whether it comes and goes with elections, load or an alarm, so that a few errors prove no problem."""
 
-    def cause(self, facts: Facts) -> str:
+    def cause(self, facts: MemberFacts) -> str:
         return self.text.format_map(facts._asdict())
 
-    def fix(self, facts: Facts) -> Step:
+    def fix(self, facts: MemberFacts) -> Step:
         return self.step(facts) if callable(self.step) else self.step
 
-    def conditional_fix(self, facts: Facts) -> Step:
+    def conditional_fix(self, facts: MemberFacts) -> Step:
         condition = f'on "{self.error}", ' if self.error else "on any other error, "
         step = self.fix(facts)
         if isinstance(step, str):
@@ -79,7 +79,7 @@ class Reason(NamedTuple):
         return step._replace(text=condition + step.text, otherwise=condition + step.otherwise)
 
 
-def higher_request_limit(facts: Facts) -> str:
+def higher_request_limit(facts: MemberFacts) -> str:
     limit = facts.max_request_bytes
     return f"max-request-bytes={max(limit + GRPC_OVERHEAD, min(2 * limit, MAX_REQUEST_BYTES))}"
 
@@ -89,7 +89,7 @@ def _or_set(step: str, setting: str) -> Step:
     return Instruction(f"{step}, or run", (Command.action("settings set", settings=setting),), (), otherwise)
 
 
-def _users(facts: Facts) -> bool:
+def _users(facts: MemberFacts) -> bool:
     return facts.may_have_users
 
 
@@ -267,28 +267,28 @@ class Excuse(NamedTuple):
 
     methods: Collection[str]
     code: str
-    applies: Callable[[Traffic, int, Facts], bool]
+    applies: Callable[[Traffic, int, MemberFacts], bool]
     """Gets the period and the number of the errors."""
     is_shown: bool = True
     """Whether the errors are still evidence."""
 
 
-def _has_logins(period: Traffic, errors: int, _: Facts) -> bool:
+def _has_logins(period: Traffic, errors: int, _: MemberFacts) -> bool:
     return period.calls("Authenticate").codes.get("OK", 0) >= errors / 2
 
 
-def _is_retried(period: Traffic, errors: int, facts: Facts, method: str) -> bool:
+def _is_retried(period: Traffic, errors: int, facts: MemberFacts, method: str) -> bool:
     calls = period.calls(method)
     return _has_logins(period, errors, facts) and calls.count + calls.open >= 2 * errors
 
 
-def _is_health_check(period: Traffic, errors: int, facts: Facts) -> bool:
+def _is_health_check(period: Traffic, errors: int, facts: MemberFacts) -> bool:
     if (facts.version or (3, 5)) < (3, 5):
         return _has_logins(period, errors, facts)
     return period.calls("Alarm").count >= errors / 2
 
 
-def _is_standby(period: Traffic, errors: int, facts: Facts) -> bool:
+def _is_standby(period: Traffic, errors: int, facts: MemberFacts) -> bool:
     # With authentication, etcd fails to delete the key. Only the rate then shows that the calls have waited.
     has_waited = period.deleted >= errors / 2 or (
         facts.may_have_users and period.rate(errors) <= MAX_STANDBY_RATE
@@ -311,14 +311,14 @@ EXCUSES = (
 )  # fmt: skip
 
 
-def excuse_for(method: str, code: str, period: Traffic, facts: Facts) -> Excuse | None:
+def excuse_for(method: str, code: str, period: Traffic, facts: MemberFacts) -> Excuse | None:
     """Return the row by which healthy clients explain a method's errors in a period."""
     errors = period.calls(method).codes.get(code, 0)
     listed = (excuse for excuse in EXCUSES if code == excuse.code and method in excuse.methods)
     return next((excuse for excuse in listed if excuse.applies(period, errors, facts)), None)
 
 
-def possible_reasons(method: str, code: str, facts: Facts) -> list[Reason]:
+def possible_reasons(method: str, code: str, facts: MemberFacts) -> list[Reason]:
     """Return the reasons for a code that the method, the version and the other facts leave possible."""
 
     def has_code(reason: Reason) -> bool:
@@ -337,9 +337,9 @@ def possible_reasons(method: str, code: str, facts: Facts) -> list[Reason]:
 
 def meaning_of(method: str, code: str) -> str:
     """List etcd's errors with this code, or explain the only one."""
-    reasons = possible_reasons(method, code, Facts())
+    reasons = possible_reasons(method, code, MemberFacts())
     if not reasons:
         return ""
     if len(reasons) == 1:
-        return reasons[0].cause(Facts())
+        return reasons[0].cause(MemberFacts())
     return "One of: " + ", ".join(reason.error or "a malformed request" for reason in reasons)

@@ -11,7 +11,7 @@ from etcdtui.model.cluster import ClusterState, EndpointRow
 from etcdtui.model.findings import startup
 from etcdtui.model.findings.base import names, observed, problem, warning
 from etcdtui.model.findings.codes import Code
-from etcdtui.model.findings.grpc_causes import EXPIRED_TOKEN, Facts
+from etcdtui.model.findings.grpc_causes import EXPIRED_TOKEN, MemberFacts
 from etcdtui.model.findings.requests import EXPECTED_IF_ONGOING, MIN_CALLS, MIN_MISTAKE_RATE
 from etcdtui.model.health import Finding
 from etcdtui.model.monitoring.log_line import read_line
@@ -129,7 +129,7 @@ def _refused_tokens(state: ClusterState, row: EndpointRow, log: Log) -> Iterator
     uncounted = len(refusals) - sum(calls.codes.get("Unauthenticated", 0) for calls in methods)
     if uncounted >= max(MIN_CALLS, MIN_MISTAKE_RATE * seconds, len(refusals) / 2):
         cause = EXPIRED_TOKEN.text
-        manual = EXPIRED_TOKEN.fix(Facts())
+        manual = EXPIRED_TOKEN.fix(MemberFacts())
         text = f"{names([row])} refused an auth token {len(refusals):,} times in the last {duration(seconds)}"
         yield observed(warning(Code.REQUESTS_REFUSED, text, about=[row], cause=cause, manual=manual))
 

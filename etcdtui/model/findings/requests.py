@@ -15,7 +15,7 @@ from etcdtui.model.findings.base import names, run, warning
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.rules import Trait, has_trait
 from etcdtui.model.health import Finding, Remedy, Step
-from etcdtui.model.monitoring.grpc_api import Outcome, codes_for, method_of
+from etcdtui.model.monitoring.grpc_api import CallOutcome, codes_for, method_of
 from etcdtui.model.monitoring.measures import RATE_WINDOW, TREND_WINDOW, Measures
 from etcdtui.model.monitoring.traffic import DATA_METHODS, SERVER_FAILURES, Held, Traffic
 from etcdtui.model.releases.versions import parse_version
@@ -51,8 +51,8 @@ MIN_GROWING = 1000
 MIN_GROWTH = 10
 MANY_HELD = 20_000
 
-_MISTAKES = codes_for(Outcome.MISTAKE)
-_LASTING = codes_for(Outcome.MISTAKE, Outcome.EXPIRED)
+_MISTAKES = codes_for(CallOutcome.MISTAKE)
+_LASTING = codes_for(CallOutcome.MISTAKE, CallOutcome.EXPIRED)
 """The codes of refusals that stay until an operator acts. Others pass with an election or a compaction."""
 _READ_CLIENT_LOG = "read etcd's exact error in the log of the application"
 _LEAKS = {
@@ -73,7 +73,7 @@ class Errors:
     """`Measures.traffic` without etcdtui's own calls."""
     size: float = 0.0
     """The most bytes that each of the calls can have had."""
-    facts: grpc_causes.Facts = field(default_factory=grpc_causes.Facts)
+    facts: grpc_causes.MemberFacts = field(default_factory=grpc_causes.MemberFacts)
 
     def count(self, period: Traffic) -> int:
         return period.calls(self.method).codes.get(self.code, 0)
@@ -127,11 +127,11 @@ class _Member:
             else default
         )
 
-    def facts(self, size: float) -> grpc_causes.Facts:
+    def facts(self, size: float) -> grpc_causes.MemberFacts:
         """Return the facts about failed calls that had at most `size` bytes each."""
         status = self.row.reading.status
         limit = self.setting("max-request-bytes", grpc_causes.DEFAULT_REQUEST_BYTES)
-        return grpc_causes.Facts(
+        return grpc_causes.MemberFacts(
             version=parse_version(status.version) if status else None,
             may_have_users=self.stats.has_users,
             may_be_learner=not self.row.is_voter,
@@ -248,7 +248,7 @@ def _errors(member: _Member, errors: Errors) -> Iterator[Finding]:
         return
     count = errors.count(period)
     calls = period.calls(method).count
-    is_refusal = code not in codes_for(Outcome.FAILURE, Outcome.ABANDONED)
+    is_refusal = code not in codes_for(CallOutcome.FAILURE, CallOutcome.ABANDONED)
     text = f"{'refused' if is_refusal else 'failed'} {count:,} of {calls:,} {sanitize(method, 30)} calls"
     text += f" {member.during(period)} ({sanitize(code, 30)})"
     if quiet is not None:
@@ -271,7 +271,7 @@ def _errors(member: _Member, errors: Errors) -> Iterator[Finding]:
 
 
 def _with_reasons(
-    finding: Finding, reasons: Sequence[grpc_causes.Reason], facts: grpc_causes.Facts
+    finding: Finding, reasons: Sequence[grpc_causes.Reason], facts: grpc_causes.MemberFacts
 ) -> Finding:
     """With several reasons, each step names the error to which it applies."""
     if len(reasons) == 1:
@@ -286,7 +286,7 @@ def _with_reasons(
     )
 
 
-def _too_large(finding: Finding, facts: grpc_causes.Facts, size: float) -> Finding:
+def _too_large(finding: Finding, facts: grpc_causes.MemberFacts, size: float) -> Finding:
     reason = grpc_causes.TOO_LARGE
     remedy = Remedy("settings-set", options=(("settings", grpc_causes.higher_request_limit(facts)),))
     remedies = [remedy] if facts.max_request_bytes < grpc_causes.MAX_REQUEST_BYTES else []

@@ -67,7 +67,7 @@ class OwnerReference(NamedTuple):
     uid: str
 
 
-class Identity(NamedTuple):
+class ObjectIdentity(NamedTuple):
     """The metadata that decides whether Kubernetes keeps an object."""
 
     uid: str
@@ -114,7 +114,7 @@ def _document(value: bytes) -> Any:
 
 # Each check of an undelete asks about the same value again.
 @lru_cache(maxsize=1)
-def identity(value: bytes) -> Identity | None:
+def identity(value: bytes) -> ObjectIdentity | None:
     """Return the identity of the object in a value without decoding the rest; None if it cannot be read."""
     try:
         if value.startswith(ENVELOPE):
@@ -128,12 +128,12 @@ def identity(value: bytes) -> Identity | None:
             OwnerReference(*(str(owner.get(name, "")) for name in ("apiVersion", "kind", "name", "uid")))
             for owner in metadata.get("ownerReferences") or ()
         )
-        return Identity(str(metadata.get("uid", "")), owners, bool(metadata.get("deletionTimestamp")))
+        return ObjectIdentity(str(metadata.get("uid", "")), owners, bool(metadata.get("deletionTimestamp")))
     except (ValueError, TypeError, AttributeError, KeyError, StopIteration):
         return None
 
 
-def _identity(metadata: bytes) -> Identity:
+def _identity(metadata: bytes) -> ObjectIdentity:
     """Read ``ObjectMeta``. Raises ValueError."""
     uid = ""
     owners = []
@@ -146,7 +146,7 @@ def _identity(metadata: bytes) -> Identity:
         elif number == 13:
             parts = {part: text for part, kind, text in wire.fields(data) if kind == wire.BYTES}
             owners.append(OwnerReference(*(parts.get(part, b"").decode() for part in (5, 1, 3, 4))))
-    return Identity(uid, tuple(owners), is_deleted)
+    return ObjectIdentity(uid, tuple(owners), is_deleted)
 
 
 def read_metadata(value: bytes) -> Metadata | None:
@@ -339,7 +339,7 @@ _LIST, _MAP = "*", "%"
 def _unwrapped(value: bytes) -> dict[str, Any]:
     """Return the object in an envelope (``runtime.Unknown``). Raises ValueError."""
     (api_version, kind_name), raw = _envelope(value)
-    message = _message(raw, _schema_of(api_version, kind_name), wire.Budget(), 0)
+    message = _message(raw, _schema_of(api_version, kind_name), wire.FieldBudget(), 0)
     return {"apiVersion": api_version, "kind": kind_name, **message}
 
 
@@ -356,7 +356,7 @@ def _schema_of(api_version: str, kind: str) -> str:
     return name if name in _schema() else "meta.PartialObject"
 
 
-def _message(data: bytes, name: str, budget: wire.Budget, depth: int) -> dict[str, Any]:
+def _message(data: bytes, name: str, budget: wire.FieldBudget, depth: int) -> dict[str, Any]:
     if depth > wire.MAX_PROTOBUF_DEPTH:
         raise ValueError("nested too deeply")
     known = _fields_of(name)
@@ -382,7 +382,7 @@ def _message(data: bytes, name: str, budget: wire.Budget, depth: int) -> dict[st
     return message
 
 
-def _value(kind: int, value: Any, type_name: str, budget: wire.Budget, depth: int) -> Any:
+def _value(kind: int, value: Any, type_name: str, budget: wire.FieldBudget, depth: int) -> Any:
     if kind != wire.BYTES:
         return bool(value) if type_name == "b" else wire.scalar(kind, value)
     match type_name:

@@ -10,7 +10,7 @@ from enum import Enum, auto
 from typing import NamedTuple
 
 
-class Outcome(Enum):
+class CallOutcome(Enum):
     SUCCESS = auto()
     MISTAKE = auto()
     """A refusal that no healthy client causes again and again."""
@@ -23,28 +23,28 @@ class Outcome(Enum):
 
 
 CODES = {
-    "OK": Outcome.SUCCESS,
-    "InvalidArgument": Outcome.MISTAKE,
-    "PermissionDenied": Outcome.MISTAKE,
-    "Unauthenticated": Outcome.EXPIRED,
-    "NotFound": Outcome.EXPIRED,
-    "OutOfRange": Outcome.REFUSAL,
-    "Canceled": Outcome.ABANDONED,
-    "DeadlineExceeded": Outcome.FAILURE,
-    "FailedPrecondition": Outcome.FAILURE,
-    "ResourceExhausted": Outcome.FAILURE,
-    "Unavailable": Outcome.FAILURE,
-    "DataLoss": Outcome.FAILURE,
-    "Unknown": Outcome.FAILURE,
+    "OK": CallOutcome.SUCCESS,
+    "InvalidArgument": CallOutcome.MISTAKE,
+    "PermissionDenied": CallOutcome.MISTAKE,
+    "Unauthenticated": CallOutcome.EXPIRED,
+    "NotFound": CallOutcome.EXPIRED,
+    "OutOfRange": CallOutcome.REFUSAL,
+    "Canceled": CallOutcome.ABANDONED,
+    "DeadlineExceeded": CallOutcome.FAILURE,
+    "FailedPrecondition": CallOutcome.FAILURE,
+    "ResourceExhausted": CallOutcome.FAILURE,
+    "Unavailable": CallOutcome.FAILURE,
+    "DataLoss": CallOutcome.FAILURE,
+    "Unknown": CallOutcome.FAILURE,
     # No error of etcd has the remaining codes, so they have no remedy.
-    "Internal": Outcome.FAILURE,
-    "AlreadyExists": Outcome.REFUSAL,
-    "Aborted": Outcome.REFUSAL,
-    "Unimplemented": Outcome.REFUSAL,
+    "Internal": CallOutcome.FAILURE,
+    "AlreadyExists": CallOutcome.REFUSAL,
+    "Aborted": CallOutcome.REFUSAL,
+    "Unimplemented": CallOutcome.REFUSAL,
 }
 
 
-class Use(Enum):
+class MethodUse(Enum):
     DATA = auto()
     """Applications call it, and it returns at once."""
     STREAM = auto()
@@ -61,7 +61,7 @@ class Use(Enum):
 
 
 class Method(NamedTuple):
-    use: Use
+    use: MethodUse
     normal: tuple[str, ...] = ()
     """The error codes that healthy clients cause. They are never shown."""
     harmless: tuple[str, ...] = ()
@@ -71,50 +71,52 @@ class Method(NamedTuple):
 _TIMED_OUT = ("Canceled", "DeadlineExceeded", "Unavailable", "Unknown")
 _CLIENT_LEFT = (*_TIMED_OUT, "Internal")
 _GAVE_UP = ("Canceled", "DeadlineExceeded")
-_POLLED = Method(Use.MONITORING, _TIMED_OUT, ("FailedPrecondition",))
+_POLLED = Method(MethodUse.MONITORING, _TIMED_OUT, ("FailedPrecondition",))
 """A poll ends with its process, or fails with its member. A learner refuses most polls."""
-_ACCOUNTS = Method(Use.ADMINISTRATION, harmless=("FailedPrecondition",))
+_ACCOUNTS = Method(MethodUse.ADMINISTRATION, harmless=("FailedPrecondition",))
 """Provisioning tools look up, add and delete users and roles whether or not they exist."""
 
 METHODS = {
-    **dict.fromkeys(("Range", "Put", "DeleteRange", "Txn"), Method(Use.DATA)),
-    **dict.fromkeys(("LeaseGrant", "LeaseTimeToLive"), Method(Use.DATA)),
-    "Compact": Method(Use.DATA, ("OutOfRange",)),  # another client has compacted first
-    "LeaseRevoke": Method(Use.DATA, ("NotFound",)),  # the lease has expired first
-    "Authenticate": Method(Use.DATA, ("FailedPrecondition",)),  # a password, while authentication is off
-    **dict.fromkeys(("Watch", "LeaseKeepAlive", "Observe"), Method(Use.STREAM, _CLIENT_LEFT)),
-    "RangeStream": Method(Use.STREAM, (*_GAVE_UP, "Unavailable")),
-    "Snapshot": Method(Use.STREAM, (*_GAVE_UP, "Unavailable")),
-    **dict.fromkeys(("Lock", "Campaign"), Method(Use.LOCK, _GAVE_UP)),  # a standby stops waiting
-    **dict.fromkeys(("Unlock", "Proclaim", "Resign"), Method(Use.LOCK)),
-    "Leader": Method(Use.LOCK, ("Unknown",)),  # nobody is elected
+    **dict.fromkeys(("Range", "Put", "DeleteRange", "Txn"), Method(MethodUse.DATA)),
+    **dict.fromkeys(("LeaseGrant", "LeaseTimeToLive"), Method(MethodUse.DATA)),
+    "Compact": Method(MethodUse.DATA, ("OutOfRange",)),  # another client has compacted first
+    "LeaseRevoke": Method(MethodUse.DATA, ("NotFound",)),  # the lease has expired first
+    "Authenticate": Method(
+        MethodUse.DATA, ("FailedPrecondition",)
+    ),  # a password, while authentication is off
+    **dict.fromkeys(("Watch", "LeaseKeepAlive", "Observe"), Method(MethodUse.STREAM, _CLIENT_LEFT)),
+    "RangeStream": Method(MethodUse.STREAM, (*_GAVE_UP, "Unavailable")),
+    "Snapshot": Method(MethodUse.STREAM, (*_GAVE_UP, "Unavailable")),
+    **dict.fromkeys(("Lock", "Campaign"), Method(MethodUse.LOCK, _GAVE_UP)),  # a standby stops waiting
+    **dict.fromkeys(("Unlock", "Proclaim", "Resign"), Method(MethodUse.LOCK)),
+    "Leader": Method(MethodUse.LOCK, ("Unknown",)),  # nobody is elected
     **dict.fromkeys(("MemberList", "Alarm", "LeaseLeases"), _POLLED),
     # Some versions answer these only for root, and their callers do without.
     **dict.fromkeys(("Status", "AuthStatus"), _POLLED._replace(harmless=("PermissionDenied",))),
-    **dict.fromkeys(("Defragment", "Hash", "MoveLeader", "Downgrade"), Method(Use.MAINTENANCE)),
-    "HashKV": Method(Use.MAINTENANCE, harmless=("OutOfRange",)),  # a compaction came first
-    **dict.fromkeys(("MemberAdd", "MemberRemove", "MemberUpdate"), Method(Use.ADMINISTRATION)),
+    **dict.fromkeys(("Defragment", "Hash", "MoveLeader", "Downgrade"), Method(MethodUse.MAINTENANCE)),
+    "HashKV": Method(MethodUse.MAINTENANCE, harmless=("OutOfRange",)),  # a compaction came first
+    **dict.fromkeys(("MemberAdd", "MemberRemove", "MemberUpdate"), Method(MethodUse.ADMINISTRATION)),
     "MemberPromote": Method(
-        Use.ADMINISTRATION, ("FailedPrecondition",)
+        MethodUse.ADMINISTRATION, ("FailedPrecondition",)
     ),  # retried until the learner is ready
-    **dict.fromkeys(("AuthEnable", "AuthDisable"), Method(Use.ADMINISTRATION)),
+    **dict.fromkeys(("AuthEnable", "AuthDisable"), Method(MethodUse.ADMINISTRATION)),
     **dict.fromkeys(("UserAdd", "UserGet", "UserList", "UserDelete", "UserChangePassword"), _ACCOUNTS),
     **dict.fromkeys(("UserGrantRole", "UserRevokeRole", "RoleAdd", "RoleGet", "RoleList"), _ACCOUNTS),
     **dict.fromkeys(("RoleDelete", "RoleGrantPermission", "RoleRevokePermission"), _ACCOUNTS),
-    **dict.fromkeys(("Check", "List"), Method(Use.HEALTH)),
+    **dict.fromkeys(("Check", "List"), Method(MethodUse.HEALTH)),
 }
-_OF_A_LATER_VERSION = Method(Use.ADMINISTRATION)
+_OF_A_LATER_VERSION = Method(MethodUse.ADMINISTRATION)
 
 
 def method_of(name: str) -> Method:
     return METHODS.get(name, _OF_A_LATER_VERSION)
 
 
-def methods_for(*uses: Use) -> frozenset[str]:
+def methods_for(*uses: MethodUse) -> frozenset[str]:
     return frozenset(name for name, method in METHODS.items() if method.use in uses)
 
 
-def codes_for(*outcomes: Outcome) -> frozenset[str]:
+def codes_for(*outcomes: CallOutcome) -> frozenset[str]:
     return frozenset(code for code, outcome in CODES.items() if outcome in outcomes)
 
 

@@ -6,11 +6,11 @@ from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from enum import StrEnum
 
-from etcdtui.model.monitoring.grpc_api import Outcome, Use, codes_for, is_error, methods_for
+from etcdtui.model.monitoring.grpc_api import CallOutcome, MethodUse, codes_for, is_error, methods_for
 
-SERVER_FAILURES = codes_for(Outcome.FAILURE)
-STREAMS = methods_for(Use.STREAM)
-DATA_METHODS = methods_for(Use.DATA)
+SERVER_FAILURES = codes_for(CallOutcome.FAILURE)
+STREAMS = methods_for(MethodUse.STREAM)
+DATA_METHODS = methods_for(MethodUse.DATA)
 
 
 class Held(StrEnum):

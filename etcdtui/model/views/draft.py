@@ -22,7 +22,7 @@ MAX_UNFOLDED, _MAX_LINES = 512 << 10, 50_000
 _CONTROL_PICTURES = 0x2400
 
 
-class Draft:
+class ValueDraft:
     """The rules for editing one value. Raises UsageError if the value is not text.
 
     The console's text area splits lines at characters such as CR or U+2028, and drops others. So its text has

@@ -17,7 +17,7 @@ from etcdtui.model.verdict import judge
 from etcdtui.model.views.tables import Cell, ColumnLayout, Sheet
 
 
-class Condition(StrEnum):
+class FleetCondition(StrEnum):
     """The overall health of a cluster, ordered from worst to best."""
 
     NO_QUORUM = "no quorum"
@@ -33,28 +33,28 @@ class Condition(StrEnum):
     STOPPED = "not running"
 
 
-_ORDER = tuple(Condition)
+_ORDER = tuple(FleetCondition)
 GLYPHS = {
-    Condition.NO_QUORUM: ("✖", "bad"),
-    Condition.CRITICAL: ("✖", "bad"),
-    Condition.UNREACHABLE: ("?", "bad"),
-    Condition.WARNING: ("▲", "warn"),
-    Condition.CLOSED: ("○", "warn"),
-    Condition.CHANGING: (ACTIVITY_GLYPH, "learner"),
-    Condition.CONNECTING: ("…", "dim"),
-    Condition.HEALTHY: ("●", "ok"),
-    Condition.STOPPED: ("○", "dim"),
+    FleetCondition.NO_QUORUM: ("✖", "bad"),
+    FleetCondition.CRITICAL: ("✖", "bad"),
+    FleetCondition.UNREACHABLE: ("?", "bad"),
+    FleetCondition.WARNING: ("▲", "warn"),
+    FleetCondition.CLOSED: ("○", "warn"),
+    FleetCondition.CHANGING: (ACTIVITY_GLYPH, "learner"),
+    FleetCondition.CONNECTING: ("…", "dim"),
+    FleetCondition.HEALTHY: ("●", "ok"),
+    FleetCondition.STOPPED: ("○", "dim"),
 }
 """The glyph and the color tone of each condition."""
 
 
 @dataclass(frozen=True, slots=True)
-class Summary:
+class ClusterSummary:
     """One cluster's line in the overview."""
 
     name: str
     """The name of its profile."""
-    condition: Condition
+    condition: FleetCondition
     voters: int = 0
     healthy_voters: int = 0
     leader: str = ""
@@ -89,7 +89,7 @@ class Summary:
         }
 
 
-def summarize(name: str, state: ClusterState, problem: str = "") -> Summary:
+def summarize(name: str, state: ClusterState, problem: str = "") -> ClusterSummary:
     """Summarize a cluster's state in one line.
 
     Args:
@@ -98,28 +98,30 @@ def summarize(name: str, state: ClusterState, problem: str = "") -> Summary:
     answers = state.answers
     if not answers and (problem or not any(row.reading.read_at for row in state.rows)):
         why = sanitize(_reason(state) or problem or state.provider_error, 300)
-        return Summary(name, Condition.UNREACHABLE if why else Condition.CONNECTING, finding=why)
+        return ClusterSummary(
+            name, FleetCondition.UNREACHABLE if why else FleetCondition.CONNECTING, finding=why
+        )
     quorum = quorum_status(state)
     problems = ranked(findings(state))
     skipped = ", ".join(dict.fromkeys(finding.check for finding in unchecked(findings(state))))
     finding = problems[0].message if problems else f"not checked: {skipped}" if skipped else ""
     verdict = judge(state)
     if state.as_planned and not any(f.severity is Severity.CRITICAL for f in problems):
-        condition = Condition.CHANGING
+        condition = FleetCondition.CHANGING
         finding = state.activities or finding
     elif verdict.service in (Service.NO_QUORUM, Service.NO_LEADER):
-        condition = Condition.NO_QUORUM
+        condition = FleetCondition.NO_QUORUM
     elif verdict.service.is_critical or not answers:
-        condition = Condition.UNREACHABLE
+        condition = FleetCondition.UNREACHABLE
         finding = _reason(state) or finding
     elif problems:
         critical = problems[0].severity is Severity.CRITICAL
-        condition = Condition.CRITICAL if critical else Condition.WARNING
+        condition = FleetCondition.CRITICAL if critical else FleetCondition.WARNING
     else:
-        condition = Condition.HEALTHY if verdict.is_whole else Condition.WARNING
+        condition = FleetCondition.HEALTHY if verdict.is_whole else FleetCondition.WARNING
     largest = max(answers, key=lambda s: s.db_size, default=None)
     leader = state.leader_id
-    return Summary(
+    return ClusterSummary(
         name,
         condition,
         quorum.voters if quorum.known else 0,
@@ -151,7 +153,7 @@ COLUMNS = (
 )
 
 
-def sheet(summaries: Iterable[Summary], numbers: dict[str, int]) -> Sheet:
+def sheet(summaries: Iterable[ClusterSummary], numbers: dict[str, int]) -> Sheet:
     """Return the cluster list as cells, with the worst condition first.
 
     Args:
@@ -163,7 +165,7 @@ def sheet(summaries: Iterable[Summary], numbers: dict[str, int]) -> Sheet:
     )
 
 
-def cells(summary: Summary, number: int) -> tuple[Cell, ...]:
+def cells(summary: ClusterSummary, number: int) -> tuple[Cell, ...]:
     """Return the cells of a cluster's row, one for each of `COLUMNS`."""
     glyph, tone = GLYPHS[summary.condition]
     size = summary.db_size
@@ -179,5 +181,5 @@ def cells(summary: Summary, number: int) -> tuple[Cell, ...]:
         Cell(summary.version or "-", "warn" if "+" in summary.version else ""),
         Cell(si_bytes(size), ""),
         Cell(share, ""),
-        Cell(summary.finding, tone if summary.condition is not Condition.CONNECTING else "dim"),
+        Cell(summary.finding, tone if summary.condition is not FleetCondition.CONNECTING else "dim"),
     )

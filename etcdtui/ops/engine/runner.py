@@ -74,7 +74,7 @@ from etcdtui.ops.engine.records.audit import Phase
 from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.engine.safety import node_records
 from etcdtui.ops.engine.safety.closing import Closing, ClosingCheck, check_step
-from etcdtui.ops.engine.safety.runner_checks import RUNNER_CHECKS, NextStep, check_own_data
+from etcdtui.ops.engine.safety.runner_checks import RUNNER_CHECKS, BeforeStep, check_own_data
 from etcdtui.ops.engine.safety.split_brain import stop_foreign_nodes
 from etcdtui.ops.engine.safety.transition import is_in_transition
 from etcdtui.ops.engine.verifications import CheckResult, run_check
@@ -603,8 +603,8 @@ class _Run:
             self.log.write(Phase.REFUSED, self.index, result=stale.message)
             raise
 
-    def _before(self, index: int) -> NextStep:
-        return NextStep(self.plan, index, self.state, self.context.provider, self.lock)
+    def _before(self, index: int) -> BeforeStep:
+        return BeforeStep(self.plan, index, self.state, self.context.provider, self.lock)
 
     def _take_handed_poll(self) -> bool:
         """Return whether the poll that has just ended is as good as a new one, only once."""

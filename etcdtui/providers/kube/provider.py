@@ -43,7 +43,7 @@ from etcdtui.providers.kube.connection.websocket import etcdctl_endpoint, execut
 from etcdtui.providers.kube.siblings import (
     Siblings,
 )
-from etcdtui.providers.kube.statefulset.node_lock import Lease
+from etcdtui.providers.kube.statefulset.node_lock import KubeLease
 from etcdtui.providers.kube.statefulset.observe.facts import collect_facts, pod_readiness
 from etcdtui.providers.kube.statefulset.observe.state import StatefulSetState
 from etcdtui.providers.kube.statefulset.pods.budgets import Budgets
@@ -154,7 +154,7 @@ class KubePods(PodLogs, Provider):
     """Reads pods and connects to their etcd. Shared by StatefulSets and other pods."""
 
     is_remote = True
-    reading: Sequence[permissions.Permission] = permissions.READING
+    reading: Sequence[permissions.RbacPermission] = permissions.READING
     prompter: LoginPrompter | None = None
     _members: Sequence[Member] = ()
 
@@ -249,7 +249,7 @@ class KubePods(PodLogs, Provider):
         self.tasks.spawn("permissions", check)
         return self.connect()
 
-    def _permissions_to_read(self) -> tuple[permissions.Permission, ...]:
+    def _permissions_to_read(self) -> tuple[permissions.RbacPermission, ...]:
         return (
             *self.reading,
             *permissions.for_certificate("" if self._has_local_files else self.profile.tls_secret),
@@ -450,7 +450,7 @@ class KubeProvider(KubePods):
         super().__init__(profile, tls=tls, credentials=credentials)
         self.siblings = Siblings[KubeProvider](self, self._make_sibling)
         route = self.siblings.route
-        self.locking = Lease(self)
+        self.locking = KubeLease(self)
         self.lifecycle = pods = route(lambda kube: kube.own.lifecycle)
         self.provisioning = replicas = route(lambda kube: kube.own.scaling)
         self.data = volumes = route(lambda kube: kube.own.data_dir)
@@ -496,7 +496,7 @@ class KubeProvider(KubePods):
     def _delete_review_helpers(self) -> None:
         owners = [provider for provider in self.siblings.all() if provider.review_helpers]
         # A colleague's plan would be using the same pods.
-        if not owners or Lease(self).has_holder():
+        if not owners or KubeLease(self).has_holder():
             return
         for owner in owners:
             for name, uid in list(owner.review_helpers.items()):

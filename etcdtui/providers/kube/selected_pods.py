@@ -16,7 +16,7 @@ from etcdtui.model.observed.evidence import parse_address
 from etcdtui.model.settings.effective import split_urls
 from etcdtui.model.state.advertised import is_loopback
 from etcdtui.model.text import sanitize
-from etcdtui.providers.kube.connection.websocket import Container
+from etcdtui.providers.kube.connection.websocket import ExecTarget
 from etcdtui.providers.kube.pod_list import PodList, PodListState, WatchedPods
 from etcdtui.providers.kube.statefulset.observe.reader import StatefulSetReader
 from etcdtui.providers.kube.statefulset.observe.resources import Json, container_of
@@ -122,7 +122,7 @@ class SelectedPods(WatchedPods):
         pods = self.state().pods
         return tuple(_with_identity(node, pods[node.name]) if node.name in pods else node for node in nodes)
 
-    def container(self, pod: str, name: str = "") -> Container:
+    def container(self, pod: str, name: str = "") -> ExecTarget:
         pod_json = self.state().pods.get(pod)
         real_name = pod_json["spec"]["containers"][0][_REAL_NAME] if pod_json else ""
         return super().container(pod, name or real_name)

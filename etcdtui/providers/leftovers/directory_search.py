@@ -72,7 +72,7 @@ _WRITE_NOTE = Script(_NOTE, script_file(__name__, "write_note.sh"), needs="mv rm
 _REMOVE = Script(EXISTS, UNFENCE, IN_USE, MADE, script_file(__name__, "remove.sh"), needs="mv")
 
 
-class Place(NamedTuple):
+class UsedPath(NamedTuple):
     """A path that etcd or etcdtui uses. A leftover that contains it is in use."""
 
     area: Area
@@ -81,15 +81,15 @@ class Place(NamedTuple):
     """``/`` searches the directory, and ``.`` the names that extend the path. Empty searches nothing."""
 
 
-def around_data(data_dir: str) -> list[Place]:
-    places = [Place(Area.DATA, data_dir, joint) for joint in "./"]
+def around_data(data_dir: str) -> list[UsedPath]:
+    places = [UsedPath(Area.DATA, data_dir, joint) for joint in "./"]
     # Someone may have linked a part of an archive back, instead of moving it.
-    return places + [Place(Area.DATA, f"{data_dir}/member/{part}") for part in ("wal", "snap/db")]
+    return places + [UsedPath(Area.DATA, f"{data_dir}/member/{part}") for part in ("wal", "snap/db")]
 
 
-def named_places(paths: Iterable[str]) -> list[Place]:
+def named_places(paths: Iterable[str]) -> list[UsedPath]:
     """Return places that are in use, and are not searched."""
-    return [Place(Area.CONFIGURATION, path) for path in paths]
+    return [UsedPath(Area.CONFIGURATION, path) for path in paths]
 
 
 def or_unread(name: str, search: Callable[[], Survey]) -> Survey:
@@ -102,7 +102,7 @@ def or_unread(name: str, search: Callable[[], Survey]) -> Survey:
 
 def find_files(
     node: str,
-    places: Sequence[Place],
+    places: Sequence[UsedPath],
     run: Run,
     *,
     is_etcd_hidden: bool = False,

@@ -40,8 +40,8 @@ from etcdtui.providers.offline.archive import (
     PART,
     UNDOABLE_ARCHIVE,
     Archive,
+    CommandOutput,
     NodeData,
-    Output,
     Restore,
     RestoreTool,
     beside,
@@ -85,7 +85,7 @@ class LocalData(RecoverableData):
 
     def call(
         self, argv: Sequence[str], timeout: float, stdin: bytes = b"", fds: Sequence[int] = ()
-    ) -> Output:
+    ) -> CommandOutput:
         # Use a separate process group, so that an etcd started by a script is terminated with it.
         try:
             with os_errors(NodeError, f"{self.node}: {argv[0]}"):
@@ -94,9 +94,9 @@ class LocalData(RecoverableData):
                 )
         except subprocess.TimeoutExpired:
             raise NodeError(f"{self.node}: {argv[0]} did not finish within {timeout:g} s") from None
-        return Output(result.returncode, result.stdout, result.stderr)
+        return CommandOutput(result.returncode, result.stdout, result.stderr)
 
-    def call_tool(self, argv: Sequence[str], timeout: float) -> Output:
+    def call_tool(self, argv: Sequence[str], timeout: float) -> CommandOutput:
         # The tool inherits the lock. If the console is killed, no second restore writes to the same files.
         return self.call(argv, timeout, fds=self._lock)
 

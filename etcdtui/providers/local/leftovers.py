@@ -12,7 +12,7 @@ from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.model.settings.tls import FILE_KINDS
 from etcdtui.providers.leftovers.directory_search import (
     TIMEOUT,
-    Place,
+    UsedPath,
     around_data,
     find_files,
     named_places,
@@ -37,17 +37,17 @@ class LocalLeftovers:
         del may_create_pod
         directory = self._cluster.directory
         places = [
-            Place(Area.LOCAL_ARCHIVES, str(directory / ARCHIVES), "/"),
-            Place(Area.CONFIGURATION, str(directory / CLUSTER_FILE), "."),
+            UsedPath(Area.LOCAL_ARCHIVES, str(directory / ARCHIVES), "/"),
+            UsedPath(Area.CONFIGURATION, str(directory / CLUSTER_FILE), "."),
         ]
         for spec in self._cluster.refresh().nodes:
             data = LocalData(self._cluster, spec.name)
             places += around_data(data.data_dir)
             # Data on another disk is archived there.
-            places += (Place(Area.LOCAL_ARCHIVES, data.data_dir, joint) for joint in "./")
+            places += (UsedPath(Area.LOCAL_ARCHIVES, data.data_dir, joint) for joint in "./")
             if only_archives is None:
                 settings = data.member_settings()
-                places += (Place(Area.CONFIGURATION, settings.get(name), ".") for name in FILE_KINDS)
+                places += (UsedPath(Area.CONFIGURATION, settings.get(name), ".") for name in FILE_KINDS)
                 places += named_places(self._named_paths(spec.name))
 
         def is_selected(leftover: Leftover) -> bool:

@@ -123,7 +123,7 @@ require_empty "$data"
     )
 
 
-class Output(NamedTuple):
+class CommandOutput(NamedTuple):
     """The result of a command at a node. Its texts are untrusted."""
 
     code: int
@@ -194,7 +194,7 @@ class NodeData(ABC):
     # -- commands ----------------------------------------------------------------------------------
 
     @abstractmethod
-    def call(self, argv: Sequence[str], timeout: float, stdin: bytes = b"") -> Output:
+    def call(self, argv: Sequence[str], timeout: float, stdin: bytes = b"") -> CommandOutput:
         """Run a command at the node. Raises ProviderError if it has no exit code."""
 
     def line(self, argv: Sequence[str]) -> str:
@@ -212,7 +212,7 @@ class NodeData(ABC):
     def tool_command(self, tool: str, *args: str) -> list[str]:
         return [tool, "snapshot", "restore", *args]
 
-    def call_tool(self, argv: Sequence[str], timeout: float) -> Output:
+    def call_tool(self, argv: Sequence[str], timeout: float) -> CommandOutput:
         """Like `call`, for a `tool_command`."""
         return self.call(argv, timeout)
 
@@ -543,7 +543,7 @@ class NodeData(ABC):
 
     def run(
         self, argv: Sequence[str], *allow: int, stdin: bytes = b"", timeout: float | None = None
-    ) -> Output:
+    ) -> CommandOutput:
         """Run a command. Raises NodeError unless its exit code is 0 or in `allow`."""
         output = self.call(argv, timeout or self.timeout, stdin)
         if output.code not in (0, *allow):
@@ -563,7 +563,7 @@ class NodeData(ABC):
         return NodeError(f"{self.node}: {sanitize(text, _MAX_SUMMARY)}", hint)
 
 
-def _reason(output: Output) -> str:
+def _reason(output: CommandOutput) -> str:
     """Return the last line of a failed command. Tools print their log before the error."""
     lines = (output.err.strip() or output.out.strip()).splitlines()
     return sanitize(lines[-1], 240) if lines else f"exit code {output.code}"

@@ -27,7 +27,7 @@ if TYPE_CHECKING:
     from etcdtui.providers.settings.node_config import NodeConfig
 
 
-class Search(Enum):
+class NodeSearch(Enum):
     """The state of a provider's search for nodes."""
 
     DONE = auto()
@@ -109,10 +109,10 @@ class Observer:
     def discover(self, members: Sequence[Member]) -> None:
         """Include the nodes of these members in the next call of `nodes`. Must not block."""
 
-    def search(self, polled: Polled) -> Search:
+    def search(self, polled: Polled) -> NodeSearch:
         """Look for nodes that only a search reveals. Call it after `nodes`. Must not block."""
         del polled
-        return Search.DONE
+        return NodeSearch.DONE
 
     def on_change(self, callback: Callable[[], None]) -> None:
         """Register a function that is called from another thread when a node may have changed."""

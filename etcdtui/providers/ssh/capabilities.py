@@ -83,18 +83,18 @@ class _Part:
 
         Raises CannotPlan if etcdtui may not change etcd's settings there.
         """
-        from etcdtui.providers.ssh.host.detect.supervision import Action
+        from etcdtui.providers.ssh.host.detect.supervision import HostAction
 
         host = self._host(node)
-        host.require(Action.CONFIGURE)
+        host.require(HostAction.CONFIGURE)
         return host
 
     def _data_host(self, node: str) -> EtcdHost:
         """Return a node's host. Raises CannotPlan if etcdtui may not replace etcd's data there."""
-        from etcdtui.providers.ssh.host.detect.supervision import Action
+        from etcdtui.providers.ssh.host.detect.supervision import HostAction
 
         host = self._host(node)
-        host.require(Action.REPLACE_DATA)
+        host.require(HostAction.REPLACE_DATA)
         return host
 
     def _control_plane(self, node: str) -> ControlPlane:

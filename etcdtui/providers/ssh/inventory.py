@@ -23,7 +23,7 @@ from etcdtui.tasks import Tasks
 
 if TYPE_CHECKING:
     from etcdtui.providers.ssh.connection.connection import Connection
-    from etcdtui.providers.ssh.connection.route import Route
+    from etcdtui.providers.ssh.connection.route import HopResolver
     from etcdtui.providers.ssh.host.detect.detection import ServiceSettings
     from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 
@@ -40,7 +40,7 @@ class Logins(Protocol):
     def add_note(self, note: str, *, is_warning: bool = False) -> None: ...
 
 
-class Inventory:
+class HostInventory:
     """Finds the hosts and starts connecting to them. `lock` also guards the provider's connections."""
 
     def __init__(self, logins: Logins, secrets: Secrets, tasks: Tasks, lock: threading.RLock) -> None:
@@ -168,10 +168,10 @@ class Inventory:
         return self._discovered_hosts.get(text) or host_settings(self.profile, text)
 
     @cached_property
-    def route(self) -> Route:
-        from etcdtui.providers.ssh.connection.route import Route
+    def route(self) -> HopResolver:
+        from etcdtui.providers.ssh.connection.route import HopResolver
 
-        return Route(self.profile, self._tasks)
+        return HopResolver(self.profile, self._tasks)
 
     def add_containers(self) -> bool:
         """Replace each host that has several containers with the nodes of our cluster. Return if any was."""

@@ -16,7 +16,7 @@ from etcdtui.model.settings.tls import FILE_KINDS
 from etcdtui.model.unknown import Unknown, attempt, split
 from etcdtui.providers.leftovers.directory_search import (
     TIMEOUT,
-    Place,
+    UsedPath,
     around_data,
     find_files,
     named_places,
@@ -50,14 +50,14 @@ def find_on_hosts(
 ) -> Survey:
     """See `Leftovers.find`."""
 
-    def places_of(host: EtcdHost) -> list[Place]:
+    def places_of(host: EtcdHost) -> list[UsedPath]:
         probe = host.probe(full=not only_archives)
         if host.available:
             return _former_places(host)
-        data = [*around_data(host.data_dir.data_files().path), Place(Area.DATA, host.etcd.wal_dir)]
+        data = [*around_data(host.data_dir.data_files().path), UsedPath(Area.DATA, host.etcd.wal_dir)]
         return data if only_archives else data + _configured_places(host, probe, host_tls(host))
 
-    def read_places(names: Sequence[str]) -> dict[str, list[Place] | Unknown]:
+    def read_places(names: Sequence[str]) -> dict[str, list[UsedPath] | Unknown]:
         results = parallel("places", lambda name: attempt(partial(places_of, hosts[name])), names)
         return dict(zip(names, results, strict=True))
 
@@ -90,10 +90,10 @@ def find_on_hosts(
     return merge_surveys(parallel("leftovers", lambda name: or_unread(name, partial(search, name)), names))
 
 
-def _configured_places(host: EtcdHost, probe: ProbeResult, configured: HostTls | None) -> list[Place]:
+def _configured_places(host: EtcdHost, probe: ProbeResult, configured: HostTls | None) -> list[UsedPath]:
     """Return the places apart from the data that follow from etcd's configuration. Raises ProviderError."""
     detected = host.etcd
-    places: list[Place] = []
+    places: list[UsedPath] = []
     files: list[str] = []
     source = None
     if not detected.contained:
@@ -102,8 +102,8 @@ def _configured_places(host: EtcdHost, probe: ProbeResult, configured: HostTls |
         if source.unit:
             files.append(source.drop_in_path)
         if source.program.startswith("/"):
-            places.append(Place(Area.VERSIONS, source.program))
-            places.append(Place(Area.VERSIONS, f"{posixpath.dirname(source.program)}/{VERSIONS_DIR}", "/"))
+            places.append(UsedPath(Area.VERSIONS, source.program))
+            places.append(UsedPath(Area.VERSIONS, f"{posixpath.dirname(source.program)}/{VERSIONS_DIR}", "/"))
 
     client = tls_files(host, configured) or HostTls()
     certificates = [path for path in (client.ca, client.cert, client.key) if path]
@@ -119,8 +119,8 @@ def _configured_places(host: EtcdHost, probe: ProbeResult, configured: HostTls |
         folders += (kubernetes, f"{kubernetes}/pki", _KUBELET_PKI)
         files += (detected.manifest, "/root/.kube/config", f"{host.data_dir.home}/.kube/config")
 
-    places += (Place(Area.CONFIGURATION, path, ".") for path in (*files, *certificates))
-    places += (Place(Area.CONFIGURATION, path, "/") for path in folders)
+    places += (UsedPath(Area.CONFIGURATION, path, ".") for path in (*files, *certificates))
+    places += (UsedPath(Area.CONFIGURATION, path, "/") for path in folders)
     return places + named_places(_named_paths(host, probe, source))
 
 
@@ -160,26 +160,26 @@ def remove_on_host(host: EtcdHost, hosts: Collection[EtcdHost], leftovers: Seque
     remove_files(leftovers, lambda argv: run_on(host, hosts, argv).text)
 
 
-def _former_places(host: EtcdHost) -> list[Place]:
+def _former_places(host: EtcdHost) -> list[UsedPath]:
     """Return the places of the etcd that this account has decommissioned on a host."""
     record = host.kept(RETIREMENT_RECORD)
     if not record.get("data_dir"):
         return []
 
     places = around_data(str(record["data_dir"]))
-    places += (Place(Area.CONFIGURATION, str(path), ".") for path in record.get("files", ()))
+    places += (UsedPath(Area.CONFIGURATION, str(path), ".") for path in record.get("files", ()))
     for path in filter(None, map(record.get("settings", {}).get, FILE_KINDS)):
-        places.append(Place(Area.CONFIGURATION, posixpath.dirname(str(path)), "/"))
+        places.append(UsedPath(Area.CONFIGURATION, posixpath.dirname(str(path)), "/"))
     return places
 
 
-def _account_places(host: EtcdHost) -> list[Place]:
+def _account_places(host: EtcdHost) -> list[UsedPath]:
     home = host.data_dir.home
     return [
-        Place(Area.SAVED_COMMANDS, f"{home}/{RECORDS}/{host.record_name}", "."),
-        Place(Area.STATE, f"{home}/{RECORDS}", "/"),
-        *(Place(Area.SCRATCH, path, "/") for path in _SCRATCH_DIRS),
-        *(Place(Area.CACHE, path, "/") for path in (f"{home}/{TARBALL_DIR}", *CACHES)),
+        UsedPath(Area.SAVED_COMMANDS, f"{home}/{RECORDS}/{host.record_name}", "."),
+        UsedPath(Area.STATE, f"{home}/{RECORDS}", "/"),
+        *(UsedPath(Area.SCRATCH, path, "/") for path in _SCRATCH_DIRS),
+        *(UsedPath(Area.CACHE, path, "/") for path in (f"{home}/{TARBALL_DIR}", *CACHES)),
     ]
 
 

@@ -35,12 +35,12 @@ from etcdtui.model.state.events import Event, Severity
 from etcdtui.model.text import plural, sanitize
 from etcdtui.providers.base import LoggedIn, NoPrompter, Prompter, Provider
 from etcdtui.providers.capabilities import NewNode
-from etcdtui.providers.parts.reading import Inspector, Polled, Search
+from etcdtui.providers.parts.reading import Inspector, NodeSearch, Polled
 from etcdtui.providers.ssh import capabilities as parts
 from etcdtui.providers.ssh.connection.hints import HintFile
 from etcdtui.providers.ssh.connection.hop import CONNECT_TIMEOUT, Hop, HostId, Status, parse_host
 from etcdtui.providers.ssh.connection.secrets import Secrets
-from etcdtui.providers.ssh.inventory import Inventory
+from etcdtui.providers.ssh.inventory import HostInventory
 from etcdtui.providers.ssh.location import location_of
 from etcdtui.providers.ssh.stopped.background import StoppedMembers
 from etcdtui.tasks import Tasks
@@ -96,7 +96,7 @@ class SshProvider(Provider, LoggedIn):
         self._hints = HintFile(profile.name)
         self._lock = threading.RLock()
         self._tasks = Tasks(profile.name)
-        self._inventory = Inventory(self, self._secrets, self._tasks, self._lock)
+        self._inventory = HostInventory(self, self._secrets, self._tasks, self._lock)
         # The caller of `dial` closes its endpoint. `close` closes any that remain.
         self._endpoints: weakref.WeakSet[TunneledEndpoint] = weakref.WeakSet()
         self._time_factor = 1.0
@@ -144,7 +144,7 @@ class SshProvider(Provider, LoggedIn):
         return Finder(self._inventory, others)
 
     def hosts(self) -> dict[str, EtcdHost]:
-        """See `Inventory.hosts`."""
+        """See `HostInventory.hosts`."""
         return self._inventory.hosts()
 
     def profile_keys(self) -> Mapping[str, object]:
@@ -401,10 +401,10 @@ class SshProvider(Provider, LoggedIn):
         self._inventory.learn(members)
         self.stopped.begin_listing(has_member_list=bool(members))
 
-    def search(self, polled: Polled) -> Search:
+    def search(self, polled: Polled) -> NodeSearch:
         # A `bootstrap` section says how each member runs.
-        search = self.stopped.search(polled) if self.profile.bootstrap is None else Search.DONE
-        return Search.ASKING if search is Search.RUNNING and self._secrets.open else search
+        search = self.stopped.search(polled) if self.profile.bootstrap is None else NodeSearch.DONE
+        return NodeSearch.ASKING if search is NodeSearch.RUNNING and self._secrets.open else search
 
     def nodes(self) -> tuple[Node, ...]:
         return self.nodes_since(time.monotonic())

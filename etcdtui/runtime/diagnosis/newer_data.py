@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.copies import Outcome
+from etcdtui.model.copies import CopyOutcome
 from etcdtui.model.findings.base import not_checked
 from etcdtui.model.findings.data_loss import newer_data
 from etcdtui.model.health import Finding
@@ -46,7 +46,7 @@ def _compare(reader: CopyReader, nodes: Sequence[str], archive_id: str = "") -> 
         comparison = reader.compare_with_cluster(reader.directory(name, archive_id))
         if isinstance(comparison.copy, Unknown):
             unknown[name] = comparison.copy
-        elif comparison.outcome is not Outcome.NOTHING_LOST:
+        elif comparison.outcome is not CopyOutcome.NOTHING_LOST:
             newer[name] = comparison
 
     if newer:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable
 
 from etcdtui.model.cluster import ClusterState
-from etcdtui.model.copies import Outcome
+from etcdtui.model.copies import CopyOutcome
 from etcdtui.model.state.repair import has_gone_on, is_whole, seems_to_have_data
 from etcdtui.model.state.unfinished import OperationRecord
 from etcdtui.model.unknown import attempt, split
@@ -52,8 +52,8 @@ def _serves_with_data(reader: CopyReader, record: OperationRecord) -> bool:
             return False
 
     outcomes = {reader.compare_with_cluster(reader.directory(name, record.id)).outcome for name in old}
-    if known := outcomes - {Outcome.UNKNOWN}:
-        return known == {Outcome.NOTHING_LOST}
+    if known := outcomes - {CopyOutcome.UNKNOWN}:
+        return known == {CopyOutcome.NOTHING_LOST}
     return not (old or unread) or seems_to_have_data(state, record)
 
 

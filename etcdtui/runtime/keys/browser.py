@@ -80,7 +80,7 @@ class Found(NamedTuple):
     total: int
 
 
-class Space(NamedTuple):
+class PrefixSpace(NamedTuple):
     """Space used by the child prefixes of a prefix, based on the keys read so far."""
 
     read: Usage
@@ -409,7 +409,7 @@ class KeyReader:
             matches = tuple(_entry(kv) for kv in page.keys if text in kv.value.lower())
             yield Found(matches, searched, searched + left)
 
-    def space(self, prefix: bytes) -> Iterator[Space]:
+    def space(self, prefix: bytes) -> Iterator[PrefixSpace]:
         """Yield progressive results on the child prefixes that use the most space. Reads all values."""
         tree = UsageTree(prefix)
         reported = time.monotonic()
@@ -417,7 +417,7 @@ class KeyReader:
             for kv in page.keys:
                 tree.add(kv.key, size_of(kv))
             if tree.total.keys >= total or time.monotonic() - reported > _PROGRESS_INTERVAL:
-                yield Space(
+                yield PrefixSpace(
                     tree.total,
                     total,
                     tree.biggest(MAX_REPORTED_PREFIXES),

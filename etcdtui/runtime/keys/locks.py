@@ -9,7 +9,7 @@ from typing import NamedTuple
 from etcdtui.etcd.values import KeyValue, prefix_end
 
 
-class Lock(NamedTuple):
+class KeyLock(NamedTuple):
     """A lock or an election. Their keys look the same."""
 
     prefix: bytes
@@ -31,7 +31,7 @@ def lock_prefix(key: bytes, lease: int) -> bytes:
     return key.removesuffix(name) if lease and key.endswith(b"/" + name) else b""
 
 
-def find_locks(keys: Sequence[KeyValue], *, is_complete: bool) -> list[Lock]:
+def find_locks(keys: Sequence[KeyValue], *, is_complete: bool) -> list[KeyLock]:
     """Return the locks among sorted keys.
 
     Args:
@@ -42,5 +42,5 @@ def find_locks(keys: Sequence[KeyValue], *, is_complete: bool) -> list[Lock]:
     for prefix in sorted({lock_prefix(kv.key, kv.lease) for kv in keys} - {b""}):
         end = bisect_left(names, prefix_end(prefix))
         queue = sorted(keys[bisect_left(names, prefix) : end], key=lambda kv: kv.create_revision)
-        locks.append(Lock(prefix, queue, is_complete or end < len(keys)))
+        locks.append(KeyLock(prefix, queue, is_complete or end < len(keys)))
     return locks

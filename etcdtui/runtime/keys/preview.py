@@ -21,7 +21,7 @@ from etcdtui.etcd.values import KeyValue, Lease, Watch
 from etcdtui.model.views.key_tree import Entry
 from etcdtui.model.views.stored_values import StoredValue, describe
 from etcdtui.runtime.keys.browser import KeyReader, reports, size_of, was_compacted
-from etcdtui.runtime.keys.locks import Lock, find_locks
+from etcdtui.runtime.keys.locks import KeyLock, find_locks
 
 MIN_PAUSE = 0.5
 """Minimum seconds between two reads."""
@@ -67,7 +67,7 @@ class PrefixPreview(NamedTuple):
     size: int
     is_complete: bool
     """Whether all keys of the prefix were read."""
-    locks: list[Lock]
+    locks: list[KeyLock]
     ttls: Ttls
     busiest: list[BusyKey]
     counted_for: float = 0.0

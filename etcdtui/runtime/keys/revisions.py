@@ -24,7 +24,7 @@ from etcdtui.model.durations import parse_duration
 from etcdtui.model.text import sanitize
 from etcdtui.ops.actions.undelete.deletions import format_time
 from etcdtui.ops.shared.keys import undelete_flags
-from etcdtui.ops.shared.keys.compare import Moment, OldValueSource
+from etcdtui.ops.shared.keys.compare import KeysAtTime, OldValueSource
 from etcdtui.ops.shared.keys.deleted_keys import DeletedKeysFile
 from etcdtui.runtime.keys.browser import KeyReader, was_compacted
 from etcdtui.runtime.monitoring.history import History, history_file
@@ -322,7 +322,7 @@ class SnapshotHistory:
     is_whole = True
     first = 0
 
-    def __init__(self, file: SnapshotFile, now: Moment | None) -> None:
+    def __init__(self, file: SnapshotFile, now: KeysAtTime | None) -> None:
         file.with_deleted = True
         self._file = file
         self._now = now

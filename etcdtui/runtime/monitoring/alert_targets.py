@@ -20,7 +20,7 @@ from etcdtui.model.findings.resolution import Sighting
 from etcdtui.model.text import sanitize
 from etcdtui.runtime.monitoring.apprise_target import AppriseTarget
 from etcdtui.runtime.monitoring.http_login import request_for
-from etcdtui.runtime.monitoring.payload import Answer, Payload, for_chat, timestamp
+from etcdtui.runtime.monitoring.payload import Payload, TargetAnswer, for_chat, timestamp
 
 _COMMAND_TIMEOUT = 60.0
 _WEBHOOK_TIMEOUT = 10.0
@@ -30,40 +30,40 @@ _LIFETIME = 3600.0
 """Seconds until Alertmanager resolves an alert that is not repeated. It outlasts a reboot of this machine."""
 
 
-class Target(NamedTuple):
+class AlertTarget(NamedTuple):
     name: str
     """Its place below ``on_finding``, such as ``url`` or ``apprise[0]``."""
-    transport: Callable[[Payload], Answer]
+    transport: Callable[[Payload], TargetAnswer]
     needs_repeats: bool = False
     may_be_chat: bool = False
 
-    def send(self, payload: Payload) -> Answer:
+    def send(self, payload: Payload) -> TargetAnswer:
         """Make one attempt."""
         with timed(logger("alerts"), self.name) as call:
             try:
                 answer = self.transport(for_chat(payload) if self.may_be_chat else payload)
             except Exception as error:  # noqa: BLE001  # a fault in a library must not end the deliveries
-                answer = Answer(is_ok=False, text=f"internal error: {type(error).__name__}")
+                answer = TargetAnswer(is_ok=False, text=f"internal error: {type(error).__name__}")
             call.outcome = "" if answer.is_ok else "failed"
         return answer
 
 
-def targets_of(settings: OnFinding, lifetime: float = _LIFETIME) -> list[Target]:
+def targets_of(settings: OnFinding, lifetime: float = _LIFETIME) -> list[AlertTarget]:
     targets = []
     if settings.command:
-        targets.append(Target("command", partial(_run_command, settings.command)))
+        targets.append(AlertTarget("command", partial(_run_command, settings.command)))
     if settings.url:
-        targets.append(Target("url", partial(_post, settings.url), may_be_chat=True))
+        targets.append(AlertTarget("url", partial(_post, settings.url), may_be_chat=True))
 
     for index, url in enumerate(settings.alertmanager):
         transport = partial(_post_to_alertmanager, url, lifetime)
-        targets.append(Target(f"alertmanager[{index}]", transport, needs_repeats=True))
+        targets.append(AlertTarget(f"alertmanager[{index}]", transport, needs_repeats=True))
     for index, url in enumerate(settings.apprise):
-        targets.append(Target(f"apprise[{index}]", AppriseTarget(url).send, may_be_chat=True))
+        targets.append(AlertTarget(f"apprise[{index}]", AppriseTarget(url).send, may_be_chat=True))
     return targets
 
 
-def _run_command(command: Sequence[str], payload: Payload) -> Answer:
+def _run_command(command: Sequence[str], payload: Payload) -> TargetAnswer:
     """The payload is untrusted, so it goes to stdin and the environment, never into an argument.
 
     The variables are exact. stdin has the webhook's JSON, which a command may pass on to a chat.
@@ -75,7 +75,7 @@ def _run_command(command: Sequence[str], payload: Payload) -> Answer:
             env=environment, start_new_session=True,
         )  # fmt: skip
     except (OSError, ValueError) as error:
-        return Answer(is_ok=False, text=f"cannot run {command[0]}: {getattr(error, 'strerror', error)}")
+        return TargetAnswer(is_ok=False, text=f"cannot run {command[0]}: {getattr(error, 'strerror', error)}")
     deadline = time.monotonic() + _COMMAND_TIMEOUT
     request: bytes | None = json.dumps(for_chat(payload)).encode()
     with process:
@@ -91,12 +91,14 @@ def _run_command(command: Sequence[str], payload: Payload) -> Answer:
             if time.monotonic() >= deadline:
                 with suppress(OSError):
                     os.killpg(process.pid, signal.SIGKILL)
-                return Answer(is_ok=False, text=f"{command[0]} did not finish within {_COMMAND_TIMEOUT:g} s")
+                return TargetAnswer(
+                    is_ok=False, text=f"{command[0]} did not finish within {_COMMAND_TIMEOUT:g} s"
+                )
 
     text = f"{command[0]} exited with code {process.returncode}"
     if last_line := sanitize(stderr.decode(errors="replace").strip().rpartition("\n")[2], 200):
         text += f": {last_line}"
-    return Answer(process.returncode == 0, text)
+    return TargetAnswer(process.returncode == 0, text)
 
 
 class _NoRedirect(HTTPRedirectHandler):
@@ -106,23 +108,23 @@ class _NoRedirect(HTTPRedirectHandler):
         return None
 
 
-def _post(url: str, body: object) -> Answer:
+def _post(url: str, body: object) -> TargetAnswer:
     host = None
     try:
         host = urlsplit(url).hostname
         request = request_for(url, json.dumps(body).encode())
         request.add_header("Content-Type", "application/json")
         with build_opener(_NoRedirect).open(request, timeout=_WEBHOOK_TIMEOUT) as response:
-            return Answer(is_ok=True, text=f"{host}: HTTP {response.status}")
+            return TargetAnswer(is_ok=True, text=f"{host}: HTTP {response.status}")
     except OSError as error:
         status = getattr(error, "code", None)
         reason = f"HTTP {status}" if status else sanitize(str(getattr(error, "reason", error)), 200)
-        return Answer(is_ok=False, text=f"{host}: {reason}")
+        return TargetAnswer(is_ok=False, text=f"{host}: {reason}")
     except (HTTPException, ValueError) as error:
-        return Answer(is_ok=False, text=f"invalid URL or response ({type(error).__name__})")
+        return TargetAnswer(is_ok=False, text=f"invalid URL or response ({type(error).__name__})")
 
 
-def _post_to_alertmanager(url: str, lifetime: float, payload: Payload) -> Answer:
+def _post_to_alertmanager(url: str, lifetime: float, payload: Payload) -> TargetAnswer:
     """The labels identify an alert, so they must be the same when it is repeated or resolved."""
     ends_at = payload["time"]
     if payload["state"] == "appeared":

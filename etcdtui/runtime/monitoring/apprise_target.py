@@ -13,7 +13,7 @@ from etcdtui import paths
 from etcdtui.model.redaction import without_parts_of
 from etcdtui.model.text import sanitize
 from etcdtui.runtime.monitoring import opsgenie
-from etcdtui.runtime.monitoring.payload import Answer, Payload, disarmed
+from etcdtui.runtime.monitoring.payload import Payload, TargetAnswer, disarmed
 
 _TIMEOUT = 60.0
 _MAP = "map"
@@ -32,26 +32,26 @@ class AppriseTarget:
         self._url = url
         self._service, _, self._address = url.partition("://")
 
-    def send(self, payload: Payload) -> Answer:
+    def send(self, payload: Payload) -> TargetAnswer:
         try:
             apprise = import_module("apprise")
         except ImportError:
-            return Answer(
+            return TargetAnswer(
                 is_ok=False, text=f"the package apprise is missing: run {paths.install_command('apprise')}"
             )
 
         try:
             answer = self._send(apprise, payload)
         except Exception as error:  # noqa: BLE001  # a fault in one of its plugins
-            answer = Answer(is_ok=False, text=f"Apprise failed with {type(error).__name__}")
+            answer = TargetAnswer(is_ok=False, text=f"Apprise failed with {type(error).__name__}")
         return answer._replace(text=f"{self._service}: {answer.text}")
 
-    def _send(self, apprise: ModuleType, payload: Payload) -> Answer:
+    def _send(self, apprise: ModuleType, payload: Payload) -> TargetAnswer:
         # Earlier releases have derived the key from the disarmed names, and their incidents may be open.
         key = f"etcdtui-{_digest(disarmed(payload['cluster']), disarmed(payload['finding']))}"
         notifier = apprise.Apprise()
         if not notifier.add(self._url):
-            return Answer(is_ok=False, text="Apprise does not accept the URL; check its format")
+            return TargetAnswer(is_ok=False, text="Apprise does not accept the URL; check its format")
         for plugin in notifier:
             self._identify(plugin, key)
 
@@ -72,18 +72,18 @@ class AppriseTarget:
                 prefix = getattr(plugin, attribute)
                 setattr(plugin, attribute, f"{prefix}-{key}" if prefix else key)
 
-    def _open(self, notifier: Any, payload: Payload) -> Answer:
+    def _open(self, notifier: Any, payload: Payload) -> TargetAnswer:
         answer = self._notify(notifier, payload, "failure")
         for plugin in filter(_is_opsgenie, notifier):
             if answer.is_ok:
                 answer = opsgenie.confirm_creation(plugin)
         return answer
 
-    def _resolve(self, notifier: Any, payload: Payload) -> Answer:
+    def _resolve(self, notifier: Any, payload: Payload) -> TargetAnswer:
         for plugin in notifier:
             if obstacle := _obstacle(plugin):
                 # A notification would open a second incident.
-                return Answer(is_ok=True, text="accepted", unresolved=f"{obstacle}, {_CLOSE_IT}")
+                return TargetAnswer(is_ok=True, text="accepted", unresolved=f"{obstacle}, {_CLOSE_IT}")
 
         # Apprise accepts several URLs in one string. It sends nothing to Opsgenie, having no request ID.
         answer = self._notify(notifier, payload, "success")
@@ -92,7 +92,7 @@ class AppriseTarget:
                 answer = opsgenie.close(plugin, payload["text"])
         return answer._replace(is_second_message=not all(map(_has_incidents, notifier)))
 
-    def _notify(self, notifier: Any, payload: Payload, kind: str) -> Answer:
+    def _notify(self, notifier: Any, payload: Payload, kind: str) -> TargetAnswer:
         with notifier.notify(
             title=f"etcd cluster {payload['cluster']}",
             body=payload["text"],
@@ -105,8 +105,8 @@ class AppriseTarget:
             reason = "" if is_accepted else " ".join(entry.message for entry in result.logs())
 
         if is_accepted:
-            return Answer(is_ok=True, text="accepted")
-        return Answer(
+            return TargetAnswer(is_ok=True, text="accepted")
+        return TargetAnswer(
             is_ok=False, text=sanitize(without_parts_of(self._address, reason), 200) or "not accepted"
         )
 

@@ -23,7 +23,7 @@ from etcdtui.model.state.quorum import quorum_status
 from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.shared.backups import save_snapshot
-from etcdtui.ops.shared.backups.claims import Claim
+from etcdtui.ops.shared.backups.claims import SaveClaim
 from etcdtui.ops.shared.backups.snapshots import directory_for
 from etcdtui.ops.shared.backups.store import SnapshotStore
 from etcdtui.runtime.diagnosis import held_before
@@ -86,7 +86,7 @@ class Backups:
         self._log = log
         self._stop = session.tasks.closed
         self._store: SnapshotStore | None = None
-        self._claim: Claim | None = None
+        self._claim: SaveClaim | None = None
         self._error = self._waiting_for = ""
         self._failures = 0
         self._awaits_quorum = False
@@ -172,7 +172,7 @@ class Backups:
         """Save a snapshot, unless another recorder is saving one. Raises EtcdtuiError."""
         name = f"{cluster.cluster_id}.saving"
         if self._claim is None or self._claim.name != name:
-            self._claim = Claim(store.storage, name)
+            self._claim = SaveClaim(store.storage, name)
         with self._claim.held() as acquired:
             if not acquired:
                 holder = self._claim.holder or "another host"

@@ -30,36 +30,36 @@ _TOLERATED_FAILURES = 2
 _FORMAT = 1
 
 
-class Run(NamedTuple):
+class DefragRun(NamedTuple):
     outcome: Outcome
     line: str = ""
     """For the log. Empty if no member needed it."""
 
 
-def defragment_if_needed(session: Session, **options: object) -> Run:
+def defragment_if_needed(session: Session, **options: object) -> DefragRun:
     """Run the `defrag` action.
 
     Nobody reviews the plan, so no check is overridden, and a plan that would block the cluster is skipped.
     """
     try:
         if not judge(session.settled(fresh=True)).serves:
-            return Run(Outcome.REFUSED, "defragmentation skipped: the cluster does not serve")
+            return DefragRun(Outcome.REFUSED, "defragmentation skipped: the cluster does not serve")
         plan = session.prepare("defrag", None, options)
         if plan.dangerous:
-            return Run(Outcome.DONE, "defragmentation skipped: it would block the only voter")
+            return DefragRun(Outcome.DONE, "defragmentation skipped: it would block the only voter")
         result = session.execute(plan)
         # The next run plans again, so nothing is left for an operator to resume.
         for interrupted in session.interrupted():
             if interrupted.id == plan.id:
                 session.dismiss(interrupted)
     except AlreadyDone:
-        return Run(Outcome.DONE)
+        return DefragRun(Outcome.DONE)
     except EtcdtuiError as error:
         outcome = Outcome.REFUSED if isinstance(error, GuardRefused) else Outcome.FAILED
-        return Run(outcome, f"defragmentation skipped: {error}")
+        return DefragRun(outcome, f"defragmentation skipped: {error}")
 
     label = "" if result.outcome is Outcome.DONE else f"{result.outcome.value}: "
-    return Run(result.outcome, f"{plan.title}: {label}{result.message}")
+    return DefragRun(result.outcome, f"{plan.title}: {label}{result.message}")
 
 
 class DefragSchedule:
@@ -112,7 +112,7 @@ class DefragSchedule:
         try:
             run = defragment_if_needed(self._session)
         except Exception as error:  # noqa: BLE001  # later runs must still start
-            run = Run(Outcome.FAILED, report_internal_error("defrag", error))
+            run = DefragRun(Outcome.FAILED, report_internal_error("defrag", error))
         if run.line:
             self._log(sanitize(run.line))
 

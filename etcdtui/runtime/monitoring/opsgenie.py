@@ -15,36 +15,38 @@ from urllib.parse import quote
 
 from etcdtui.debug_log import suppress
 from etcdtui.model.text import sanitize
-from etcdtui.runtime.monitoring.payload import Answer
+from etcdtui.runtime.monitoring.payload import TargetAnswer
 
 SERVICES = ("opsgenie", "jira")
 _POLLS = 6
 _POLL_INTERVAL = 0.5
 
 
-def confirm_creation(plugin: Any) -> Answer:
+def confirm_creation(plugin: Any) -> TargetAnswer:
     """Return the result of the requests with which Apprise's plugin has just created an alert."""
     for key in plugin.store.keys():  # noqa: SIM118  # the store is not iterable
         for request_id in plugin.store.get(key):
             if reason := _failure_of(plugin, request_id):
-                return Answer(is_ok=False, text=f"no alert was created: {reason}")
-    return Answer(is_ok=True, text="accepted")
+                return TargetAnswer(is_ok=False, text=f"no alert was created: {reason}")
+    return TargetAnswer(is_ok=True, text="accepted")
 
 
-def close(plugin: Any, note: str) -> Answer:
+def close(plugin: Any, note: str) -> TargetAnswer:
     """Close the alert with the plugin's alias. While it is open, a new one with that alias pages nobody."""
     body = {"source": plugin.app_desc, "note": note} | ({"user": plugin.user} if plugin.user else {})
     path = f"{quote(plugin.alias, safe='')}/close?identifierType=alias"
     try:
         response = _request(plugin, "POST", path, body)
     except OSError as error:
-        return Answer(is_ok=False, text=f"no answer ({type(error).__name__})")
+        return TargetAnswer(is_ok=False, text=f"no answer ({type(error).__name__})")
     if response.status_code not in (HTTPStatus.OK, HTTPStatus.ACCEPTED):
-        return Answer(is_ok=False, text=f"HTTP {response.status_code}")
+        return TargetAnswer(is_ok=False, text=f"HTTP {response.status_code}")
 
     # Somebody may have closed the alert already, so this is not retried.
     reason = _failure_of(plugin, response.json()["requestId"])
-    return Answer(is_ok=True, text="accepted", unresolved=f"no alert was closed: {reason}" if reason else "")
+    return TargetAnswer(
+        is_ok=True, text="accepted", unresolved=f"no alert was closed: {reason}" if reason else ""
+    )
 
 
 def _failure_of(plugin: Any, request_id: str) -> str:

@@ -18,7 +18,7 @@ from etcdtui.config.profiles import OnFinding
 from etcdtui.model.findings.resolution import Sighting
 from etcdtui.model.state.events import Severity
 from etcdtui.ops.engine.records import store
-from etcdtui.runtime.monitoring.alert_targets import Target, targets_of
+from etcdtui.runtime.monitoring.alert_targets import AlertTarget, targets_of
 from etcdtui.runtime.monitoring.delivery_record import DeliveryRecord, locked
 from etcdtui.runtime.monitoring.payload import payload_of
 from etcdtui.tasks import Tasks
@@ -75,7 +75,7 @@ class _Alert:
 class Outbox:
     """Delivers alerts to one target. The alerts of one key keep their order. Only `run` does I/O."""
 
-    def __init__(self, target: Target, profile: str, file: Path, report: Report) -> None:
+    def __init__(self, target: AlertTarget, profile: str, file: Path, report: Report) -> None:
         self._target = target
         self._profile = profile
         self._file = file

@@ -22,7 +22,7 @@ _CHAT_MARKUP = (
 )
 
 
-class Answer(NamedTuple):
+class TargetAnswer(NamedTuple):
     is_ok: bool
     text: str
     """It names only the host or the service of a URL, because the rest may be a token."""

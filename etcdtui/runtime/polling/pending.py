@@ -8,10 +8,10 @@ from dataclasses import replace
 from etcdtui.model.cluster import ClusterState, Route, State
 from etcdtui.model.state.quorum import quorum_status, voters_agree
 from etcdtui.model.text import sanitize
-from etcdtui.providers.parts.reading import Search
+from etcdtui.providers.parts.reading import NodeSearch
 from etcdtui.runtime.polling.cross_checks import needs_comparison, quorum_in_doubt
 from etcdtui.runtime.polling.readings import before_3_4, lacks_member_list, outnumbered_clusters
-from etcdtui.runtime.polling.state import NEVER, Observed, Pending, PollerState, Source, Topic
+from etcdtui.runtime.polling.state import NEVER, Observed, Pending, PollerState, PollTopic, Source
 
 DISCOVERY_TIMEOUT = 30.0
 """Seconds after which etcdtui stops waiting. A login and a probe of a host can both time out before that."""
@@ -27,7 +27,7 @@ def mark_pending(poller: PollerState, state: ClusterState, not_before: float) ->
     known = poller.known
     now = state.taken_at
     discovery_since = min(poller.pending.discovery_since, now) if work else math.inf
-    if known.search is Search.ASKING:
+    if known.search is NodeSearch.ASKING:
         discovery_since = now
     election_since = math.inf if voters_agree(state) else min(poller.pending.election_since, now)
     limit = FOLLOW_TIMEOUT if quorum_status(state).has_quorum else ELECTION_TIMEOUT
@@ -65,13 +65,15 @@ def _unfinished(state: ClusterState, poller: PollerState, not_before: float) -> 
     known = poller.known
     work = dict[str, Source]()
     began = {source: reads.started_at for source, reads in poller.reads.items()}
-    if Topic.NODES in began and (_are_nodes_late(state, known) or _may_lack_nodes(known)):
-        work["the list of nodes"] = Topic.NODES
-    is_due = known.search is Search.IF_SILENT and lacks_member_list(known)
-    if is_due or known.search in (Search.RUNNING, Search.ASKING):
-        work["the search for stopped members"] = Topic.NODES
+    if PollTopic.NODES in began and (_are_nodes_late(state, known) or _may_lack_nodes(known)):
+        work["the list of nodes"] = PollTopic.NODES
+    is_due = known.search is NodeSearch.IF_SILENT and lacks_member_list(known)
+    if is_due or known.search in (NodeSearch.RUNNING, NodeSearch.ASKING):
+        work["the search for stopped members"] = PollTopic.NODES
     if not state.provider_error:
-        work |= {f"the probe of {sanitize(node.name)}": Topic.NODES for node in state.nodes if node.pending}
+        work |= {
+            f"the probe of {sanitize(node.name)}": PollTopic.NODES for node in state.nodes if node.pending
+        }
     for row in state.rows:
         # A poll before the node's first probe may have used the wrong route or no TLS files.
         probed_at = known.probed_at.get(row.node.name, 0) if row.node else 0
@@ -86,15 +88,17 @@ def _unfinished(state: ClusterState, poller: PollerState, not_before: float) -> 
     is_unread = known.members_unasked or not (state.members_known or state.members_error)
     last_joined = max((reading.answering_since or 0 for reading in known.readings.values()), default=0)
     # The first endpoint that answered may belong to another cluster than the majority.
-    is_doubtful = began.get(Topic.MEMBERS, 0) < last_joined and outnumbered_clusters(known.readings.values())
+    is_doubtful = began.get(PollTopic.MEMBERS, 0) < last_joined and outnumbered_clusters(
+        known.readings.values()
+    )
     if can_ask and (is_unread or is_doubtful or known.members_pending):
-        work["the member list"] = Topic.MEMBERS
+        work["the member list"] = PollTopic.MEMBERS
     # Without a quorum, listing the alarms would only time out.
-    are_alarms_unread = began.get(Topic.ALARMS) == NEVER and before_3_4(known.readings.values())
+    are_alarms_unread = began.get(PollTopic.ALARMS) == NEVER and before_3_4(known.readings.values())
     if are_alarms_unread and quorum_status(state).has_quorum:
-        work["the alarms"] = Topic.ALARMS
+        work["the alarms"] = PollTopic.ALARMS
     if known.cross.quorum_read_at < max(last_joined, not_before) and quorum_in_doubt(known):
-        work["a linearizable read"] = Topic.CROSS_CHECKS
-    if began.get(Topic.CROSS_CHECKS, 0) < last_joined and needs_comparison(known):
-        work["the comparison of the members"] = Topic.CROSS_CHECKS
+        work["a linearizable read"] = PollTopic.CROSS_CHECKS
+    if began.get(PollTopic.CROSS_CHECKS, 0) < last_joined and needs_comparison(known):
+        work["the comparison of the members"] = PollTopic.CROSS_CHECKS
     return work

@@ -34,10 +34,10 @@ STOP_RECORD_TTL = 900.0
 """Seconds for which a stop before the first poll is trusted. The node may have run and crashed since."""
 
 _LAUNCH = ("", 0)
-"""The `Cause.id` of the console's start of a local cluster."""
+"""The `PlannedCause.id` of the console's start of a local cluster."""
 
 
-class Cause(NamedTuple):
+class PlannedCause(NamedTuple):
     """The latest step that has stopped, started or added a member."""
 
     id: tuple[str, int]
@@ -52,7 +52,7 @@ class Cause(NamedTuple):
 
 @dataclass
 class _Progress:
-    """What the polls have shown of a node since its `Cause` began."""
+    """What the polls have shown of a node since its `PlannedCause` began."""
 
     since: float
     failed_before: bool
@@ -144,7 +144,9 @@ class PlannedWork:
                 # Another process may finish its plan before this one has seen the member respond.
                 causes += [c for plan, _ in self._last_seen.values() if (c := _cause(plan, row)) and c.starts]
                 if launched:
-                    causes.append(Cause(_LAUNCH, Activity.STARTING, starts=True, done=not self._launching))
+                    causes.append(
+                        PlannedCause(_LAUNCH, Activity.STARTING, starts=True, done=not self._launching)
+                    )
                 cause = next(filter(None, causes), None)
                 rows.append(replace(row, activity=self._activity(cause, row, state) if cause else None))
             awaits_node = any(row.activity is Activity.JOINING and row.node is None for row in rows)
@@ -169,7 +171,7 @@ class PlannedWork:
             return replace(event, severity=Severity.OK)
         return event
 
-    def _activity(self, cause: Cause, row: EndpointRow, state: ClusterState) -> Activity | None:
+    def _activity(self, cause: PlannedCause, row: EndpointRow, state: ClusterState) -> Activity | None:
         """Return the activity of a row, or None if its step does not explain its state."""
         if not cause.starts:
             return cause.activity
@@ -285,7 +287,7 @@ def _run_state(row: EndpointRow) -> RunState:
     return row.node.run_state if row.node is not None else RunState.UNKNOWN
 
 
-def _begun(entry: StoredPlan) -> Iterator[tuple[Step, Cause]]:
+def _begun(entry: StoredPlan) -> Iterator[tuple[Step, PlannedCause]]:
     """Yield the steps that stop, start or add a member and have begun, each with its own effect."""
     from etcdtui.ops.arguments.base import Trait
     from etcdtui.ops.arguments.members import NodeDecommissioned, SetSize
@@ -296,13 +298,15 @@ def _begun(entry: StoredPlan) -> Iterator[tuple[Step, Cause]]:
         if state.mark not in ("begun", "done") or step.is_a(KillNode):
             continue
         if step.has(Trait.STOPS | Trait.NEEDS_MEMBER_DATA) or step.awaits(NodeDecommissioned):
-            yield step, Cause((entry.id, index), Activity.STOPPING)
+            yield step, PlannedCause((entry.id, index), Activity.STOPPING)
         elif step.has(Trait.STARTS | Trait.RESTARTS | Trait.JOINS):
             activity = Activity.JOINING if step.has(Trait.JOINS) else Activity.STARTING
             starts = step.has(Trait.STARTS | Trait.RESTARTS) or step.is_a(SetSize)
             yield (
                 step,
-                Cause((entry.id, index), activity, starts, step.has(Trait.RESTARTS), state.mark == "done"),
+                PlannedCause(
+                    (entry.id, index), activity, starts, step.has(Trait.RESTARTS), state.mark == "done"
+                ),
             )
 
 
@@ -310,11 +314,11 @@ def _is_bootstrap(entry: StoredPlan) -> bool:
     return entry.plan.creates_cluster
 
 
-def _cause(entry: StoredPlan, row: EndpointRow) -> Cause | None:
+def _cause(entry: StoredPlan, row: EndpointRow) -> PlannedCause | None:
     """Return the latest step of a plan that affects a row."""
     if _is_bootstrap(entry) and not is_responding(row) and _run_state(row) is not RunState.FAILED:
-        return Cause((entry.id, 0), Activity.STARTING)
-    latest: Cause | None = None
+        return PlannedCause((entry.id, 0), Activity.STARTING)
+    latest: PlannedCause | None = None
     for step, cause in _begun(entry):
         if _applies(step, row):
             keeps_joining = (

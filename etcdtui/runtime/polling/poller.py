@@ -21,14 +21,14 @@ from etcdtui.runtime.polling.state import (
     Event,
     MetricsOf,
     PollerState,
+    PollSettings,
+    PollTopic,
     PublishFailed,
     SeedsChanged,
     SettingChanges,
-    Settings,
     Signal,
     Source,
     Started,
-    Topic,
 )
 from etcdtui.runtime.polling.step import ELECTION_POLL_INTERVAL, is_answered, new_reads, step
 from etcdtui.runtime.polling.view import view
@@ -64,11 +64,13 @@ class Poller:
 
         self._ticker = Worker(self._tasks, "tick", self._on_timer, lambda why: self._send(PublishFailed(why)))
         self._cv = threading.Condition(threading.RLock())
-        self._state = PollerState(Settings(refresh, timeout, observer.nodes is not None, observer.is_remote))
+        self._state = PollerState(
+            PollSettings(refresh, timeout, observer.nodes is not None, observer.is_remote)
+        )
         self._timers: list[float] = []
 
     @property
-    def settings(self) -> Settings:
+    def settings(self) -> PollSettings:
         return self._state.settings
 
     def configure(self, **changes: Unpack[SettingChanges]) -> None:
@@ -213,12 +215,12 @@ class Poller:
                 # The first probe of a node may have found its TLS files.
                 self._reader.refusals.ask_now()
 
-            if isinstance(source, Topic):
+            if isinstance(source, PollTopic):
                 seeds = self._provider.seeds()
                 if seeds != old.known.seeds:
                     self._step(SeedsChanged(seeds))
 
-        if not isinstance(source, Topic) and source not in self._state.reads:
+        if not isinstance(source, PollTopic) and source not in self._state.reads:
             # The endpoint was dropped during the read, so `_act` has left its connection open.
             self._reader.disconnect(source.url if isinstance(source, MetricsOf) else source)
 
@@ -242,7 +244,7 @@ class Poller:
 
 def _kind(source: Source) -> str:
     """Name a source for the debug log. It omits the URL, which may contain a password."""
-    if isinstance(source, Topic):
+    if isinstance(source, PollTopic):
         return source.value
     if isinstance(source, MetricsOf):
         return "metrics"

@@ -25,8 +25,8 @@ from etcdtui.runtime.polling.state import (
     Observation,
     Observed,
     PollerState,
+    PollTopic,
     Source,
-    Topic,
     Value,
 )
 from etcdtui.runtime.worker import report_internal_error
@@ -87,7 +87,7 @@ class ClusterReader:
             failure = error
         except Exception as error:  # noqa: BLE001  # without a result, the source would never be read again
             failure = ProviderError(report_internal_error("poll", error))
-        value = NodeList(failure, state.known.members) if source is Topic.NODES else failure
+        value = NodeList(failure, state.known.members) if source is PollTopic.NODES else failure
         return Observation(source, value, started_at, time.monotonic() - began, _cpu_wait_seconds() - waited)
 
     def _read(self, source: Source, state: PollerState, started_at: float) -> Value:
@@ -96,16 +96,16 @@ class ClusterReader:
         match source:
             case str():
                 return self._call(source, "status", lambda api: api.status(timeout))
-            case Topic.MEMBERS:
+            case PollTopic.MEMBERS:
                 return self._ask(known, lambda url, api: MemberList(api.member_list(timeout), url))
-            case Topic.ALARMS:
+            case PollTopic.ALARMS:
                 return self._ask(known, lambda _url, api: AlarmList(api.alarms(timeout)))
-            case Topic.NODES:
+            case PollTopic.NODES:
                 observer = self.provider.observer
                 observer.discover(known.members)
                 nodes = observer.nodes_since(started_at)
                 return NodeList(nodes, known.members, observer.search(polled(known)))
-            case Topic.CROSS_CHECKS:
+            case PollTopic.CROSS_CHECKS:
                 compare_all = known.cross.all_compared_at < state.compare_all_after
                 return cross_checks.run(known, self.api, timeout, compare_all=compare_all)
             case MetricsOf():

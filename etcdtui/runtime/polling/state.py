@@ -21,7 +21,7 @@ from etcdtui.model.cluster import (
     RevisionGap,
     RevisionHistory,
 )
-from etcdtui.providers.parts.reading import Search
+from etcdtui.providers.parts.reading import NodeSearch
 
 if TYPE_CHECKING:
     from etcdtui.model.monitoring.measures import Measures
@@ -32,7 +32,7 @@ DEADLINES_PER_READING = 4
 """Number of request timeouts that a poll, including reconnects, may take before the endpoint is unknown."""
 
 
-class Topic(Enum):
+class PollTopic(Enum):
     MEMBERS = "members"
     NODES = "nodes"
     ALARMS = "alarms"
@@ -43,7 +43,7 @@ class MetricsOf(NamedTuple):
     url: str
 
 
-Source = str | Topic | MetricsOf
+Source = str | PollTopic | MetricsOf
 """Something that the poller reads. A string is the URL of an endpoint, and stands for its status."""
 
 
@@ -98,7 +98,7 @@ class Observed(NamedTuple):
     provider_error: str = ""
     listed_for: tuple[Member, ...] | None = None
     """The member list with which the nodes were last listed. None before the first attempt."""
-    search: Search = Search.DONE
+    search: NodeSearch = NodeSearch.DONE
     """The provider's search for stopped members, as of the last list of nodes."""
     probed_at: Mapping[str, float] = {}
     """By node, the time at which its first probe had finished."""
@@ -108,7 +108,7 @@ class Observed(NamedTuple):
     metrics: Mapping[str, Metrics] = {}
 
 
-class Settings(NamedTuple):
+class PollSettings(NamedTuple):
     """The polling options, and the results of other work that each `ClusterState` includes."""
 
     refresh: float = 1.0
@@ -156,7 +156,7 @@ class Pending(NamedTuple):
 
 
 class PollerState(NamedTuple):
-    settings: Settings
+    settings: PollSettings
     known: Observed = Observed()
     reads: Mapping[Source, Reads] = {}
     """Empty until polling has started."""
@@ -201,7 +201,7 @@ class NodeList(NamedTuple):
     nodes: tuple[Node, ...] | EtcdtuiError
     members: tuple[Member, ...]
     """The member list that the provider was given."""
-    search: Search = Search.DONE
+    search: NodeSearch = NodeSearch.DONE
 
 
 class AlarmList(NamedTuple):

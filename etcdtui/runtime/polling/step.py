@@ -42,6 +42,7 @@ from etcdtui.runtime.polling.state import (
     Observation,
     Observed,
     PollerState,
+    PollTopic,
     PublishFailed,
     Reads,
     SeedsChanged,
@@ -49,7 +50,6 @@ from etcdtui.runtime.polling.state import (
     Signal,
     Source,
     Started,
-    Topic,
 )
 
 ELECTION_POLL_INTERVAL = 0.05
@@ -101,7 +101,7 @@ def older_than(state: PollerState, not_before: float) -> set[Source]:
     """Return the statuses and lists whose last finished read started too early."""
     outdated = set()
     for source, reads in state.reads.items():
-        is_status_or_list = isinstance(source, str) or source in (Topic.MEMBERS, Topic.NODES)
+        is_status_or_list = isinstance(source, str) or source in (PollTopic.MEMBERS, PollTopic.NODES)
         if is_status_or_list and reads.started_at < not_before:
             outdated.add(source)
     return outdated
@@ -213,7 +213,7 @@ def _stays_quiet(state: PollerState, event: Event, now: float) -> bool:
             return status == known.readings[url].status
         case Observation(_, MemberList(members)):
             return members == known.members
-        case Observation(Topic.NODES, listed):
+        case Observation(PollTopic.NODES, listed):
             is_same = listed == NodeList(known.nodes, known.members, known.search)
             return is_same and known.listed_for == known.members
         case Signal.TIMER:
@@ -222,7 +222,7 @@ def _stays_quiet(state: PollerState, event: Event, now: float) -> bool:
 
 
 def _start(state: PollerState, event: Started, now: float) -> PollerState:
-    topics = (topic for topic in Topic if topic is not Topic.NODES or state.settings.has_nodes)
+    topics = (topic for topic in PollTopic if topic is not PollTopic.NODES or state.settings.has_nodes)
     state = state._replace(
         reads=dict.fromkeys(topics, Reads()), known=state.known._replace(seeds=event.seeds)
     )
@@ -230,7 +230,7 @@ def _start(state: PollerState, event: Started, now: float) -> PollerState:
 
     if state.settings.has_nodes and state.settings.is_remote and event.connected_since < now:
         shared = Reads(running_since=max(event.connected_since, now - MAX_NODES_INTERVAL))
-        state = state._replace(reads={**state.reads, Topic.NODES: shared})
+        state = state._replace(reads={**state.reads, PollTopic.NODES: shared})
 
     return state._replace(next_tick=now + event.jitter * state.settings.refresh)
 
@@ -264,7 +264,7 @@ def _ask(state: PollerState, asked: Asked, now: float) -> PollerState:
         state = state._replace(compare_all_after=max(state.compare_all_after, asked.not_before))
     state = _prune_cross_checks(state)
     if _needs_cross_checks(state, asked):
-        state = _read_if_idle(state, [Topic.CROSS_CHECKS], now)
+        state = _read_if_idle(state, [PollTopic.CROSS_CHECKS], now)
     return state
 
 
@@ -279,7 +279,7 @@ def _on_timer(state: PollerState, now: float) -> PollerState:
 
     state = _prune_cross_checks(state)
     if not state.settings.paused and _needs_cross_checks(state, Asked(state.tick_began)):
-        state = _read_if_idle(state, [Topic.CROSS_CHECKS], now)
+        state = _read_if_idle(state, [PollTopic.CROSS_CHECKS], now)
         # Without their result, a cluster behind a load balancer would look down for a moment.
         until = min(state.held_until, now + GRACE)
         if now < until:
@@ -317,16 +317,16 @@ def _tick(state: PollerState, now: float) -> PollerState:
         return _publish_by(state, now)
 
     state = _read_if_idle(state, state.known.readings, now)
-    state = _read_if_idle(state, [Topic.MEMBERS], now, MEMBER_LIST_INTERVAL)
+    state = _read_if_idle(state, [PollTopic.MEMBERS], now, MEMBER_LIST_INTERVAL)
     if state.settings.has_nodes:
-        state = _read_if_idle(state, [Topic.NODES], now, _nodes_interval(state))
+        state = _read_if_idle(state, [PollTopic.NODES], now, _nodes_interval(state))
 
     return _publish_by(state, now + GRACE)
 
 
 def _nodes_interval(state: PollerState) -> float:
     known = state.known
-    reads = state.reads[Topic.NODES]
+    reads = state.reads[PollTopic.NODES]
     if reads.started_at < state.answers_changed_at:
         return 0.0
 
@@ -351,7 +351,7 @@ def _needs_cross_checks(state: PollerState, asked: Asked) -> bool:
         return True
     if known.cross.quorum_read_at < since and cross_checks.quorum_in_doubt(known):
         return True
-    return cross_checks.needs_comparison(known) and state.reads[Topic.CROSS_CHECKS].started_at < since
+    return cross_checks.needs_comparison(known) and state.reads[PollTopic.CROSS_CHECKS].started_at < since
 
 
 def _match_endpoints(state: PollerState, now: float) -> PollerState:
@@ -414,7 +414,7 @@ def _store(state: PollerState, seen: Observation, now: float) -> PollerState:
             state = _store_status(state, url, lost(known.readings[url], error, now), now)
         case _, MemberList() as listed:
             state = _store_members(state, listed, now)
-        case Topic.MEMBERS, EtcdtuiError() as error:
+        case PollTopic.MEMBERS, EtcdtuiError() as error:
             state, error = _excuse(state, seen, error, now)
             state = _with_members_error(state, error)
         case _, NodeList() as nodes:
@@ -424,7 +424,7 @@ def _store(state: PollerState, seen: Observation, now: float) -> PollerState:
                 known=known._replace(cross=results, proxies=known.proxies | results.proxies)
             )
             if results.clones != known.cross.clones:
-                state = _read(state, [Topic.MEMBERS], now)
+                state = _read(state, [PollTopic.MEMBERS], now)
             state = _match_endpoints(state, now)
         case _:
             state = state._replace(known=_with_extras(known, seen))
@@ -436,13 +436,13 @@ def _with_extras(known: Observed, seen: Observation) -> Observed:
     match seen.source, seen.value:
         case _, AlarmList(alarms):
             known = known._replace(alarms=alarms, alarms_error="")
-        case Topic.ALARMS, EtcdtuiError() as error:
+        case PollTopic.ALARMS, EtcdtuiError() as error:
             known = known._replace(alarms=None, alarms_error=error.message)
         case MetricsOf(url), Metrics() as metrics:
             known = known._replace(metrics={**known.metrics, url: metrics})
         case MetricsOf(url), EtcdtuiError() as error:
             known = known._replace(metrics={**known.metrics, url: Metrics(None, error.message)})
-        case Topic.CROSS_CHECKS, EtcdtuiError() as error:
+        case PollTopic.CROSS_CHECKS, EtcdtuiError() as error:
             # With these times, the requests are not repeated before the next poll.
             began = seen.started_at
             cross = known.cross._replace(quorum_confirmed=False, quorum_read_at=began, all_compared_at=began)
@@ -492,7 +492,7 @@ def _store_status(state: PollerState, url: str, new: Reading, now: float) -> Pol
         if known.members_known:
             state = _match_endpoints(state, now)
         if outnumbered_clusters(state.known.readings.values()):
-            state = _read(state, [Topic.MEMBERS], now)
+            state = _read(state, [PollTopic.MEMBERS], now)
 
     interval = state.settings.metrics_interval
     if interval is not None and (new.answered or new.timed_out):
@@ -508,7 +508,7 @@ def _refresh_alarms(state: PollerState, reading: Reading, now: float) -> PollerS
         return state
 
     interval = 0.9 * state.settings.refresh if state.known.alarms else MEMBER_LIST_INTERVAL
-    return _read_if_idle(state, [Topic.ALARMS], now, interval)
+    return _read_if_idle(state, [PollTopic.ALARMS], now, interval)
 
 
 def _refresh_members(state: PollerState, reading: Reading, now: float) -> PollerState:
@@ -518,12 +518,12 @@ def _refresh_members(state: PollerState, reading: Reading, now: float) -> Poller
         applied = applied_last(known.readings.values())
         # Compare with !=, because the index goes down when another cluster replaces this one.
         if applied != state.applied:
-            return _read(state._replace(applied=applied), [Topic.MEMBERS], now)
+            return _read(state._replace(applied=applied), [PollTopic.MEMBERS], now)
 
     is_missing = (known.members_error or not known.members_known) and not known.members_denied
     if is_missing and (reading.answered or reading.state is State.NOT_PERMITTED):
         interval = state.settings.refresh if known.members_known else 0
-        return _read_if_idle(state, [Topic.MEMBERS], now, interval)
+        return _read_if_idle(state, [PollTopic.MEMBERS], now, interval)
 
     return state
 
@@ -545,7 +545,7 @@ def _store_members(state: PollerState, listed: MemberList, now: float) -> Poller
         if url in state.known.proxies:
             return state
         known = state.known._replace(proxies=state.known.proxies | {url}, members_pending=True)
-        return _read(state._replace(known=known), [Topic.MEMBERS], now)
+        return _read(state._replace(known=known), [PollTopic.MEMBERS], now)
 
     if not state.known.members_known:
         state = _publish_by(state, now)
@@ -557,7 +557,7 @@ def _store_members(state: PollerState, listed: MemberList, now: float) -> Poller
     state = _match_endpoints(state, now)
 
     if members != known.listed_for:
-        state = _read(state, [Topic.NODES], now)
+        state = _read(state, [PollTopic.NODES], now)
     return state
 
 

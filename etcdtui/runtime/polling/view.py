@@ -12,7 +12,7 @@ from etcdtui.model.state.topology import join_rows, mark_unreachable
 from etcdtui.runtime.polling.cross_checks import quorum_in_doubt
 from etcdtui.runtime.polling.pending import mark_pending
 from etcdtui.runtime.polling.readings import SLOW_HINT, alarms_in, current_revision, lost
-from etcdtui.runtime.polling.state import NEVER, Observed, PollerState, Source, Topic
+from etcdtui.runtime.polling.state import NEVER, Observed, PollerState, PollTopic, Source
 from etcdtui.runtime.polling.step import older_than
 
 if TYPE_CHECKING:
@@ -41,7 +41,7 @@ def view(
     }
     readings = _readings(known, late, settings.poll_timeout if waited is None else waited, now)
     rows = join_rows(known.members, base.nodes, readings)
-    is_read_recent = known.cross.quorum_read_at >= not_before and Topic.CROSS_CHECKS not in late
+    is_read_recent = known.cross.quorum_read_at >= not_before and PollTopic.CROSS_CHECKS not in late
     confirmed = known.cross.quorum_confirmed and is_read_recent and quorum_in_doubt(known)
     alarms = alarms_in(readings.values())
     if known.alarms and alarms is not None:
@@ -54,12 +54,12 @@ def view(
         base,
         rows=mark_unreachable(rows, known.seeds) if confirmed else rows,
         members=known.members_by_name,
-        members_known=known.members_known and Topic.MEMBERS not in late,
+        members_known=known.members_known and PollTopic.MEMBERS not in late,
         members_error=known.members_error,
         members_denied=known.members_denied,
         alarms=alarms,
         alarms_error=known.alarms_error,
-        provider_error=known.provider_error or (NODES_TIMEOUT if Topic.NODES in late else ""),
+        provider_error=known.provider_error or (NODES_TIMEOUT if PollTopic.NODES in late else ""),
         seq=state.seq + 1,
         history=with_revision(state.revisions, *current) if current else state.revisions,
         measures={

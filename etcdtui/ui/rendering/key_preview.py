@@ -10,7 +10,7 @@ from etcdtui.model.key_names import key_name
 from etcdtui.model.text import duration, plural, sanitize, si_bytes
 from etcdtui.model.views.key_tree import Entry, Size
 from etcdtui.model.views.stored_values import one_line
-from etcdtui.runtime.keys.locks import Lock, lock_prefix
+from etcdtui.runtime.keys.locks import KeyLock, lock_prefix
 from etcdtui.runtime.keys.preview import PrefixPreview, Ttls
 from etcdtui.ui.rendering.spans import Line, Span
 
@@ -53,7 +53,7 @@ def prefix_lines(
         yield from _busiest_lines(entry.key, preview)
 
 
-def _lock_lines(lock: Lock, preview: PrefixPreview, selected: bytes) -> Iterator[Line]:
+def _lock_lines(lock: KeyLock, preview: PrefixPreview, selected: bytes) -> Iterator[Line]:
     first, *waiters = lock.queue
     count = plural(len(waiters), "waiter") if lock.is_complete else "too many keys to find the holder"
     yield Span("Lock or election ", "dim"), Span(key_name(lock.prefix[:-1]), "strong"), Span(f" · {count}")

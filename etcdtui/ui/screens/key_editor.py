@@ -15,7 +15,7 @@ from etcdtui.etcd.values import KeyValue
 from etcdtui.model.durations import spell_duration
 from etcdtui.model.notes import Note, NoteKind
 from etcdtui.model.text import sanitize
-from etcdtui.model.views.draft import Draft, merge_values
+from etcdtui.model.views.draft import ValueDraft, merge_values
 from etcdtui.model.views.value_syntax import Syntax, syntax_of
 from etcdtui.ops.actions.keys import kubernetes_warning, plan_put
 from etcdtui.ops.engine.action import Kind, Prompt
@@ -132,7 +132,7 @@ class EditScreen(Sheet[bool]):
         key: bytes,
         base: KeyValue | None,
         kubernetes: bool,
-        draft: Draft | None = None,
+        draft: ValueDraft | None = None,
         ttl: int = 0,
     ) -> None:
         super().__init__()
@@ -141,7 +141,7 @@ class EditScreen(Sheet[bool]):
         self._base = base
         self._ttl = ttl
         self._warning = kubernetes_warning(key) if kubernetes else ""
-        self._area = ValueArea(draft or Draft(b""))
+        self._area = ValueArea(draft or ValueDraft(b""))
         self._finder = FilterField(
             lambda _: None, self._find, placeholder="find; Enter: go to the next match"
         )
@@ -311,7 +311,7 @@ class EditScreen(Sheet[bool]):
                 return self._already_written
             diff = diff_lines(base.value if base else b"", current.value) if current else []
             merged = merge_values(base.value, value, current.value) if base and current else None
-            draft = None if merged is None else Draft(merged)
+            draft = None if merged is None else ValueDraft(merged)
             return lambda: self.app.push_screen(
                 ConflictPanel(base, current, diff, can_merge=draft is not None),
                 lambda how: self._resolve(current, draft if how == "merge" else None) if how else None,
@@ -331,7 +331,7 @@ class EditScreen(Sheet[bool]):
         self.console.say("The key already has this value")
         self.dismiss(result=True)
 
-    def _resolve(self, current: KeyValue | None, merged: Draft | None) -> None:
+    def _resolve(self, current: KeyValue | None, merged: ValueDraft | None) -> None:
         """Continue on top of the current revision, with the merged text or with the operator's own."""
         old = self._base
         self._base = current
@@ -349,7 +349,7 @@ class EditScreen(Sheet[bool]):
         self.action_review()
 
 
-def _syntax_warnings(base: KeyValue | None, draft: Draft, text: str) -> list[Note]:
+def _syntax_warnings(base: KeyValue | None, draft: ValueDraft, text: str) -> list[Note]:
     """Warn if valid JSON or YAML has become invalid, or if a new value only looks like JSON."""
     if base is not None:
         syntax = syntax_of(base.value.decode(errors="replace"))

@@ -17,7 +17,7 @@ from etcdtui.model.views.key_tree import Usage, Writes
 from etcdtui.model.views.stored_values import describe, is_secret
 from etcdtui.ops.actions.purge.actions import PURGE
 from etcdtui.ops.shared.keys.names import to_text
-from etcdtui.runtime.keys.browser import KeyReader, Space, count_writes
+from etcdtui.runtime.keys.browser import KeyReader, PrefixSpace, count_writes
 from etcdtui.runtime.keys.change_log import ChangeLog, KeyChange
 from etcdtui.ui.rendering.key_preview import clock
 from etcdtui.ui.rendering.spans import Line, Span, fitted, rule
@@ -133,7 +133,7 @@ class SpaceScreen(ReportList[tuple[bytes, Usage]]):
     def action_reload(self) -> None:
         self._stream("reading", lambda _: self._reader.space(self._key), self._show)
 
-    def _show(self, space: Space) -> None:
+    def _show(self, space: PrefixSpace) -> None:
         self._total = read = space.read
         of = f" of {space.total:,}" if read.keys < space.total else ""
         self.notes = [(Span(f"{si_bytes(read.bytes)} in {read.keys:,}{of} keys", "dim"),)]

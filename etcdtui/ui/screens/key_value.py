@@ -13,7 +13,7 @@ from etcdtui.errors import EtcdtuiError, NotPermitted, UsageError
 from etcdtui.etcd.values import KeyValue
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.text import duration, sanitize, si_bytes
-from etcdtui.model.views.draft import Draft
+from etcdtui.model.views.draft import ValueDraft
 from etcdtui.model.views.stored_values import StoredValue, describe, is_secret
 from etcdtui.ops.actions.keys import kubernetes_warning, parse_ttl, plan_delete
 from etcdtui.ops.engine.plan import Outcome, Result
@@ -321,7 +321,12 @@ class ValueScreen(Sheet[bool]):
             return
         latest = self._later[0] if self._later else shown.kv
         _open_editor(
-            self.console, self._session, self._key, lambda _: Draft(shown.kv.value), self._edited, base=latest
+            self.console,
+            self._session,
+            self._key,
+            lambda _: ValueDraft(shown.kv.value),
+            self._edited,
+            base=latest,
         )
 
     def _edited(self, _: bytes) -> None:
@@ -359,10 +364,10 @@ class ValueScreen(Sheet[bool]):
 def edit_key(console: Console, session: Session, key: bytes, ended: Callable[[bytes], object]) -> None:
     """Read a key and open the editor. `ended` is called with the key after a write."""
 
-    def prepare(latest: KeyValue | None) -> Draft:
+    def prepare(latest: KeyValue | None) -> ValueDraft:
         if latest is None:
             raise UsageError("the key no longer exists")
-        draft = Draft(latest.value)
+        draft = ValueDraft(latest.value)
         if is_secret(key, latest.value):
             raise UsageError("this Secret is hidden", "open it with Enter, then press x and e")
         return draft
@@ -373,10 +378,10 @@ def edit_key(console: Console, session: Session, key: bytes, ended: Callable[[by
 def new_key(console: Console, session: Session, prefix: bytes, ended: Callable[[bytes], object]) -> None:
     """Ask for a name and a TTL, and open the editor. `ended` is called with the key after a write."""
 
-    def prepare(latest: KeyValue | None) -> Draft:
+    def prepare(latest: KeyValue | None) -> ValueDraft:
         if latest is not None:
             raise UsageError("this key already exists", "choose another name, or open and edit it")
-        return Draft(b"")
+        return ValueDraft(b"")
 
     def answered(values: dict[str, str] | None) -> None:
         if values is None:
@@ -404,7 +409,7 @@ def _open_editor(
     console: Console,
     session: Session,
     key: bytes,
-    prepare: Callable[[KeyValue | None], Draft],
+    prepare: Callable[[KeyValue | None], ValueDraft],
     ended: Callable[[bytes], object],
     *,
     base: KeyValue | None = None,
@@ -423,7 +428,7 @@ def _open_editor(
     origin = console.screen
     reader = KeyReader(session, paced=False)
 
-    def read() -> tuple[KeyValue | None, bool, Draft]:
+    def read() -> tuple[KeyValue | None, bool, ValueDraft]:
         latest = base or reader.get(key)
         kubernetes = False
         # A user who may write this key can lack the permission to read Kubernetes' keys.
@@ -431,7 +436,7 @@ def _open_editor(
             kubernetes = reader.has_kubernetes()
         return latest, kubernetes, prepare(latest)
 
-    def edit(found: tuple[KeyValue | None, bool, Draft]) -> None:
+    def edit(found: tuple[KeyValue | None, bool, ValueDraft]) -> None:
         if console.screen is origin:
             console.push_screen(EditScreen(session, key, *found, ttl), lambda saved: saved and ended(key))
 

@@ -9,7 +9,7 @@ from textual.widgets import TextArea
 from textual.widgets.text_area import EditResult, Location, Selection
 
 from etcdtui.model.text import sanitize
-from etcdtui.model.views.draft import Draft
+from etcdtui.model.views.draft import ValueDraft
 from etcdtui.ui.rendering.spans import tone_style, variables_of
 
 MAX_LINE = 4000
@@ -25,14 +25,14 @@ _TOKEN = re.compile(
 
 
 class ValueArea(TextArea):
-    """Edits the text of a `Draft`."""
+    """Edits the text of a `ValueDraft`."""
 
     DEFAULT_CSS = """
     ValueArea, ValueArea:focus { height: 1fr; border: none; padding: 0 1; background: $background; }
     ValueArea { scrollbar-size: 1 1; }
     """
 
-    def __init__(self, draft: Draft) -> None:
+    def __init__(self, draft: ValueDraft) -> None:
         self.draft = draft
         super().__init__(
             draft.text, soft_wrap=_can_wrap(draft.text), tab_behavior="indent", show_line_numbers=True

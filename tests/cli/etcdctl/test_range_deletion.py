@@ -140,7 +140,7 @@ def test_txn_saves_only_the_branch_that_ran(api, run, cli):
 
 @pytest.mark.parametrize("compacts", [False, True])
 def test_writes_between_the_save_and_the_deletion(api, run, cli, monkeypatch, compacts):
-    before, change = stored(api), deletion.Cluster.change
+    before, change = stored(api), deletion.SelectedCluster.change
 
     def racing(*args, **fields):
         api.put(b"/registry/secrets/c/late", b"late", 20)
@@ -151,7 +151,7 @@ def test_writes_between_the_save_and_the_deletion(api, run, cli, monkeypatch, co
             api.compact(response.header.revision, 20)
         return response
 
-    monkeypatch.setattr(deletion.Cluster, "change", racing)
+    monkeypatch.setattr(deletion.SelectedCluster, "change", racing)
     result = run("del --prefix /registry/secrets/")
     if compacts:
         assert saved(cli) == {key: value for key, value in before.items() if b"secrets" in key}

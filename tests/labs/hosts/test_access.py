@@ -17,7 +17,7 @@ import yaml
 from etcdtui.config.remote import SshHost, SshProfile
 from etcdtui.errors import NodesLocked
 from etcdtui.providers.ssh.connection.connection import Connection, Status
-from etcdtui.providers.ssh.connection.route import Route
+from etcdtui.providers.ssh.connection.route import HopResolver
 from etcdtui.providers.ssh.connection.secrets import Secrets
 from tests.cli.command import Cli
 from tests.labs.hosts.clusters import LabCluster
@@ -93,7 +93,7 @@ def asking(lab: Lab) -> Iterator[None]:
 def connection(lab: Lab, secrets: Secrets) -> Iterator[Connection]:
     """Connect to pat@n1 through the jump host."""
     link = None
-    for hop in Route(SshProfile(name="lab", ssh_config=lab.ssh_config)).hops("pat@n1"):
+    for hop in HopResolver(SshProfile(name="lab", ssh_config=lab.ssh_config)).hops("pat@n1"):
         link = Connection(hop, link, secrets)
     assert link is not None
     try:

@@ -8,7 +8,7 @@ from etcdtui.ops.registry import ACTIONS
 from etcdtui.providers.ssh.connection.connection import Connection
 from etcdtui.providers.ssh.endpoint import TunneledEndpoint
 from etcdtui.providers.ssh.host.host import Host
-from etcdtui.providers.ssh.inventory import Inventory
+from etcdtui.providers.ssh.inventory import HostInventory
 from etcdtui.runtime.polling.reader import ClusterReader
 from etcdtui.runtime.session import Session
 from tests.labs.hosts.opened import opened
@@ -19,7 +19,7 @@ STAGES = {
     "probe of the first host": (Host, "probe", lambda host, *_: host.name == "n1"),
     "tunnel": (TunneledEndpoint, "_connect"),
     "member list": (ClusterReader, "_call", lambda _reader, _url, purpose, _call: purpose == "members"),
-    "route to a discovered host": (Inventory, "_add_discovered"),
+    "route to a discovered host": (HostInventory, "_add_discovered"),
     "login to a discovered host": (Connection, "_connect", lambda _connection, hop: hop.name == "n3"),
     "probe of a discovered host": (Host, "probe", lambda host, *_: host.name == "n3"),
 }

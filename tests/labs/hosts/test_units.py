@@ -12,7 +12,7 @@ import pytest
 
 from etcdtui.providers.ssh.host.detect.probe import UNIT_PROPERTIES, parse_probe
 from etcdtui.providers.ssh.host.detect.survey import FULL_PROBE
-from etcdtui.providers.ssh.host.detect.unit import Start, start_of
+from etcdtui.providers.ssh.host.detect.unit import UnitCommand, start_of
 from tests.labs.hosts.lab import Lab
 
 pytestmark = pytest.mark.timeout(300)
@@ -106,7 +106,7 @@ def unit_text(number: int, how: random.Random) -> str:
     )
 
 
-def read_back(text: str, files: Mapping[str, str]) -> Start:
+def read_back(text: str, files: Mapping[str, str]) -> UnitCommand:
     """Return etcd's start command as etcdtui derives it from probe output."""
     return start_of(parse_probe(text).unit, lambda path: files.get(path, ""))
 

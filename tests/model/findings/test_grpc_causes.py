@@ -5,7 +5,7 @@ from pathlib import Path
 
 import pytest
 
-from etcdtui.model.findings.grpc_causes import EXCUSES, NEVER_COUNTED, REASONS, Facts, possible_reasons
+from etcdtui.model.findings.grpc_causes import EXCUSES, NEVER_COUNTED, REASONS, MemberFacts, possible_reasons
 from etcdtui.model.monitoring.grpc_api import CODES, METHODS
 
 ERRORS = {
@@ -24,7 +24,7 @@ def test_each_error_of_etcd_has_a_row():
         return any(
             part and part in message
             for method in METHODS
-            for reason in possible_reasons(method, COUNTED_AS.get(message, code), Facts())
+            for reason in possible_reasons(method, COUNTED_AS.get(message, code), MemberFacts())
             for part in (reason.error, *reason.also)
         )
 

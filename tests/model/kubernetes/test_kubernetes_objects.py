@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 
 from etcdtui.model.kubernetes.objects import (
-    Identity,
+    ObjectIdentity,
     OwnerReference,
     decode,
     differ_in_status_alone,
@@ -34,15 +34,15 @@ def test_identity_is_read_from_protobuf_and_json() -> None:
     reference = text(13, text(1, b"ReplicaSet") + text(3, b"web-1") + text(4, b"o") + text(5, b"apps/v1"))
     deletion = text(9, number(1, 1000))
     value = stored(b"v1", b"Pod", metadata(b"web", text(5, b"u"), deletion, reference) + text(2, b""))
-    assert identity(value) == Identity("u", (owner,), is_deleted=True)
-    assert identity(stored(b"v1", b"Pod", metadata(b"web", text(5, b"u")))) == Identity(
+    assert identity(value) == ObjectIdentity("u", (owner,), is_deleted=True)
+    assert identity(stored(b"v1", b"Pod", metadata(b"web", text(5, b"u")))) == ObjectIdentity(
         "u", (), is_deleted=False
     )
     in_json = {
         "uid": "u",
         "ownerReferences": [{"apiVersion": "apps/v1", "kind": "ReplicaSet", "name": "web-1", "uid": "o"}],
     }
-    assert identity(json.dumps({"apiVersion": "v1", "metadata": in_json}).encode()) == Identity(
+    assert identity(json.dumps({"apiVersion": "v1", "metadata": in_json}).encode()) == ObjectIdentity(
         "u", (owner,), False
     )
     for other in (

@@ -8,7 +8,7 @@ import pytest
 from textual.widgets.text_area import Document
 
 from etcdtui.errors import UsageError
-from etcdtui.model.views.draft import Draft, merge_values
+from etcdtui.model.views.draft import ValueDraft, merge_values
 from etcdtui.model.views.line_changes import changes
 from etcdtui.model.views.value_syntax import Syntax, find_mistake, syntax_of
 from tests.model.views.samples import POD, random_text
@@ -18,7 +18,7 @@ def test_untouched_bytes_stay_the_same() -> None:
     rng = random.Random(67)
     for _ in range(1500):
         value = random_text(rng).encode()
-        draft, wanted = Draft(value), value.replace(b"MARK", b"new")
+        draft, wanted = ValueDraft(value), value.replace(b"MARK", b"new")
         text = Document(draft.text).text
         assert draft.value_of(text) == value
         assert draft.value_of(text.replace("MARK", "new")) == wanted
@@ -33,22 +33,22 @@ def test_any_file_of_an_external_editor_is_stored_as_it_is() -> None:
     rng = random.Random(78)
     for _ in range(1000):
         value, saved = (f"x{random_text(rng)}\n".encode() for _ in range(2))
-        draft = Draft(value)
+        draft = ValueDraft(value)
         assert draft.value_of(Document(draft.from_file(saved, value)).text) == saved
 
 
 @pytest.mark.parametrize("text", ["[section]\n  a=1", "[1\n2]", '{"a":"x\n y"}', "{a: 1, # one\n b: 2}"])
 def test_invalid_json_is_not_joined_into_one_line(text: str) -> None:
-    assert Draft(b'{"a":1}').value_of(text) == text.encode()
+    assert ValueDraft(b'{"a":1}').value_of(text) == text.encode()
 
 
 def test_deep_or_long_json_is_edited_as_it_is() -> None:
     for text in ("[" * 101 + "1" + "]" * 101, str([1] * 50_000)):
-        assert Draft(text.encode()).text == text
+        assert ValueDraft(text.encode()).text == text
 
 
 def test_one_line_json_is_edited_on_several_lines() -> None:
-    draft = Draft(b'{"a":[1,{}],"b":"x,y"}')
+    draft = ValueDraft(b'{"a":[1,{}],"b":"x,y"}')
     assert draft.text == '{\n  "a":[\n    1,\n    {}\n  ],\n  "b":"x,y"\n}'
     assert draft.value_of("a: 1\nb:\n  - 2") == b"a: 1\nb:\n  - 2"
     mistake = draft.mistake_in(draft.text.replace("1,", "1"), Syntax.JSON)
@@ -56,7 +56,7 @@ def test_one_line_json_is_edited_on_several_lines() -> None:
 
 
 def test_external_editor_can_convert_line_ends() -> None:
-    draft = Draft(b"a\r\nb\r\n")
+    draft = ValueDraft(b"a\r\nb\r\n")
     assert draft.value_of(draft.text + "c\n") == b"a\r\nb\r\nc\r\n"
     assert draft.value_of(draft.from_file(b"a\nb\n", b"a\r\nb\r\n")) == b"a\nb\n"
 
@@ -64,7 +64,7 @@ def test_external_editor_can_convert_line_ends() -> None:
 @pytest.mark.parametrize("value", [b"a\xff", b"\xed\xa0\x80", POD, b"k8s\0text"])
 def test_binary_values_are_refused(value: bytes) -> None:
     with pytest.raises(UsageError):
-        Draft(value)
+        ValueDraft(value)
 
 
 @pytest.mark.parametrize(

@@ -9,12 +9,12 @@ from collections.abc import Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
-from etcdtui.providers.offline.archive import NodeData, Output, RestoreTool
+from etcdtui.providers.offline.archive import CommandOutput, NodeData, RestoreTool
 
 
-def call(argv: Sequence[str], stdin: bytes = b"") -> Output:
+def call(argv: Sequence[str], stdin: bytes = b"") -> CommandOutput:
     done = subprocess.run(argv, input=stdin, capture_output=True, check=False)
-    return Output(done.returncode, done.stdout.decode(), done.stderr.decode())
+    return CommandOutput(done.returncode, done.stdout.decode(), done.stderr.decode())
 
 
 class Plain(NodeData):
@@ -26,7 +26,7 @@ class Plain(NodeData):
         self.data_dir, self.is_mount, self.token = str(data), is_mount, "first"
         self.sent: list[str] = []
 
-    def call(self, argv: Sequence[str], timeout: float, stdin: bytes = b"") -> Output:
+    def call(self, argv: Sequence[str], timeout: float, stdin: bytes = b"") -> CommandOutput:
         self.sent.append(shlex.join(argv))
         return call(argv, stdin)
 

@@ -15,7 +15,7 @@ from etcdtui.errors import NodeError
 from etcdtui.providers.kube.statefulset.data.data_dir import PodData
 from etcdtui.providers.kube.statefulset.observe.volumes import DataPlace
 from etcdtui.providers.local.demo import open_demo
-from etcdtui.providers.offline.archive import DATA, OCCUPIED, NodeData, Output, Restore, RestoreTool
+from etcdtui.providers.offline.archive import DATA, OCCUPIED, CommandOutput, NodeData, Restore, RestoreTool
 from etcdtui.providers.offline.data_dir import ShellFiles
 from etcdtui.providers.script import Script
 from etcdtui.providers.ssh.connection.commands.result import CommandResult
@@ -190,7 +190,7 @@ def test_scripts_refuse_an_unusable_path(tmp_path: Path, monkeypatch: pytest.Mon
 def pod(data: Path) -> PodData:
     """Return a pod with Bitnami's scripts and no configuration file."""
 
-    def run(_helper: object, argv: Sequence[str], stdin: Sequence[bytes], **_: object) -> Output:
+    def run(_helper: object, argv: Sequence[str], stdin: Sequence[bytes], **_: object) -> CommandOutput:
         return call(argv, b"".join(stdin))
 
     pods, client = Mock(run=run), Mock()

@@ -19,7 +19,7 @@ import pytest
 from etcdtui.errors import NodeError
 from etcdtui.model.leftovers import LATCH_NAME
 from etcdtui.providers.leftovers.directory_search import around_data, find_files
-from etcdtui.providers.offline.archive import Output, Restore, RestoreTool
+from etcdtui.providers.offline.archive import CommandOutput, Restore, RestoreTool
 from etcdtui.providers.offline.data_dir import ShellFiles
 from etcdtui.providers.offline.wal_dir import Direction, layout_problem
 from etcdtui.providers.ssh.bootstrap.member_setup import data_removal
@@ -74,11 +74,11 @@ class Node(Plain):
     def find_tool(self) -> RestoreTool:
         return RestoreTool(str(self._tool), "etcdutl")
 
-    def call(self, argv: Sequence[str], timeout: float, stdin: bytes = b"") -> Output:
+    def call(self, argv: Sequence[str], timeout: float, stdin: bytes = b"") -> CommandOutput:
         done = subprocess.run(argv, input=stdin, capture_output=True, check=False, start_new_session=True)
         if done.returncode < 0:
             raise Killed
-        return Output(done.returncode, done.stdout.decode(), done.stderr.decode())
+        return CommandOutput(done.returncode, done.stdout.decode(), done.stderr.decode())
 
     def seen_by_etcd(self) -> dict[str, str] | None:
         """Return the files with which etcd would start; None if it cannot start."""

@@ -9,7 +9,7 @@ from urllib.parse import urlsplit
 
 import pytest
 
-from etcdtui.model.findings.grpc_causes import Facts, possible_reasons
+from etcdtui.model.findings.grpc_causes import MemberFacts, possible_reasons
 from etcdtui.model.monitoring.grpc_api import is_error
 from etcdtui.model.releases.versions import parse_version
 from tests.support.timeouts import scaled_timeout
@@ -25,7 +25,7 @@ VERSIONS = [pytest.param(item, marks=() if item == release() else pytest.mark.lo
 class Client:
     def __init__(self, url, version):
         self.address = urlsplit(url).netloc
-        self.facts = Facts(parse_version(version), may_be_learner=False)
+        self.facts = MemberFacts(parse_version(version), may_be_learner=False)
 
     def request(self, method, path, body=None, headers=None):
         with closing(HTTPConnection(self.address, timeout=scaled_timeout(20))) as connection:

@@ -24,7 +24,7 @@ from etcdtui.runtime.fleet import Fleet
 from etcdtui.runtime.monitoring import alert_targets, outbox
 from etcdtui.runtime.monitoring.alerts import Alerts, failed_deliveries
 from etcdtui.runtime.monitoring.delivery_record import record_file
-from etcdtui.runtime.monitoring.payload import Answer, payload_of
+from etcdtui.runtime.monitoring.payload import TargetAnswer, payload_of
 from tests.model.build import down, snapshot, up
 from tests.runtime.monitoring.receivers import keeping, told, webhook
 from tests.support.etcd import free_ports
@@ -317,7 +317,7 @@ def test_command_that_leaves_a_child_behind_has_succeeded(tmp_path):
 
 def test_command_is_killed_after_its_timeout(monkeypatch):
     monkeypatch.setattr(alert_targets, "_COMMAND_TIMEOUT", 0)
-    assert alert_targets._run_command(("sleep", "600"), PAYLOAD) == Answer(
+    assert alert_targets._run_command(("sleep", "600"), PAYLOAD) == TargetAnswer(
         False, "sleep did not finish within 0 s"
     )
 

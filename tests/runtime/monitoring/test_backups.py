@@ -18,7 +18,7 @@ from etcdtui.model.cluster import BackupState, ClusterState, DataLoss
 from etcdtui.model.findings import findings
 from etcdtui.model.state.events import Severity
 from etcdtui.ops.shared.backups import claims
-from etcdtui.ops.shared.backups.claims import Claim
+from etcdtui.ops.shared.backups.claims import SaveClaim
 from etcdtui.ops.shared.backups.store import SnapshotStore
 from etcdtui.runtime.monitoring import backups
 from etcdtui.runtime.monitoring.backups import Backups, last_state
@@ -186,7 +186,7 @@ def test_claim_expires_without_a_heartbeat(tmp_path: Path, monkeypatch: pytest.M
     monkeypatch.setattr(claims, "_SETTLE_DELAY", 0.05)
     storage = SnapshotStore.at(str(tmp_path)).storage
     interval = scaled_timeout(0.1)
-    first, second = (Claim(storage, "c1.saving", interval=interval) for _ in range(2))
+    first, second = (SaveClaim(storage, "c1.saving", interval=interval) for _ in range(2))
     with first.held() as ours:
         deadline = time.monotonic() + 10 * interval
         while time.monotonic() < deadline:
@@ -232,9 +232,9 @@ def test_claim_that_cannot_be_deleted_is_free_for_others(fake_s3, monkeypatch) -
     monkeypatch.setattr(claims, "_SETTLE_DELAY", 0)
     fake_s3.fault = lambda request: error(403, "AccessDenied") if request.deletes else None
     storage = SnapshotStore.at("s3://bucket/prod/").storage
-    with Claim(storage, "c1.saving").held() as first, Claim(storage, "c1.saving").held() as second:
+    with SaveClaim(storage, "c1.saving").held() as first, SaveClaim(storage, "c1.saving").held() as second:
         assert first and not second
-    with Claim(storage, "c1.saving").held() as third:
+    with SaveClaim(storage, "c1.saving").held() as third:
         assert third
 
 
@@ -268,7 +268,7 @@ _DIE_WHILE_SAVING = """
 import os, sys
 from etcdtui.ops.shared.backups import claims, storage
 claims._SETTLE_DELAY = 0
-with claims.Claim(storage.open_storage(sys.argv[1]), sys.argv[2]).held():
+with claims.SaveClaim(storage.open_storage(sys.argv[1]), sys.argv[2]).held():
     os._exit(0)
 """
 

@@ -13,7 +13,7 @@ from etcdtui.ops.engine.plan import Outcome
 from etcdtui.ops.engine.records import store
 from etcdtui.providers.endpoints import EndpointsProvider
 from etcdtui.runtime.monitoring import backoff, defrag_schedule
-from etcdtui.runtime.monitoring.defrag_schedule import DefragSchedule, Run
+from etcdtui.runtime.monitoring.defrag_schedule import DefragRun, DefragSchedule
 from etcdtui.runtime.monitoring.jobs import Job, Jobs
 from etcdtui.tasks import Tasks
 from tests.runtime.monitoring.receivers import keeping, told
@@ -97,7 +97,7 @@ def test_defragmentation_is_retried_and_only_repeated_failures_count(session, mo
 
     def defragment(_session):
         seen.append(wait_until(lambda: schedules, "the schedule exists")[0].trouble)
-        return Run(outcome, "no") if len(seen) <= 3 else Run(Outcome.DONE)
+        return DefragRun(outcome, "no") if len(seen) <= 3 else DefragRun(Outcome.DONE)
 
     monkeypatch.setattr(defrag_schedule, "defragment_if_needed", defragment)
     schedules = []

@@ -14,7 +14,7 @@ from etcdtui.model.cluster import ClusterState, RunState
 from etcdtui.model.findings import findings
 from etcdtui.model.findings.resolution import missing_voters
 from etcdtui.model.state.events import Event, Severity, between
-from etcdtui.model.views.fleet import Condition, summarize
+from etcdtui.model.views.fleet import FleetCondition, summarize
 from etcdtui.ops.engine.plan import Outcome, Plan, Step
 from etcdtui.ops.engine.records.store import PlanStore, StepStatus
 from etcdtui.ops.engine.runner import StepPhase
@@ -114,7 +114,7 @@ def test_restart_is_shown_as_stopping_and_starting(tmp_path: Path) -> None:
     assert {event.severity for pair in itertools.pairwise(polls) for event in between(*pair)} == {Severity.OK}
     assert not any(map(problems, polls))
     assert "n3 is starting · 2 of 3 voters healthy" in header(polls[3])
-    assert summarize("demo", polls[3]).condition is Condition.CHANGING
+    assert summarize("demo", polls[3]).condition is FleetCondition.CHANGING
 
 
 @pytest.mark.parametrize("verb", ["node.start", "node.restart"])
@@ -154,7 +154,7 @@ def test_other_member_that_dies_meanwhile_loses_the_quorum(tmp_path: Path) -> No
     lost = watched.poll("lfs")
     assert "quorum lost" in problems(lost) and "n2 is down" in problems(lost)
     assert "No quorum" in header(lost) and "n2 is down" in header(lost)
-    assert summarize("demo", lost).condition is Condition.NO_QUORUM
+    assert summarize("demo", lost).condition is FleetCondition.NO_QUORUM
 
 
 def test_member_that_dies_after_its_restart_is_a_failure(tmp_path: Path) -> None:

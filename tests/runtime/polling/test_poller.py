@@ -21,7 +21,7 @@ from etcdtui.model.state.quorum import quorum_status
 from etcdtui.providers.endpoints import EndpointsProvider
 from etcdtui.runtime.polling.poller import Poller
 from etcdtui.runtime.polling.reader import ClusterReader
-from etcdtui.runtime.polling.state import Observation, PollerState, Settings, Started
+from etcdtui.runtime.polling.state import Observation, PollerState, PollSettings, Started
 from etcdtui.runtime.polling.step import TOO_BUSY, step
 from etcdtui.tasks import Tasks
 from tests.runtime.watch import Watch, settled, state_of
@@ -130,7 +130,7 @@ def test_seed_that_changes_before_the_start_leaves_no_row() -> None:
 def test_member_is_not_down_if_its_poll_was_cpu_starved() -> None:
     """The poll starts on time, but many short CPU waits use up its deadline, as in a TLS handshake."""
     provider = EndpointsProvider("test", ["127.0.0.1:1"])
-    state = step(PollerState(Settings(timeout=0.2)), Started(provider.seeds()), 0)
+    state = step(PollerState(PollSettings(timeout=0.2)), Started(provider.seeds()), 0)
     (url,) = provider.seeds()
     spin = f"import os\nwhile os.getppid() == {os.getpid()}: pass"
 

@@ -21,7 +21,7 @@ from etcdtui.providers.local.provider import LocalProvider
 from etcdtui.providers.ssh.provider import SshProvider
 from etcdtui.runtime.polling.pending import mark_pending
 from etcdtui.runtime.polling.reader import ClusterReader
-from etcdtui.runtime.polling.state import Observed, PollerState, Reads, Settings, Topic
+from etcdtui.runtime.polling.state import Observed, PollerState, PollSettings, PollTopic, Reads
 from etcdtui.runtime.session import Session
 from etcdtui.ui.rendering.cluster import header_lines
 from tests.ops.worlds import simple
@@ -166,7 +166,7 @@ def test_older_list_is_not_settled_after_a_fresh_poll_timed_out(
         session.settled()
         # The poll is too young to count as hanging when `fresh` gives up.
         monkeypatch.setattr(session, "fresh", partial(session.fresh, 0))
-        monkeypatch.setattr(Settings, "poll_timeout", 3600)
+        monkeypatch.setattr(PollSettings, "poll_timeout", 3600)
         with held(*STAGES[stage]):
             wait_until(
                 lambda: session.settled(time.monotonic() + 0.3, fresh=True).pending == (missing,),
@@ -200,5 +200,5 @@ def test_first_member_list_waits_for_more_nodes_only_if_one_is_missing(known_nod
     members = simple(3).members
     nodes = tuple(Node(member.name, peer_urls=member.peer_urls) for member in members[:known_nodes])
     known = Observed(readings={}, members=members, nodes=nodes, listed_for=())
-    _, state = mark_pending(PollerState(Settings(), known, {Topic.NODES: Reads(0)}), simple(3), 0)
+    _, state = mark_pending(PollerState(PollSettings(), known, {PollTopic.NODES: Reads(0)}), simple(3), 0)
     assert ("the list of nodes" in state.pending) == expected

@@ -10,7 +10,7 @@ import pytest
 
 from etcdtui.errors import DeadlineExceeded, ProviderError, Unreachable
 from etcdtui.model.cluster import Alarm, ClusterState, EndpointStatus, Member, Node, RunState, State
-from etcdtui.providers.parts.reading import Search
+from etcdtui.providers.parts.reading import NodeSearch
 from etcdtui.runtime.polling.state import (
     NEVER,
     AlarmList,
@@ -23,10 +23,10 @@ from etcdtui.runtime.polling.state import (
     NodeList,
     Observation,
     PollerState,
-    Settings,
+    PollSettings,
+    PollTopic,
     Signal,
     Started,
-    Topic,
 )
 from etcdtui.runtime.polling.step import TOO_BUSY, is_answered, new_reads, step
 from etcdtui.runtime.polling.view import view
@@ -41,28 +41,28 @@ class Simulation:
     def __init__(self, delays=lambda _source: [0.02]):
         self.delays = delays
         """Returns the delay of each delivery of an observation. Without any, it is lost."""
-        self.now, self.state = 100.0, PollerState(Settings(has_nodes=True))
+        self.now, self.state = 100.0, PollerState(PollSettings(has_nodes=True))
         self.down, self.removed, self.leader = set(), set(), 1
         self.reads, self.queue, self.order = Counter(), [], itertools.count()
         self.send(Started((URLS[1],)))
 
     def read(self, source):
         stamp = repr(self.now)
-        if source is Topic.NODES:
+        if source is PollTopic.NODES:
             nodes = tuple(Node(f"n{number}", RunState.RUNNING, detail=stamp) for number in URLS)
             return NodeList(
                 ProviderError("no route") if source in self.down else nodes, self.state.known.members
             )
         if source in self.down:
             return Unreachable("refused")
-        if source is Topic.MEMBERS:
+        if source is PollTopic.MEMBERS:
             members = (
                 StampedMember(n, f"n{n}", (), (url,), read_at=self.now)
                 for n, url in URLS.items()
                 if n not in self.removed
             )
             return MemberList(tuple(members), URLS[1])
-        if source is Topic.CROSS_CHECKS:
+        if source is PollTopic.CROSS_CHECKS:
             return CrossCheckResults(True, self.now, self.now)
         if isinstance(source, MetricsOf):
             return Metrics(None, stamp)
@@ -131,7 +131,7 @@ def test_no_answer_is_older_than_was_asked_for(seeds):
 
         world = Simulation(delays)
         for _ in range(20):
-            world.down = {source for source in (*IDS, *Topic) if rng.random() < 0.25}
+            world.down = {source for source in (*IDS, *PollTopic) if rng.random() < 0.25}
             world.removed = {3} if rng.random() < 0.3 else set()
             world.send(rng.choice((*Signal, Asked(world.now), Configured({"paused": rng.random() < 0.5}))))
             world.run(rng.choice((0, 0.05, 0.5)))
@@ -172,7 +172,7 @@ def test_reads_that_are_recent_enough_are_shared(world):
     world.reads.clear()
     for _ in range(3):
         world.fresh(not_before)
-    assert world.reads == dict.fromkeys((*IDS, Topic.MEMBERS, Topic.NODES), 1)
+    assert world.reads == dict.fromkeys((*IDS, PollTopic.MEMBERS, PollTopic.NODES), 1)
 
 
 def test_late_answer_of_a_dropped_endpoint_does_not_replace_a_newer_one(world):
@@ -189,17 +189,17 @@ def test_late_answer_of_a_dropped_endpoint_does_not_replace_a_newer_one(world):
 @pytest.mark.parametrize(
     ("search", "is_silent", "after_a_minute"),
     [
-        (Search.DONE, True, "settled"),
-        (Search.IF_SILENT, False, "settled"),
-        (Search.IF_SILENT, True, "timed out"),
-        (Search.RUNNING, False, "timed out"),
-        (Search.ASKING, False, "pending"),
+        (NodeSearch.DONE, True, "settled"),
+        (NodeSearch.IF_SILENT, False, "settled"),
+        (NodeSearch.IF_SILENT, True, "timed out"),
+        (NodeSearch.RUNNING, False, "timed out"),
+        (NodeSearch.ASKING, False, "pending"),
     ],
 )
 def test_state_waits_for_the_search_and_without_a_limit_for_its_prompt(search, is_silent, after_a_minute):
     class Searching(Simulation):
         def read(self, source):
-            if source is Topic.NODES:
+            if source is PollTopic.NODES:
                 return NodeList((), self.state.known.members, search)
             return Unreachable("refused") if is_silent else super().read(source)
 
@@ -220,19 +220,19 @@ def test_source_that_hangs_becomes_unknown_and_is_not_read_twice(world):
 
 def test_idle_console_probes_the_hosts_every_few_ticks_until_a_member_is_silent(world):
     published, reads = world.state.publications, world.run(60)
-    assert reads == {**dict.fromkeys(IDS, 60), Topic.NODES: 20, Topic.MEMBERS: 6}
+    assert reads == {**dict.fromkeys(IDS, 60), PollTopic.NODES: 20, PollTopic.MEMBERS: 6}
     assert world.state.publications == published + 60
     world.down = {URLS[3]}
-    assert world.run(10)[Topic.NODES] >= 9
+    assert world.run(10)[PollTopic.NODES] >= 9
 
 
 def test_quick_polls_of_an_election_list_the_nodes_only_after_a_change(world):
     world.down, world.leader = {URLS[1]}, 0
     world.send(Signal.CHANGE)
     # The member was found dead while the nodes were being listed.
-    assert world.run(0.2)[Topic.NODES] == 1
+    assert world.run(0.2)[PollTopic.NODES] == 1
     reads = world.run(4)
-    assert reads[URLS[2]] > 70 and reads[Topic.NODES] <= 5
+    assert reads[URLS[2]] > 70 and reads[PollTopic.NODES] <= 5
     world.run(10)
     assert world.run(4)[URLS[2]] == 4
 
@@ -270,10 +270,10 @@ def test_member_is_not_down_because_this_machine_is_too_busy(world, delay, error
 
 
 def test_first_list_of_nodes_shares_only_a_recent_probe():
-    idle = PollerState(Settings(has_nodes=True, is_remote=True))
+    idle = PollerState(PollSettings(has_nodes=True, is_remote=True))
     for connected_since, expected in ((99, 99), (10, 97.5), (float("inf"), 100)):
         state = step(idle, Started((), connected_since=connected_since), 100)
-        assert new_reads(idle, state)[Topic.NODES] == expected
+        assert new_reads(idle, state)[PollTopic.NODES] == expected
 
 
 class Listed(Simulation):
@@ -306,7 +306,7 @@ class Listed(Simulation):
 def test_idle_minute_in_a_fleet_makes_the_same_requests_and_few_views():
     world = Listed()
     published = world.state.publications
-    assert world.run(60) == {**dict.fromkeys(IDS, 60), Topic.NODES: 20, Topic.MEMBERS: 6}
+    assert world.run(60) == {**dict.fromkeys(IDS, 60), PollTopic.NODES: 20, PollTopic.MEMBERS: 6}
     assert world.state.publications == published + 10
 
 
@@ -316,7 +316,7 @@ def test_skipping_repeats_delays_no_change(seed):
     worlds = Listed(), Listed(quiet_interval=0.0)
     for number in range(12):
         change = rng.choice([
-            {"down": {rng.choice((*IDS, *Topic))}}, {"leader": rng.randrange(4)}, {"revision": number},
+            {"down": {rng.choice((*IDS, *PollTopic))}}, {"leader": rng.randrange(4)}, {"revision": number},
             {"removed": {3}}, {"detail": str(number)},
             {"delays": lambda source: [12 if source == URLS[2] else 0.02]},
         ])  # fmt: skip
@@ -333,10 +333,10 @@ class WithoutAlarmsInStatus(Simulation):
 
     def __init__(self, *alarms):
         self.alarms = alarms
-        super().__init__(lambda source: [0.5 if source is Topic.ALARMS else 0.02])
+        super().__init__(lambda source: [0.5 if source is PollTopic.ALARMS else 0.02])
 
     def read(self, source):
-        if source is Topic.ALARMS:
+        if source is PollTopic.ALARMS:
             return AlarmList(self.alarms)
         value = super().read(source)
         return replace(value, raft_applied_index=None, errors=()) if source in IDS else value
@@ -360,4 +360,4 @@ def test_alarms_of_etcd_3_3_are_listed_often_only_while_one_is_active():
     world.run(2)
 
     assert world.view().alarms == ()
-    assert world.run(30)[Topic.ALARMS] <= 3
+    assert world.run(30)[PollTopic.ALARMS] <= 3

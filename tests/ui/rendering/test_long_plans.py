@@ -7,7 +7,7 @@ import pytest
 
 from etcdtui.model.state.events import Event, Severity, fold_plans
 from etcdtui.ops.engine.plan import Step
-from etcdtui.ui.rendering.step_groups import grouped_steps
+from etcdtui.ui.rendering.review_lines import grouped_steps
 from etcdtui.ui.screens.action import ProgressPanel, Review
 from etcdtui.ui.widgets.listing import text_of
 from tests.ui.pilot import console, shows

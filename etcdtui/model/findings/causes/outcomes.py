@@ -10,7 +10,7 @@ from etcdtui.model.findings.causes.links import listens
 from etcdtui.model.findings.codes import Code
 from etcdtui.model.findings.fates import (
     Fate,
-    Outcome,
+    MemberFate,
     blocks_start,
     can_explain,
     outcome_of,
@@ -22,16 +22,16 @@ from etcdtui.model.health import Finding
 from etcdtui.model.text import name_list, sanitize
 
 
-def outcome(incident: Incident, row: EndpointRow) -> Outcome:
+def outcome(incident: Incident, row: EndpointRow) -> MemberFate:
     node = incident.node(row)
     result = outcome_of(row, incident.exit_error(row) if node.log or node.exit_error else None)
     if result.fate is Fate.RUNS:
         urls = (*peer_urls(row, incident.members), *client_urls(row))
         listening = {listens(incident, row, url) for url in urls}
         if listening == {True}:
-            return Outcome(Fate.NOT_REACHED)
+            return MemberFate(Fate.NOT_REACHED)
         if listening == {False}:
-            return Outcome(Fate.NOT_LISTENING)
+            return MemberFate(Fate.NOT_LISTENING)
     return result
 
 

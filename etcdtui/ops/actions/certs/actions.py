@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from etcdtui.ops.actions.certs import checks, executors  # noqa: F401  # they register the steps
+from etcdtui.ops.actions.certs import executors  # noqa: F401  # it registers the steps
 from etcdtui.ops.actions.certs.options import RenewOptions, RotateOptions
 from etcdtui.ops.engine.action import Action, Reach, Request, Scope
 from etcdtui.ops.engine.plan import Plan

@@ -1,4 +1,4 @@
-"""Registers the steps. `files` implements them, and is imported late because cryptography loads slowly."""
+"""Registers the steps and their verifiers. `issuing` is imported late, because cryptography loads slowly."""
 
 from __future__ import annotations
 
@@ -17,7 +17,8 @@ from etcdtui.ops.arguments.certs import (
 )
 from etcdtui.ops.engine.executors import Context, executor
 from etcdtui.ops.engine.plan import Args
-from etcdtui.ops.shared.reconfigure import producer
+from etcdtui.ops.engine.verifications import CheckResult
+from etcdtui.ops.shared.reconfigure import producer, verifier
 from etcdtui.providers.capabilities import control_planes
 from etcdtui.providers.operation import Operation
 
@@ -66,3 +67,17 @@ def _kubectl(args: TryKubectl, context: Context) -> str:
 @executor(RestartNeighbor)
 def _restart_neighbor(args: RestartNeighbor, context: Context) -> str:
     return neighbors.restart(args, context)
+
+
+@verifier("certs.served")
+def _served(node: str, args: Args, context: Context) -> CheckResult:
+    from etcdtui.ops.actions.certs.issuing import is_served
+
+    return is_served(node, NewFiles.read(args), context)
+
+
+@verifier("kubeadm.valid")
+def _kubeadm_valid(node: str, args: Args, context: Context) -> CheckResult:
+    from etcdtui.ops.actions.certs.issuing import are_kubeadm_files_valid
+
+    return are_kubeadm_files_valid(node, NewFiles.read(args), context)

@@ -20,7 +20,7 @@ from etcdtui.debug_log import suppress
 from etcdtui.errors import AlreadyDone, CannotPlan, EtcdError, EtcdtuiError, PlanStale
 from etcdtui.etcd.api import EtcdReader, EtcdWriter
 from etcdtui.etcd.errors import is_lease_missing
-from etcdtui.etcd.lease_uses import Purpose, Use, UseFinder
+from etcdtui.etcd.lease_uses import KeyPurpose, Use, UseFinder
 from etcdtui.etcd.values import KeyValue, Lease
 from etcdtui.model.key_names import key_name
 from etcdtui.model.kubernetes.keys import ROOTS
@@ -43,12 +43,12 @@ from etcdtui.suggestions import Command
 MAX_NAMED_KEYS = 50
 _MAX_GROUPS = 8
 _RISKS = {
-    Purpose.PATRONI_LEADER: "{} is Patroni's leader key, so PostgreSQL may fail over",
-    Purpose.API_SERVER: "{} registers a Kubernetes API server, which drops out of the Service kubernetes",
+    KeyPurpose.PATRONI_LEADER: "{} is Patroni's leader key, so PostgreSQL may fail over",
+    KeyPurpose.API_SERVER: "{} registers a Kubernetes API server, which drops out of the Service kubernetes",
 }
 _WARNINGS = {
-    Purpose.LOCK_HOLDER: "{} holds a lock: another client can take it while this client is still working",
-    Purpose.LOCK_WAITER: "{} waits for a lock: its client loses its place, and the lock stays held",
+    KeyPurpose.LOCK_HOLDER: "{} holds a lock: another client can take it while this client is still working",
+    KeyPurpose.LOCK_WAITER: "{} waits for a lock: its client loses its place, and the lock stays held",
 }
 _REVIEW_AGAIN = "nothing was revoked; review it again, or stop its client first"
 
@@ -64,7 +64,7 @@ def _digest(lease: Lease) -> str:
     return digest.hexdigest()
 
 
-def _sentences(uses: Mapping[bytes, Use], texts: Mapping[Purpose, str]) -> list[str]:
+def _sentences(uses: Mapping[bytes, Use], texts: Mapping[KeyPurpose, str]) -> list[str]:
     """Return a sentence for each purpose that has a text. It names one of the keys."""
     keys = {use.purpose: key for key, use in uses.items()}
     return [text.format(_name(keys[purpose])) for purpose, text in texts.items() if purpose in keys]
@@ -82,7 +82,7 @@ def plan_revoke(request: Request, api: EtcdReader, lease_id: int, lock_key: str)
         raise AlreadyDone(f"{name} has expired or was revoked")
     uses = UseFinder(lock_key, CALL_TIMEOUT).find(api, lease)
     purposes = tuple(sorted({use.purpose for use in uses.values()}))
-    if Purpose.CHANGE_LOCK in purposes:
+    if KeyPurpose.CHANGE_LOCK in purposes:
         hint = f"it expires within {duration(lease.granted_ttl)} after that plan or its console has ended"
         raise CannotPlan(f"{name} holds etcdtui's change lock, which protects a running plan", hint)
     file = str(deleted_keys.new_path(request.state.name))
@@ -162,7 +162,7 @@ def _from_history(revision: int) -> Command:
 
 def _prepare(api: EtcdReader, args: RevokeLease, cluster_id: str) -> bool:
     """Save the keys, and return whether the lease exists. Raises PlanStale if the review is outdated."""
-    origin = deleted_keys.Origin(
+    origin = deleted_keys.DeletionOrigin(
         cluster_id, current_revision(api), time.time(), f"lease revoke {args.lease:x}"
     )
     if (lease := _reviewed_lease(api, args)) is None:

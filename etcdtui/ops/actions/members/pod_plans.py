@@ -21,7 +21,7 @@ from etcdtui.ops.actions.members import steps as members_steps
 from etcdtui.ops.actions.members.steps import (
     MEMBER_STABLE_PERIOD,
     ScaleOptions,
-    Scaling,
+    ScalingSteps,
     join_names,
     size_note,
 )
@@ -67,7 +67,7 @@ adds more delay.
 # -- scaling -------------------------------------------------------------------------------
 
 
-def scale(request: Request, wanted: int) -> Scaling:
+def scale(request: Request, wanted: int) -> ScalingSteps:
     """Plan to make the pods with the lowest ordinals the voters, and to remove all other pods and members.
 
     That also finishes or reverts a ``kubectl scale``, which adds pods without members.
@@ -90,20 +90,20 @@ def scale(request: Request, wanted: int) -> Scaling:
         raise CannotPlan(f"{names} has no node", first)
 
     budget = pods.DisruptionBudget(provider)
-    joins = _join_idle(request, idle, budget) if idle else Scaling((), ())
+    joins = _join_idle(request, idle, budget) if idle else ScalingSteps((), ())
     voters = len(state.voters) + len(idle)
     if wanted > len(order):
         rest = _grow(request, wanted, len(order), budget)
     elif wanted < len(order) or without_node:
         rest = _shrink(request, order[: len(order) - wanted], without_node, voters, budget)
     elif idle:
-        rest = Scaling((*_resized_steps(provider, wanted), compare_step(joined=True)), ())
+        rest = ScalingSteps((*_resized_steps(provider, wanted), compare_step(joined=True)), ())
     elif steps := budget.sized_for(wanted):
-        return Scaling(steps, (size_note(wanted),))
+        return ScalingSteps(steps, (size_note(wanted),))
     else:
         raise AlreadyDone(f"{sanitize(state.name)} has {plural(wanted, 'node')} already")
 
-    return Scaling(
+    return ScalingSteps(
         (*joins.steps, *rest.steps),
         tuple(dict.fromkeys((size_note(wanted), *joins.notes, *rest.notes, *_size_remarks(budget, wanted)))),
         added=(*joins.added, *rest.added),
@@ -112,7 +112,7 @@ def scale(request: Request, wanted: int) -> Scaling:
     )
 
 
-def _join_idle(request: Request, idle: Sequence[EndpointRow], budget: pods.DisruptionBudget) -> Scaling:
+def _join_idle(request: Request, idle: Sequence[EndpointRow], budget: pods.DisruptionBudget) -> ScalingSteps:
     """Plan a member and an empty volume for each of these pods, which exist but have no member."""
     state = request.state
 
@@ -137,7 +137,7 @@ def _join_idle(request: Request, idle: Sequence[EndpointRow], budget: pods.Disru
         members_steps.ONE_AT_A_TIME,
         *members_steps.joining_notes(state, learner=members_steps.learners(state)),
     )
-    return Scaling(steps, notes, added=names, dangerous=True)
+    return ScalingSteps(steps, notes, added=names, dangerous=True)
 
 
 def new_member_on(state: ClusterState, node: Node) -> NewNode:
@@ -148,7 +148,7 @@ def new_member_on(state: ClusterState, node: Node) -> NewNode:
     return NewNode(node.name, url, node.client_urls[0])
 
 
-def _grow(request: Request, wanted: int, now: int, budget: pods.DisruptionBudget) -> Scaling:
+def _grow(request: Request, wanted: int, now: int, budget: pods.DisruptionBudget) -> ScalingSteps:
     provider = request.provider
     numbered = orchestrated(request.provider)
     state = request.state
@@ -178,7 +178,7 @@ def _grow(request: Request, wanted: int, now: int, budget: pods.DisruptionBudget
     if comparison not in steps:
         steps.append(comparison)
     names = [new_node.name for new_node in new_nodes]
-    return Scaling(
+    return ScalingSteps(
         steps, (*notes, members_steps.ONE_AT_A_TIME), added=names, dangerous=bool(scripted) or not learner
     )
 
@@ -195,7 +195,7 @@ def _shrink(
     without_node: list[EndpointRow],
     voters: int,
     budget: pods.DisruptionBudget,
-) -> Scaling:
+) -> ScalingSteps:
     """Plan to remove these pods, and the members without a pod. `voters` is the count before that."""
     provider = request.provider
     numbered = orchestrated(request.provider)
@@ -240,7 +240,7 @@ def _shrink(
         "nodes are removed in reverse ordinal order, each after its member is gone from the member list",
         *([deleted] if ScaleOptions.of(request).delete_data else numbered.pods.removal_notes()),
     )
-    return Scaling(steps, notes, removed=(*(row.name for row in without_node), *going), dangerous=True)
+    return ScalingSteps(steps, notes, removed=(*(row.name for row in without_node), *going), dangerous=True)
 
 
 def _may_linger(provider: Provider, row: EndpointRow | None) -> bool:

@@ -13,7 +13,7 @@ from etcdtui.ops.actions.members import pod_plans as membership_plans
 from etcdtui.ops.actions.members import steps as members_steps
 from etcdtui.ops.actions.members.checks import find
 from etcdtui.ops.actions.members.host_setup import with_host_setup
-from etcdtui.ops.actions.members.steps import ScaleOptions, Scaling, join_names
+from etcdtui.ops.actions.members.steps import ScaleOptions, ScalingSteps, join_names
 from etcdtui.ops.arguments.members import (
     AddMember,
     PromoteMember,
@@ -75,7 +75,7 @@ def plan_scale(request: Request) -> Plan:
     return _plan(request, wanted, _shrink(request, wanted, now - wanted))
 
 
-def _plan(request: Request, wanted: int, scaling: Scaling) -> Plan:
+def _plan(request: Request, wanted: int, scaling: ScalingSteps) -> Plan:
     size = plural(wanted, "voter")
     steps = _with_voter_count_guards(request.state, scaling.steps)
     if scaling.added and scaling.removed:
@@ -110,7 +110,7 @@ def _requested_voters(request: Request) -> int:
     return wanted
 
 
-def _grow(request: Request, wanted: int, count: int) -> Scaling:
+def _grow(request: Request, wanted: int, count: int) -> ScalingSteps:
     provider = request.provider
     state = request.state
     try:
@@ -130,10 +130,10 @@ def _grow(request: Request, wanted: int, count: int) -> Scaling:
         steps += members_steps.join_steps(provider, new_node, learner=learner, most=max_learners, hold=hold)
     steps.append(compare_step(joined=True))
     notes = (*members_steps.join_notes(state, new_nodes, learner=learner), members_steps.ONE_AT_A_TIME)
-    return Scaling(steps, notes, added=[new_node.name for new_node in new_nodes], dangerous=not learner)
+    return ScalingSteps(steps, notes, added=[new_node.name for new_node in new_nodes], dangerous=not learner)
 
 
-def _shrink(request: Request, wanted: int, count: int) -> Scaling:
+def _shrink(request: Request, wanted: int, count: int) -> ScalingSteps:
     provider = request.provider
     state = request.state
     going = members_steps.select_for_removal(state, count, request.leaving)
@@ -147,7 +147,7 @@ def _shrink(request: Request, wanted: int, count: int) -> Scaling:
         f"removed: {join_names(_reason(state, row) for row in rows)}",
         routine("each member is removed, its node stopped and decommissioned, and its data archived"),
     )
-    return Scaling(steps, notes, removed=[row.name for row in rows], rows=rows, dangerous=True)
+    return ScalingSteps(steps, notes, removed=[row.name for row in rows], rows=rows, dangerous=True)
 
 
 def _reason(state: ClusterState, row: EndpointRow) -> str:

@@ -168,7 +168,7 @@ class ScaleOptions(Options):
     ca_key = ca_key_option(offered=has_hosts, in_form=False)
 
 
-class Scaling(NamedTuple):
+class ScalingSteps(NamedTuple):
     """The parts of a plan that changes the number of voters."""
 
     steps: Sequence[Step]

@@ -79,7 +79,7 @@ def _save(args: SavePurged, context: Context) -> str:
 
     path = Path(args.file)
     cluster_id = f"{context.state().cluster_id or 0:x}"
-    origin = deleted_keys.Origin(
+    origin = deleted_keys.DeletionOrigin(
         cluster_id, args.revision, time.time(), f"purge {PurgeOptions(args.options).prefix}"
     )
     try:

@@ -19,7 +19,7 @@ _CACHED_KEYS = 512
 
 
 class _LiveKeys:
-    """Implements `etcdtui.ops.shared.keys.compare.Moment`. It has no history, which may be compacted."""
+    """Implements `etcdtui.ops.shared.keys.compare.KeysAtTime`. It has no history, which may be compacted."""
 
     is_whole = True
 

@@ -9,8 +9,8 @@ from etcdtui.model.notes import StepResult, Topic, effect
 from etcdtui.model.state.space import spaces
 from etcdtui.model.text import plural, sanitize, si_bytes
 from etcdtui.ops.actions.undelete.chosen import ChosenKeys, delete_abandoned, delete_values
-from etcdtui.ops.actions.undelete.review import Review
-from etcdtui.ops.actions.undelete.scope import Scope, UndeleteFilter
+from etcdtui.ops.actions.undelete.review import UndeleteReview
+from etcdtui.ops.actions.undelete.scope import UndeleteFilter, UndeleteScope
 from etcdtui.ops.actions.undelete.selection import Selector
 from etcdtui.ops.actions.undelete.writer import Writer
 from etcdtui.ops.arguments.backups import UndeleteFits, UndeleteKeys
@@ -30,7 +30,7 @@ from etcdtui.ops.shared.maintenance.executors import voter
 
 def prepare(
     request: Request, store: PlanStore, source: OldValueSource, now: LiveCluster, options: UndeleteFilter
-) -> tuple[Plan, Review]:
+) -> tuple[Plan, UndeleteReview]:
     """Select keys and return the plan that restores them. Call `discard` with its ID afterwards.
 
     Args:
@@ -45,11 +45,11 @@ def prepare(
     if not store.problems:
         delete_abandoned([args.chosen for args in all_args(steps, UndeleteKeys)])
     chosen = ChosenKeys(request.plan_id, new=True)
-    scope = Scope(options, source, now)
+    scope = UndeleteScope(options, source, now)
     try:
         selection = Selector(scope, now, chosen).select()
         chosen.save()
-        review = Review(selection, scope.catalog)
+        review = UndeleteReview(selection, scope.catalog)
         if selection.restored:
             return _plan(request, source, review, *chosen.total(), overwrites=options.changed), review
         if selection.is_blocked or selection.lost_history:
@@ -72,7 +72,13 @@ def discard(plan_id: str, store: PlanStore) -> None:
 
 
 def _plan(
-    request: Request, source: OldValueSource, review: Review, count: int, size: int, *, overwrites: bool
+    request: Request,
+    source: OldValueSource,
+    review: UndeleteReview,
+    count: int,
+    size: int,
+    *,
+    overwrites: bool,
 ) -> Plan:
     step = Step.of(
         UndeleteKeys(request.plan_id, count, size),

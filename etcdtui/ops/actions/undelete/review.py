@@ -34,7 +34,7 @@ def name_deletion(group: Group, catalog: Catalog) -> str:
     return text + (f", with {catalog.describe(group.cause)}" if group.cause else "")
 
 
-class Review:
+class UndeleteReview:
     """The text and the JSON for a selection."""
 
     def __init__(self, selection: Selection, catalog: Catalog) -> None:

@@ -12,7 +12,7 @@ from etcdtui.model.kubernetes.objects import identity
 from etcdtui.ops.actions.undelete.deletions import Deletions
 from etcdtui.ops.shared.keys import undelete_flags as flags
 from etcdtui.ops.shared.keys.catalog import Catalog
-from etcdtui.ops.shared.keys.compare import Moment, OldValueSource
+from etcdtui.ops.shared.keys.compare import KeysAtTime, OldValueSource
 from etcdtui.ops.shared.keys.names import OWN_PREFIX, matches, to_text
 from etcdtui.ops.shared.keys.objects import body_of, field, read_volume, uid_of
 
@@ -61,10 +61,10 @@ def _matches_any(key: bytes, patterns: tuple[str, ...]) -> bool:
     return any(matches(to_text(key), pattern) for pattern in patterns)
 
 
-class Scope:
+class UndeleteScope:
     """Applies a filter to the keys of a source. It only reads. `now` is None without a cluster."""
 
-    def __init__(self, options: UndeleteFilter, source: OldValueSource, now: Moment | None) -> None:
+    def __init__(self, options: UndeleteFilter, source: OldValueSource, now: KeysAtTime | None) -> None:
         self.options = options
         self.source = source
         self.catalog = Catalog(source.then, now)

@@ -20,10 +20,10 @@ from etcdtui.model.text import sanitize
 from etcdtui.ops.actions.undelete import risks
 from etcdtui.ops.actions.undelete.chosen import LAST_RANK, ChosenKey, ChosenKeys, Position, Requirement
 from etcdtui.ops.actions.undelete.deletions import Deletion, before_terminating
-from etcdtui.ops.actions.undelete.scope import Scope
+from etcdtui.ops.actions.undelete.scope import UndeleteScope
 from etcdtui.ops.shared.keys import objects
 from etcdtui.ops.shared.keys import undelete_flags as flags
-from etcdtui.ops.shared.keys.compare import Difference, LiveCluster, differences
+from etcdtui.ops.shared.keys.compare import KeyDifference, LiveCluster, differences
 from etcdtui.ops.shared.keys.key_map import KeyMap
 from etcdtui.ops.shared.keys.objects import body_of, claims_prefix, read_volume, uid_of
 
@@ -55,7 +55,7 @@ class Selection:
     short_lived: int = 0
     """Deleted objects that are left out because Kubernetes recreates them."""
     lost_history: str = ""
-    """See `Scope.lost_history`."""
+    """See `UndeleteScope.lost_history`."""
 
 
 class _BlockedError(Exception):
@@ -84,7 +84,7 @@ class _Candidate:
 class Selector:
     """Adds the keys of a scope to `chosen`, with the objects that they need."""
 
-    def __init__(self, scope: Scope, now: LiveCluster, chosen: ChosenKeys) -> None:
+    def __init__(self, scope: UndeleteScope, now: LiveCluster, chosen: ChosenKeys) -> None:
         self._scope = scope
         self._options = scope.options
         self._catalog = scope.catalog
@@ -118,18 +118,18 @@ class Selector:
         self._result.lost_history = self._scope.lost_history()
         return self._result
 
-    def _differences(self) -> Iterator[Difference]:
+    def _differences(self) -> Iterator[KeyDifference]:
         if self._options.marked is None:
             yield from differences(self._then, self._now, self._options.prefix)
             return
         for key, revision in sorted(self._options.marked.items()):
             now = self._now.get(key)
             if (0 if now is None else now.mod_revision) == revision:
-                yield Difference(key, self._then.get(key), now)
+                yield KeyDifference(key, self._then.get(key), now)
             else:
                 self._leave_out(key, "written or deleted by another client since they were listed")
 
-    def _consider(self, kv: KeyValue, difference: Difference) -> None:
+    def _consider(self, kv: KeyValue, difference: KeyDifference) -> None:
         result = self._result
         now = difference.now
         was_deleted = now is None or difference.is_recreated
@@ -179,7 +179,7 @@ class Selector:
         result = self._result
         if kv.key in result.restored:
             return
-        was_deleted = now is None or Difference(kv.key, kv, now).is_recreated
+        was_deleted = now is None or KeyDifference(kv.key, kv, now).is_recreated
         result.restored[kv.key] = self._scope.deletions.of(kv.key) if was_deleted else Deletion()
         result.left_out.pop(kv.key, None)
         if is_needed:
@@ -254,7 +254,7 @@ class Selector:
                 )
             candidate.kv = candidate.kv._replace(lease=0)
             candidate.risks.append((risks.NO_LEASE, ""))
-        if now is not None and Difference(kv.key, kv, now).is_recreated:
+        if now is not None and KeyDifference(kv.key, kv, now).is_recreated:
             self._check_replacement(candidate)
         if kv.key.startswith(BOOTSTRAP_PREFIX):
             candidate.risks.append((risks.BOOTSTRAP, ""))

@@ -23,7 +23,7 @@ from etcdtui.providers.base import Provider
 
 
 @dataclass(frozen=True, slots=True)
-class NextStep:
+class BeforeStep:
     """A running plan just before its step with this index."""
 
     plan: Plan
@@ -33,13 +33,13 @@ class NextStep:
     lock: HeldLock | None
 
 
-def check_no_second_cluster(now: NextStep) -> Iterator[Answer]:
+def check_no_second_cluster(now: BeforeStep) -> Iterator[Answer]:
     """Stop the nodes that have formed another cluster during the plan. A precondition may change nothing."""
     if split := stop_foreign_nodes(now.provider, now.plan, now.index, now.state):
         yield refuse(split, final=True)
 
 
-def check_same_cluster(now: NextStep) -> Iterator[Answer]:
+def check_same_cluster(now: BeforeStep) -> Iterator[Answer]:
     """Before the first step, raise PlanStale instead of refusing, so that the caller can plan again."""
     for answer in identity_answers(now.plan, now.state, now.index):
         if not answer.ok and not now.index:
@@ -47,12 +47,12 @@ def check_same_cluster(now: NextStep) -> Iterator[Answer]:
         yield answer
 
 
-def check_lock_is_held(now: NextStep) -> Iterator[Answer]:
+def check_lock_is_held(now: BeforeStep) -> Iterator[Answer]:
     if now.lock is not None and (lost := now.lock.check(now.state)):
         yield refuse(lost)
 
 
-def check_own_data(now: NextStep) -> Iterator[Answer | Note]:
+def check_own_data(now: BeforeStep) -> Iterator[Answer | Note]:
     """Check whose data the step's node has. The runner also asks this for the steps that it runs at once."""
     step = now.plan.steps[now.index]
     foreign = foreign_data(now.provider, now.plan, step, now.state)
@@ -63,7 +63,7 @@ def check_own_data(now: NextStep) -> Iterator[Answer | Note]:
         yield refuse(foreign)
 
 
-RUNNER_CHECKS: tuple[Callable[[NextStep], Iterator[Answer | Note]], ...] = (
+RUNNER_CHECKS: tuple[Callable[[BeforeStep], Iterator[Answer | Note]], ...] = (
     check_no_second_cluster,
     check_same_cluster,
     check_lock_is_held,

@@ -13,7 +13,7 @@ CLOUDS = {"s3": "s3", "s3a": "s3", "gs": "gs", "gcs": "gs", "az": "az", "azure":
 EXPECTED = "expected s3://BUCKET/FOLDER/, gs://BUCKET/FOLDER/, az://CONTAINER/FOLDER/ or a directory"
 
 
-class Address(NamedTuple):
+class BucketAddress(NamedTuple):
     """A folder in object storage."""
 
     cloud: str
@@ -31,7 +31,7 @@ def is_address(text: str) -> bool:
     return re.match(r"[A-Za-z][A-Za-z0-9+.-]*://", text) is not None
 
 
-def parse(text: str) -> Address:
+def parse(text: str) -> BucketAddress:
     """Return the address of a folder; the trailing slash is optional. Raises UsageError."""
     scheme, _, rest = text.partition("://")
     bucket, _, folder = rest.partition("/")
@@ -45,7 +45,7 @@ def parse(text: str) -> Address:
     parts = [part for part in folder.split("/") if part]
     if any(part in (".", "..") or not part.isprintable() for part in parts):
         raise UsageError(f"{sanitize(text, 100)}: not an object storage address", EXPECTED)
-    return Address(cloud, bucket, "".join(f"{part}/" for part in parts))
+    return BucketAddress(cloud, bucket, "".join(f"{part}/" for part in parts))
 
 
 def split(text: str) -> tuple[str, str]:

@@ -33,7 +33,7 @@ _RELEASED = b"released"
 """The content of a free claim that could not be deleted."""
 
 
-class Claim:
+class SaveClaim:
     """The exclusive right to save a snapshot of one cluster to one storage.
 
     Attributes:

@@ -27,7 +27,7 @@ from etcdtui.model.state.space import time_for
 from etcdtui.model.text import describe_v2_keys, name_list, plural, sanitize
 from etcdtui.ops.shared.backups import encryption, ownership, series, snapshots
 from etcdtui.ops.shared.backups.address import is_address, parse
-from etcdtui.ops.shared.backups.snapshots import Link, Origin, Saved, SnapshotError, SnapshotStatus
+from etcdtui.ops.shared.backups.snapshots import Origin, Saved, SeriesLink, SnapshotError, SnapshotStatus
 from etcdtui.ops.shared.backups.store import Pruned, SnapshotStore
 from etcdtui.user_files import user_path
 
@@ -174,7 +174,7 @@ def save(
         name: of the file; empty to generate one.
         recipient: the public key to encrypt for; empty for no encryption.
         keep: with `days`, the retention that the caller applies afterwards, for the record.
-        spares_named: see `Link.spares_named`.
+        spares_named: see `SeriesLink.spares_named`.
 
     Raises:
         SnapshotError: the snapshot cannot be written, or is damaged.
@@ -193,7 +193,7 @@ def save(
         witness = ownership.read_witness(api, state, row, revision)
         return replace(origin, witness=replace(witness, revision=higher))
 
-    def link(origin: Origin, earlier: list[Saved]) -> Link:
+    def link(origin: Origin, earlier: list[Saved]) -> SeriesLink:
         found = series.link_to(earlier, origin, cache(partial(ownership.hash_at, api)))
         return replace(found, keep=keep, days=days, spares_named=spares_named)
 

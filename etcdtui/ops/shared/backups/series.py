@@ -2,9 +2,9 @@
 
 Retention works within a series. A twin has its own, and a data loss or a restore starts a new one.
 
-A save chooses its series with `link_to`, while the cluster can still be asked, and stores that `Link` in its
-record. `group` rebuilds the series from the stored links. Records of earlier versions have no link, so
-`group` derives one with the same rules.
+A save chooses its series with `link_to`, while the cluster can still be asked, and stores that `SeriesLink`
+in its record. `group` rebuilds the series from the stored links. Records of earlier versions have no link,
+so `group` derives one with the same rules.
 """
 
 from __future__ import annotations
@@ -23,7 +23,7 @@ from etcdtui.ops.shared.backups.ownership import (
     is_same_installation,
     no_hash,
 )
-from etcdtui.ops.shared.backups.snapshots import Break, Ending, Link, Origin, Saved, oldest_first
+from etcdtui.ops.shared.backups.snapshots import Break, Origin, Saved, SeriesEnding, SeriesLink, oldest_first
 
 _LOCAL_PORT = r"(localhost|127[\d.]+|\[::1\]):\d+"
 _LOCAL_PORTS = re.compile(f"{_LOCAL_PORT}(,{_LOCAL_PORT})*")
@@ -41,7 +41,7 @@ _MAX_ENDINGS = 100
 class Series:
     saved: list[Saved] = field(default_factory=list)
     """Oldest first."""
-    links: dict[str, Link] = field(default_factory=dict)
+    links: dict[str, SeriesLink] = field(default_factory=dict)
     """By file name. A record without a link gets the one that follows from the earlier records."""
     ids: set[str] = field(default_factory=set)
     """Every ID by which a link or an ending may refer to it."""
@@ -57,11 +57,11 @@ class Series:
         return self.saved[-1].origin
 
     @property
-    def link(self) -> Link:
+    def link(self) -> SeriesLink:
         """The link of the last snapshot."""
         return self.links[self.saved[-1].path.name]
 
-    def append(self, item: Saved, link: Link) -> None:
+    def append(self, item: Saved, link: SeriesLink) -> None:
         self.saved.append(item)
         self.links[item.path.name] = link
         self.ids.update(link.series)
@@ -90,7 +90,7 @@ def group(saved: Sequence[Saved]) -> list[Series]:
 
 def find_endings(everything: Sequence[Series]) -> dict[Series, Break]:
     """Return the reason for the end of each series. The series that are still open are missing."""
-    by_id: dict[str, list[Ending]] = {}
+    by_id: dict[str, list[SeriesEnding]] = {}
     for series in everything:
         for ending in series.link.endings:
             by_id.setdefault(ending.series, []).append(ending)
@@ -146,7 +146,7 @@ class _Grouping:
                 self._by_id[series_id].add(merged)
         return merged
 
-    def _repeat_link(self, item: Saved) -> Link | None:
+    def _repeat_link(self, item: Saved) -> SeriesLink | None:
         """Return the link of the previous record if nothing has changed since, as in most folders."""
         series = next(reversed(self.everything), None)
         if series is None or series.last.link is not None:
@@ -159,7 +159,7 @@ class _Grouping:
             return None
         return replace(series.link, marks_loss=False) if series.link.marks_loss else series.link
 
-    def _derive_link(self, item: Saved) -> Link:
+    def _derive_link(self, item: Saved) -> SeriesLink:
         """Return a link for the record of an earlier version, from the records alone."""
         recent = list(islice(reversed(self.everything), _MAX_DERIVED_CANDIDATES))[::-1]
         possible = [series for series in recent if not self._was_left_out(item, series)]
@@ -179,7 +179,7 @@ class _Grouping:
 # -- choosing a link -----------------------------------------------------------------------
 
 
-def link_to(earlier: Sequence[Saved], new: Origin, read_hash: HashAt) -> Link:
+def link_to(earlier: Sequence[Saved], new: Origin, read_hash: HashAt) -> SeriesLink:
     """Return the link of a new snapshot to the earlier ones with its cluster ID."""
     everything = group(earlier)
     known_ids = {series_id for series in everything for series_id in series.ids}
@@ -204,7 +204,7 @@ class _Linker:
         self._can_ask_cluster = read_hash is not None
         self._read_hash = read_hash or no_hash
 
-    def choose(self, possible: list[Series]) -> Link:
+    def choose(self, possible: list[Series]) -> SeriesLink:
         related = [series for series in possible if self._is_related(series)]
 
         # With proof, continue the series. Several proven series become one.
@@ -275,7 +275,7 @@ class _Linker:
                 return False
         return True
 
-    def _continue(self, chosen: list[Series], *, is_in_doubt: bool) -> Link:
+    def _continue(self, chosen: list[Series], *, is_in_doubt: bool) -> SeriesLink:
         ids = []
         endings = []
         for series in chosen:
@@ -293,26 +293,30 @@ class _Linker:
         proven_from = max(series.link.proven_from for series in chosen)
         if is_in_doubt:
             proven_from = self._new.number
-        return Link(unique_ids, proven_from, self._with_inherited(endings, chosen))
+        return SeriesLink(unique_ids, proven_from, self._with_inherited(endings, chosen))
 
-    def _start_after(self, ended: list[Series]) -> Link:
+    def _start_after(self, ended: list[Series]) -> SeriesLink:
         """Start a new series, and record why it continues none of these."""
         endings = []
         for series in ended:
             reason = find_break(series.last, self._new, self._read_hash) or Break.TWIN
             ids = sorted({series.id, _id_of(series.last)})
-            endings += [Ending(series_id, series.last.number, reason) for series_id in ids]
+            endings += [SeriesEnding(series_id, series.last.number, reason) for series_id in ids]
 
         marks_loss = any(ending.kind is Break.LOSS for ending in endings)
-        return Link((_id_of(self._new),), endings=self._with_inherited(endings, ended), marks_loss=marks_loss)
+        return SeriesLink(
+            (_id_of(self._new),), endings=self._with_inherited(endings, ended), marks_loss=marks_loss
+        )
 
-    def _with_inherited(self, endings: list[Ending], predecessors: list[Series]) -> tuple[Ending, ...]:
+    def _with_inherited(
+        self, endings: list[SeriesEnding], predecessors: list[Series]
+    ) -> tuple[SeriesEnding, ...]:
         """Add the earlier endings that still protect a snapshot, because their records will be deleted."""
         earlier = (ending for predecessor in predecessors for ending in predecessor.link.endings)
         inherited = dict.fromkeys(ending for ending in earlier if ending.series in self._known_ids)
         return (*endings, *inherited)[:_MAX_ENDINGS]
 
-    def _find_other_data(self, series: Series) -> Ending | None:
+    def _find_other_data(self, series: Series) -> SeriesEnding | None:
         """Return an ending at the newest snapshot whose history the cluster does not have.
 
         Records without a link were grouped without their cluster, so ask it once about each process.
@@ -322,7 +326,7 @@ class _Linker:
 
         for origin in newest_first[:_MAX_HASHES]:
             if has_same_history(origin, self._new, self._read_hash) is False:
-                return Ending(series.id, origin.number, Break.OTHER_DATA)
+                return SeriesEnding(series.id, origin.number, Break.OTHER_DATA)
         return None
 
 

@@ -157,7 +157,7 @@ class Break(StrEnum):
     TWIN = "twin"
 
 
-class Ending(NamedTuple):
+class SeriesEnding(NamedTuple):
     """A series that a cluster has not continued."""
 
     series: str
@@ -167,14 +167,14 @@ class Ending(NamedTuple):
 
 
 @dataclass(frozen=True, slots=True)
-class Link:
+class SeriesLink:
     """Connects a snapshot with the earlier ones. It is stored, because a compaction destroys the evidence."""
 
     series: tuple[str, ...]
     """The ID of its series, then the IDs of the series that have proved to be the same."""
     proven_from: int = 0
     """The snapshots of the series with a lower `Origin.number` are in doubt."""
-    endings: tuple[Ending, ...] = ()
+    endings: tuple[SeriesEnding, ...] = ()
     marks_loss: bool = False
     """Whether it is the first snapshot after a loss. Earlier versions recognize the loss only by it."""
     keep: int = 0
@@ -218,7 +218,7 @@ class Origin:
     """The size of the encrypted file in bytes; 0 if it is not encrypted."""
     location: Location = field(default_factory=Location)
     witness: Witness = field(default_factory=Witness)
-    link: Link | None = None
+    link: SeriesLink | None = None
     """None in records of earlier versions, and for the data of a stopped member."""
 
     @property
@@ -524,7 +524,7 @@ def parse_origin(record: bytes) -> Origin | Unknown | None:
         if "location" in data:
             data["location"] = Location.from_json(data["location"])
         data["witness"] = msgspec.convert(data.get("witness", {}), Witness)
-        data["link"] = msgspec.convert(data.get("link"), Link | None)
+        data["link"] = msgspec.convert(data.get("link"), SeriesLink | None)
         # Ignore fields that a later version has added.
         origin = Origin(**{"format": 0, **{key: data[key] for key in data if key in Origin.__slots__}})
         numbers = (

@@ -22,7 +22,7 @@ from etcdtui.debug_log import logger, suppress, timed
 from etcdtui.errors import UsageError
 from etcdtui.model.text import sanitize
 from etcdtui.ops.shared.backups import credentials, snapshots
-from etcdtui.ops.shared.backups.address import Address, is_address, parse
+from etcdtui.ops.shared.backups.address import BucketAddress, is_address, parse
 from etcdtui.ops.shared.backups.snapshots import SnapshotError
 from etcdtui.paths import install_command
 from etcdtui.tasks import Tasks
@@ -36,7 +36,7 @@ class NotFound(SnapshotError):
     """The object does not exist."""
 
 
-class AccessDenied(SnapshotError):
+class StorageDenied(SnapshotError):
     """The user or account lacks a permission."""
 
 
@@ -84,7 +84,7 @@ def _file_errors(subject: Path | str) -> Iterator[None]:
     try:
         yield
     except OSError as error:
-        kind = {FileNotFoundError: NotFound, PermissionError: AccessDenied}.get(type(error), SnapshotError)
+        kind = {FileNotFoundError: NotFound, PermissionError: StorageDenied}.get(type(error), SnapshotError)
         raise kind(f"{subject}: {error.strerror}") from None
 
 
@@ -167,7 +167,7 @@ fails late on a slow link. A retry reuses the signature, which S3 accepts for 90
 class Bucket:
     """The objects in a bucket folder. Raises UsageError if obstore or the credentials are missing."""
 
-    def __init__(self, address: Address) -> None:
+    def __init__(self, address: BucketAddress) -> None:
         self.address = address
         try:
             self._obstore: Any = import_module("obstore")
@@ -336,7 +336,7 @@ _KNOWN_ERRORS = (
      SnapshotError, "the credentials are refused ({code})",
      "check the credentials that the cloud's own CLI uses, such as AWS_PROFILE"),
     (r"^(AccessDenied|AllAccessDisabled|Authorization(Permission|Failure|Resource)\w*)$|lacked the necessary",
-     AccessDenied, "not permitted ({code})",
+     StorageDenied, "not permitted ({code})",
      "the account must list, read and write objects there; retention must also delete them"),
     (r"^((Permanent|Temporary)Redirect|AuthorizationHeaderMalformed|IllegalLocationConstraintException)$"
      r"|redirect without LOCATION|error following redirect",

@@ -18,8 +18,22 @@ from etcdtui.etcd.storage.stream_hash import DatabaseHash
 from etcdtui.model.text import plural, sanitize, si_bytes
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.shared.backups import encryption, retention, snapshots
-from etcdtui.ops.shared.backups.snapshots import Checksum, Link, Origin, Saved, SnapshotError, SnapshotStatus
-from etcdtui.ops.shared.backups.storage import AccessDenied, Directory, NotFound, Storage, Write, open_storage
+from etcdtui.ops.shared.backups.snapshots import (
+    Checksum,
+    Origin,
+    Saved,
+    SeriesLink,
+    SnapshotError,
+    SnapshotStatus,
+)
+from etcdtui.ops.shared.backups.storage import (
+    Directory,
+    NotFound,
+    Storage,
+    StorageDenied,
+    Write,
+    open_storage,
+)
 from etcdtui.tasks import Tasks, parallel
 
 _RECORD_SUFFIX = ".json"
@@ -133,7 +147,7 @@ class SnapshotStore:
         """Return the listing of the readable records, and a message for each of the others."""
         try:
             sizes = self.storage.sizes()
-        except AccessDenied:
+        except StorageDenied:
             if not (skip_denied and self.is_local):
                 raise
             sizes = {}
@@ -143,7 +157,7 @@ class SnapshotStore:
         def read(name: str) -> Origin | Unknown | None:
             try:
                 return self._records.get(name) or self._read_record(name)
-            except AccessDenied:
+            except StorageDenied:
                 if not skip_denied:
                     raise
                 return None
@@ -217,7 +231,7 @@ class SnapshotStore:
         describe: Callable[[SnapshotStatus], Origin],
         progress: Callable[[int], None],
         recipient: str = "",
-        link: Callable[[Origin, list[Saved]], Link] | None = None,
+        link: Callable[[Origin, list[Saved]], SeriesLink] | None = None,
     ) -> tuple[SnapshotStatus, Origin]:
         """Verify a snapshot while it is written, then write its record. Every save goes through here.
 

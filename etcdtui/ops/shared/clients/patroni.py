@@ -8,7 +8,7 @@ from dataclasses import replace
 
 from etcdtui.errors import EtcdtuiError, Unreachable
 from etcdtui.etcd.api import EtcdReader
-from etcdtui.etcd.patroni import PatroniCluster, Search, search_clusters
+from etcdtui.etcd.patroni import PatroniCluster, PatroniSearch, search_clusters
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import Note, NoteKind, Topic, effect, task, unchecked, warning
 from etcdtui.model.releases.versions import may_have_v2_api
@@ -52,11 +52,11 @@ def with_patroni(plan: Plan, state: ClusterState, reader: Callable[[str], EtcdRe
     return replace(plan, notes=(*warnings, *kept, *(note for note in notes if note not in warnings)))
 
 
-def _search(state: ClusterState, reader: Callable[[str], EtcdReader]) -> Search:
+def _search(state: ClusterState, reader: Callable[[str], EtcdReader]) -> PatroniSearch:
     """Search the keys of the voter with the newest data."""
     answers = [(status, row.endpoint) for row in state.voters or state.rows if (status := row.reading.answer)]
     if not answers:
-        return Search([], [Unreachable("no voter responds")])
+        return PatroniSearch([], [Unreachable("no voter responds")])
 
     status, url = max(answers, key=lambda answer: answer[0].raft_index)
     # k3s, RKE2 and k0s do not enable the v2 API, and their client port may not speak HTTP at all.
@@ -64,7 +64,7 @@ def _search(state: ClusterState, reader: Callable[[str], EtcdReader]) -> Search:
     try:
         return search_clusters(reader(url), state.scaled(SEARCH_TIMEOUT), with_v2=with_v2)
     except EtcdtuiError as error:
-        return Search([], [error])
+        return PatroniSearch([], [error])
 
 
 def interrupts_quorum(steps: Sequence[Step], state: ClusterState) -> bool:

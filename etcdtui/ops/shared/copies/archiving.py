@@ -31,7 +31,7 @@ from etcdtui.ops.arguments.recovery import (
 from etcdtui.ops.engine.plan import Plan, Step, all_args
 from etcdtui.ops.shared.copies.comparison import Effort, writes_since_restore
 from etcdtui.ops.shared.copies.given_up import (
-    Recovery,
+    PastRecovery,
     compare_former_member,
     is_given_up,
     record_accepted,
@@ -166,7 +166,7 @@ class ArchiveJudge(contextlib.AbstractContextManager["ArchiveJudge"]):
 
         members = cluster.copy.data.removed if isinstance(cluster.copy, DataCopy) else ()
         logs = self._plan.data_seen.logs if self._plan.data_seen else ()
-        record_recovery(Recovery(copies[-1].node, copies[-1].archive_id, mark, members, logs))
+        record_recovery(PastRecovery(copies[-1].node, copies[-1].archive_id, mark, members, logs))
 
     def _open_snapshot(self) -> None:
         if self._snapshot is not None or self._plan.undoes:

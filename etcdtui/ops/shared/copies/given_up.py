@@ -23,7 +23,7 @@ from etcdtui.providers.offline.recent_writes import DataCopy
 _MAX_FINGERPRINTS = 100
 
 
-class Recovery(Struct, frozen=True):
+class PastRecovery(Struct, frozen=True):
     """The recovery that has created a cluster. Its review gave up all writes that the source lacked."""
 
     source: str
@@ -40,10 +40,10 @@ class _Record(Struct, frozen=True):
     format: int = 1
     fingerprints: tuple[str, ...] = ()
     """`DataCopy.fingerprint` of the copies for which the operator has accepted the loss."""
-    recovery: Recovery | None = None
+    recovery: PastRecovery | None = None
 
 
-def record_recovery(recovery: Recovery) -> None:
+def record_recovery(recovery: PastRecovery) -> None:
     cluster_id = recovery.mark.cluster_id
     _save(cluster_id, structs.replace(_load(cluster_id), recovery=recovery))
 
@@ -75,7 +75,7 @@ def may_be_recovered_since(mark: ClusterMark) -> bool:
     return record.recovery is not None and record.recovery.mark.time > mark.time
 
 
-def _has_gone_on(copy: DataCopy, recovery: Recovery | None) -> bool:
+def _has_gone_on(copy: DataCopy, recovery: PastRecovery | None) -> bool:
     """Return whether the old members have booted after a recovery, and served clients as a second cluster."""
     if recovery is None or copy.data.cluster_id != recovery.mark.cluster_id or not copy.logged:
         return False
@@ -83,7 +83,7 @@ def _has_gone_on(copy: DataCopy, recovery: Recovery | None) -> bool:
     return not copy.has_started_before(sender_of(request), sender_start(request), recovery.mark.time)
 
 
-def _is_superseded(copy: DataCopy, cluster_id: int, recovery: Recovery | None) -> bool:
+def _is_superseded(copy: DataCopy, cluster_id: int, recovery: PastRecovery | None) -> bool:
     data = copy.data
     if data.cluster_id != cluster_id:
         return was_replaced_by(data.cluster_id, cluster_id)
@@ -107,7 +107,7 @@ def compare_former_member(reader: CopyReader, copy: Directory, effort: Effort = 
 
 
 def _compare_with_source(
-    reader: CopyReader, copy: Directory, recovery: Recovery, effort: Effort
+    reader: CopyReader, copy: Directory, recovery: PastRecovery, effort: Effort
 ) -> Comparison | None:
     """Compare with the archive that the cluster was recovered from. None if that gives no answer."""
     source = reader.directory(recovery.source, recovery.archive_id)

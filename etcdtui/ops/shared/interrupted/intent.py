@@ -7,7 +7,7 @@ from pathlib import Path
 
 from etcdtui.errors import UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow
-from etcdtui.model.copies import Outcome
+from etcdtui.model.copies import CopyOutcome
 from etcdtui.model.notes import effect
 from etcdtui.model.state.membership import member_by_urls
 from etcdtui.model.state.quorum import is_healthy_voter
@@ -87,7 +87,7 @@ def _has_all_writes(interrupted: InterruptedPlan, reader: CopyReader) -> bool:
         return False
 
     comparisons = (reader.compare_with_cluster(copy, Effort.THOROUGH) for copy in copies)
-    return all(comparison.outcome is Outcome.NOTHING_LOST for comparison in comparisons)
+    return all(comparison.outcome is CopyOutcome.NOTHING_LOST for comparison in comparisons)
 
 
 def _continues_reviewed_log(interrupted: InterruptedPlan, reader: CopyReader) -> bool:

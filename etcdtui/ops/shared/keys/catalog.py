@@ -18,7 +18,7 @@ from etcdtui.model.kubernetes.keys import (
     resource_of,
 )
 from etcdtui.model.kubernetes.objects import OwnerReference, is_known_kind, looks_like_object
-from etcdtui.ops.shared.keys.compare import Moment
+from etcdtui.ops.shared.keys.compare import KeysAtTime
 from etcdtui.ops.shared.keys.objects import body_of, describe, field, uid_of
 
 _CACHED_VALUES = 512
@@ -27,7 +27,7 @@ _CACHED_VALUES = 512
 class Catalog:
     """Looks objects up in an earlier moment and in the current one, which is None without a cluster."""
 
-    def __init__(self, then: Moment, now: Moment | None) -> None:
+    def __init__(self, then: KeysAtTime, now: KeysAtTime | None) -> None:
         self.then = then
         self.now = now
         self.current = lru_cache(_CACHED_VALUES)(self._current)

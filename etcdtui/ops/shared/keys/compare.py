@@ -10,7 +10,7 @@ from etcdtui.model.kubernetes.objects import differ_in_status_alone
 from etcdtui.ops.shared.keys.objects import uid_of
 
 
-class Moment(Protocol):
+class KeysAtTime(Protocol):
     """Keys as they were at a point in time, in a cluster or in a file."""
 
     is_whole: bool
@@ -23,7 +23,7 @@ class Moment(Protocol):
         """Return a key as it was then, or at an earlier revision; None if it is not known."""
 
 
-class LiveCluster(Moment, Protocol):
+class LiveCluster(KeysAtTime, Protocol):
     """The current keys of the cluster that undelete writes to."""
 
     def search(self, prefix: bytes, text: bytes) -> Iterator[bytes]:
@@ -57,7 +57,7 @@ class TracksRecreation(Protocol):
 class OldValueSource(NamedTuple):
     """The origin of the old values."""
 
-    then: Moment
+    then: KeysAtTime
     name: str
     """The name of the source in messages, such as ``revision 7``."""
     log: DeletionLog | None = None
@@ -67,7 +67,7 @@ class OldValueSource(NamedTuple):
     """Suggests another source if no key is found."""
 
 
-class Difference(NamedTuple):
+class KeyDifference(NamedTuple):
     """A key that differs between two moments."""
 
     key: bytes
@@ -98,7 +98,7 @@ class Difference(NamedTuple):
         )
 
 
-def differences(then: Moment, now: Moment, prefix: bytes) -> Iterator[Difference]:
+def differences(then: KeysAtTime, now: KeysAtTime, prefix: bytes) -> Iterator[KeyDifference]:
     """Yield the keys of a prefix whose values differ, in order."""
     for pair in _pairs(then, now, prefix):
         if pair.then is not None and pair.now is not None and pair.then.value == pair.now.value:
@@ -108,22 +108,22 @@ def differences(then: Moment, now: Moment, prefix: bytes) -> Iterator[Difference
             yield pair
 
 
-def _pairs(then: Moment, now: Moment, prefix: bytes) -> Iterator[Difference]:
+def _pairs(then: KeysAtTime, now: KeysAtTime, prefix: bytes) -> Iterator[KeyDifference]:
     if isinstance(then, TracksRecreation):
         for kv in then.keys(prefix):
-            yield Difference(kv.key, kv, now.get(kv.key) if then.was_recreated(kv.key) else None)
+            yield KeyDifference(kv.key, kv, now.get(kv.key) if then.was_recreated(kv.key) else None)
         return
     current_keys = now.keys(prefix)
     current = next(current_keys, None)
     for old in then.keys(prefix):
         while current is not None and current.key < old.key:
-            yield Difference(current.key, None, current)
+            yield KeyDifference(current.key, None, current)
             current = next(current_keys, None)
         if current is not None and current.key == old.key:
-            yield Difference(old.key, old, current)
+            yield KeyDifference(old.key, old, current)
             current = next(current_keys, None)
         else:
-            yield Difference(old.key, old, None)
+            yield KeyDifference(old.key, old, None)
     while current is not None and then.is_whole:
-        yield Difference(current.key, None, current)
+        yield KeyDifference(current.key, None, current)
         current = next(current_keys, None)

@@ -51,7 +51,7 @@ CREATE TABLE keys (
 """
 
 
-class Origin(NamedTuple):
+class DeletionOrigin(NamedTuple):
     """The deletion that a file belongs to."""
 
     cluster_id: str
@@ -91,7 +91,7 @@ def new_path(profile: str) -> Path:
     return paths.of_profile("deleted", profile, f".{stamp}-{os.urandom(3).hex()}{SUFFIX}")
 
 
-def save(path: Path, origin: Origin, keys: Iterable[KeyValue]) -> int:
+def save(path: Path, origin: DeletionOrigin, keys: Iterable[KeyValue]) -> int:
     """Stream keys into a file and return their number. An existing file is replaced atomically.
 
     Raises OSError if the file cannot be written. On any error, an existing file stays as it was.
@@ -169,7 +169,7 @@ def is_deleted_keys_file(path: Path) -> bool:
 
 
 class DeletedKeysFile:
-    """Reads a file that `save` wrote. Implements `etcdtui.ops.shared.keys.compare.Moment`.
+    """Reads a file that `save` wrote. Implements `etcdtui.ops.shared.keys.compare.KeysAtTime`.
 
     Every method raises UsageError if the file is unreadable, damaged or of a newer format.
     """
@@ -187,7 +187,7 @@ class DeletedKeysFile:
                 self.close()
                 raise
 
-    def _read_origin(self) -> Origin:
+    def _read_origin(self) -> DeletionOrigin:
         (version,) = self._database.execute("PRAGMA user_version").fetchone()
         if version > FORMAT:
             raise UsageError(f"{self.path} has format {version}, which is too new", "upgrade etcdtui")
@@ -195,7 +195,7 @@ class DeletedKeysFile:
         if verdict != "ok":
             raise ValueError(verdict)
         cluster_id, revision, when, command = self._database.execute("SELECT * FROM origin").fetchone()
-        return Origin(sanitize(cluster_id), int(revision), float(when), sanitize(command))
+        return DeletionOrigin(sanitize(cluster_id), int(revision), float(when), sanitize(command))
 
     def keys(self, prefix: bytes) -> Iterator[KeyValue]:
         with self._reading():

@@ -13,7 +13,7 @@ from urllib.parse import urlsplit
 from etcdtui.debug_log import suppress
 from etcdtui.errors import ProviderError
 from etcdtui.etcd.sockets import IoTasks
-from etcdtui.providers.kube.connection.login import Login
+from etcdtui.providers.kube.connection.login import KubeLogin
 from etcdtui.providers.timeouts import effective_timeout
 from etcdtui.suggestions import CURRENT_CONTEXT, Kubectl
 
@@ -30,7 +30,7 @@ class KubeContext:
     context: str
     namespace: str
     impersonation: tuple[tuple[str, str], ...]
-    log_in: Callable[[IoTasks, Login | None], Login] = field(repr=False)
+    log_in: Callable[[IoTasks, KubeLogin | None], KubeLogin] = field(repr=False)
     """Obtains credentials. The second argument is the login that the server rejected, if any."""
     private: bool
     """Whether credentials may be sent to the server."""
@@ -163,7 +163,7 @@ class Access:
                 raise
             self._login = replace(self._login, expires=time.time() + RENEWAL_INTERVAL)
 
-    def _log_in(self, refused: Login | None) -> None:
+    def _log_in(self, refused: KubeLogin | None) -> None:
         """Reread the kubeconfig and log in, because the user may have refreshed the login."""
         opened = self._reread()
         self._login = opened.log_in(self.tasks, refused)

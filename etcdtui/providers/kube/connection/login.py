@@ -29,7 +29,7 @@ _CERTIFICATE = re.compile(r"-----BEGIN CERTIFICATE-----.*?-----END CERTIFICATE--
 
 
 @dataclass(frozen=True, slots=True)
-class Login:
+class KubeLogin:
     """Credentials that are sent with every request until they expire."""
 
     authorization: str = field(default="", repr=False)
@@ -63,7 +63,7 @@ class _CredentialCache:
 _CREDENTIAL_CACHES: dict[str, _CredentialCache] = {}
 
 
-def log_in(user: Stanza, cluster: Stanza, keys: Path, tasks: IoTasks, refused: Login | None) -> Login:
+def log_in(user: Stanza, cluster: Stanza, keys: Path, tasks: IoTasks, refused: KubeLogin | None) -> KubeLogin:
     """Return the user's current credentials. This may run an exec plugin or contact an OIDC issuer.
 
     As in kubectl, a token takes precedence over a password, and a token, password or certificate takes
@@ -82,23 +82,23 @@ def log_in(user: Stanza, cluster: Stanza, keys: Path, tasks: IoTasks, refused: L
     if user.path("tokenFile"):
         try:
             token = _token(decode_text(user.read_file("tokenFile")), user, "tokenFile")
-            return Login(
+            return KubeLogin(
                 f"Bearer {token}", cert_file, key_file, time.time() + TOKEN_REREAD_INTERVAL, outlasts=True
             )
         except ProviderError:
             if not user.text("token"):
                 raise
     if token := user.text("token"):
-        return Login(f"Bearer {_token(token, user, 'token')}", cert_file, key_file)
+        return KubeLogin(f"Bearer {_token(token, user, 'token')}", cert_file, key_file)
     if user.text("username") or user.text("password"):
         pair = f"{user.text('username')}:{user.text('password')}"
-        return Login(f"Basic {base64.b64encode(pair.encode()).decode()}", cert_file, key_file)
+        return KubeLogin(f"Basic {base64.b64encode(pair.encode()).decode()}", cert_file, key_file)
     if user.table("exec") and not cert_file:
         ask = partial(run_plugin, user, cluster, tasks)
     elif user.table("auth-provider"):
         ask = partial(valid_token, user)
     else:
-        return Login("", cert_file, key_file)
+        return KubeLogin("", cert_file, key_file)
     cache = _CREDENTIAL_CACHES.setdefault(repr((user, user.settings, cluster.settings)), _CredentialCache())
     credential = cache.get(ask, refused.credential if refused else None)
     if credential.certificate:
@@ -106,7 +106,7 @@ def log_in(user: Stanza, cluster: Stanza, keys: Path, tasks: IoTasks, refused: L
         key_file = write_key(credential.key.encode(), keys)
         _check_pair(cert_file, key_file, user, "exec")
     token = f"Bearer {_token(credential.token, user, 'exec')}" if credential.token else ""
-    return Login(token, cert_file, key_file, credential.expires, credential=credential)
+    return KubeLogin(token, cert_file, key_file, credential.expires, credential=credential)
 
 
 def _check_pair(cert_file: str, key_file: str, user: Stanza, key: str) -> None:

@@ -21,7 +21,7 @@ PARALLEL = 6
 
 
 @dataclass(frozen=True, slots=True)
-class Permission:
+class RbacPermission:
     """An RBAC verb on a resource, and the feature that needs it."""
 
     verb: str
@@ -41,83 +41,89 @@ class Permission:
 
 
 FORWARDING = (
-    Permission("get", "", "pods/portforward", "reach etcd (websocket)", needed=True),
-    Permission("create", "", "pods/portforward", "reach etcd", needed=True),
+    RbacPermission("get", "", "pods/portforward", "reach etcd (websocket)", needed=True),
+    RbacPermission("create", "", "pods/portforward", "reach etcd", needed=True),
 )
 EXECUTING = (
-    Permission("get", "", "pods/exec", "run etcdctl in the pods instead"),
-    Permission("create", "", "pods/exec", "run etcdctl in the pods instead"),
+    RbacPermission("get", "", "pods/exec", "run etcdctl in the pods instead"),
+    RbacPermission("create", "", "pods/exec", "run etcdctl in the pods instead"),
 )
 """Only needed if port forwarding is not permitted."""
 READING = (
-    Permission("get", "apps", "statefulsets", "see the StatefulSet", needed=True),
-    Permission("list", "", "pods", "see the pods", needed=True),
-    Permission("watch", "", "pods", "detect failed pods at once"),
+    RbacPermission("get", "apps", "statefulsets", "see the StatefulSet", needed=True),
+    RbacPermission("list", "", "pods", "see the pods", needed=True),
+    RbacPermission("watch", "", "pods", "detect failed pods at once"),
     *FORWARDING,
-    Permission("get", "", "pods/log", "read the log"),
-    Permission("list", "apps", "statefulsets", "find the StatefulSet when none is named"),
-    Permission("list", "", "persistentvolumeclaims", "see the PVCs"),
-    Permission("list", "policy", "poddisruptionbudgets", "see how many disruptions are allowed"),
-    Permission("list", "", "events", "show Kubernetes events in the timeline"),
+    RbacPermission("get", "", "pods/log", "read the log"),
+    RbacPermission("list", "apps", "statefulsets", "find the StatefulSet when none is named"),
+    RbacPermission("list", "", "persistentvolumeclaims", "see the PVCs"),
+    RbacPermission("list", "policy", "poddisruptionbudgets", "see how many disruptions are allowed"),
+    RbacPermission("list", "", "events", "show Kubernetes events in the timeline"),
 )
 STATIC = (
-    Permission("list", "", "pods", "see the pods", needed=True),
-    Permission("watch", "", "pods", "detect failed pods at once"),
+    RbacPermission("list", "", "pods", "see the pods", needed=True),
+    RbacPermission("watch", "", "pods", "detect failed pods at once"),
     *FORWARDING,
-    Permission("get", "", "pods/log", "read the log"),
-    Permission("list", "", "events", "show Kubernetes events in the timeline"),
+    RbacPermission("get", "", "pods/log", "read the log"),
+    RbacPermission("list", "", "events", "show Kubernetes events in the timeline"),
 )
 """Replaces `READING` for static pods."""
-DELETE_POD = Permission("delete", "", "pods", "restart and kill nodes")
-PATCH_SET = Permission("patch", "apps", "statefulsets", "stop, start and scale")
-PATCH_FILES = Permission("patch", "", "configmaps", "scale a StatefulSet with per-pod configuration files")
-DELETE_PVC = Permission("delete", "", "persistentvolumeclaims", "delete the PVC of a removed node")
-PATCH_BUDGET = Permission(
+DELETE_POD = RbacPermission("delete", "", "pods", "restart and kill nodes")
+PATCH_SET = RbacPermission("patch", "apps", "statefulsets", "stop, start and scale")
+PATCH_FILES = RbacPermission(
+    "patch", "", "configmaps", "scale a StatefulSet with per-pod configuration files"
+)
+DELETE_PVC = RbacPermission("delete", "", "persistentvolumeclaims", "delete the PVC of a removed node")
+PATCH_BUDGET = RbacPermission(
     "patch", "policy", "poddisruptionbudgets", "keep the disruption budget at the quorum"
 )
-PATCH_POD = Permission("patch", "", "pods", "halt a pod, and restore the update strategy without a rollout")
+PATCH_POD = RbacPermission(
+    "patch", "", "pods", "halt a pod, and restore the update strategy without a rollout"
+)
 RELABELING = (
-    Permission("get", "apps", "controllerrevisions", "restore the update strategy without a rollout"),
+    RbacPermission("get", "apps", "controllerrevisions", "restore the update strategy without a rollout"),
     PATCH_POD,
 )
 _LOCK = "lock out other consoles while etcd is down"
 ACTING = (
-    Permission("get", "coordination.k8s.io", "leases", _LOCK),
-    Permission("create", "coordination.k8s.io", "leases", _LOCK),
-    Permission("patch", "coordination.k8s.io", "leases", _LOCK),
+    RbacPermission("get", "coordination.k8s.io", "leases", _LOCK),
+    RbacPermission("create", "coordination.k8s.io", "leases", _LOCK),
+    RbacPermission("patch", "coordination.k8s.io", "leases", _LOCK),
     DELETE_POD,
     PATCH_SET,
-    Permission("get", "", "configmaps", "scale a StatefulSet with per-pod configuration files"),
+    RbacPermission("get", "", "configmaps", "scale a StatefulSet with per-pod configuration files"),
     PATCH_FILES,
     DELETE_PVC,
     PATCH_BUDGET,
     *RELABELING,
-    Permission("get", "", "secrets", "renew certificates"),
-    Permission("patch", "", "secrets", "renew certificates"),
+    RbacPermission("get", "", "secrets", "renew certificates"),
+    RbacPermission("patch", "", "secrets", "renew certificates"),
 )
-CREATE_POD = Permission("create", "", "pods", "restore snapshots and recover a quorum")
+CREATE_POD = RbacPermission("create", "", "pods", "restore snapshots and recover a quorum")
 RESTORING = (
     CREATE_POD,
-    Permission("get", "", "pods/exec", "restore snapshots and recover a quorum"),
-    Permission("create", "", "pods/exec", "restore snapshots and recover a quorum"),
-    Permission("create", "", "persistentvolumeclaims", "recreate a deleted PVC for a restore"),
+    RbacPermission("get", "", "pods/exec", "restore snapshots and recover a quorum"),
+    RbacPermission("create", "", "pods/exec", "restore snapshots and recover a quorum"),
+    RbacPermission("create", "", "persistentvolumeclaims", "recreate a deleted PVC for a restore"),
 )
 """Needed for restores, in addition to `ACTING`."""
 
 
-def for_certificate(secret: str) -> tuple[Permission, ...]:
+def for_certificate(secret: str) -> tuple[RbacPermission, ...]:
     """Return the permission to read the Secret with the client certificate, if a Secret is named."""
-    permission = Permission(
+    permission = RbacPermission(
         "get", "", "secrets", "read the etcd client certificate", needed=True, name=secret
     )
     return (permission,) if secret else ()
 
 
-def for_password(reference: str) -> tuple[Permission, ...]:
+def for_password(reference: str) -> tuple[RbacPermission, ...]:
     """Return the permission to read the password in ``NAME/KEY``, if a Secret is named."""
     name = reference.partition("/")[0]
     return (
-        (Permission("get", "", "secrets", "read the etcd password", needed=True, name=name),) if name else ()
+        (RbacPermission("get", "", "secrets", "read the etcd password", needed=True, name=name),)
+        if name
+        else ()
     )
 
 
@@ -132,20 +138,20 @@ _APPLY = ("get", "create", "patch")
 """Verbs of server-side apply; ``create`` is for objects that do not exist yet."""
 
 
-def for_bootstrap(*, secrets: bool) -> tuple[Permission, ...]:
+def for_bootstrap(*, secrets: bool) -> tuple[RbacPermission, ...]:
     """Return the permissions for a bootstrap and a teardown; with `secrets`, for certificates too."""
     created = (*_CREATED, *((("", "secrets"),) if secrets else ()))
     return (
         *(
-            Permission(verb, group, name, "bootstrap the cluster")
+            RbacPermission(verb, group, name, "bootstrap the cluster")
             for group, name in created
             for verb in _APPLY
         ),
-        *(Permission("delete", group, name, "tear the cluster down") for group, name in created),
+        *(RbacPermission("delete", group, name, "tear the cluster down") for group, name in created),
     )
 
 
-def is_granted(api: Api, permission: Permission, namespace: str, timeout: float = TIMEOUT) -> bool:
+def is_granted(api: Api, permission: RbacPermission, namespace: str, timeout: float = TIMEOUT) -> bool:
     """Return whether the API server grants a permission. Raises ApiError."""
     resource, _, subresource = permission.resource.partition("/")
     attributes = {
@@ -165,8 +171,8 @@ def is_granted(api: Api, permission: Permission, namespace: str, timeout: float 
 
 
 def _review(
-    api: Api, permissions: Sequence[Permission], namespace: str, timeout: float = TIMEOUT
-) -> dict[Permission, bool]:
+    api: Api, permissions: Sequence[RbacPermission], namespace: str, timeout: float = TIMEOUT
+) -> dict[RbacPermission, bool]:
     """Check the permissions in parallel and return whether each is granted. Raises ApiError."""
     answers = parallel(
         "access review", lambda wanted: is_granted(api, wanted, namespace, timeout), permissions, PARALLEL
@@ -178,8 +184,8 @@ def check_permissions(
     api: Api,
     namespace: str,
     read_only: bool,
-    reading: Sequence[Permission] = READING,
-    additional: Sequence[Permission] = (),
+    reading: Sequence[RbacPermission] = READING,
+    additional: Sequence[RbacPermission] = (),
 ) -> tuple[Finding, ...]:
     """Return a finding for each permission. With `read_only`, skip those to write and `additional`."""
     acting = (*ACTING, *RESTORING)
@@ -202,7 +208,7 @@ def check_permissions(
 
 
 def missing_permissions(
-    api: Api, namespace: str, wanted: Sequence[Permission], timeout: float = TIMEOUT
+    api: Api, namespace: str, wanted: Sequence[RbacPermission], timeout: float = TIMEOUT
 ) -> tuple[str, ...]:
     """Describe the permissions that are not granted. Returns nothing if they cannot be checked."""
     try:

@@ -45,7 +45,7 @@ RECONNECT_TIME = 4.0
 
 
 @dataclass(frozen=True, slots=True)
-class Failure:
+class ForwardFailure:
     """The reason why a connection through a port-forward ended."""
 
     message: str
@@ -62,7 +62,7 @@ class PortForward:
 
     def __init__(self, access: Access, path: str, port: int, address: Path) -> None:
         self.address = address
-        self.failure: Failure | None = None
+        self.failure: ForwardFailure | None = None
         """The last failure of a connection. None once the pod has sent data again."""
         self.forbidden = False
         """Whether the API server denied the port-forward."""
@@ -75,7 +75,7 @@ class PortForward:
         self.on_recovery: Callable[[], None] = lambda: None
         """Is called when the pod answers again after an error."""
         self.paused_until = float("-inf")
-        self._last_recovery: tuple[float, Failure] | None = None
+        self._last_recovery: tuple[float, ForwardFailure] | None = None
         self._access = access
         self._path = path
         self._port = port
@@ -123,7 +123,7 @@ class PortForward:
 
     def _serve(self, connection: socket.socket) -> None:
         if time.monotonic() < self.suspended_until:
-            self.failure = Failure("its pod is being stopped", is_route_lost=False)
+            self.failure = ForwardFailure("its pod is being stopped", is_route_lost=False)
             connection.close()
             return
 
@@ -136,7 +136,9 @@ class PortForward:
                 remote = remote or self._connect()
             except ProviderError as error:
                 self.forbidden = isinstance(error, AccessDenied)
-                self.failure = Failure(error.message, self.forbidden or not _is_pod_error(error.message))
+                self.failure = ForwardFailure(
+                    error.message, self.forbidden or not _is_pod_error(error.message)
+                )
             else:
                 try:
                     self._copy(connection, remote)
@@ -152,7 +154,7 @@ class PortForward:
             self._path = f"{self._path.rpartition('/')[0]}/{self.current_pod()}"
         return open_websocket(self._access, f"{self._path}/portforward", [("ports", str(self._port))])
 
-    def failure_of_request(self, began: float) -> Failure | None:
+    def failure_of_request(self, began: float) -> ForwardFailure | None:
         """Return the failure that explains why a request from `began` (monotonic time) had no connection.
 
         A lost route counts for a while after its recovery, which another connection may have seen first.
@@ -188,7 +190,7 @@ class PortForward:
             # When a pod dies, its stream is closed cleanly. So this error comes from the route to the pod.
             if not self._listener.closed and near.fileno() >= 0:
                 message = f"the port-forward broke: {sanitize(str(error), 100)}"
-                self.failure = Failure(message, is_route_lost=True)
+                self.failure = ForwardFailure(message, is_route_lost=True)
 
     def _receive(self, near: socket.socket, remote: Any, greeted: dict[int, bool]) -> bool:
         """Handle one websocket frame, and return whether the connection is still open.
@@ -209,7 +211,7 @@ class PortForward:
             greeted[channel] = True
             return True
         if channel == 1:
-            self.failure = Failure(self._explain(data.decode(errors="replace")), is_route_lost=False)
+            self.failure = ForwardFailure(self._explain(data.decode(errors="replace")), is_route_lost=False)
             return False
         if channel == 0 and data:
             if failure := self.failure:
@@ -233,7 +235,7 @@ class PortForward:
         return sanitize(" ".join(reason.split()), 200)
 
 
-def _outcome(failure: Failure | None) -> str:
+def _outcome(failure: ForwardFailure | None) -> str:
     if failure is None:
         return "closed"
     return "route lost" if failure.is_route_lost else "failed in the pod"

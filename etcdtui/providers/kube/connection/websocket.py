@@ -114,7 +114,7 @@ class CommandNotFound(NodeError):
 
 
 @dataclass(frozen=True, slots=True)
-class Container:
+class ExecTarget:
     access: Access
     namespace: str
     pod: str
@@ -122,7 +122,7 @@ class Container:
 
 
 def etcdctl_endpoint(
-    container: Container, url: str, options: Sequence[str] = (), instead: str = "permit port-forward"
+    container: ExecTarget, url: str, options: Sequence[str] = (), instead: str = "permit port-forward"
 ) -> EtcdWriter:
     """Return an endpoint that runs etcdctl in a container for each call.
 
@@ -141,7 +141,7 @@ def etcdctl_endpoint(
 
 
 def execute(
-    container: Container, command: Sequence[str], timeout: float, stdin: Iterable[bytes] = ()
+    container: ExecTarget, command: Sequence[str], timeout: float, stdin: Iterable[bytes] = ()
 ) -> EtcdctlResult:
     """Run a command in a container, without a shell.
 
@@ -164,7 +164,7 @@ def execute(
 
 
 def run_until(
-    container: Container, command: Sequence[str], text: str, timeout: float, stdin: bytes = b""
+    container: ExecTarget, command: Sequence[str], text: str, timeout: float, stdin: bytes = b""
 ) -> tuple[bool, str]:
     """Run a command in a TTY, and send Ctrl+C once it has printed `text`.
 
@@ -191,7 +191,7 @@ def run_until(
 
 @contextlib.contextmanager
 def _running(
-    container: Container, command: Sequence[str], query: Sequence[tuple[str, str]]
+    container: ExecTarget, command: Sequence[str], query: Sequence[tuple[str, str]]
 ) -> Iterator[tuple[Any, timed]]:
     """Start a command. Yield the websocket that carries its input and output, and its log entry."""
     path = f"/api/v1/namespaces/{container.namespace}/pods/{container.pod}/exec"
@@ -204,7 +204,7 @@ def _running(
 
 
 def chunks(
-    container: Container, command: Sequence[str], timeout: float, stdin: Iterable[bytes] = ()
+    container: ExecTarget, command: Sequence[str], timeout: float, stdin: Iterable[bytes] = ()
 ) -> Iterator[tuple[int, bytes]]:
     """Run a command like `execute`, and yield (channel, data) pairs as they arrive. The status comes last."""
     query = [("container", container.name), ("stdout", "true"), ("stderr", "true")]

@@ -27,7 +27,7 @@ _POLL_INTERVAL = 0.5
 """Interval in seconds between polls of a Lease that may be held."""
 
 
-class Lease:
+class KubeLease:
     """The Lease of one StatefulSet."""
 
     def __init__(self, client: KubeProviderBase) -> None:
@@ -114,7 +114,7 @@ class Lease:
 class LeaseNodeLock:
     """A Lease that this console holds and renews in the background."""
 
-    def __init__(self, lease: Lease, name: str, written: Json, owner: IoTasks) -> None:
+    def __init__(self, lease: KubeLease, name: str, written: Json, owner: IoTasks) -> None:
         self._lease = lease
         self._name = name
         self._written = written

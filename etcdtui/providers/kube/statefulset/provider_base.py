@@ -21,9 +21,9 @@ from etcdtui.polling import attempts
 from etcdtui.providers.base import LoggedIn
 from etcdtui.providers.kube.connection.api import MERGE_PATCH, STRATEGIC_PATCH, Api, ApiRequest, api_errors
 from etcdtui.providers.kube.connection.kubeconfig import open_access
-from etcdtui.providers.kube.connection.permissions import Permission, missing_permissions
+from etcdtui.providers.kube.connection.permissions import RbacPermission, missing_permissions
 from etcdtui.providers.kube.connection.port_forward import PortForwards
-from etcdtui.providers.kube.connection.websocket import Container
+from etcdtui.providers.kube.connection.websocket import ExecTarget
 from etcdtui.providers.kube.statefulset.observe.events import KubernetesEvents
 from etcdtui.providers.kube.statefulset.observe.reader import StatefulSetReader
 from etcdtui.providers.kube.statefulset.observe.resources import HELPER_POD_LABEL, Json
@@ -85,7 +85,7 @@ class KubeProviderBase(LoggedIn):
         self._api_error = ""
         self._observed_at = float("-inf")
         self._lock = threading.Lock()
-        self._granted: dict[Permission, float] = {}
+        self._granted: dict[RbacPermission, float] = {}
         self._terminating: tuple[Node, ...] = ()
         """The nodes that already show the deletion of their pod."""
         self._started: dict[str, float] = {}
@@ -182,7 +182,7 @@ class KubeProviderBase(LoggedIn):
                 return error.message
         return self._api_error
 
-    def require_permissions(self, *wanted: Permission) -> None:
+    def require_permissions(self, *wanted: RbacPermission) -> None:
         """Check in advance that the user has the permissions that a plan needs.
 
         Raises ProviderError if any are missing. Passes if the permissions cannot be checked.
@@ -200,7 +200,7 @@ class KubeProviderBase(LoggedIn):
             raise ProviderError(f"may not {'; may not '.join(lacking)}", "request that permission")
         self._granted |= dict.fromkeys(unchecked, now)
 
-    def require_allowed(self, *requests: ApiRequest, needs: Iterable[Permission] = ()) -> None:
+    def require_allowed(self, *requests: ApiRequest, needs: Iterable[RbacPermission] = ()) -> None:
         """Check permissions and, for a review, ask admission with dry runs. Raises ProviderError."""
         self.require_permissions(*needs)
         api = self.reader().api
@@ -387,10 +387,10 @@ class KubeProviderBase(LoggedIn):
         with api_errors(what, ignore=[409]):
             self.reader().api.delete(path, uid, **options)
 
-    def container(self, pod: str, name: str = "") -> Container:
+    def container(self, pod: str, name: str = "") -> ExecTarget:
         """Return a container of a pod; by default the etcd container."""
         reader = self.reader()
-        return Container(reader.access, reader.namespace, pod, name or self.state().etcd.container)
+        return ExecTarget(reader.access, reader.namespace, pod, name or self.state().etcd.container)
 
     def remember(self, pods: Iterable[str], former: Iterable[str] = ()) -> None:
         """Record the pods that are desired now and the `former` ones, to detect scaling by others."""

@@ -43,7 +43,7 @@ from etcdtui.providers.ssh.connection.builtin.transport import Transport, no_alg
 from etcdtui.providers.ssh.connection.commands.sessions import Sessions
 from etcdtui.providers.ssh.connection.commands.upload import upload
 from etcdtui.providers.ssh.connection.hints import Hints
-from etcdtui.providers.ssh.connection.hop import CHANNEL_TIMEOUT, NO_BANNER_MESSAGE, Hop, Status, Use
+from etcdtui.providers.ssh.connection.hop import CHANNEL_TIMEOUT, NO_BANNER_MESSAGE, Hop, SessionUse, Status
 from etcdtui.providers.ssh.connection.host_keys import known_kinds, require_unrevoked, verify
 from etcdtui.providers.ssh.connection.openssh import login as openssh
 from etcdtui.providers.ssh.connection.openssh.master import Master
@@ -266,7 +266,7 @@ class Connection:
             ) from None
 
     def session(
-        self, timeout: float, *, must_finish: bool = False, use: Use = Use.COMMAND
+        self, timeout: float, *, must_finish: bool = False, use: SessionUse = SessionUse.COMMAND
     ) -> paramiko.Channel:
         """Open a channel for a command. Raises ProviderError.
 
@@ -493,7 +493,7 @@ class Connection:
                     sock = self._socket(hop) if self.via or hop.proxy_command else None
                     ssh = on_failure.enter_context(
                         contextlib.closing(
-                            openssh.Client(hop, self._secrets, sock, has_fallback=has_fallback)
+                            openssh.SshProcess(hop, self._secrets, sock, has_fallback=has_fallback)
                         )
                     )
                     self._abort_on_close(ssh.close)

@@ -156,7 +156,7 @@ def parse_host(text: str) -> HostSpec:
     return HostSpec(match["host"].strip("[]"), match["user"] or "", port)
 
 
-class Use(Enum):
+class SessionUse(Enum):
     """The purpose of a session."""
 
     COMMAND = auto()

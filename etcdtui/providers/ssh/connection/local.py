@@ -17,7 +17,7 @@ from etcdtui.errors import NodeError, ProviderError, os_errors
 from etcdtui.providers.ssh.connection.commands.pipes import PipeChannel
 from etcdtui.providers.ssh.connection.commands.result import MAX_OUTPUT
 from etcdtui.providers.ssh.connection.connection import ChannelException, Connection
-from etcdtui.providers.ssh.connection.hop import CHANNEL_TIMEOUT, Hop, Status, Use
+from etcdtui.providers.ssh.connection.hop import CHANNEL_TIMEOUT, Hop, SessionUse, Status
 from etcdtui.providers.ssh.connection.secrets import Secrets
 from etcdtui.providers.ssh.connection.ssh_config import account
 from etcdtui.tasks import Tasks
@@ -127,7 +127,9 @@ class LocalConnection(Connection):
         except (OSError, UnicodeError) as error:
             raise ChannelException(_CONNECT_FAILED, str(error)) from None
 
-    def session(self, timeout: float, *, must_finish: bool = False, use: Use = Use.COMMAND) -> LocalChannel:
+    def session(
+        self, timeout: float, *, must_finish: bool = False, use: SessionUse = SessionUse.COMMAND
+    ) -> LocalChannel:
         del use
         channel = LocalChannel(must_finish=must_finish)
         with self._cv:

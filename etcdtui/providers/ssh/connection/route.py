@@ -25,8 +25,8 @@ from etcdtui.providers.ssh.connection.hop import (
 )
 from etcdtui.providers.ssh.connection.openssh.key_files import exposure_warning
 from etcdtui.providers.ssh.connection.ssh_config import (
-    Options,
     SshConfig,
+    SshOptions,
     account,
     expand,
     quoted,
@@ -53,7 +53,7 @@ MAX_HOPS = 8
 _SUDO_HINT = "under sudo, {home}/.ssh is used; to use your SSH agent, run etcdtui without sudo"
 
 
-class Route:
+class HopResolver:
     """Resolves the SSH hops to each host of a profile.
 
     The constructor starts ``ssh -G`` for all hosts in the background, and `hops` waits for the results.
@@ -232,7 +232,9 @@ class Route:
             )
         return (*before, hop)
 
-    def _options(self, last: HostSpec, host_entry: SshHost, shared: SshHost | SshProfile) -> Future[Options]:
+    def _options(
+        self, last: HostSpec, host_entry: SshHost, shared: SshHost | SshProfile
+    ) -> Future[SshOptions]:
         """Start looking up a host's ssh options.
 
         Profile settings are passed as ssh command-line arguments.
@@ -242,7 +244,7 @@ class Route:
         return self.config.ask(last.host, user, port, host_entry.address.replace("%h", last.host))
 
     def _hop(
-        self, last: HostSpec, host_entry: SshHost, shared: SshHost | SshProfile, options: Options
+        self, last: HostSpec, host_entry: SshHost, shared: SshHost | SshProfile, options: SshOptions
     ) -> tuple[Hop, dict[str, str]]:
         """Return the hop and the values of ssh's %-tokens for it."""
         profile = self._profile
@@ -314,7 +316,9 @@ class Route:
             hint=self._hint,
         ), tokens  # fmt: skip
 
-    def _ssh_arguments(self, options: Options, key: Path | None, certificate: Path | None) -> tuple[str, ...]:
+    def _ssh_arguments(
+        self, options: SshOptions, key: Path | None, certificate: Path | None
+    ) -> tuple[str, ...]:
         """Return `Hop.ssh`. Under sudo, ssh would read root's configuration instead of the caller's."""
         if not options.arguments or self._caller:
             return ()
@@ -343,7 +347,7 @@ def host_settings(profile: SshProfile, text: str) -> SshHost:
     return profile.host_settings.get(text) or profile.host_settings.get(parse_host(text).host) or SshHost()
 
 
-def _methods(options: Options) -> tuple[str, ...]:
+def _methods(options: SshOptions) -> tuple[str, ...]:
     """Return the authentication methods that ssh_config allows."""
     preferred = options.text("preferredauthentications")
     return tuple(
@@ -353,7 +357,7 @@ def _methods(options: Options) -> tuple[str, ...]:
     )
 
 
-def _agent(options: Options, tokens: dict[str, str]) -> str:
+def _agent(options: SshOptions, tokens: dict[str, str]) -> str:
     """Return the path of the agent socket. Empty means SSH_AUTH_SOCK, and ``none`` means no agent."""
     agent = next(iter(options.all("identityagent")), "")
     if agent.startswith("$") and not agent.startswith("${"):

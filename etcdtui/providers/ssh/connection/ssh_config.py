@@ -51,7 +51,7 @@ def sudo_caller() -> pwd.struct_passwd | None:
     return None
 
 
-class Options:
+class SshOptions:
     """The ssh options for one host, by lower-case keyword. Empty if ssh is unavailable."""
 
     def __init__(self, text: str = "", arguments: Sequence[str] = ()) -> None:
@@ -126,11 +126,13 @@ class SshConfig:
         self._file = file
         self._tasks = tasks
         self._ssh = [*run_as, "ssh"] if run_as and shutil.which("ssh") else ["ssh"]
-        self._answers: dict[tuple[str, ...], Future[Options]] = {}
+        self._answers: dict[tuple[str, ...], Future[SshOptions]] = {}
         self.note = ""
         """The reason why ssh_config is ignored. Set by the first lookup that cannot run ssh."""
 
-    def ask(self, host: str, user: str = "", port: int | None = None, address: str = "") -> Future[Options]:
+    def ask(
+        self, host: str, user: str = "", port: int | None = None, address: str = ""
+    ) -> Future[SshOptions]:
         """Start looking up the options for a host in the background.
 
         Args:
@@ -157,7 +159,7 @@ class SshConfig:
             raise ProviderError(f"ssh -G {host}: closed")
         return self._answers[key]
 
-    def _look_up(self, given: list[str]) -> Options:
+    def _look_up(self, given: list[str]) -> SshOptions:
         try:
             pwd.getpwuid(os.getuid())
             return self._options(given)
@@ -167,16 +169,16 @@ class SshConfig:
             self.note = f"ssh is not installed{_PROFILE_ONLY_NOTE}"
         except OSError as error:
             raise ConfigError("ssh -G", None, "", f"cannot be run: {error.strerror}") from None
-        return Options()
+        return SshOptions()
 
-    def _options(self, given: list[str]) -> Options:
+    def _options(self, given: list[str]) -> SshOptions:
         code, out, err = _run([*self._ssh, "-G", *given], self._tasks.closed)
         if code:
             # A `Match exec` command may also write to stderr. Prefer the error that has a line number.
             errors = [line for line in err.split("\n") if line.strip()] or [f"exit code {code}"]
             why = next((line for line in errors if " line " in line), errors[-1])
             raise ConfigError(f"ssh -G {given[-1]}", None, "", sanitize(why.strip(), 200))
-        if "addkeystoagent" not in Options(out):
+        if "addkeystoagent" not in SshOptions(out):
             # Before 7.8, `ssh -G` omits certificates. `ssh -v` lists them just before it logs in.
             _, _, err = _run(
                 [*self._ssh, "-v", "-S", "none", "-o", "ProxyCommand=true", *given], self._tasks.closed
@@ -187,8 +189,8 @@ class SshConfig:
         if "%C" in out:  # text of ssh
             # ControlPath is the only option that every ssh version prints expanded.
             _, text, _ = _run([*self._ssh, "-G", "-o", "ControlPath=%C", *given], self._tasks.closed)
-            out += f"\n%C {Options(text).text('controlpath')}"
-        return Options(out, given)
+            out += f"\n%C {SshOptions(text).text('controlpath')}"
+        return SshOptions(out, given)
 
 
 _PROFILE_ONLY_NOTE = ": connecting with the profile's settings only, without ssh's configuration"

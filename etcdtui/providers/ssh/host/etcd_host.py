@@ -39,8 +39,8 @@ if TYPE_CHECKING:
     from etcdtui.providers.ssh.host.data.data_dir import DataDir
     from etcdtui.providers.ssh.host.files import Files
     from etcdtui.providers.ssh.host.releases.versions import Releases
-    from etcdtui.providers.ssh.host.service.control import Service
-    from etcdtui.providers.ssh.host.service.log import Log
+    from etcdtui.providers.ssh.host.service.control import ServiceControl
+    from etcdtui.providers.ssh.host.service.log import HostLog
     from etcdtui.providers.ssh.host.settings.reconfigure import Reconfiguration
 
 UNRESPONSIVE_GRACE = 5.0
@@ -60,7 +60,7 @@ def _is_wildcard(url: str) -> bool:
 
 
 @dataclass(frozen=True, slots=True)
-class Report:
+class NodeReport:
     """A host's node according to one probe, or the failure of that probe."""
 
     node: Node
@@ -93,7 +93,7 @@ class EtcdHost(Host):
         """The reason why the search for a stopped member may have missed one. Untrusted text."""
         self._trouble = ("", 0.0)
         self._failure = ("", "")
-        self._report = Report(Node(name))
+        self._report = NodeReport(Node(name))
         self._wanted = -math.inf
         """The latest `not_before`. A task updates the report for as long as it is older."""
         self._probe_duration = 0.0
@@ -102,7 +102,7 @@ class EtcdHost(Host):
         self._client_tls = SharedCalls[ClientTls]()
 
     @property
-    def report(self) -> Report:
+    def report(self) -> NodeReport:
         return self._report
 
     @property
@@ -125,10 +125,10 @@ class EtcdHost(Host):
         return not self.probe_failed and self.detection.is_vacant(self.configured)
 
     @cached_property
-    def log(self) -> Log:
-        from etcdtui.providers.ssh.host.service.log import Log
+    def log(self) -> HostLog:
+        from etcdtui.providers.ssh.host.service.log import HostLog
 
-        return Log(self)
+        return HostLog(self)
 
     @cached_property
     def files(self) -> Files:
@@ -137,10 +137,10 @@ class EtcdHost(Host):
         return Files(self)
 
     @cached_property
-    def service(self) -> Service:
-        from etcdtui.providers.ssh.host.service.control import Service
+    def service(self) -> ServiceControl:
+        from etcdtui.providers.ssh.host.service.control import ServiceControl
 
-        return Service(self, self.log, lambda: self.latest.pid)
+        return ServiceControl(self, self.log, lambda: self.latest.pid)
 
     @cached_property
     def data_dir(self) -> DataDir:
@@ -210,17 +210,17 @@ class EtcdHost(Host):
 
     def _spawn_update(self) -> None:
         if self.connection.tasks.spawn("probe", self._update).cancelled():
-            self._publish(Report(Node(self.name, detail="closed"), math.inf, has_failed=True))
+            self._publish(NodeReport(Node(self.name, detail="closed"), math.inf, has_failed=True))
 
     def _update(self) -> None:
         began = time.monotonic()
-        report = Report(Node(self.name, detail="its probe has failed"), began, has_failed=True)
+        report = NodeReport(Node(self.name, detail="its probe has failed"), began, has_failed=True)
         try:
             report = self._observe(began)
         finally:
             self._publish(report)
 
-    def _publish(self, report: Report) -> None:
+    def _publish(self, report: NodeReport) -> None:
         duration = min(time.monotonic() - report.started_at, PROBE_TIMEOUT)
         with self._cv:
             self._report, is_outdated = report, report.started_at < self._wanted
@@ -359,14 +359,14 @@ class EtcdHost(Host):
 
     # -- node state ----------------------------------------------------------------------------------
 
-    def _observe(self, began: float) -> Report:
+    def _observe(self, began: float) -> NodeReport:
         """Probe the host. An unreachable host has the state UNKNOWN."""
         try:
             probe = self.probe(not_before=began)
         except ProviderError as error:
             node = self._node(self.detection, RunState.UNKNOWN, sanitize(error.message), None)
             is_pending = isinstance(error, NotYet)
-            return Report(replace(node, pending=is_pending), began, has_failed=not is_pending)
+            return NodeReport(replace(node, pending=is_pending), began, has_failed=not is_pending)
         # Another probe may have ended meanwhile, and the service must match the probe.
         known = self.detection
         trouble = self.trouble
@@ -388,7 +388,7 @@ class EtcdHost(Host):
             has_outlived_server=known.etcd.is_pod and pid is not None and is_service_down(probe),
         )
         silence = trouble if state is RunState.RUNNING else ""
-        return Report(node, began, mismatches=mismatches(*seen), silence=silence)
+        return NodeReport(node, began, mismatches=mismatches(*seen), silence=silence)
 
     def _unread_data_dir(self, known: Detection) -> Unknown | None:
         """The record of operations is next to the data directory, which unreadable settings may name."""

@@ -27,7 +27,7 @@ from etcdtui.providers.preludes import EXISTS
 from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.connection.commands.read_ahead import ReadAhead, UsualFiles
 from etcdtui.providers.ssh.connection.commands.result import CommandResult
-from etcdtui.providers.ssh.connection.commands.shell import TAKE, CommandLost, Shell, Watch, checked
+from etcdtui.providers.ssh.connection.commands.shell import TAKE, CommandLost, Shell, ShellWatch, checked
 from etcdtui.providers.ssh.connection.commands.sudo import Root
 from etcdtui.providers.ssh.connection.connection import Connection
 from etcdtui.providers.ssh.connection.hints import Hints, Subjects
@@ -49,9 +49,20 @@ from etcdtui.providers.ssh.host.detect.manifest import (
     read_pod,
     settings_in,
 )
-from etcdtui.providers.ssh.host.detect.probe import PROBE, ProbeResult, Process, parse_probe, probe_arguments
+from etcdtui.providers.ssh.host.detect.probe import (
+    PROBE,
+    ProbedProcess,
+    ProbeResult,
+    parse_probe,
+    probe_arguments,
+)
 from etcdtui.providers.ssh.host.detect.status import describe, is_restarting
-from etcdtui.providers.ssh.host.detect.supervision import KNOWN_UNITS, Action, Supervisor, supervisor_named
+from etcdtui.providers.ssh.host.detect.supervision import (
+    KNOWN_UNITS,
+    HostAction,
+    Supervisor,
+    supervisor_named,
+)
 from etcdtui.providers.ssh.host.detect.survey import FULL_PROBE, IF_ROOTLESS
 from etcdtui.providers.ssh.host.detect.unit import environment_files, unit_variables
 from etcdtui.providers.ssh.host.last_process import LastProcess, is_known_record, left_out_fields
@@ -77,7 +88,7 @@ def _exclude(probe: ProbeResult, pids: Container[int]) -> None:
 
 
 def _belongs_to_other_cluster(
-    process: Process, probe: ProbeResult, known: DetectedService, read: ReadFile
+    process: ProbedProcess, probe: ProbeResult, known: DetectedService, read: ReadFile
 ) -> bool:
     process_manifest = find_manifest(probe.pods, process.argv, read, process.pod)
     data = read_settings(process.argv, process.env, read).get("data-dir", "")
@@ -234,7 +245,7 @@ class Host:
         self._keeps_name = bool(address or container)
         self._detection = Detection()
         self._is_probing = False
-        self._watch: Watch | None = None
+        self._watch: ShellWatch | None = None
         self._cv = threading.Condition()
 
     @property
@@ -324,7 +335,7 @@ class Host:
     def _ask_watch(self, args: Sequence[str], timeout: float) -> str:
         if self._watch is None or self._watch.args != tuple(args):
             self.stop_probing()
-            self._watch = Watch(self.name, self.connection, PROBE, args)
+            self._watch = ShellWatch(self.name, self.connection, PROBE, args)
         return self._watch.ask(timeout * self.connection.time_factor)
 
     def stop_probing(self) -> None:
@@ -359,7 +370,7 @@ class Host:
         """Return whether a path exists, without a prompt. Raises NodeError if that is unknown."""
         return bool(checked(self.shell.run_privileged(script(_EXISTS, path)), self.name).out)
 
-    def require(self, action: Action) -> None:
+    def require(self, action: HostAction) -> None:
         """Raise ManagedElsewhere if the detected service does not support an action."""
         why, instead = self.etcd.refusal(action)
         if why:
@@ -791,7 +802,7 @@ class _Detector:
         """Return whether etcd is running. If a pid file is configured, only that process is considered."""
         return bool(self._member_process(probe) if self.configured.pid_file else probe.processes)
 
-    def _member_process(self, probe: ProbeResult) -> Process | None:
+    def _member_process(self, probe: ProbeResult) -> ProbedProcess | None:
         return detect.member_process(probe, self.configured, self.etcd)
 
     def _is_available(self, probe: ProbeResult) -> bool:

@@ -9,9 +9,9 @@ from typing import TYPE_CHECKING
 
 from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError
-from etcdtui.providers.parts.reading import Polled, Search
+from etcdtui.providers.parts.reading import NodeSearch, Polled
 from etcdtui.providers.ssh.connection.hop import CONNECT_TIMEOUT
-from etcdtui.providers.ssh.inventory import Inventory
+from etcdtui.providers.ssh.inventory import HostInventory
 from etcdtui.tasks import Tasks
 
 if TYPE_CHECKING:
@@ -24,7 +24,7 @@ class StoppedMembers:
 
     def __init__(
         self,
-        inventory: Inventory,
+        inventory: HostInventory,
         tasks: Tasks,
         make_finder: Callable[[], Finder],
         on_change: Callable[[], None],
@@ -43,13 +43,13 @@ class StoppedMembers:
         if self._run is not None and self._run.done():
             self._run = None
 
-    def search(self, polled: Polled) -> Search:
+    def search(self, polled: Polled) -> NodeSearch:
         if self._run is None and self._may_have_work(polled) and self._load().has_work(polled):
             self._run = self._tasks.spawn("search", lambda: self._work(polled))
 
         if self._run is not None:
-            return Search.RUNNING
-        return Search.DONE if polled.members or polled.lacks_member_list else Search.IF_SILENT
+            return NodeSearch.RUNNING
+        return NodeSearch.DONE if polled.members or polled.lacks_member_list else NodeSearch.IF_SILENT
 
     def examine_now(self, host: EtcdHost) -> None:
         """Search one host without a member list, and wait for the result."""

@@ -31,7 +31,7 @@ class Wanted(NamedTuple):
         return not self.members or (is_listed and wal.cluster_id == self.cluster_id)
 
 
-class DataCopy(NamedTuple):
+class FoundCopy(NamedTuple):
     """A data directory with a member's WAL."""
 
     path: str
@@ -49,7 +49,7 @@ class DataCopy(NamedTuple):
         return f"{self.path} ({'damaged' if data.empty else data.sentence()})"
 
 
-def find_copies(host: Host, traces: Traces, wanted: Wanted, only: Collection[str] = ()) -> list[DataCopy]:
+def find_copies(host: Host, traces: Traces, wanted: Wanted, only: Collection[str] = ()) -> list[FoundCopy]:
     """Return the copies of the wanted members, the last written first. Raises ProviderError.
 
     Args:
@@ -75,7 +75,7 @@ def find_copies(host: Host, traces: Traces, wanted: Wanted, only: Collection[str
         is_pair = wal.path == path + _DEFAULT_WAL or stored.own_member is not None
         if is_pair and wal.member_id in members:
             own = members[wal.member_id] if wanted.members else stored.own_member
-            copies.append(DataCopy(path, wal, stored, own or members[wal.member_id]))
+            copies.append(FoundCopy(path, wal, stored, own or members[wal.member_id]))
     return sorted(copies, key=lambda copy: copy.stored.data.modified, reverse=True)
 
 

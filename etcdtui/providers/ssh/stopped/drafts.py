@@ -18,8 +18,8 @@ from etcdtui.model.state.advertised import is_loopback
 from etcdtui.model.state.membership import hardening_changes
 from etcdtui.model.text import si_bytes
 from etcdtui.providers.ssh.host.settings.addresses import with_host
-from etcdtui.providers.ssh.stopped.copies import DataCopy
-from etcdtui.providers.ssh.stopped.traces import Launch, Traces
+from etcdtui.providers.ssh.stopped.copies import FoundCopy
+from etcdtui.providers.ssh.stopped.traces import TracedLaunch, Traces
 
 DEFAULT_QUOTA = 2 << 30
 _LEFT_OUT = re.compile(
@@ -30,7 +30,7 @@ _STREAMS = ("default", "stdout", "stderr", "systemd/journal")
 _TRUE = ("true", "t", "1")
 
 
-class Draft(NamedTuple):
+class StartDraft(NamedTuple):
     """The settings of one possible start, with absolute paths."""
 
     source: str
@@ -61,7 +61,7 @@ class Draft(NamedTuple):
         return tuple(changed_flags([binary], {**self.settings, **hardening_changes(self.settings)}))
 
 
-def own_drafts(copy: DataCopy, traces: Traces, addresses: Mapping[str, str]) -> Iterator[Draft]:
+def own_drafts(copy: FoundCopy, traces: Traces, addresses: Mapping[str, str]) -> Iterator[StartDraft]:
     """Yield the drafts from the host's files that name this data. A log goes before other files.
 
     Args:
@@ -80,7 +80,7 @@ def own_drafts(copy: DataCopy, traces: Traces, addresses: Mapping[str, str]) -> 
                 break
 
 
-def other_directory(copy: DataCopy, traces: Traces) -> str:
+def other_directory(copy: FoundCopy, traces: Traces) -> str:
     """Describe a file in which this member has another data directory, unless one names this copy.
 
     Its disk may not be mounted, and the copy is then only a backup.
@@ -96,7 +96,7 @@ def other_directory(copy: DataCopy, traces: Traces) -> str:
     return ""
 
 
-def _working_directories(launch: Launch, copy: DataCopy) -> Iterator[str]:
+def _working_directories(launch: TracedLaunch, copy: FoundCopy) -> Iterator[str]:
     """Nothing records the directory of a manual start. It is usually above the data, or has the file."""
     yield posixpath.dirname(launch.path)
 
@@ -107,8 +107,8 @@ def _working_directories(launch: Launch, copy: DataCopy) -> Iterator[str]:
 
 
 def _from_launch(
-    launch: Launch, settings: Mapping[str, str], cwd: str, copy: DataCopy, addresses: Mapping[str, str]
-) -> Draft:
+    launch: TracedLaunch, settings: Mapping[str, str], cwd: str, copy: FoundCopy, addresses: Mapping[str, str]
+) -> StartDraft:
     start = launch.start
     flags = _as_flags(settings, cwd)
     if not launch.is_complete:
@@ -116,7 +116,7 @@ def _from_launch(
 
     config_file = launch.config_file and posixpath.join(cwd, launch.config_file)
     program = launch.argv[0]
-    return Draft(
+    return StartDraft(
         source=launch.path if start is None else f"its last start in {launch.path}",
         settings=flags,
         program=_absolute(program, cwd) if "/" in program else "",
@@ -130,14 +130,16 @@ def _from_launch(
     )
 
 
-def sibling_draft(name: str, settings: Mapping[str, str], program: str, cwd: str, copy: DataCopy) -> Draft:
+def sibling_draft(
+    name: str, settings: Mapping[str, str], program: str, cwd: str, copy: FoundCopy
+) -> StartDraft:
     """Return the draft from another member's settings, which are already adapted to this host."""
     shared = {key: value for key, value in settings.items() if key not in ("wal-dir", "log-outputs")}
-    return Draft(f"the command of {name}", _as_flags(shared, cwd or "/") | _identity(copy), program)
+    return StartDraft(f"the command of {name}", _as_flags(shared, cwd or "/") | _identity(copy), program)
 
 
-def default_draft(copy: DataCopy, addresses: Mapping[str, str]) -> Draft:
-    return Draft("its data", _required(copy, addresses), is_complete=False)
+def default_draft(copy: FoundCopy, addresses: Mapping[str, str]) -> StartDraft:
+    return StartDraft("its data", _required(copy, addresses), is_complete=False)
 
 
 def _as_flags(settings: Mapping[str, str], cwd: str) -> dict[str, str]:
@@ -161,7 +163,7 @@ def _absolute(path: str, cwd: str) -> str:
     return posixpath.normpath(posixpath.join(cwd, path))
 
 
-def _identity(copy: DataCopy) -> dict[str, str]:
+def _identity(copy: FoundCopy) -> dict[str, str]:
     member = copy.member
     settings = {
         "name": member.name,
@@ -173,7 +175,7 @@ def _identity(copy: DataCopy) -> dict[str, str]:
     return {name: value for name, value in settings.items() if value}
 
 
-def _required(copy: DataCopy, addresses: Mapping[str, str]) -> dict[str, str]:
+def _required(copy: FoundCopy, addresses: Mapping[str, str]) -> dict[str, str]:
     """Return the settings that follow from the member list. etcd then listens only where it advertises."""
     settings = _identity(copy)
     for side, urls in _sides(copy.member):
@@ -188,7 +190,9 @@ def _sides(member: Member) -> tuple[tuple[str, tuple[str, ...]], ...]:
     return ("peer", member.peer_urls), ("client", member.client_urls)
 
 
-def missing_fact(draft: Draft, copy: DataCopy, siblings: Sequence[Mapping[str, str]], real_wal: str) -> str:
+def missing_fact(
+    draft: StartDraft, copy: FoundCopy, siblings: Sequence[Mapping[str, str]], real_wal: str
+) -> str:
     """Return the fact without which a draft must not be proposed; empty if there is none.
 
     Args:
@@ -233,7 +237,9 @@ def _scheme_and_port(url: str) -> tuple[str, str]:
     return url.partition(":")[0], url.rstrip("/").rpartition(":")[2]
 
 
-def _tls_problem(draft: Draft, side: str, urls: Sequence[str], siblings: Sequence[Mapping[str, str]]) -> str:
+def _tls_problem(
+    draft: StartDraft, side: str, urls: Sequence[str], siblings: Sequence[Mapping[str, str]]
+) -> str:
     if not any(url.startswith("https:") for url in urls):
         return ""
 

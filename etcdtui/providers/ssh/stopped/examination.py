@@ -20,9 +20,9 @@ from etcdtui.providers.ssh.host.join.provisioning import adapted_settings, subst
 from etcdtui.providers.ssh.host.settings.addresses import host_addresses
 from etcdtui.providers.ssh.host.tls.neighbors import neighbor_host
 from etcdtui.providers.ssh.naming import addresses_of
-from etcdtui.providers.ssh.stopped.copies import DataCopy, Wanted, find_copies
-from etcdtui.providers.ssh.stopped.drafts import Draft, other_directory, sibling_draft
-from etcdtui.providers.ssh.stopped.proposal import Surroundings, propose, without_command
+from etcdtui.providers.ssh.stopped.copies import FoundCopy, Wanted, find_copies
+from etcdtui.providers.ssh.stopped.drafts import StartDraft, other_directory, sibling_draft
+from etcdtui.providers.ssh.stopped.proposal import ProposalFacts, propose, without_command
 from etcdtui.providers.ssh.stopped.traces import Traces, search, search_deeper
 
 _USUAL_FILES = ("/etc/default/etcd", "/etc/sysconfig/etcd")
@@ -31,7 +31,7 @@ _FIRST_USER = 1000
 """Lower user IDs belong to services."""
 
 
-class Result(NamedTuple):
+class ExaminationResult(NamedTuple):
     service: DetectedService | None = None
     """None if the host has no member."""
     unsearched: str = ""
@@ -69,12 +69,12 @@ class Examination:
         self._siblings = siblings_among(others)
         self._resolved: dict[str, str] = {}
 
-    def run(self) -> Result:
+    def run(self) -> ExaminationResult:
         """Search the usual places."""
         if self._wanted.members:
             self._wanted = self._wanted._replace(members=list(filter(self.is_here, self._wanted.members)))
             if not self._wanted.members:
-                return Result()
+                return ExaminationResult()
 
         traces = self._search()
         copies = self._own_copies(traces)
@@ -84,10 +84,10 @@ class Examination:
             copies = copies if set(traces.wals) == known else self._own_copies(traces)
 
         if copies:
-            return Result(self._service(self._likeliest(copies), traces))
-        return Result(unsearched=self._gap(traces))
+            return ExaminationResult(self._service(self._likeliest(copies), traces))
+        return ExaminationResult(unsearched=self._gap(traces))
 
-    def _own_copies(self, traces: Traces) -> list[DataCopy]:
+    def _own_copies(self, traces: Traces) -> list[FoundCopy]:
         return [copy for copy in find_copies(self._host, traces, self._wanted) if self.is_here(copy.member)]
 
     def of_directory(self, path: str) -> DetectedService | None:
@@ -183,7 +183,7 @@ class Examination:
 
     # -- the result ----------------------------------------------------------------------------------
 
-    def _likeliest(self, copies: Sequence[DataCopy]) -> Sequence[DataCopy]:
+    def _likeliest(self, copies: Sequence[FoundCopy]) -> Sequence[FoundCopy]:
         """Without a member list, leave out a package's unused etcd, and the experiments of other users."""
         if self._wanted.members:
             return copies
@@ -193,7 +193,7 @@ class Examination:
         return [copy for copy in copies if copy.stored.data.has_writes or copy.stored.data.empty] or copies
 
     def _service(
-        self, copies: Sequence[DataCopy], traces: Traces, *, is_chosen: bool = False
+        self, copies: Sequence[FoundCopy], traces: Traces, *, is_chosen: bool = False
     ) -> DetectedService:
         copy = copies[0]
         found = Found(
@@ -229,12 +229,12 @@ class Examination:
                 yield f"unlike {unit} on {sibling.name}, this process will not return after a crash or reboot"
                 return
 
-    def _surroundings(self, copy: DataCopy, traces: Traces) -> Surroundings:
+    def _surroundings(self, copy: FoundCopy, traces: Traces) -> ProposalFacts:
         addresses = {name: address for name in addresses_of(copy.member) if (address := self._address(name))}
         settings = [sibling.etcd.settings for sibling in self._siblings]
-        return Surroundings(traces, addresses, list(self._sibling_drafts(copy)), settings)
+        return ProposalFacts(traces, addresses, list(self._sibling_drafts(copy)), settings)
 
-    def _sibling_drafts(self, copy: DataCopy) -> Iterator[Draft]:
+    def _sibling_drafts(self, copy: FoundCopy) -> Iterator[StartDraft]:
         for sibling, swaps in self._models or self._models_for(copy.member):
             if sibling.etcd.has_image or sibling.etcd.server is not None:
                 continue
@@ -249,7 +249,7 @@ class Examination:
                 yield sibling_draft(sibling.name, {**sibling.etcd.settings, **settings}, program, cwd, copy)
 
 
-def _undecided(copy: DataCopy, found: Found, reason: str) -> DetectedService:
+def _undecided(copy: FoundCopy, found: Found, reason: str) -> DetectedService:
     """Return a service without a data directory. Only the operator knows which copy is a backup."""
     service = without_command(copy, replace(found, missing=reason))
     settings = {name: value for name, value in service.settings.items() if not name.endswith("-dir")}

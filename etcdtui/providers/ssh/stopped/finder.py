@@ -11,7 +11,7 @@ from etcdtui.model.cluster import Member
 from etcdtui.providers.parts.reading import Polled
 from etcdtui.providers.ssh.connection.hop import HostId
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
-from etcdtui.providers.ssh.inventory import Inventory
+from etcdtui.providers.ssh.inventory import HostInventory
 from etcdtui.providers.ssh.stopped.copies import Wanted
 from etcdtui.providers.ssh.stopped.examination import Examination, siblings_among
 from etcdtui.providers.ssh.stopped.other_hosts import OtherHosts
@@ -24,7 +24,7 @@ ANY_CLUSTER = Wanted()
 class Finder:
     """One thread at a time calls `run`."""
 
-    def __init__(self, inventory: Inventory, others: OtherHosts) -> None:
+    def __init__(self, inventory: HostInventory, others: OtherHosts) -> None:
         self._inventory = inventory
         self.others = others
         self._searched: dict[HostId, Wanted] = {}

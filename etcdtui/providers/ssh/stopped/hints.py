@@ -16,7 +16,7 @@ from etcdtui.providers.ssh.peers import MAX_PEERS, is_peer_url
 from etcdtui.providers.ssh.stopped.copies import files_at
 
 
-class Hint(NamedTuple):
+class MemberHint(NamedTuple):
     """A member list that may be outdated."""
 
     members: tuple[Member, ...] = ()
@@ -26,7 +26,7 @@ class Hint(NamedTuple):
     """The last raft term and index of the data."""
 
 
-def read_hint(host: EtcdHost, *, may_ask: bool) -> Hint:
+def read_hint(host: EtcdHost, *, may_ask: bool) -> MemberHint:
     """Return the members in a host's data, or else in its settings.
 
     Args:
@@ -45,7 +45,7 @@ def read_hint(host: EtcdHost, *, may_ask: bool) -> Hint:
     return hint._replace(members=tuple(valid)[:MAX_PEERS])
 
 
-def _from_data(host: EtcdHost) -> Hint | None:
+def _from_data(host: EtcdHost) -> MemberHint | None:
     etcd = host.etcd
     if etcd.found is not None and etcd.found.stored.members:
         # The operator may still have to choose among its directories.
@@ -60,11 +60,11 @@ def _from_data(host: EtcdHost) -> Hint | None:
     return None
 
 
-def _of(stored: StoredCluster) -> Hint:
-    return Hint(stored.members, stored.data.cluster_id, stored.data.progress)
+def _of(stored: StoredCluster) -> MemberHint:
+    return MemberHint(stored.members, stored.data.cluster_id, stored.data.progress)
 
 
-def _from_settings(host: EtcdHost) -> Hint:
+def _from_settings(host: EtcdHost) -> MemberHint:
     etcd = host.etcd
     urls: dict[str, tuple[str, ...]] = {}
     for entry in split_urls(etcd.settings.get("initial-cluster", "")):
@@ -72,14 +72,14 @@ def _from_settings(host: EtcdHost) -> Hint:
         urls[name] = (*urls.get(name, ()), url)
 
     if len(urls) > 1:
-        return Hint(tuple(_guessed(host, name, peer_urls) for name, peer_urls in urls.items()))
+        return MemberHint(tuple(_guessed(host, name, peer_urls) for name, peer_urls in urls.items()))
 
     # kubeadm's first control plane and a hardened member list only themselves, whatever their cluster's size.
     has_joined = etcd.settings.get("initial-cluster-state") == "existing"
     uses_discovery = any(name.startswith("discovery") and value for name, value in etcd.settings.items())
     if not etcd.peer_urls or has_joined or uses_discovery or etcd.is_pod or etcd.server:
-        return Hint()
-    return Hint((Member(0, etcd.member_name, etcd.peer_urls),))
+        return MemberHint()
+    return MemberHint((Member(0, etcd.member_name, etcd.peer_urls),))
 
 
 def _guessed(host: EtcdHost, name: str, peer_urls: tuple[str, ...]) -> Member:

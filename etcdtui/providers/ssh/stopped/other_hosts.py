@@ -15,28 +15,28 @@ from etcdtui.model.cluster import DEFAULT_TIMEOUT, Member
 from etcdtui.model.text import sanitize
 from etcdtui.providers.ssh.connection.hop import CONNECT_TIMEOUT, HostId
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
-from etcdtui.providers.ssh.inventory import Inventory
+from etcdtui.providers.ssh.inventory import HostInventory
 from etcdtui.providers.ssh.naming import addresses_of
-from etcdtui.providers.ssh.stopped.hints import Hint, read_hint
+from etcdtui.providers.ssh.stopped.hints import MemberHint, read_hint
 from etcdtui.tasks import parallel
 
 
 class OtherHosts:
     def __init__(
-        self, inventory: Inventory, dial: Callable[[str], EtcdWriter], warn: Callable[[str], None]
+        self, inventory: HostInventory, dial: Callable[[str], EtcdWriter], warn: Callable[[str], None]
     ) -> None:
         self._inventory = inventory
         self._dial = dial
         self._warn = warn
-        self._hints: dict[HostId, Hint] = {}
+        self._hints: dict[HostId, MemberHint] = {}
         self._followed: tuple[Member, ...] = ()
         """The hinted members whose hosts have been added."""
 
     @property
-    def newest(self) -> Hint:
+    def newest(self) -> MemberHint:
         """The newest member list on any host."""
         hints = list(self._hints.values())
-        return max(hints, key=lambda hint: (hint.progress, len(hint.members)), default=Hint())
+        return max(hints, key=lambda hint: (hint.progress, len(hint.members)), default=MemberHint())
 
     def has_read(self, host: EtcdHost) -> bool:
         return host.id in self._hints
@@ -75,7 +75,7 @@ class OtherHosts:
     def _read(self, host: EtcdHost) -> None:
         self._hints[host.id] = _hint_of(host, may_ask=len(self._inventory.confirmed()) == 1)
 
-    def _follow(self, hint: Hint) -> None:
+    def _follow(self, hint: MemberHint) -> None:
         """Add the hosts of hinted members. They stay hidden until they have shown no other cluster."""
         self._followed = hint.members
         known = {url for host in self._inventory.confirmed() for url in host.etcd.peer_urls}
@@ -97,7 +97,7 @@ class OtherHosts:
         if ports and ports.isdisjoint(urlsplit(url).port for url in member.peer_urls):
             return True
 
-        theirs = self._ask(host, member) if host.latest.pid or not host.probed else Hint()
+        theirs = self._ask(host, member) if host.latest.pid or not host.probed else MemberHint()
         if not theirs.cluster_id and host.etcd.settings:
             theirs = _hint_of(host, may_ask=False)
 
@@ -107,20 +107,20 @@ class OtherHosts:
             return bool(cluster_id)
         return not any(url in known for other in theirs.members for url in other.peer_urls)
 
-    def _ask(self, host: EtcdHost, member: Member) -> Hint:
+    def _ask(self, host: EtcdHost, member: Member) -> MemberHint:
         timeout = DEFAULT_TIMEOUT * host.connection.time_factor
-        hint = Hint()
+        hint = MemberHint()
         for url in [*host.own_urls(), *member.client_urls][:1]:
             with suppress(EtcdtuiError), contextlib.closing(self._dial(url)) as api:
-                hint = Hint(cluster_id=api.status(timeout).cluster_id)
+                hint = MemberHint(cluster_id=api.status(timeout).cluster_id)
                 hint = hint._replace(members=tuple(api.member_list(timeout)))
         return hint
 
 
-def _hint_of(host: EtcdHost, *, may_ask: bool) -> Hint:
+def _hint_of(host: EtcdHost, *, may_ask: bool) -> MemberHint:
     with suppress(ProviderError, OutcomeUnknown):
         return read_hint(host, may_ask=may_ask)
-    return Hint()
+    return MemberHint()
 
 
 def _wait_for_probe(host: EtcdHost) -> None:

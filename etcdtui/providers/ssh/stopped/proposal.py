@@ -13,8 +13,8 @@ from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.ssh.connection.commands.shell import SAFELY, checked
 from etcdtui.providers.ssh.host.detect.detection import DetectedService, Found, ServiceManager
 from etcdtui.providers.ssh.host.host import Host
-from etcdtui.providers.ssh.stopped.copies import DataCopy
-from etcdtui.providers.ssh.stopped.drafts import Draft, default_draft, missing_fact, own_drafts
+from etcdtui.providers.ssh.stopped.copies import FoundCopy
+from etcdtui.providers.ssh.stopped.drafts import StartDraft, default_draft, missing_fact, own_drafts
 from etcdtui.providers.ssh.stopped.traces import Traces
 
 _CHECK = Script(SAFELY, script_file(__name__, "proposal_check.sh"))
@@ -33,23 +33,23 @@ class Checked(NamedTuple):
     owner: str = ""
 
 
-class Surroundings(NamedTuple):
+class ProposalFacts(NamedTuple):
     """The facts beside a member's data from which its command is derived."""
 
     traces: Traces
     addresses: Mapping[str, str]
     """The host's IP address for each host in the member's URLs."""
-    sibling_drafts: Sequence[Draft] = ()
+    sibling_drafts: Sequence[StartDraft] = ()
     sibling_settings: Sequence[Mapping[str, str]] = ()
 
 
-def without_command(copy: DataCopy, found: Found) -> DetectedService:
+def without_command(copy: FoundCopy, found: Found) -> DetectedService:
     """Return a service that is enough to show the member and to read its data."""
     settings = default_draft(copy, {}).settings
     return DetectedService(ServiceManager.PROCESS, settings=settings, uid=copy.wal.owner, found=found)
 
 
-def propose(host: Host, copy: DataCopy, found: Found, around: Surroundings) -> DetectedService:
+def propose(host: Host, copy: FoundCopy, found: Found, around: ProposalFacts) -> DetectedService:
     """Return the service with a command, or else with `Found.missing`. Raises ProviderError.
 
     The first draft that fits is used: from the last start in a log of etcd 3.5 or newer, from a file that
@@ -103,11 +103,11 @@ def _writable_log(logs: Iterable[Checked], account: int) -> str:
     return next((log.path for log in usable), "")
 
 
-def _is_in(path: str, drafts: Iterable[Draft]) -> bool:
+def _is_in(path: str, drafts: Iterable[StartDraft]) -> bool:
     return any(path in draft.files for draft in drafts)
 
 
-def _problem(draft: Draft, copy: DataCopy, around: Surroundings, files: Mapping[str, Checked]) -> str:
+def _problem(draft: StartDraft, copy: FoundCopy, around: ProposalFacts, files: Mapping[str, Checked]) -> str:
     for path in (*draft.files, *draft.tls_files):
         if files[path].exists and not files[path].is_trusted:
             return f"another account could have written {path}"

@@ -53,7 +53,7 @@ class Wal(NamedTuple):
     member_id: int
 
 
-class Launch(NamedTuple):
+class TracedLaunch(NamedTuple):
     """A way to start etcd, according to one file."""
 
     path: str
@@ -77,7 +77,7 @@ class Traces:
     """The data directories that have a database."""
     binaries: list[str] = field(default_factory=list)
     texts: dict[str, str] = field(default_factory=dict, repr=False)
-    launches: list[Launch] = field(default_factory=list, repr=False)
+    launches: list[TracedLaunch] = field(default_factory=list, repr=False)
     real_paths: dict[str, str] = field(default_factory=dict)
     asked: set[str] = field(default_factory=set)
     """The paths that were looked at by name."""
@@ -89,7 +89,7 @@ class Traces:
     def real(self, path: str) -> str:
         return self.real_paths.get(path, path)
 
-    def settings(self, launch: Launch, cwd: str) -> dict[str, str]:
+    def settings(self, launch: TracedLaunch, cwd: str) -> dict[str, str]:
         """Return the settings that etcd gets if it is started in this directory."""
         return read_settings(launch.argv, launch.env, lambda path: self.texts.get(path, ""), cwd)
 
@@ -169,7 +169,7 @@ def _read_files(host: Host, paths: Sequence[str], traces: Traces) -> None:
         traces.launches += launches_in(path, text) if text else ()
 
 
-def launches_in(path: str, text: str) -> Iterator[Launch]:
+def launches_in(path: str, text: str) -> Iterator[TracedLaunch]:
     """Yield the starts of etcd that a log, a script, an environment file or a configuration file has."""
     if path.endswith(_LOGS):
         # The newest comes first, but a start that has failed is a poor model.
@@ -178,19 +178,21 @@ def launches_in(path: str, text: str) -> Iterator[Launch]:
     elif path.endswith(".sh"):
         argv, env, is_contained = unwrap_command((*_SHELL, text), {}, lambda _: "")
         if is_server(argv[0]) and not is_contained:
-            yield Launch(path, argv, env, is_complete=not _COMPUTES.search(text))
+            yield TracedLaunch(path, argv, env, is_complete=not _COMPUTES.search(text))
     elif variables := parse_environment_file(text):
-        yield Launch(path, ("etcd",), variables)
+        yield TracedLaunch(path, ("etcd",), variables)
     else:
-        yield Launch(path, ("etcd", f"--config-file={path}"), {})
+        yield TracedLaunch(path, ("etcd", f"--config-file={path}"), {})
 
 
-def _logged(path: str, start: Start) -> Launch:
+def _logged(path: str, start: Start) -> TracedLaunch:
     flags = dict(start.given)
     if not start.logs_flags:
         kept = ("name", "-dir", "-file", "cert-auth", "-urls", "quota-backend-bytes")
         flags = {name: value for name, value in start.logged.items() if value and name.endswith(kept)} | flags
-    return Launch(path, tuple(changed_flags([start.program or "etcd"], flags)), {}, start, start.logs_flags)
+    return TracedLaunch(
+        path, tuple(changed_flags([start.program or "etcd"], flags)), {}, start, start.logs_flags
+    )
 
 
 def _leads(traces: Traces) -> Iterator[str]:

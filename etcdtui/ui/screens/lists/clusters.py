@@ -11,7 +11,7 @@ from textual.binding import Binding
 
 from etcdtui.config.profiles import DEMO
 from etcdtui.model.text import sanitize
-from etcdtui.model.views.fleet import COLUMNS, GLYPHS, Condition, Summary, cells
+from etcdtui.model.views.fleet import COLUMNS, GLYPHS, ClusterSummary, FleetCondition, cells
 from etcdtui.model.views.tables import Cell, ColumnLayout
 from etcdtui.runtime.session import Session
 from etcdtui.ui.rendering.spans import Line, Span, cut, joined
@@ -35,13 +35,13 @@ FIRST_STEPS = (
 """Ways to open a cluster, each with a description. Shown if no cluster is configured."""
 
 
-_ORDERS: dict[str, Callable[[Summary], Any]] = {
+_ORDERS: dict[str, Callable[[ClusterSummary], Any]] = {
     "health": lambda summary: summary.rank,
     "db_size": lambda summary: summary.db_size or 0,
 }
 
 
-class ClustersScreen(ListScreen[Summary, None]):
+class ClustersScreen(ListScreen[ClusterSummary, None]):
     """The list of clusters. It fills the screen.
 
     Args:
@@ -100,9 +100,9 @@ class ClustersScreen(ListScreen[Summary, None]):
             self._suggested = self.session.profile or first
             self.select(self._suggested)
 
-    def columns(self) -> Sequence[ListColumn[Summary]]:
-        def column(at: int, layout: ColumnLayout) -> ListColumn[Summary]:
-            def cell(summary: Summary) -> Cell:
+    def columns(self) -> Sequence[ListColumn[ClusterSummary]]:
+        def column(at: int, layout: ColumnLayout) -> ListColumn[ClusterSummary]:
+            def cell(summary: ClusterSummary) -> Cell:
                 shown = replace(summary, name=self._fleet.short_name(summary.name))
                 return cells(shown, self._numbers.get(summary.name, 0))[at]
 
@@ -113,15 +113,15 @@ class ClustersScreen(ListScreen[Summary, None]):
 
         return [column(at, layout) for at, layout in enumerate(COLUMNS)]
 
-    def key_of(self, item: Summary) -> str:
+    def key_of(self, item: ClusterSummary) -> str:
         return item.name
 
-    def details(self, item: Summary) -> Sequence[tuple[str, str]]:
+    def details(self, item: ClusterSummary) -> Sequence[tuple[str, str]]:
         # Without profiles, the tips need the room.
         pairs = dict(super().details(item)) if self._fleet.configured else {}
         return [("finding", pairs.pop("finding", "")), *pairs.items()]
 
-    def searched_text(self, item: Summary) -> str:
+    def searched_text(self, item: ClusterSummary) -> str:
         return " ".join((item.name, item.condition, item.leader, item.version, item.finding))
 
     def _first_steps(self) -> list[Line]:
@@ -137,7 +137,7 @@ class ClustersScreen(ListScreen[Summary, None]):
 
     def counts(self) -> Line:
         conditions = Counter(summary.condition for summary in self.items)
-        parts = [[Span(f"{conditions[c]} {c.value}", GLYPHS[c][1])] for c in Condition if conditions[c]]
+        parts = [[Span(f"{conditions[c]} {c.value}", GLYPHS[c][1])] for c in FleetCondition if conditions[c]]
         return joined([super().counts(), *parts], Span(" · ", "dim"))
 
     def last_keys(self) -> Sequence[tuple[str, str]]:
@@ -162,7 +162,7 @@ class ClustersScreen(ListScreen[Summary, None]):
 
     # -- keys ------------------------------------------------------------------------------
 
-    def actions(self) -> Sequence[ListAction[Summary]]:
+    def actions(self) -> Sequence[ListAction[ClusterSummary]]:
         return (ListAction("enter", "open", lambda summary: self.open(summary.name)),)
 
     def open(self, name: str) -> None:

@@ -12,7 +12,7 @@ from textual.timer import Timer
 
 from etcdtui.debug_log import suppress
 from etcdtui.errors import NotPermitted
-from etcdtui.etcd.lease_uses import Purpose, Use, UseFinder
+from etcdtui.etcd.lease_uses import KeyPurpose, Use, UseFinder
 from etcdtui.model.key_names import key_name
 from etcdtui.model.text import duration, sanitize
 from etcdtui.ops.actions.leases.attached import read_lease
@@ -48,7 +48,7 @@ def _key_count(status: LeaseStatus) -> str:
 
 
 def _use_pairs(use: Use | None) -> list[tuple[str, str]]:
-    is_waiter = use is not None and use.purpose is Purpose.LOCK_WAITER
+    is_waiter = use is not None and use.purpose is KeyPurpose.LOCK_WAITER
     return [("use", f"{use.label}, held by {_hex(use.holder)}" if is_waiter else use.label)] if use else []
 
 

@@ -18,7 +18,7 @@ from etcdtui.model.text import plural, sanitize, si_bytes
 from etcdtui.model.views.stored_values import is_secret
 from etcdtui.ops.actions.undelete.deletions import Deletion, format_time
 from etcdtui.ops.actions.undelete.plan import discard, prepare
-from etcdtui.ops.actions.undelete.scope import Scope, UndeleteFilter
+from etcdtui.ops.actions.undelete.scope import UndeleteFilter, UndeleteScope
 from etcdtui.ops.engine.plan import Outcome, Plan, Result
 from etcdtui.ops.shared.keys.compare import OldValueSource, differences
 from etcdtui.ops.shared.keys.deleted_keys import DeletedKeysFile, is_deleted_keys_file
@@ -192,7 +192,7 @@ class UndeleteScreen(ListScreen[_Row, bool]):
         """Yield the source, then a row for each key or the reason why it is not listed. Runs in a thread."""
         yield (opened := self._source(moment))
         now = ClusterMoment(self.session)
-        scope = Scope(self._options, opened.source, now)
+        scope = UndeleteScope(self._options, opened.source, now)
         for difference in differences(opened.source.then, now, self._options.prefix):
             key, old, current = difference
             known = old or (current if self._snapshot else None)

@@ -5,8 +5,8 @@ from contextlib import closing
 
 from etcdtui.etcd.values import KeyValue
 from etcdtui.ops.actions.undelete.chosen import ChosenKeys
-from etcdtui.ops.actions.undelete.review import Review
-from etcdtui.ops.actions.undelete.scope import Scope, UndeleteFilter
+from etcdtui.ops.actions.undelete.review import UndeleteReview
+from etcdtui.ops.actions.undelete.scope import UndeleteFilter, UndeleteScope
 from etcdtui.ops.actions.undelete.selection import Selector
 from etcdtui.ops.shared.keys.compare import OldValueSource
 
@@ -101,7 +101,7 @@ class Planned:
     """The transactions and the review for a store."""
 
     def __init__(self, store, prefix="/", source=None, **options):
-        scope = Scope(UndeleteFilter(prefix.encode(), **options), source or store.history(), store)
+        scope = UndeleteScope(UndeleteFilter(prefix.encode(), **options), source or store.history(), store)
         with closing(ChosenKeys("test", new=True)) as chosen:
             self.selection = Selector(scope, store, chosen).select()
             chosen.save()
@@ -112,5 +112,5 @@ class Planned:
             chosen.delete()
         self.chosen = {key.key.decode(): key for batch in self.transactions for key in batch}
         self.keys = list(self.chosen)
-        self.review = Review(self.selection, scope.catalog)
+        self.review = UndeleteReview(self.selection, scope.catalog)
         self.warnings = "\n".join(self.review.warnings())

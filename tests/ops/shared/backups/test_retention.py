@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from etcdtui.ops.shared.backups.retention import decide
-from etcdtui.ops.shared.backups.snapshots import Link, Origin, Saved
+from etcdtui.ops.shared.backups.snapshots import Origin, Saved, SeriesLink
 
 DAY = 86400.0
 NOW = 100 * DAY
@@ -76,7 +76,7 @@ def test_snapshots_with_data_that_later_ones_lack_never_expire(revisions, keys, 
     ],
 )
 def test_given_name_may_begin_like_a_generated_one(name, is_deleted):
-    link = Link(("series",), spares_named=True)
+    link = SeriesLink(("series",), spares_named=True)
     old, new = (
         Saved(path, Origin("c", "c1", "n1", "3.6", NOW, 1, "", None, 10, 1, 1, number=n, link=link))
         for n, path in enumerate((Path(name), Path("new.db")), 1)

@@ -14,7 +14,7 @@ from etcdtui.model.copies import (
     NOT_COMPARED,
     Comparison,
     Conflict,
-    Outcome,
+    CopyOutcome,
     OwnWrites,
     Proof,
     describe_fetching,
@@ -23,7 +23,7 @@ from etcdtui.model.leftovers import ARCHIVE, Leftover
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.shared.copies import comparison
 from etcdtui.ops.shared.copies.comparison import Effort, compare, own_writes, writes_since_restore
-from etcdtui.ops.shared.copies.given_up import Recovery, is_given_up, record_accepted, record_recovery
+from etcdtui.ops.shared.copies.given_up import PastRecovery, is_given_up, record_accepted, record_recovery
 from etcdtui.ops.shared.copies.mark import ClusterMark
 from etcdtui.ops.shared.copies.notes import ArchiveNote, current_note, stored_note
 from etcdtui.ops.shared.copies.stores import Directory
@@ -143,11 +143,11 @@ def test_other_direction_is_examined_only_for_a_copy_with_writes(answers):
 @pytest.mark.parametrize(
     ("copy", "kept", "outcome", "can_go_back"),
     [
-        (Proof.RAFT, OwnWrites(), Outcome.NOTHING_LOST, False),
-        (OwnWrites(), Proof.ALL_KEYS, Outcome.OWN_WRITES, True),
-        (OwnWrites(), NO_KEYS, Outcome.OWN_WRITES, False),
-        (OwnWrites(), OwnWrites(), Outcome.BOTH, False),
-        (NO_KEYS, Proof.ALL_KEYS, Outcome.UNKNOWN, False),
+        (Proof.RAFT, OwnWrites(), CopyOutcome.NOTHING_LOST, False),
+        (OwnWrites(), Proof.ALL_KEYS, CopyOutcome.OWN_WRITES, True),
+        (OwnWrites(), NO_KEYS, CopyOutcome.OWN_WRITES, False),
+        (OwnWrites(), OwnWrites(), CopyOutcome.BOTH, False),
+        (NO_KEYS, Proof.ALL_KEYS, CopyOutcome.UNKNOWN, False),
     ],
 )
 def test_going_back_needs_a_proof_too(copy, kept, outcome, can_go_back):
@@ -283,7 +283,7 @@ def test_accepted_loss_covers_only_the_same_writes_and_cluster():
 
 
 def test_recovery_covers_only_the_members_and_the_log_that_it_has_replaced():
-    record_recovery(Recovery("n1", "p1", ClusterMark(1000, CLUSTER, 2, 9, 9), members=(2,), logs=(500,)))
+    record_recovery(PastRecovery("n1", "p1", ClusterMark(1000, CLUSTER, 2, 9, 9), members=(2,), logs=(500,)))
     assert is_given_up(COPY, CLUSTER)
     assert is_given_up(with_data(start=LogStart(is_purged=True)), CLUSTER)
     assert not is_given_up(with_data(member_id=9), CLUSTER)
@@ -295,7 +295,7 @@ def test_recovery_covers_only_the_members_and_the_log_that_it_has_replaced():
 
 
 def test_recovery_does_not_cover_the_writes_of_old_members_that_were_started_later():
-    record_recovery(Recovery("n1", "p1", MARK, members=(2,)))
+    record_recovery(PastRecovery("n1", "p1", MARK, members=(2,)))
     for seconds, is_covered in ((-60, True), (60, False)):
         request = (JANUARY_2 + seconds) * 1000 % 2**40 << 8
         assert is_given_up(replace(COPY, log=(LogEntry(1, 5, request),)), CLUSTER) == is_covered
@@ -303,10 +303,10 @@ def test_recovery_does_not_cover_the_writes_of_old_members_that_were_started_lat
 
 def test_recovery_outdates_the_proofs_that_it_could_not_reach():
     harmless, lost = archive(Proof.RAFT), archive(OwnWrites(1))
-    record_recovery(Recovery("n1", "p1", MARK))
+    record_recovery(PastRecovery("n1", "p1", MARK))
     assert stored_note(harmless)
 
-    record_recovery(Recovery("n1", "p2", ClusterMark(JANUARY_2 + 1, CLUSTER, 2, 9, 9)))
+    record_recovery(PastRecovery("n1", "p2", ClusterMark(JANUARY_2 + 1, CLUSTER, 2, 9, 9)))
     assert not stored_note(harmless)
     assert stored_note(lost)
 
@@ -315,7 +315,7 @@ def test_stored_proof_does_not_hold_if_the_record_of_recoveries_is_unreadable():
     harmless = archive(Proof.RAFT)
     assert stored_note(harmless)
 
-    record_recovery(Recovery("n1", "p1", MARK))
+    record_recovery(PastRecovery("n1", "p1", MARK))
     (file,) = (paths.state_dir() / "given-up").glob("*.json")
     file.write_text("{")
     assert not stored_note(harmless)

@@ -11,9 +11,15 @@ import pytest
 from etcdtui.errors import UsageError
 from etcdtui.etcd.values import KeyValue
 from etcdtui.ops.shared.keys import deleted_keys
-from etcdtui.ops.shared.keys.deleted_keys import DeletedKeysFile, Origin, is_deleted_keys_file, prune, save
+from etcdtui.ops.shared.keys.deleted_keys import (
+    DeletedKeysFile,
+    DeletionOrigin,
+    is_deleted_keys_file,
+    prune,
+    save,
+)
 
-ORIGIN = Origin("cdf818194e3a8c32", 9, 1.5, "del /a --prefix")
+ORIGIN = DeletionOrigin("cdf818194e3a8c32", 9, 1.5, "del /a --prefix")
 KEY = KeyValue(b"/a", b"v", 2, 5, 3, 0)
 
 

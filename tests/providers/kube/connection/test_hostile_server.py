@@ -21,7 +21,7 @@ from etcdtui.config.remote import KubeProfile
 from etcdtui.errors import ProviderError
 from etcdtui.providers.kube.connection.api import Api
 from etcdtui.providers.kube.connection.kubeconfig import open_access
-from etcdtui.providers.kube.connection.websocket import Container, execute, open_websocket
+from etcdtui.providers.kube.connection.websocket import ExecTarget, execute, open_websocket
 from etcdtui.providers.kube.provider import KubeProvider
 from etcdtui.providers.kube.statefulset.observe.reader import PodWatch
 from etcdtui.tasks import Tasks
@@ -250,7 +250,7 @@ def test_log_has_requests_but_no_credentials_or_arguments(tmp_path, caplog):
         access = open_access("", asked.kubeconfig(tmp_path / "config", user), keys=tmp_path)
         Api(access).get("/version", {"query": "planted"})
         with pytest.raises(ProviderError):
-            execute(Container(access, "x", "etcd-0", "etcd"), ["etcdctl", "put", "planted"], 5)
+            execute(ExecTarget(access, "x", "etcd-0", "etcd"), ["etcdctl", "put", "planted"], 5)
     for line in ("echo: .* exit 0", "GET /version: .* HTTP 200", "pods/etcd-0/exec: .* HTTP 200"):
         assert re.search(line, caplog.text)
     assert "planted" not in caplog.text

@@ -15,7 +15,7 @@ import pytest
 from etcdtui.errors import ProviderError, Unreachable
 from etcdtui.etcd.access import Target
 from etcdtui.providers.kube.connection import port_forward
-from etcdtui.providers.kube.connection.port_forward import Failure, PortForward, PortForwards, tunneled
+from etcdtui.providers.kube.connection.port_forward import ForwardFailure, PortForward, PortForwards, tunneled
 from tests.support.timeouts import scaled_timeout
 
 
@@ -38,8 +38,8 @@ class Silent:
         raise Unreachable("connection reset")
 
 
-BROKEN = Failure("the port-forward broke: reset", is_route_lost=True)
-REFUSED = Failure("connection refused", is_route_lost=False)
+BROKEN = ForwardFailure("the port-forward broke: reset", is_route_lost=True)
+REFUSED = ForwardFailure("connection refused", is_route_lost=False)
 
 
 @pytest.fixture

@@ -7,7 +7,7 @@ import subprocess
 import pytest
 
 from etcdtui.providers.script import Script, script
-from etcdtui.providers.ssh.connection.commands.launcher import Output, command_line
+from etcdtui.providers.ssh.connection.commands.launcher import OutputStream, command_line
 
 SHELLS = ("sh", "bash", "dash", "busybox ash", "zsh", "fish", "tcsh", "bsd-csh")
 WORDS = (
@@ -24,7 +24,7 @@ REPORT = Script('printf "%s\\0" "$@" "$(umask)" "$LC_ALL"\ncat; echo problem >&2
 
 
 def read(stream: bytes, size: int) -> tuple[bytes, bool]:
-    output = Output(io.BytesIO(stream).read)
+    output = OutputStream(io.BytesIO(stream).read)
     return b"".join(iter(lambda: output(size), b"")), output.has_started
 
 

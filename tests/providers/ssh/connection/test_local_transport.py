@@ -17,7 +17,7 @@ from paramiko.ssh_exception import SSHException
 from etcdtui.errors import NodeError, OutcomeUnknown, ProviderError
 from etcdtui.providers.base import NoPrompter
 from etcdtui.providers.ssh.connection.commands import launcher
-from etcdtui.providers.ssh.connection.commands.shell import Shell, Watch
+from etcdtui.providers.ssh.connection.commands.shell import Shell, ShellWatch
 from etcdtui.providers.ssh.connection.hop import Hop
 from etcdtui.providers.ssh.connection.local import LocalChannel, LocalConnection
 from etcdtui.providers.ssh.connection.secrets import Secrets
@@ -81,7 +81,7 @@ def test_channel_that_closes_during_the_start_is_a_lost_connection(shell, monkey
 
 
 def test_closing_stops_the_long_lived_commands(shell):
-    watch = Watch("here", shell.connection, "echo $$", ())
+    watch = ShellWatch("here", shell.connection, "echo $$", ())
     pid = int(watch.ask(30))
     assert int(watch.ask(30)) == pid
     lines = shell.lines(["sh", "-c", "while echo $$; do sleep 0.05; done"], lambda: False)

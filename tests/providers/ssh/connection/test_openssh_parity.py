@@ -16,7 +16,7 @@ from etcdtui.config.remote import SshProfile
 from etcdtui.errors import EtcdtuiError
 from etcdtui.providers.base import NoPrompter
 from etcdtui.providers.ssh.connection.connection import Connection
-from etcdtui.providers.ssh.connection.route import Route
+from etcdtui.providers.ssh.connection.route import HopResolver
 from etcdtui.providers.ssh.connection.secrets import Secrets
 from tests.support.sshd import USER, Sshd, keygen, listens, sshds
 from tests.support.timeouts import scaled_timeout
@@ -65,7 +65,7 @@ class World:
         """Connect with etcdtui's client. Returns the result and the error message, if any."""
         before, link, secrets = self._logged(), None, Secrets(NoPrompter())
         try:
-            for hop in Route(SshProfile(name="x", hosts=(host,), ssh_config=config)).hops(host):
+            for hop in HopResolver(SshProfile(name="x", hosts=(host,), ssh_config=config)).hops(host):
                 link = Connection(hop, link, secrets)
             assert link is not None
             link.transport(WAIT)

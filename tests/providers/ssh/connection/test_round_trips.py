@@ -7,7 +7,7 @@ import pytest
 from paramiko.common import MSG_CHANNEL_DATA, MSG_CHANNEL_OPEN, MSG_SERVICE_REQUEST, MSG_USERAUTH_REQUEST
 from paramiko.packet import Packetizer
 
-from etcdtui.providers.ssh.connection.commands.shell import Shell, Watch
+from etcdtui.providers.ssh.connection.commands.shell import Shell, ShellWatch
 from etcdtui.providers.ssh.connection.commands.sudo import Root
 from etcdtui.providers.ssh.provider import SshProvider
 from tests.support.sshd import profile_of, sshds
@@ -64,7 +64,7 @@ def test_sudo_is_never_called_if_the_profile_forbids_it(server, tmp_path):
 def test_watch_never_returns_the_output_of_an_earlier_request(server, tmp_path):
     with closing(SshProvider(profile_of(server, server.root))) as provider:
         (host,) = provider.hosts().values()
-        watch = Watch("n1", host.connection, 'cat "$1"; false', [str(tmp_path / "value")])
+        watch = ShellWatch("n1", host.connection, 'cat "$1"; false', [str(tmp_path / "value")])
         for value in "abcd":
             (tmp_path / "value").write_text(value)
             assert watch.ask(30) == value

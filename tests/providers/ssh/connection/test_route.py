@@ -13,7 +13,7 @@ import pytest
 from etcdtui.config.remote import SshHost, SshProfile
 from etcdtui.errors import ConfigError, UsageError
 from etcdtui.providers.ssh.connection.hop import HostSpec, parse_host
-from etcdtui.providers.ssh.connection.route import Route
+from etcdtui.providers.ssh.connection.route import HopResolver
 from tests.support.timeouts import scaled_timeout
 from tests.support.tools import missing
 
@@ -90,7 +90,7 @@ def openssh(config: Path, host: str, *words: str) -> dict[str, list[str]]:
     ["web-1", "web-2", "web-db", "admin@web-1", "edge", "inner", "commanded", "x", "dynamic", "other", "own"],
 )
 def test_hop_matches_the_output_of_ssh_g(config: Path, word: str) -> None:
-    hop = Route(SshProfile(name="x", ssh_config=config)).hops(word)[-1]
+    hop = HopResolver(SshProfile(name="x", ssh_config=config)).hops(word)[-1]
     theirs = openssh(config, word)
     assert (hop.host, str(hop.port), hop.user) == (
         theirs["hostname"][0],
@@ -120,13 +120,13 @@ def test_hop_matches_the_output_of_ssh_g(config: Path, word: str) -> None:
 
 
 def test_each_jump_host_has_its_own_user(config: Path) -> None:
-    way = Route(SshProfile(name="x", ssh_config=config)).hops("inner")
+    way = HopResolver(SshProfile(name="x", ssh_config=config)).hops("inner")
     assert [hop.label for hop in way] == ["ops@edge:2201", "hop@mid", "everyone@inner"]
     assert [hop.host for hop in way] == ["edge.example.net", "10.0.0.2", "10.0.0.9"]
 
 
 def test_jump_in_the_profile_overrides_ssh_config(config: Path) -> None:
-    way = Route(SshProfile(name="x", ssh_config=config, jump=("me@edge",))).hops("inner")
+    way = HopResolver(SshProfile(name="x", ssh_config=config, jump=("me@edge",))).hops("inner")
     assert [hop.label for hop in way] == ["me@edge", "everyone@inner"]
 
 
@@ -146,7 +146,7 @@ def test_profile_can_define_the_route_without_ssh_config(tmp_path: Path) -> None
             "bastion": SshHost(user="gate", identity_file=Path("/k/gate")),
         },
     )
-    route = Route(profile)
+    route = HopResolver(profile)
     # A host's empty `jump` means a direct connection, overriding the profile's.
     (a,) = route.hops("a")
     assert (a.host, a.port, a.user, a.identity_files) == ("10.1.1.1", 2022, "op", ("/k/id",))
@@ -168,17 +168,17 @@ def test_invalid_hosts_loops_and_broken_files_give_clear_errors(tmp_path: Path) 
     loop = tmp_path / "loop"
     loop.write_text("Host a\n ProxyJump b\nHost b\n ProxyJump a\n")
     with pytest.raises(UsageError, match="loop"):
-        Route(SshProfile(name="x", ssh_config=loop)).hops("a")
+        HopResolver(SshProfile(name="x", ssh_config=loop)).hops("a")
     loop.write_text("Host *.dc1\n ProxyJump gate.%h\n")
     with pytest.raises(UsageError, match=r"^db\.dc1: more than 8 hops") as endless:
-        Route(SshProfile(name="x", ssh_config=loop)).hops("db.dc1")
+        HopResolver(SshProfile(name="x", ssh_config=loop)).hops("db.dc1")
     assert endless.value.hint == "set `ProxyJump none` for gate.db.dc1"
     broken = tmp_path / "broken"
     broken.write_text("Host a\nnonsense\n")
     with pytest.raises(ConfigError, match=r"^ssh -G a: .*broken line 2: .*nonsense"):
-        Route(SshProfile(name="x", ssh_config=broken)).hops("a")
+        HopResolver(SshProfile(name="x", ssh_config=broken)).hops("a")
     with pytest.raises(ConfigError, match="no such file"):
-        Route(SshProfile(name="x", ssh_config=tmp_path / "none"))
+        HopResolver(SshProfile(name="x", ssh_config=tmp_path / "none"))
 
 
 def test_host_name_with_shell_characters_is_never_passed_to_a_command(tmp_path: Path) -> None:
@@ -186,7 +186,7 @@ def test_host_name_with_shell_characters_is_never_passed_to_a_command(tmp_path: 
     file = tmp_path / "config"
     for text in ("Host *\n ProxyCommand nc %h %p\n", 'Match exec "test %h"\n Port 1\n'):
         file.write_text(text)
-        route = Route(SshProfile(name="x", ssh_config=file))
+        route = HopResolver(SshProfile(name="x", ssh_config=file))
         for name in ("x;touch", "$(touch)", "`touch`", "-oProxy"):
             with pytest.raises(UsageError, match="given to"):
                 route.hops(name)
@@ -208,7 +208,7 @@ def test_each_host_is_resolved_once_and_in_parallel(tmp_path: Path, monkeypatch:
     meet = f"""case "$*" in *jump) ;; *) while [ $(wc -l <{asked}) -lt 3 ]; do sleep 0.02; done ;; esac"""
     fake_ssh(tmp_path, monkeypatch, f'echo "$*" >>{asked}\n{meet}\nexec {ssh} "$@"')
     file.write_text("Host n*\n ProxyJump jump\n")
-    route = Route(SshProfile(name="x", hosts=("n1", "n2", "n3"), ssh_config=file))
+    route = HopResolver(SshProfile(name="x", hosts=("n1", "n2", "n3"), ssh_config=file))
     for _ in range(2):
         assert [hop.name for host in ("n1", "n2", "n3") for hop in route.hops(host)] == [
             "jump", "n1", "jump", "n2", "jump", "n3",
@@ -231,7 +231,7 @@ def test_only_the_profile_is_used_without_ssh_or_a_passwd_entry(
                 changed.setattr(pwd, "getpwuid", nobody)
             else:
                 changed.setenv("PATH", str(tmp_path))
-            route = Route(profile)
+            route = HopResolver(profile)
             (hop,) = route.hops("a")
             assert why in route.config.note and hop.host == "10.0.0.a" and hop.port == 7
             assert hop.user != "somebody" and hop.identity_files[0].endswith("/.ssh/id_rsa")
@@ -270,7 +270,7 @@ def test_output_of_openssh_7_4_is_parsed(tmp_path: Path, monkeypatch: pytest.Mon
     """That version does not expand tokens in file names, and omits certificates."""
     fake_ssh(tmp_path, monkeypatch, SSH_7_4)
     home = pwd.getpwuid(os.getuid()).pw_dir
-    hop = Route(SshProfile(name="x")).hops("db")[-1]
+    hop = HopResolver(SshProfile(name="x")).hops("db")[-1]
     assert (hop.user, hop.host, hop.port, hop.alive_interval) == ("ops", "10.0.0.7", 2200, 3)
     assert hop.agent == f"{home}/agent-ops"
     assert hop.identity_files == (f"{home}/.ssh/10.0.0.7-0744300aad6fa5b4589eb074db04768a458d33e0",)
@@ -293,7 +293,7 @@ def test_only_the_first_jump_host_uses_its_own_proxy_settings(tmp_path: Path) ->
         "Host c\n ProxyJump gate-a\n ProxyCommand never\nHost d\n ProxyCommand none\n"
         "Host *\n User ops\n ProxyJump d\n"
     )
-    route = Route(SshProfile(name="x", ssh_config=file, host_settings={"direct": SshHost(jump=())}))
+    route = HopResolver(SshProfile(name="x", ssh_config=file, host_settings={"direct": SshHost(jump=())}))
     ways = {host: [(hop.name, hop.proxy_command) for hop in route.hops(host)] for host in ("a", "c", "d")}
     assert ways == {
         "a": [("gate-a", "carry gate-a 22 gate-a ops %"), ("b", ""), ("a", "")],
@@ -325,7 +325,7 @@ INHERITED = [("gate", "gate", 22), ("op", "10.0.0.2", 2200)]
 )
 def test_host_inherits_from_the_seed_unless_it_has_its_own_entry(tmp_path, more, settings, expected):
     (tmp_path / "config").write_text(SEED.format(way="ProxyJump gate@gate") + more)
-    route = Route(SshProfile(name="p", hosts=("seed",), ssh_config=tmp_path / "config"))
+    route = HopResolver(SshProfile(name="p", hosts=("seed",), ssh_config=tmp_path / "config"))
     hops = route.hops("n2", SshHost(address="10.0.0.2", like="seed", **settings))
     assert [(hop.user, hop.host, hop.port) for hop in hops] == expected
     assert (hops[-1].name, hops[-1].key_alias) == ("n2", "")
@@ -341,6 +341,6 @@ def test_host_inherits_from_the_seed_unless_it_has_its_own_entry(tmp_path, more,
 )
 def test_inherited_proxy_command_leads_to_the_new_host(tmp_path, command, expected):
     (tmp_path / "config").write_text(SEED.format(way=f"ProxyCommand {command}"))
-    route = Route(SshProfile(name="p", hosts=("seed",), ssh_config=tmp_path / "config"))
+    route = HopResolver(SshProfile(name="p", hosts=("seed",), ssh_config=tmp_path / "config"))
     hops = route.hops("n2", SshHost(address="10.0.0.2", like="seed"))
     assert [(hop.host, hop.proxy_command) for hop in hops] == expected

@@ -13,7 +13,7 @@ from etcdtui.config.remote import SshProfile
 from etcdtui.errors import ProviderError
 from etcdtui.providers.base import NoPrompter
 from etcdtui.providers.ssh.connection.connection import Connection
-from etcdtui.providers.ssh.connection.route import Route
+from etcdtui.providers.ssh.connection.route import HopResolver
 from etcdtui.providers.ssh.connection.secrets import Secrets
 from tests.support.sshd import Sshd, keygen, sshds
 
@@ -58,7 +58,7 @@ def connect(
              "IdentityAgent none", "HostName 127.0.0.1", f"Port {server.port}")  # fmt: skip
     config = root / "config"
     config.write_text("\n".join((*lines, *usual)))
-    (hop,) = Route(SshProfile(name="x", ssh_config=config, ssh_transport=transport)).hops("db")
+    (hop,) = HopResolver(SshProfile(name="x", ssh_config=config, ssh_transport=transport)).hops("db")
     link = Connection(hop, None, Secrets(person or NoPrompter()))
     try:
         link.transport(WAIT)
@@ -164,7 +164,7 @@ def test_accepted_host_key_is_remembered_if_known_hosts_is_not_writable(
     config.write_text(
         f"IdentityFile {tmp_path}/id\nUserKnownHostsFile {file}\nHostName 127.0.0.1\nPort {server.port}\n"
     )
-    (hop,) = Route(SshProfile(name="x", ssh_config=config)).hops("db")
+    (hop,) = HopResolver(SshProfile(name="x", ssh_config=config)).hops("db")
     secrets = Secrets(person)
     for _ in range(2):
         link = Connection(hop, None, secrets)
@@ -183,7 +183,7 @@ def test_latin_1_user_name_is_sent_to_the_server(server: Sshd, tmp_path: Path) -
         f"User j\xfcrgen\nHostName 127.0.0.1\nPort {server.port}\nStrictHostKeyChecking no\n"
         f"UserKnownHostsFile {tmp_path}/known\n".encode("latin-1")
     )
-    (hop,) = Route(SshProfile(name="x", ssh_config=config)).hops("db")
+    (hop,) = HopResolver(SshProfile(name="x", ssh_config=config)).hops("db")
     link = Connection(hop, None, Secrets(NoPrompter()))
     with pytest.raises(ProviderError, match="login refused"):
         link.transport(WAIT)

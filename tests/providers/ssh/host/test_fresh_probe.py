@@ -13,7 +13,7 @@ from etcdtui.config.remote import SshHost
 from etcdtui.errors import ProviderError
 from etcdtui.providers.shared_calls import SharedCalls
 from etcdtui.providers.ssh.host.detect.detection import DetectedService, ServiceManager
-from etcdtui.providers.ssh.host.detect.probe import ProbeResult, Process
+from etcdtui.providers.ssh.host.detect.probe import ProbedProcess, ProbeResult
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.host import Detection
 from etcdtui.tasks import Tasks
@@ -84,7 +84,7 @@ def test_only_the_probe_that_finds_a_start_reports_it():
 
     for pids in ([7], [], [], [8], [8], [9]):
         now = time.monotonic()
-        probe = ProbeResult(processes=[Process(pid=pid, argv=("etcd",)) for pid in pids])
+        probe = ProbeResult(processes=[ProbedProcess(pid=pid, argv=("etcd",)) for pid in pids])
         found = Detection(now, probe=probe, etcd=DetectedService(ServiceManager.PROCESS), probed=True)
         with mock.patch.object(host, "_detect", return_value=found):
             host.probe(not_before=now)

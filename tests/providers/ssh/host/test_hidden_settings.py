@@ -8,14 +8,14 @@ import pytest
 from etcdtui.config.remote import SshHost
 from etcdtui.errors import NodeError
 from etcdtui.providers.ssh.host import host as host_module
-from etcdtui.providers.ssh.host.detect.probe import ProbeResult, Process
+from etcdtui.providers.ssh.host.detect.probe import ProbedProcess, ProbeResult
 
-WITH_VARIABLES = Process(pid=7, uid=0, argv=("/bin/etcd",))
+WITH_VARIABLES = ProbedProcess(pid=7, uid=0, argv=("/bin/etcd",))
 WITH_FILE = replace(WITH_VARIABLES, argv=("/bin/etcd", "--config-file=/etc/etcd.yml"))
 WITH_FLAGS = replace(WITH_VARIABLES, argv=("/bin/etcd", "--advertise-client-urls=http://n1:2379"))
 
 
-def hidden(process: Process, *, has_root: bool = False, is_readable: bool = False) -> str:
+def hidden(process: ProbedProcess, *, has_root: bool = False, is_readable: bool = False) -> str:
     host = host_module.Host("n1", mock.Mock(), mock.MagicMock(), SshHost())
     host.shell.has_passwordless_root = lambda: has_root
     host.kept = lambda what="": {}

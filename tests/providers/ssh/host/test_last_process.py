@@ -12,12 +12,12 @@ from etcdtui.errors import ProviderError
 from etcdtui.model.formats import newer
 from etcdtui.providers.ssh.host import host as host_module
 from etcdtui.providers.ssh.host.detect.detection import DetectedService, ServiceManager
-from etcdtui.providers.ssh.host.detect.probe import ProbeResult, Process
+from etcdtui.providers.ssh.host.detect.probe import ProbedProcess, ProbeResult
 from etcdtui.providers.ssh.host.last_process import LastProcess
 from etcdtui.tasks import Tasks
 
 ARGV = ("./etcd", "--name=n1", "--initial-cluster=n1=http://10.0.0.1:2380")
-PROCESS = Process(
+PROCESS = ProbedProcess(
     pid=7,
     uid=0,
     argv=ARGV,
@@ -106,7 +106,7 @@ def test_process_that_is_seen_without_root_neither_is_saved_nor_erases_the_saved
     assert look().manager is ServiceManager.UNKNOWN
 
 
-CONFIGURED = Process(pid=7, uid=0, argv=("/tmp/etcd/etcd", "--config-file", "/etc/etcd.yml"))
+CONFIGURED = ProbedProcess(pid=7, uid=0, argv=("/tmp/etcd/etcd", "--config-file", "/etc/etcd.yml"))
 """As another account sees it."""
 
 

@@ -10,7 +10,7 @@ from etcdtui.model.cluster import Member
 from etcdtui.model.settings.arguments import parse_flags
 from etcdtui.providers.offline.data_dir import StoredData
 from etcdtui.providers.offline.members import StoredCluster
-from etcdtui.providers.ssh.stopped.copies import DataCopy, Wanted
+from etcdtui.providers.ssh.stopped.copies import FoundCopy, Wanted
 from etcdtui.providers.ssh.stopped.drafts import default_draft, missing_fact, own_drafts, sibling_draft
 from etcdtui.providers.ssh.stopped.proposal import Checked, choose_binary
 from etcdtui.providers.ssh.stopped.traces import Traces, Wal, launches_in, parse_listing
@@ -21,7 +21,7 @@ ADDRESSES = {"db1": "10.0.0.1"}
 
 def copy_of(scheme="http", size=1000, wal=f"{DATA}/member/wal"):
     member = Member(1, "n1", (f"{scheme}://db1:2380",), (f"{scheme}://db1:2379",))
-    return DataCopy(DATA, Wal(wal, 0, 7, 1), StoredCluster(StoredData(DATA, size=size)), member)
+    return FoundCopy(DATA, Wal(wal, 0, 7, 1), StoredCluster(StoredData(DATA, size=size)), member)
 
 
 def listeners(scheme="http"):

@@ -15,7 +15,7 @@ from etcdtui.config.load import load
 from etcdtui.config.profiles import EndpointsProfile, LocalProfile, Profile, UiSettings
 from etcdtui.errors import UsageError
 from etcdtui.model.state.events import Severity
-from etcdtui.model.views.fleet import Condition, Summary
+from etcdtui.model.views.fleet import ClusterSummary, FleetCondition
 from etcdtui.runtime.fleet import Fleet, NoCluster
 from etcdtui.runtime.monitoring.history import history_file
 from etcdtui.runtime.session import Session
@@ -164,7 +164,10 @@ async def test_list_without_config_shows_searched_places_and_first_steps() -> No
 
 async def test_enter_opens_the_first_offer_wherever_it_is_sorted(monkeypatch: pytest.MonkeyPatch) -> None:
     fleet = Fleet([], lambda _: UiSettings(), configured=False)
-    offers = (Summary("here", Condition.HEALTHY), Summary("other", Condition.NO_QUORUM))
+    offers = (
+        ClusterSummary("here", FleetCondition.HEALTHY),
+        ClusterSummary("other", FleetCondition.NO_QUORUM),
+    )
     monkeypatch.setattr(fleet, "summaries", lambda: offers)
     app = EtcdtuiApp(Session(NoCluster(), profile=""), fleet=lambda: fleet, from_list=True)
     async with app.run_test(size=(80, 24), notifications=True) as pilot:
@@ -184,16 +187,16 @@ def test_opening_without_a_prompter_reports_the_missing_password(fleet: Fleet) -
         fleet.open("locked")
     opened = fleet.open("shop")
     assert fleet.open("shop") is opened
-    assert {s.condition for s in fleet.summaries() if s.name == "locked"} == {Condition.CONNECTING}
+    assert {s.condition for s in fleet.summaries() if s.name == "locked"} == {FleetCondition.CONNECTING}
 
 
 async def test_cursor_follows_the_first_cluster_until_it_is_moved(monkeypatch: pytest.MonkeyPatch) -> None:
     fleet = Fleet([], lambda _: UiSettings())
-    conditions = dict.fromkeys(("demo", "prod", "shop"), Condition.CONNECTING)
-    monkeypatch.setattr(fleet, "summaries", lambda: [Summary(*pair) for pair in conditions.items()])
+    conditions = dict.fromkeys(("demo", "prod", "shop"), FleetCondition.CONNECTING)
+    monkeypatch.setattr(fleet, "summaries", lambda: [ClusterSummary(*pair) for pair in conditions.items()])
     app = EtcdtuiApp(Session(NoCluster(), profile=""), fleet=lambda: fleet, from_list=True)
 
-    async def selected_after(text: str, **changes: Condition) -> str:
+    async def selected_after(text: str, **changes: FleetCondition) -> str:
         conditions.update(changes)
         fleet.changes += 1
         await shows(app, pilot, text)
@@ -201,9 +204,9 @@ async def test_cursor_follows_the_first_cluster_until_it_is_moved(monkeypatch: p
 
     async with app.run_test(size=(80, 24)) as pilot:
         assert await selected_after("3 connecting") == "prod"
-        assert await selected_after("1 warning", shop=Condition.WARNING) == "shop"
+        assert await selected_after("1 warning", shop=FleetCondition.WARNING) == "shop"
         await pilot.press("j")
-        assert await selected_after("1 no quorum", prod=Condition.NO_QUORUM) == "demo"
+        assert await selected_after("1 no quorum", prod=FleetCondition.NO_QUORUM) == "demo"
 
 
 def test_suggested_commands_select_a_discovered_cluster_by_its_flags(fleet: Fleet, clusters) -> None:

@@ -50,8 +50,8 @@ from etcdtui.providers.kube.statefulset.pods.scaling import Scaling, changed_fil
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.providers.offline.archive import (
     DATA,
+    CommandOutput,
     NodeData,
-    Output,
     Restore,
     RestoreTool,
     archiving,
@@ -170,15 +170,17 @@ class PodData(NodeData):
         self._helper = helper
         return self
 
-    def call(self, argv: Sequence[str], timeout: float, stdin: bytes = b"", *, etcd: bool = False) -> Output:
+    def call(
+        self, argv: Sequence[str], timeout: float, stdin: bytes = b"", *, etcd: bool = False
+    ) -> CommandOutput:
         timeout = max(timeout, HELPER_DATABASE_TIMEOUT)
         blocks = [stdin] if stdin else []
         result = self._pods.run(
             self._helper, argv, etcd=etcd, timeout=timeout, stdin=blocks, allow=range(256)
         )
-        return Output(result.code, result.out, result.err)
+        return CommandOutput(result.code, result.out, result.err)
 
-    def call_tool(self, argv: Sequence[str], timeout: float) -> Output:
+    def call_tool(self, argv: Sequence[str], timeout: float) -> CommandOutput:
         return self.call(argv, timeout, etcd=True)
 
     def line(self, argv: Sequence[str]) -> str:

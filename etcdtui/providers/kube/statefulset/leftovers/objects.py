@@ -16,7 +16,7 @@ from etcdtui.model.notes import Note
 from etcdtui.model.text import name_list
 from etcdtui.model.unknown import Unknown, attempt
 from etcdtui.providers.kube.statefulset.bitnami.disaster_recovery import SUSPENDED
-from etcdtui.providers.kube.statefulset.node_lock import Lease
+from etcdtui.providers.kube.statefulset.node_lock import KubeLease
 from etcdtui.providers.kube.statefulset.observe.resources import Json, referenced_objects
 from etcdtui.providers.kube.statefulset.observe.spec import (
     DATA_DIR,
@@ -155,7 +155,7 @@ class ObjectSearch:
                     remove = partial(self._client.update_object, path, partial(_without_key, key))
                     yield Removable(leftover, remove)
 
-        if lease := self._read("the Lease", Lease(self._client).read):
+        if lease := self._read("the Lease", KubeLease(self._client).read):
             yield Removable(Leftover(kinds.BOOKKEEPING, "", _name_of(lease), age=age_of(lease)))
 
     def _is_named(self, key: str) -> bool:

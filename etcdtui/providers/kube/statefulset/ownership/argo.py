@@ -11,7 +11,7 @@ from etcdtui.providers.kube.connection.api import Api, ApiForbidden, api_errors
 from etcdtui.providers.kube.statefulset.observe.resources import Json
 from etcdtui.providers.kube.statefulset.ownership.helm_release import applied_manifest
 from etcdtui.providers.kube.statefulset.ownership.owners import ARGO, StatefulSetOwner
-from etcdtui.providers.kube.statefulset.ownership.policy import Field, Policy, not_found, value_at
+from etcdtui.providers.kube.statefulset.ownership.policy import OwnedField, Policy, not_found, value_at
 from etcdtui.providers.parts.orchestration import Manager
 
 _GROUP = "argoproj.io"
@@ -27,7 +27,7 @@ def describe_application(owner: StatefulSetOwner) -> Manager:
     return Manager(owner.name, pause=(_set_policy(owner, "none"),), resume=(resume,))
 
 
-def read_application(api: Api, owner: StatefulSetOwner, field: Field) -> Policy:
+def read_application(api: Api, owner: StatefulSetOwner, field: OwnedField) -> Policy:
     """Return the policy of an Application. Raises ProviderError."""
     app = _find_application(api, owner, field.metadata["namespace"])
     manager = describe_application(owner)._replace(source=_source(app["spec"]))
@@ -63,7 +63,7 @@ def describe_set(owner: StatefulSetOwner) -> Manager:
     )
 
 
-def read_set(api: Api, owner: StatefulSetOwner, field: Field) -> Policy:
+def read_set(api: Api, owner: StatefulSetOwner, field: OwnedField) -> Policy:
     """Return the policy of an ApplicationSet, which replaces whole Applications. Raises ProviderError."""
     resource = api.find(f"{_API}/namespaces/{owner.namespace}/applicationsets/{owner.object_name}")
     if resource is None:
@@ -116,16 +116,16 @@ def _is_automated(app: Json) -> bool:
     return automated is not None and automated.get("enabled") is not False
 
 
-def _switch(app: Json) -> Field:
+def _switch(app: Json) -> OwnedField:
     """Return the field that pauses an Application now, or else the one that ``argocd app set`` removes."""
     if value_at(app, *_SKIP) == "true":
-        return Field(app, _GROUP, "Application", _SKIP, paused_value="true", is_usually_declared=False)
+        return OwnedField(app, _GROUP, "Application", _SKIP, paused_value="true", is_usually_declared=False)
     if value_at(app, *_AUTOMATED, "enabled") is False:
-        return Field(app, _GROUP, "Application", (*_AUTOMATED, "enabled"), paused_value=False)
-    return Field(app, _GROUP, "Application", _AUTOMATED)
+        return OwnedField(app, _GROUP, "Application", (*_AUTOMATED, "enabled"), paused_value=False)
+    return OwnedField(app, _GROUP, "Application", _AUTOMATED)
 
 
-def _sync_resets(app: Json, field: Field) -> bool:
+def _sync_resets(app: Json, field: OwnedField) -> bool:
     options = value_at(app, "spec", "syncPolicy", "syncOptions") or ()
     rules = app["spec"].get("ignoreDifferences") or ()
     is_ignored = any(_has_kind(rule, field) and _ignores(rule, field) for rule in rules)
@@ -144,11 +144,11 @@ def _sync_resets(app: Json, field: Field) -> bool:
     return field.is_usually_declared
 
 
-def _has_kind(rule: Json, field: Field) -> bool:
+def _has_kind(rule: Json, field: OwnedField) -> bool:
     return fnmatchcase(field.group, rule.get("group", "")) and fnmatchcase(field.kind, rule.get("kind", ""))
 
 
-def _ignores(rule: Json, field: Field) -> bool:
+def _ignores(rule: Json, field: OwnedField) -> bool:
     for key in ("name", "namespace"):
         if rule.get(key) and rule[key] != field.metadata[key]:
             return False
@@ -159,7 +159,7 @@ def _ignores(rule: Json, field: Field) -> bool:
     return any(map(field.is_covered_by, pointers))
 
 
-def _is_synced(app: Json, field: Field) -> bool:
+def _is_synced(app: Json, field: OwnedField) -> bool:
     identity = (field.kind, field.metadata["namespace"], field.metadata["name"])
     for entry in value_at(app, "status", "resources") or ():
         if (entry.get("kind"), entry.get("namespace"), entry.get("name")) == identity:

@@ -6,7 +6,7 @@ from etcdtui.providers.kube.connection.api import Api, api_errors
 from etcdtui.providers.kube.statefulset.observe.resources import Json
 from etcdtui.providers.kube.statefulset.ownership.field_owners import managers_of
 from etcdtui.providers.kube.statefulset.ownership.owners import FLUX, StatefulSetOwner, Tool
-from etcdtui.providers.kube.statefulset.ownership.policy import Field, Policy, not_found, value_at
+from etcdtui.providers.kube.statefulset.ownership.policy import OwnedField, Policy, not_found, value_at
 from etcdtui.providers.parts.orchestration import Manager
 
 _GROUPS = {Tool.KUSTOMIZATION: f"kustomize.{FLUX}", Tool.HELM_RELEASE: f"helm.{FLUX}"}
@@ -22,7 +22,7 @@ def describe(owner: StatefulSetOwner) -> Manager:
     return Manager(owner.name, pause=(_command(owner, "suspend"),), resume=(_command(owner, "resume"),))
 
 
-def read(api: Api, owner: StatefulSetOwner, field: Field) -> Policy:
+def read(api: Api, owner: StatefulSetOwner, field: OwnedField) -> Policy:
     """Return the policy of a Kustomization or HelmRelease. Raises ProviderError."""
     resource = _find(api, owner)
     if owner.tool is Tool.KUSTOMIZATION:
@@ -31,7 +31,7 @@ def read(api: Api, owner: StatefulSetOwner, field: Field) -> Policy:
         policy = _of_release(owner, resource, field)
 
     if policy.is_active:
-        switch = Field(
+        switch = OwnedField(
             resource,
             _GROUPS[owner.tool],
             owner.kind,
@@ -61,7 +61,7 @@ def _find(api: Api, owner: StatefulSetOwner) -> Json:
     raise not_found()
 
 
-def _of_kustomization(owner: StatefulSetOwner, spec: Json, field: Field) -> Policy:
+def _of_kustomization(owner: StatefulSetOwner, spec: Json, field: OwnedField) -> Policy:
     reference = spec.get("sourceRef") or {}
     source = " ".join(filter(None, (reference.get("kind"), reference.get("name"), spec.get("path"))))
     manager = describe(owner)
@@ -86,7 +86,7 @@ def _fetch_steps(owner: StatefulSetOwner, reference: Json) -> tuple[str, ...]:
     return (f"`{owner.kubectl.line(*words, namespace=namespace, program='flux')}`",)
 
 
-def _of_release(owner: StatefulSetOwner, release: Json, field: Field) -> Policy:
+def _of_release(owner: StatefulSetOwner, release: Json, field: OwnedField) -> Policy:
     manager = describe(owner)._replace(source="its spec.values")
     if reason := _upgrade_reason(release):
         return Policy(manager._replace(policy=reason), is_active=True, resets_field=_is_declared(field))
@@ -112,12 +112,12 @@ def _upgrade_reason(release: Json) -> str:
     return ""
 
 
-def _is_declared(field: Field) -> bool:
+def _is_declared(field: OwnedField) -> bool:
     """Flux stores no manifest on an object. A live ``suspend: false`` suggests that the manifest has it."""
     return field.is_usually_declared or field.is_reset_by(field.resource)
 
 
-def _opt_out(owner: StatefulSetOwner, field: Field) -> str:
+def _opt_out(owner: StatefulSetOwner, field: OwnedField) -> str:
     marks = {**(field.metadata.get("labels") or {}), **(field.metadata.get("annotations") or {})}
     for key, value in _OPT_OUTS[owner.tool]:
         if marks.get(f"{_GROUPS[owner.tool]}/{key}", "").lower() == value:
@@ -125,7 +125,7 @@ def _opt_out(owner: StatefulSetOwner, field: Field) -> str:
     return ""
 
 
-def _ignores(rule: Json, field: Field) -> bool:
+def _ignores(rule: Json, field: OwnedField) -> bool:
     """A target with a pattern or a selector is not evaluated, so it counts as another object."""
     version = field.resource.get("apiVersion", "v1").rpartition("/")[2]
     identity = {"group": field.group, "version": version, "kind": field.kind, **field.metadata}

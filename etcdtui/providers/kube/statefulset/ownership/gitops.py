@@ -15,7 +15,7 @@ from etcdtui.providers.kube.connection.api import Api, ApiForbidden
 from etcdtui.providers.kube.statefulset.observe.resources import Json
 from etcdtui.providers.kube.statefulset.ownership import argo, flux, operators
 from etcdtui.providers.kube.statefulset.ownership.owners import UNNAMED, StatefulSetOwner, Tool, owners_of
-from etcdtui.providers.kube.statefulset.ownership.policy import Field, Policy, replicas_of
+from etcdtui.providers.kube.statefulset.ownership.policy import OwnedField, Policy, replicas_of
 from etcdtui.providers.parts.orchestration import Drift, Manager
 
 MAX_PARENTS = 5
@@ -24,7 +24,7 @@ _NAME = re.compile(r"[a-z0-9][a-z0-9.-]*")
 
 class _Reader(NamedTuple):
     describe: Callable[[StatefulSetOwner], Manager]
-    read: Callable[[Api, StatefulSetOwner, Field], Policy]
+    read: Callable[[Api, StatefulSetOwner, OwnedField], Policy]
 
 
 _READERS = {
@@ -58,7 +58,9 @@ def read_manager(api: Api, owner: StatefulSetOwner, statefulset: Json) -> Manage
     return policy.manager._replace(reverts=Drift.SETTINGS)
 
 
-def _read_with_parents(api: Api, owner: StatefulSetOwner, field: Field, children: tuple[str, ...]) -> Policy:
+def _read_with_parents(
+    api: Api, owner: StatefulSetOwner, field: OwnedField, children: tuple[str, ...]
+) -> Policy:
     policy = _read(api, owner, field)
     switch = policy.switch
     if switch is None or len(children) == MAX_PARENTS:
@@ -72,7 +74,7 @@ def _read_with_parents(api: Api, owner: StatefulSetOwner, field: Field, children
     return policy
 
 
-def _read(api: Api, owner: StatefulSetOwner, field: Field) -> Policy:
+def _read(api: Api, owner: StatefulSetOwner, field: OwnedField) -> Policy:
     try:
         if not all(map(_NAME.fullmatch, (owner.object_name, owner.namespace or "default"))):
             raise ProviderError("the labels and annotations do not name it")

@@ -9,7 +9,7 @@ from etcdtui.errors import ProviderError
 from etcdtui.providers.kube.connection.api import Api
 from etcdtui.providers.kube.statefulset.observe.resources import Json
 from etcdtui.providers.kube.statefulset.ownership.owners import StatefulSetOwner
-from etcdtui.providers.kube.statefulset.ownership.policy import Field, Policy, replicas_of, value_at
+from etcdtui.providers.kube.statefulset.ownership.policy import OwnedField, Policy, replicas_of, value_at
 from etcdtui.providers.parts.orchestration import Manager
 from etcdtui.suggestions import Option
 
@@ -46,7 +46,7 @@ def patch_command(owner: StatefulSetOwner, **spec: object) -> str:
     return f"`{owner.kubectl.line(*words, namespace=owner.namespace)}`"
 
 
-def read(api: Api, owner: StatefulSetOwner, field: Field) -> Policy:
+def read(api: Api, owner: StatefulSetOwner, field: OwnedField) -> Policy:
     """An operator is active unless it is seen to be paused. Raises ProviderError."""
     policy = Policy(describe(owner), is_active=True, resets_field=field.is_usually_declared)
     if owner.is_etcd_operator:
@@ -62,7 +62,7 @@ def read(api: Api, owner: StatefulSetOwner, field: Field) -> Policy:
     for path, resume in switches.items():
         value = value_at(resource, *path)
         if value not in (None, False):
-            switch = Field(resource, owner.group, owner.kind, path, value, is_usually_declared=False)
+            switch = OwnedField(resource, owner.group, owner.kind, path, value, is_usually_declared=False)
             return policy._replace(manager=paused._replace(resume=resume), is_active=False, switch=switch)
     return policy
 

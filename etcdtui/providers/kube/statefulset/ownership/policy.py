@@ -10,7 +10,7 @@ from etcdtui.providers.kube.statefulset.observe.resources import Json
 from etcdtui.providers.parts.orchestration import Manager
 
 
-class Field(NamedTuple):
+class OwnedField(NamedTuple):
     """A field that must keep its value: the replicas of a StatefulSet, or the field that pauses an owner."""
 
     resource: Json
@@ -43,12 +43,12 @@ class Policy(NamedTuple):
     is_active: bool | Unknown
     resets_field: bool = True
     """Whether it resets the field in question while it is active."""
-    switch: Field | None = None
+    switch: OwnedField | None = None
     """The field that pauses it, which its own owners may reset."""
 
 
-def replicas_of(resource: Json, kind: str) -> Field:
-    return Field(resource, "apps", kind, ("spec", "replicas"))
+def replicas_of(resource: Json, kind: str) -> OwnedField:
+    return OwnedField(resource, "apps", kind, ("spec", "replicas"))
 
 
 def value_at(resource: Json, *path: str) -> Any:

@@ -23,7 +23,7 @@ from etcdtui.model.settings.scripts import changed_script, script_values
 from etcdtui.model.settings.setting import Changes, Setting, variable_of
 from etcdtui.model.settings.values import file_values
 from etcdtui.providers.kube.connection.api import ApiRequest
-from etcdtui.providers.kube.connection.permissions import Permission
+from etcdtui.providers.kube.connection.permissions import RbacPermission
 from etcdtui.providers.kube.statefulset.observe.resources import (
     POD,
     Json,
@@ -63,7 +63,9 @@ class Reconfiguration:
     def check_files(self, node: str, paths: Sequence[str]) -> None:
         for kind, name in _by_object(dict.fromkeys(paths)):
             group = "apps" if kind == _SET else ""
-            self._client.require_permissions(Permission("patch", group, f"{kind}s", f"change {kind} {name}"))
+            self._client.require_permissions(
+                RbacPermission("patch", group, f"{kind}s", f"change {kind} {name}")
+            )
             data = self._client.reader().api.find(self._url(kind, name))
             if data is None or data.get("immutable"):
                 raise NodeError(f"{node}: {kind} {name} {'is immutable' if data else 'does not exist'}")

@@ -56,7 +56,7 @@ def command_line(argv: Sequence[str]) -> str:
     return f"exec sh -c '{_DECODE}' sh " + " ".join(f"'{word}'" for word in words)
 
 
-class Output:
+class OutputStream:
     """One output stream of a command, without what the login shell printed before the command started.
 
     If the command never starts, the stream has the text of the login shell, which gives the reason.
@@ -81,7 +81,7 @@ class Output:
         return self._receive(size)
 
 
-def launch(channel: paramiko.Channel, argv: Sequence[str]) -> tuple[Output, Output]:
+def launch(channel: paramiko.Channel, argv: Sequence[str]) -> tuple[OutputStream, OutputStream]:
     """Start a command, and return its stdout and stderr. Its stdin is that of the channel."""
     line = command_line(argv)
     # Some sessions run `READ_LINE` as soon as they are open.
@@ -95,4 +95,4 @@ def launch(channel: paramiko.Channel, argv: Sequence[str]) -> tuple[Output, Outp
             # If the login shell has exited, its output gives the reason.
             if not channel.closed:
                 raise
-    return Output(channel.recv), Output(channel.recv_stderr)
+    return OutputStream(channel.recv), OutputStream(channel.recv_stderr)

@@ -16,7 +16,7 @@ from typing import Any, Protocol
 from paramiko.ssh_exception import ChannelException
 
 from etcdtui.errors import NodeError
-from etcdtui.providers.ssh.connection.hop import Hop, Status, Use
+from etcdtui.providers.ssh.connection.hop import Hop, SessionUse, Status
 from etcdtui.tasks import Tasks
 
 MAX_CONNECTIONS = 5
@@ -42,7 +42,7 @@ class Connection(Protocol):
     def hurry(self) -> None: ...
     def wait(self, timeout: float) -> None: ...
     def transport(self, timeout: float) -> Any: ...
-    def session(self, timeout: float, *, use: Use) -> Any: ...
+    def session(self, timeout: float, *, use: SessionUse) -> Any: ...
     def why(self) -> str: ...
     def close(self) -> None: ...
 
@@ -50,20 +50,20 @@ class Connection(Protocol):
 @dataclass(slots=True)
 class _Link:
     connection: Connection
-    channels: dict[Any, Use] = field(default_factory=dict)
+    channels: dict[Any, SessionUse] = field(default_factory=dict)
     peak: int = 0
     """The most sessions that have been open at once."""
     limit: float = math.inf
     """`peak`, once the server has refused a session. Refusals are avoided, because sshd logs each one."""
 
-    def uses(self) -> dict[Any, Use]:
+    def uses(self) -> dict[Any, SessionUse]:
         self.channels = {
             c: use for c, use in self.channels.items() if not (c.closed or c.exit_status_ready())
         }
         return self.channels
 
     def lasting(self) -> int:
-        return list(self.uses().values()).count(Use.LASTING)
+        return list(self.uses().values()).count(SessionUse.LASTING)
 
 
 class Sessions:
@@ -83,7 +83,7 @@ class Sessions:
     def connections(self) -> int:
         return sum(link.connection.status is Status.UP for link in self._links)
 
-    def open(self, timeout: float, use: Use) -> Any:
+    def open(self, timeout: float, use: SessionUse) -> Any:
         """Return a new session. Raises ProviderError, or the transport's errors."""
         first = self._first.connection
         began = time.monotonic()
@@ -98,7 +98,7 @@ class Sessions:
             # A server that has never granted a session will not grant one on another connection.
             is_hopeless = not self._first.peak and not first.hop.control_path and waited > QUEUE_TIMEOUT
             is_hopeless |= links[-1].connection.status is Status.REFUSED and self._is_blocked()
-            if use is Use.IDLE or is_hopeless or waited > max(timeout, QUEUE_TIMEOUT):
+            if use is SessionUse.IDLE or is_hopeless or waited > max(timeout, QUEUE_TIMEOUT):
                 raise self._refusal()
             if not self._close_idle() and not has_added and (waited > QUEUE_TIMEOUT or self._is_blocked()):
                 has_added = self._add(links)
@@ -120,7 +120,7 @@ class Sessions:
             while len(channels) < count:
                 try:
                     channels.append(
-                        first.session(first.hop.connect_timeout * first.time_factor, use=Use.LASTING)
+                        first.session(first.hop.connect_timeout * first.time_factor, use=SessionUse.LASTING)
                     )
                 except NoSession:
                     # A login may be waiting at a prompt.
@@ -132,11 +132,11 @@ class Sessions:
 
     def release(self, channel: Any) -> None:
         """Mark a session as idle."""
-        self._mark(channel, Use.IDLE)
+        self._mark(channel, SessionUse.IDLE)
 
     def claim(self, channel: Any) -> bool:
         """Use an idle session again. Return False if it has been closed."""
-        if not (is_open := self._first.connection.is_local or self._mark(channel, Use.COMMAND)):
+        if not (is_open := self._first.connection.is_local or self._mark(channel, SessionUse.COMMAND)):
             channel.close()
         return is_open and not channel.closed
 
@@ -153,7 +153,7 @@ class Sessions:
         for link in links:
             link.connection.close()
 
-    def _mark(self, channel: Any, use: Use) -> bool:
+    def _mark(self, channel: Any, use: SessionUse) -> bool:
         with self._lock:
             for link in self._links:
                 if channel in link.uses():
@@ -161,9 +161,9 @@ class Sessions:
                     return True
         return False
 
-    def _try(self, link: _Link, timeout: float, use: Use) -> Any:
+    def _try(self, link: _Link, timeout: float, use: SessionUse) -> Any:
         with self._lock:
-            if len(link.uses()) + (use is Use.IDLE) >= link.limit:
+            if len(link.uses()) + (use is SessionUse.IDLE) >= link.limit:
                 return None
         try:
             channel = link.connection.transport(timeout).open_session(timeout=timeout)
@@ -178,9 +178,9 @@ class Sessions:
 
     def _close_idle(self) -> bool:
         with self._lock:
-            idle = [(link, c) for link in self._links for c, use in link.uses().items() if use is Use.IDLE][
-                :1
-            ]
+            idle = [
+                (link, c) for link in self._links for c, use in link.uses().items() if use is SessionUse.IDLE
+            ][:1]
             for link, channel in idle:
                 del link.channels[channel]
         for _, channel in idle:

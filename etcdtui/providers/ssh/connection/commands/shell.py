@@ -20,10 +20,10 @@ from etcdtui.model.untrusted import LineReader
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.preludes import BECOME
 from etcdtui.providers.script import Script, script, script_file
-from etcdtui.providers.ssh.connection.commands.launcher import Output, launch
+from etcdtui.providers.ssh.connection.commands.launcher import OutputStream, launch
 from etcdtui.providers.ssh.connection.commands.result import MAX_OUTPUT, CommandResult, last_line
 from etcdtui.providers.ssh.connection.commands.sudo import Root, Sudo, logged_name, without_wrapper
-from etcdtui.providers.ssh.connection.hop import Use
+from etcdtui.providers.ssh.connection.hop import SessionUse
 from etcdtui.providers.ssh.connection.secrets import Secrets
 from etcdtui.tasks import close_when_done
 
@@ -76,7 +76,7 @@ class CommandLost(OutcomeUnknown):
 class Background:
     """A background command. Its stdin stays open until `close` is called or the connection is lost."""
 
-    def __init__(self, name: str, channel: paramiko.Channel, out: Output, err: Output) -> None:
+    def __init__(self, name: str, channel: paramiko.Channel, out: OutputStream, err: OutputStream) -> None:
         self._name = name
         self._out = out
         self._err = err
@@ -217,7 +217,7 @@ class Shell:
         connection = self.connection
         if connection.is_local:
             return None
-        return connection.tasks.submit("session", partial(connection.session, timeout, use=Use.IDLE))
+        return connection.tasks.submit("session", partial(connection.session, timeout, use=SessionUse.IDLE))
 
     def _session(self, timeout: float) -> paramiko.Channel:
         """Return the session for a command. Raises ProviderError."""
@@ -300,7 +300,7 @@ class Shell:
         """
         argv, secret = self._sudo.command(argv, ask=False) if root else (argv, b"")
         with self._logged("follow", argv) as entry:
-            channel = self.connection.session(TIMEOUT, use=Use.LASTING)
+            channel = self.connection.session(TIMEOUT, use=SessionUse.LASTING)
             try:
                 stdout, _ = self._sudo.launch(channel, argv, secret)
                 channel.settimeout(0.3)
@@ -363,7 +363,7 @@ class Shell:
         """
         root = self.has_passwordless_root()
         argv, secret = self._sudo.command(argv, ask=False) if root else (argv, b"")
-        channel = self.connection.session(timeout, use=Use.LASTING)
+        channel = self.connection.session(timeout, use=SessionUse.LASTING)
         try:
             with self._logged("start", argv):
                 stdout, stderr = self._sudo.launch(channel, argv, secret)
@@ -480,7 +480,7 @@ def repeated(text: str) -> Script:
     return Script("while (", text, "\n); printf '\\004\\n'; IFS= read -r _; do :; done")
 
 
-class Watch:
+class ShellWatch:
     """A long-lived remote shell that runs a script on each request. Not thread-safe.
 
     Starting a new command for each probe would cost a dozen packets and a login shell. This costs two

@@ -17,7 +17,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.providers.base import UNATTENDED
 from etcdtui.providers.script import Script, script
 from etcdtui.providers.shared_calls import SharedCalls
-from etcdtui.providers.ssh.connection.commands.launcher import RUN, Output, launch
+from etcdtui.providers.ssh.connection.commands.launcher import RUN, OutputStream, launch
 from etcdtui.providers.ssh.connection.commands.result import CommandResult, last_line
 from etcdtui.providers.ssh.connection.hop import Hop
 from etcdtui.providers.ssh.connection.secrets import Secrets
@@ -152,7 +152,9 @@ class Sudo:
             hint = f"sudoers: Defaults:{account} !requiretty"
         raise NodeError(f"{self._name}: root is needed, and {why}", hint)
 
-    def launch(self, channel: paramiko.Channel, argv: Sequence[str], secret: bytes) -> tuple[Output, Output]:
+    def launch(
+        self, channel: paramiko.Channel, argv: Sequence[str], secret: bytes
+    ) -> tuple[OutputStream, OutputStream]:
         """Start a command. With a password, wait until sudo has accepted it, and forget it otherwise.
 
         Raises NodeError if sudo rejects the password. The caller must set the channel's timeout again.

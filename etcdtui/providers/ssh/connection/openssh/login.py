@@ -68,7 +68,7 @@ def _own_accounts() -> tuple[int, ...]:
     return (os.getuid(), caller.pw_uid) if (caller := sudo_caller()) else (os.getuid(),)
 
 
-class Client:
+class SshProcess:
     """One ssh process. It ends with etcdtui, even if that is killed.
 
     Args:

@@ -29,7 +29,7 @@ from etcdtui.providers.base import UNATTENDED
 from etcdtui.providers.offline.archive import (
     NOTHING,
     Archive,
-    Output,
+    CommandOutput,
     Restore,
     RestoreTool,
     archiving,
@@ -182,9 +182,9 @@ class HostData(RecoverableData):
         self._probe: ProbeResult | None = None
         self._may_run = False
 
-    def call(self, argv: Sequence[str], timeout: float, stdin: bytes = b"") -> Output:
+    def call(self, argv: Sequence[str], timeout: float, stdin: bytes = b"") -> CommandOutput:
         result = self._files.call(argv, stdin=stdin, timeout=timeout)
-        return Output(result.code, result.text, result.err)
+        return CommandOutput(result.code, result.text, result.err)
 
     def line(self, argv: Sequence[str]) -> str:
         return self._files.command(argv).line

@@ -30,8 +30,8 @@ from etcdtui.providers.ssh.host.detect.manifest import (
 )
 from etcdtui.providers.ssh.host.detect.pod_name import PodName
 from etcdtui.providers.ssh.host.detect.probe import (
+    ProbedProcess,
     ProbeResult,
-    Process,
     host_path,
     with_host_paths,
 )
@@ -43,7 +43,7 @@ from etcdtui.providers.ssh.host.detect.servers import (
 )
 from etcdtui.providers.ssh.host.detect.shell_command import is_server, runs_member, unwrap_command
 from etcdtui.providers.ssh.host.detect.supervision import (
-    Action,
+    HostAction,
     Supervisor,
     others_in,
     supervisor_of,
@@ -78,7 +78,7 @@ def is_configured(configured: ServiceSettings) -> bool:
     return bool(configured.unit or configured.manifest or configured.pid_file or configured.command)
 
 
-_IN_IMAGE = (Action.UPGRADE, Action.CONFIGURE)
+_IN_IMAGE = (HostAction.UPGRADE, HostAction.CONFIGURE)
 _DEFAULTS = {
     "name": "default",
     "advertise-client-urls": "http://localhost:2379",
@@ -173,13 +173,13 @@ class DetectedService:
     found: Found | None = None
     """Set if a search is the source of this value. It ends when etcd is seen running."""
 
-    def refusal(self, action: Action) -> tuple[str, str]:
+    def refusal(self, action: HostAction) -> tuple[str, str]:
         """Return the reason why an action is unavailable and an alternative. Both are empty if available."""
         row = self.supervisor
         instead = row.instead.get(action, "") if row is not None else ""
-        if action is Action.REPLACE_DATA:
+        if action is HostAction.REPLACE_DATA:
             return self._data_refusal()
-        if self.others and action is not Action.UPGRADE:
+        if self.others and action is not HostAction.UPGRADE:
             stops = f"`systemctl stop {self.unit}` on the host stops all of them"
             return f"{self.unit} also runs {', '.join(self.others[:6])}", instead or stops
         if instead and row is not None:
@@ -198,11 +198,11 @@ class DetectedService:
 
     def _data_refusal(self) -> tuple[str, str]:
         if self.container is None or self.container.tool == "nerdctl":
-            return self.refusal(Action.CONFIGURE)
+            return self.refusal(HostAction.CONFIGURE)
         if not self.data_dir:
             why = f"the data of the container {self.label} is not on a bind mount or a plain local volume"
             return why, "save a snapshot, and recreate the container with a volume for its data directory"
-        return self.refusal(Action.STOP)
+        return self.refusal(HostAction.STOP)
 
     @property
     def is_known(self) -> bool:
@@ -296,7 +296,7 @@ def exclude_unrelated_processes(
     return probe
 
 
-def _embedding(probe: ProbeResult, server: Server | None) -> list[Process]:
+def _embedding(probe: ProbeResult, server: Server | None) -> list[ProbedProcess]:
     """Return the process of a k3s server, which has etcd inside."""
     if server is None or server.distribution is not Distribution.K3S:
         return []
@@ -359,10 +359,10 @@ def _is_chosen(
     return not has_other and (has_files or not probe.candidates)
 
 
-def _own_process(probe: ProbeResult, server: Server) -> Process | None:
+def _own_process(probe: ProbeResult, server: Server) -> ProbedProcess | None:
     """Return the server's etcd, whose data directory may differ from a configuration that was edited."""
 
-    def is_own(process: Process) -> bool:
+    def is_own(process: ProbedProcess) -> bool:
         if server.distribution is Distribution.RKE2:
             config = parse_flags(process.argv).get("config-file", "")
             return process.in_pod and config.endswith(f"{server.distribution.etcd_subdirectory}/config")
@@ -455,7 +455,7 @@ def _one_of(units: Sequence[str]) -> DetectedService:
     return DetectedService(why=f"several units run etcd ({names}): name one as `unit` in the profile")
 
 
-def _process_in(container: Container, probe: ProbeResult) -> Process | None:
+def _process_in(container: Container, probe: ProbeResult) -> ProbedProcess | None:
     return next((p for p in (*probe.processes, *probe.strangers) if p.runs_in(container)), None)
 
 
@@ -551,7 +551,11 @@ def _tied(is_temporary: bool, units: Collection[str]) -> str:
 
 
 def _running(
-    process: Process, configured: ServiceSettings, known: DetectedService, probe: ProbeResult, read: ReadFile
+    process: ProbedProcess,
+    configured: ServiceSettings,
+    known: DetectedService,
+    probe: ProbeResult,
+    read: ReadFile,
 ) -> DetectedService:
     """Return the service for a running process: supervised, in a systemd unit, or started manually."""
     supervisor, service = supervisor_of(process)
@@ -575,12 +579,14 @@ def _running(
     return detected
 
 
-def _runs_outside(process: Process, known: DetectedService) -> bool:
+def _runs_outside(process: ProbedProcess, known: DetectedService) -> bool:
     """Return whether the process uses the data of the known unit but runs outside that unit."""
     return known.manager is ServiceManager.SYSTEMD and process.data_dir in ("", known.data_dir)
 
 
-def _is_other_cluster(process: Process, known: DetectedService, probe: ProbeResult, read: ReadFile) -> bool:
+def _is_other_cluster(
+    process: ProbedProcess, known: DetectedService, probe: ProbeResult, read: ReadFile
+) -> bool:
     """Return whether the process runs in another unit with different data, so it is a different member."""
     if not known.unit or known.unit == process.unit or probe.unit.get("LoadState") == "not-found":
         return False
@@ -653,7 +659,7 @@ def member_process(
     configured: ServiceSettings,
     known: DetectedService | None = None,
     read: ReadFile = lambda _: "",
-) -> Process | None:
+) -> ProbedProcess | None:
     """Return the process of the configured unit or pid file, or else the most likely member process.
 
     A host can run members of several clusters, such as a separate etcd for Kubernetes events.
@@ -679,7 +685,7 @@ def member_process(
 
 
 def _member_likelihood(
-    process: Process, known: DetectedService, read: ReadFile
+    process: ProbedProcess, known: DetectedService, read: ReadFile
 ) -> tuple[bool, bool, bool, bool]:
     """Return a sort key for how likely a process is the host's member, strongest evidence first."""
     return (
@@ -690,19 +696,19 @@ def _member_likelihood(
     )
 
 
-def served_by(process: Process, read: ReadFile) -> str:
+def served_by(process: ProbedProcess, read: ReadFile) -> str:
     """Return the client URLs configured for a process, concatenated."""
     return client_urls(read_settings(process.argv, process.env, read, process.cwd))
 
 
 def running_process(
     probe: ProbeResult, configured: ServiceSettings, known: DetectedService
-) -> Process | None:
+) -> ProbedProcess | None:
     is_unit = known.manager is ServiceManager.SYSTEMD
     return unit_process(probe) if is_unit else member_process(probe, configured, known)
 
 
-def unit_process(probe: ProbeResult) -> Process | None:
+def unit_process(probe: ProbeResult) -> ProbedProcess | None:
     """Return the main process of the probed unit, or another etcd process that belongs to the unit."""
     pid = probe.unit.get("MainPID", "0")
     name = probe.unit.get("Id", "")
@@ -712,7 +718,7 @@ def unit_process(probe: ProbeResult) -> Process | None:
     )
 
 
-def _is_pod(probe: ProbeResult, process: Process | None, read: ReadFile) -> bool:
+def _is_pod(probe: ProbeResult, process: ProbedProcess | None, read: ReadFile) -> bool:
     if process is not None:
         return process.in_pod
     return probe.manifest in ("present", "aside") or bool(find_manifest(probe.pods, (), read))
@@ -720,7 +726,7 @@ def _is_pod(probe: ProbeResult, process: Process | None, read: ReadFile) -> bool
 
 def _static(
     configured: ServiceSettings,
-    process: Process | None,
+    process: ProbedProcess | None,
     known: DetectedService,
     probe: ProbeResult,
     read: ReadFile,
@@ -747,7 +753,7 @@ def _static(
 
 
 def _process(
-    configured: ServiceSettings, process: Process | None, known: DetectedService, read: ReadFile
+    configured: ServiceSettings, process: ProbedProcess | None, known: DetectedService, read: ReadFile
 ) -> DetectedService:
     argv = without_force_new(process.argv if process else configured.command or known.argv)
     env, cwd = (process.env, process.cwd) if process else (known.env, known.cwd)

@@ -9,7 +9,7 @@ from etcdtui.model.state.membership import hardening_changes
 from etcdtui.model.unknown import ABSENT, PRESENT, Presence, Unknown
 from etcdtui.providers.ssh.connection.commands.sudo import Root
 from etcdtui.providers.ssh.host.detect.mounts import host_storage
-from etcdtui.providers.ssh.host.detect.supervision import Action
+from etcdtui.providers.ssh.host.detect.supervision import HostAction
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.required_tools import missing_tools, tools_by_work
 from etcdtui.providers.tools import Work
@@ -34,7 +34,9 @@ def host_facts(host: EtcdHost, *, is_suspect: bool = False) -> HostFacts:
 
 
 def _starts_empty(host: EtcdHost) -> bool:
-    kept = (host.configured.command and not host.configured_file) or host.etcd.refusal(Action.CONFIGURE)[0]
+    kept = (host.configured.command and not host.configured_file) or host.etcd.refusal(HostAction.CONFIGURE)[
+        0
+    ]
     if not host.etcd.data_dir or host.available or kept:
         return False
     settings = {**host.etcd.settings, **host.etcd.next_settings}

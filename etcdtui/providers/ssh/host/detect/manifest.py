@@ -14,7 +14,12 @@ from etcdtui.model.settings.effective import ReadFile, read_settings
 from etcdtui.model.state.advertised import CLIENT_PORT
 from etcdtui.providers.ssh.host.detect.pod_name import PodName
 from etcdtui.providers.ssh.host.detect.probe import stopped_manifest
-from etcdtui.providers.ssh.host.detect.shell_command import Started, is_server, runs_member, unwrap_command
+from etcdtui.providers.ssh.host.detect.shell_command import (
+    StartCommand,
+    is_server,
+    runs_member,
+    unwrap_command,
+)
 
 MANIFEST = "/etc/kubernetes/manifests/etcd.yaml"
 """kubeadm's default manifest path (``cmd/kubeadm/app/constants``)."""
@@ -23,7 +28,7 @@ _load = lru_cache(maxsize=32)(load)
 """Each full probe parses the same manifest several times. Do not modify the result."""
 
 
-def command_of(container: Mapping[str, Any]) -> Started:
+def command_of(container: Mapping[str, Any]) -> StartCommand:
     """Return a container's command, unwrapping any shell. Raises TypeError or AttributeError if malformed."""
     env: dict[str, str] = {}
     for variable in container.get("env") or ():
@@ -55,12 +60,12 @@ def etcd_container(pod: Any) -> dict[str, Any]:
     raise ValueError("not the manifest of a pod with etcd")
 
 
-def command_in(text: str) -> Started:
+def command_in(text: str) -> StartCommand:
     """Return the etcd command in a manifest, or an empty command if the pod does not run etcd."""
     try:
         return command_of(etcd_container(_load(text)))
     except (ValueError, TypeError, AttributeError):
-        return Started((), {})
+        return StartCommand((), {})
 
 
 def mounts_in(text: str) -> dict[str, str]:

@@ -61,7 +61,7 @@ class Parent:
 
 
 @dataclass(slots=True)
-class Neighbor:
+class UnitProcess:
     """A process in the control group of a unit."""
 
     pid: int
@@ -72,7 +72,7 @@ class Neighbor:
 
 
 @dataclass(slots=True)
-class Process:
+class ProbedProcess:
     """A process named etcd."""
 
     pid: int
@@ -144,7 +144,7 @@ class Process:
 
 @dataclass(slots=True)
 class ProbeResult:
-    processes: list[Process] = field(default_factory=list)
+    processes: list[ProbedProcess] = field(default_factory=list)
     has_podman: bool = False
     """Whether Podman was asked for its containers. It lists only those of the account that asks."""
     has_searched: bool = False
@@ -167,7 +167,7 @@ class ProbeResult:
     """The user ID of the data directory's owner."""
     space: tuple[tuple[int, int], ...] = ()
     """Free and total bytes of the file systems of the data directory and of a separate WAL directory."""
-    strangers: list[Process] = field(default_factory=list)
+    strangers: list[ProbedProcess] = field(default_factory=list)
     """Processes named etcd that are not the host's member."""
     host: str = ""
     machine_id: str = ""
@@ -175,7 +175,7 @@ class ProbeResult:
     """Units whose ExecStart runs etcd, and whether they start at boot."""
     active: set[str] = field(default_factory=set)
     """The candidate units and OpenRC services that are active."""
-    beside: list[Neighbor] = field(default_factory=list)
+    beside: list[UnitProcess] = field(default_factory=list)
     """The processes of the units that were probed."""
     pods: list[str] = field(default_factory=list)
     """The manifests in the kubelet's static pod directory that mention etcd."""
@@ -191,7 +191,7 @@ class ProbeResult:
     """The paths of additional configuration files of k3s and RKE2."""
     texts: dict[str, str] = field(default_factory=dict)
     """The files that were read to interpret this probe, by path."""
-    embedded: list[Process] = field(default_factory=list)
+    embedded: list[ProbedProcess] = field(default_factory=list)
     """The k3s servers that root runs on the host itself. They may have another datastore than etcd."""
 
 
@@ -273,7 +273,7 @@ def parse_probe(text: str) -> ProbeResult:
     init = ""
     units: dict[str, list[dict[str, str]]] = {"likely": [], "server": []}
     engines: dict[str, list[tuple[str, str]]] = {"inspected": [], "volume": []}
-    process: Process | None = None
+    process: ProbedProcess | None = None
     # Avoid splitlines(): an argument may contain other characters that it treats as line breaks.
     for line in text.split("\n"):
         word, _, rest = line.partition(" ")
@@ -287,7 +287,7 @@ def parse_probe(text: str) -> ProbeResult:
         elif word == "proc" and rest.isdecimal():
             process = next((p for p in probe.processes if p.pid == int(rest)), None)
             if process is None:
-                process = Process(int(rest))
+                process = ProbedProcess(int(rest))
                 probe.processes.append(process)
         elif word == "unit":
             key, _, value = rest.partition("=")
@@ -330,7 +330,7 @@ def parse_probe(text: str) -> ProbeResult:
         elif word == "dropin":
             probe.dropins.append(rest)
         elif word == "beside" and len(parts := rest.split(" ", 2)) == 3 and parts[0].isdecimal():
-            probe.beside.append(Neighbor(int(parts[0]), parts[1], parts[2]))
+            probe.beside.append(UnitProcess(int(parts[0]), parts[1], parts[2]))
         elif word == "within" and probe.beside:
             probe.beside[-1].cgroup = _HIERARCHY.sub("", rest).removeprefix(init)
         elif word in engines:
@@ -371,14 +371,14 @@ def parse_probe(text: str) -> ProbeResult:
     return probe
 
 
-def _is_alive(process: Process) -> bool:
+def _is_alive(process: ProbedProcess) -> bool:
     """Return whether the process is alive and is not just a shell script named etcd."""
     # A zombie is still listed under its name. A process that exited during the probe has no state.
     gone = process.state.startswith("Z") or not (process.state or process.uid >= 0)
     return not gone and PurePosixPath(*process.argv[:1]).name not in SHELLS
 
 
-def _set_property(process: Process, word: str, rest: str) -> None:
+def _set_property(process: ProbedProcess, word: str, rest: str) -> None:
     if word == "cmdline":
         # Arguments may be empty, but argv[0] may not.
         process.argv += (rest,) if rest or process.argv else ()

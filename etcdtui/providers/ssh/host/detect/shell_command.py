@@ -66,7 +66,7 @@ _QUOTED = re.compile(
 _DEFAULT = re.compile(r"(\w+|[@*])(?::?([-=+])(.*))?", re.DOTALL)
 
 
-class Started(NamedTuple):
+class StartCommand(NamedTuple):
     """The command line and environment that etcd is started with."""
 
     argv: tuple[str, ...]
@@ -103,7 +103,7 @@ def may_start_etcd(words: Sequence[str]) -> bool:
 
 def unwrap_command(
     argv: Sequence[str], env: Mapping[str, str], read: ReadFile, scripts: Container[str] = ()
-) -> Started:
+) -> StartCommand:
     """Return the command line and environment with which a wrapper starts etcd.
 
     If the wrapper does not start a binary named etcd, both are returned unchanged.
@@ -111,7 +111,7 @@ def unwrap_command(
     Args:
         scripts: paths that are named like etcd but are actually scripts.
     """
-    started: Started | None = Started(tuple(argv), dict(env))
+    started: StartCommand | None = StartCommand(tuple(argv), dict(env))
     contained = False
     for _ in range(_MAX_WRAPPERS):
         if started is None or not started.argv or _is_etcd_binary(started, scripts):
@@ -131,13 +131,13 @@ def unwrap_command(
         started = started and started._replace(contained=contained)
     if started is not None and started.argv and _is_etcd_binary(started, scripts):
         return started
-    return Started(tuple(argv), dict(env), contained)
+    return StartCommand(tuple(argv), dict(env), contained)
 
 
 def switched_account(argv: Sequence[str]) -> str:
     """Return the name or ID of the account to which the wrappers switch for etcd; empty if none does."""
     account = ""
-    started: Started | None = Started(tuple(argv), {})
+    started: StartCommand | None = StartCommand(tuple(argv), {})
     for _ in range(_MAX_WRAPPERS):
         if (
             not started
@@ -167,7 +167,7 @@ def _account_argument(wrapper: str, arguments: Sequence[str]) -> str:
     return ""
 
 
-def _is_etcd_binary(started: Started, scripts: Container[str]) -> bool:
+def _is_etcd_binary(started: StartCommand, scripts: Container[str]) -> bool:
     program = started.argv[0]
     return is_server(program) and (started.contained or program not in scripts)
 
@@ -198,7 +198,7 @@ def _su_command(argv: Sequence[str], name: str) -> tuple[str, tuple[str, ...]] |
     return (argv[at + 1], ("sh",)) if name in ("su", "runuser") and at + 1 < len(argv) else None
 
 
-def _wrapped(started: Started) -> Started | None:
+def _wrapped(started: StartCommand) -> StartCommand | None:
     env = dict(started.env)
     for at, word in enumerate(started.argv[1:], 1):
         if pair := re.fullmatch(r"(\w+)=(.*)", word, re.DOTALL):
@@ -210,7 +210,7 @@ def _wrapped(started: Started) -> Started | None:
     return None
 
 
-def _in_container(started: Started, read: ReadFile) -> Started | None:
+def _in_container(started: StartCommand, read: ReadFile) -> StartCommand | None:
     """Return the command that a container runtime starts. It gets only the explicitly passed variables."""
     env: dict[str, str] = {}
     option, entrypoint = "", "etcd"
@@ -224,10 +224,10 @@ def _in_container(started: Started, read: ReadFile) -> Started | None:
         elif equals and flag == "--entrypoint":
             entrypoint = value
         elif not word.startswith("-") and not option and _is_program(word):
-            return Started(started.argv[at:], env, contained=True)
+            return StartCommand(started.argv[at:], env, contained=True)
         elif _IMAGE.fullmatch(word) and (entrypoint != "etcd" or "".join(started.argv[at + 1 :])[:1] == "-"):
             # The image's entrypoint starts etcd.
-            return Started((entrypoint, *started.argv[at + 1 :]), env, contained=True)
+            return StartCommand((entrypoint, *started.argv[at + 1 :]), env, contained=True)
         # We do not know which options take a value, so never treat the word after an option as the command.
         option = word if word.startswith("-") else ""
     return None
@@ -237,11 +237,11 @@ def _is_program(word: str) -> bool:
     return is_server(word) or PurePosixPath(word).name in SHELLS | WRAPPERS
 
 
-def _of_script(script: str, given: Sequence[str], env: dict[str, str], read: ReadFile) -> Started | None:
+def _of_script(script: str, given: Sequence[str], env: dict[str, str], read: ReadFile) -> StartCommand | None:
     """Return the last command in a script that may start etcd, or None."""
     variables, exported, all_exported = dict(env), set(env), False
     variables |= {str(number): argument for number, argument in enumerate(given)}
-    started: Started | None = None
+    started: StartCommand | None = None
     for words in _commands(script, variables, given[1:]):
         assignments: dict[str, str] = {}
         while words and (words[0] in _KEYWORDS or re.match(r"\w+=", words[0])):
@@ -263,7 +263,7 @@ def _of_script(script: str, given: Sequence[str], env: dict[str, str], read: Rea
         elif is_server(program) or program in SHELLS | WRAPPERS | CONTAINER_TOOLS:
             command_env = {name: value for name, value in variables.items() if name in exported} | assignments
             resolved = {name: value for name, value in command_env.items() if _UNKNOWN not in value}
-            started = Started(tuple(_drop_unknown(words)), resolved)
+            started = StartCommand(tuple(_drop_unknown(words)), resolved)
     return started
 
 

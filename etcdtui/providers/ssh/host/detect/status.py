@@ -15,7 +15,7 @@ from etcdtui.providers.ssh.host.detect.detection import (
     member_process,
     unit_process,
 )
-from etcdtui.providers.ssh.host.detect.probe import ProbeResult, Process
+from etcdtui.providers.ssh.host.detect.probe import ProbedProcess, ProbeResult
 
 _STATES = {
     "active": RunState.RUNNING,
@@ -124,7 +124,7 @@ def mismatches(
 
 def _status(
     probe: ProbeResult, detected: DetectedService, configured: ServiceSettings, trouble: str
-) -> tuple[RunState, list[str], Process | None]:
+) -> tuple[RunState, list[str], ProbedProcess | None]:
     if detected.manager is ServiceManager.UNKNOWN:
         return RunState.UNKNOWN, [detected.why], None
     if detected.container is not None:
@@ -155,7 +155,7 @@ def _status(
 
 def _systemd(
     probe: ProbeResult, detected: DetectedService, configured: ServiceSettings
-) -> tuple[RunState, list[str], Process | None]:
+) -> tuple[RunState, list[str], ProbedProcess | None]:
     del configured
     unit = probe.unit
     active = unit.get("ActiveState", "")
@@ -200,7 +200,7 @@ def _systemd(
 
 def _outside_unit(
     probe: ProbeResult, detected: DetectedService, state: RunState, parts: list[str]
-) -> tuple[RunState, list[str], Process | None]:
+) -> tuple[RunState, list[str], ProbedProcess | None]:
     """Return the state of a stopped unit. It counts as running if an etcd outside the unit uses its data."""
     # If an etcd in another unit has an unknown data directory, assume that it belongs to another cluster.
     outside = [
@@ -216,7 +216,7 @@ def _outside_unit(
 
 def _static(
     probe: ProbeResult, detected: DetectedService, configured: ServiceSettings
-) -> tuple[RunState, list[str], Process | None]:
+) -> tuple[RunState, list[str], ProbedProcess | None]:
     process = member_process(probe, configured, detected)
     parts = [f"pid {process.pid}" if process else "", f"static pod {detected.manifest}".rstrip()]
     if probe.manifest == "hidden":
@@ -265,8 +265,8 @@ def is_restarting(probe: ProbeResult, detected: DetectedService) -> bool:
 
 
 def _rke2(
-    probe: ProbeResult, unit: str, process: Process | None, parts: list[str]
-) -> tuple[RunState, list[str], Process | None]:
+    probe: ProbeResult, unit: str, process: ProbedProcess | None, parts: list[str]
+) -> tuple[RunState, list[str], ProbedProcess | None]:
     """The manifest says nothing: it stays while the unit is stopped, and every start writes it again."""
     active = probe.unit.get("ActiveState", "unknown")
     sub = probe.unit.get("SubState", "")
@@ -280,7 +280,9 @@ def _rke2(
     return (RunState.STOPPED if active == "inactive" else RunState.FAILED), parts, None
 
 
-def _container(container: Container, process: Process | None) -> tuple[RunState, list[str], Process | None]:
+def _container(
+    container: Container, process: ProbedProcess | None
+) -> tuple[RunState, list[str], ProbedProcess | None]:
     name = f"{container.tool.replace('nerdctl', 'containerd')} container {container.name}"
     restarts = f"restarted {plural(container.restarts, 'time')}" if container.restarts else ""
     ended = "OOM-killed" if container.was_oom_killed else f"exit status {container.exit_code}"
@@ -307,7 +309,7 @@ def _container(container: Container, process: Process | None) -> tuple[RunState,
 
 def _process(
     probe: ProbeResult, detected: DetectedService, configured: ServiceSettings
-) -> tuple[RunState, list[str], Process | None]:
+) -> tuple[RunState, list[str], ProbedProcess | None]:
     process = member_process(probe, configured, detected)
     row = detected.supervisor
     supervised = f"{row.name} {detected.label or detected.service}".rstrip() if row is not None else ""

@@ -11,12 +11,12 @@ from dataclasses import dataclass, field
 from enum import StrEnum
 
 from etcdtui.model.distributions import Distribution, Server
-from etcdtui.providers.ssh.host.detect.probe import Neighbor, Process, unit_of
+from etcdtui.providers.ssh.host.detect.probe import ProbedProcess, UnitProcess, unit_of
 from etcdtui.providers.ssh.host.detect.shell_command import CONTAINER_TOOLS, SHELLS, WRAPPERS
 from etcdtui.suggestions import Command
 
 
-class Action(StrEnum):
+class HostAction(StrEnum):
     """An operation on etcd that a supervisor may or may not support."""
 
     START = "start"
@@ -48,11 +48,11 @@ class Supervisor:
     """Path of etcd's data directory."""
     tls: tuple[str, ...] = ()
     """Paths of the CA, client certificate and client key on the host."""
-    commands: Mapping[Action, str] = field(default_factory=dict)
+    commands: Mapping[HostAction, str] = field(default_factory=dict)
     """The supervisor's command for each action. ID is replaced by the container or service ID."""
     log: str = ""
     """Command that prints a container's log. It must accept ``--tail``, ``--since`` and ``--follow``."""
-    instead: Mapping[Action, str] = field(default_factory=dict)
+    instead: Mapping[HostAction, str] = field(default_factory=dict)
     """Manual instructions for each unsupported action. Any plan shows them, so they must delete nothing."""
     procedures: Mapping[str, str] = field(default_factory=dict)
     """Manual instructions that take the place of `instead` if the operator asked for this `Action.id`."""
@@ -61,7 +61,7 @@ class Supervisor:
     certificates: str = ""
     """The way to renew etcd's certificates, if it manages them."""
 
-    def argv(self, action: Action, service: str) -> list[str]:
+    def argv(self, action: HostAction, service: str) -> list[str]:
         """Return the command for an action on a container or service."""
         return [service if word == "ID" else word for word in self.commands[action].split()]
 
@@ -86,13 +86,13 @@ def _container(name: str, tool: str) -> Supervisor:
         name=f"{name} container",
         container=rf"{tool.replace('podman', '(?:podman|libpod)')}[-/ ]([0-9a-f]{{12}})[0-9a-f]{{52}}",
         commands={
-            Action.START: f"{tool} start ID", Action.STOP: f"{tool} stop -t 60 ID",
-            Action.KILL: f"{tool} kill ID",
+            HostAction.START: f"{tool} start ID", HostAction.STOP: f"{tool} stop -t 60 ID",
+            HostAction.KILL: f"{tool} kill ID",
         },
         log=f"{tool} logs",
         instead={
-            Action.UPGRADE: recreate.format("another image"),
-            Action.CONFIGURE: recreate.format("the new settings"),
+            HostAction.UPGRADE: recreate.format("another image"),
+            HostAction.CONFIGURE: recreate.format("the new settings"),
         },
         procedures=_plain_procedures(remove, "create a container"),
     )  # fmt: skip
@@ -100,12 +100,12 @@ def _container(name: str, tool: str) -> Supervisor:
 
 def _restarting(name: str, above: str, start: str, stop: str) -> Supervisor:
     """Define a supervisor that restarts etcd automatically and that etcdtui does not control."""
-    ways = {Action.START: start, Action.STOP: stop, Action.KILL: stop}
+    ways = {HostAction.START: start, HostAction.STOP: stop, HostAction.KILL: stop}
     change = f"`{stop}` there, then change its service"
     return Supervisor(
         name=name, above=above,
         instead={action: f"run `{way}` there" for action, way in ways.items()}
-        | {Action.UPGRADE: change, Action.CONFIGURE: change},
+        | {HostAction.UPGRADE: change, HostAction.CONFIGURE: change},
         procedures=_plain_procedures(f"run `{stop}` and disable the service", "start a service"),
     )  # fmt: skip
 
@@ -167,13 +167,13 @@ def supervisor_of_server(server: Server) -> Supervisor:
         )
     # Only the service can keep etcd stopped.
     manual = f"no service of {name} was found: use the tool that has started it"
-    unsupported = () if server.service else (Action.START, Action.STOP, Action.KILL)
+    unsupported = () if server.service else (HostAction.START, HostAction.STOP, HostAction.KILL)
     return Supervisor(
         name=name, above="k0s" if name is Distribution.K0S else "", data=server.etcd_dir,
         tls=server.client_tls, is_distribution=True, certificates=certificates,
         instead={
-            **dict.fromkeys(unsupported, manual), Action.UPGRADE: f"upgrade {name}, which bundles etcd",
-            Action.CONFIGURE: f"to change a setting, {setting}, and restart one server at a time",
+            **dict.fromkeys(unsupported, manual), HostAction.UPGRADE: f"upgrade {name}, which bundles etcd",
+            HostAction.CONFIGURE: f"to change a setting, {setting}, and restart one server at a time",
         },
         procedures=_procedures(
             remove=remove, add=add, restore=f"{restore}; {printed(Command('restore', ('SNAPSHOT',)))}",
@@ -195,8 +195,8 @@ SUPERVISORS = (
     Supervisor(
         name="OpenShift", manifest=r"/etcd-pod\.yaml$",
         instead={
-            Action.UPGRADE: "upgrade OpenShift, which bundles etcd",
-            Action.CONFIGURE: "its etcd operator writes the settings: see `oc edit etcd cluster`",
+            HostAction.UPGRADE: "upgrade OpenShift, which bundles etcd",
+            HostAction.CONFIGURE: "its etcd operator writes the settings: see `oc edit etcd cluster`",
         },
         is_distribution=True,
         procedures=_procedures(
@@ -209,8 +209,8 @@ SUPERVISORS = (
     Supervisor(
         name="kOps", manifest=r"/etcd-?manager",
         instead={
-            Action.UPGRADE: f"set `version` in `etcdClusters` {KOPS_APPLY}",
-            Action.CONFIGURE: f"set `manager.env` in `etcdClusters` {KOPS_APPLY}",
+            HostAction.UPGRADE: f"set `version` in `etcdClusters` {KOPS_APPLY}",
+            HostAction.CONFIGURE: f"set `manager.env` in `etcdClusters` {KOPS_APPLY}",
         },
         is_distribution=True,
         procedures=_procedures(
@@ -222,8 +222,8 @@ SUPERVISORS = (
     Supervisor(
         name="a snap", unit=r"snap\..+\.service",
         instead={
-            Action.UPGRADE: "run `snap refresh` there",
-            Action.CONFIGURE: "change it through the charm or the snap's configuration",
+            HostAction.UPGRADE: "run `snap refresh` there",
+            HostAction.CONFIGURE: "change it through the charm or the snap's configuration",
         },
     ),
     _container("docker", "docker"),
@@ -231,8 +231,8 @@ SUPERVISORS = (
     _container("containerd", "nerdctl"),
     Supervisor(
         name="runit service", above="runsv",
-        commands={Action.START: "sv up ID", Action.STOP: "sv down ID", Action.KILL: "sv kill ID"},
-        instead={Action.CONFIGURE: "edit its `run` script, then do a rolling restart"},
+        commands={HostAction.START: "sv up ID", HostAction.STOP: "sv down ID", HostAction.KILL: "sv kill ID"},
+        instead={HostAction.CONFIGURE: "edit its `run` script, then do a rolling restart"},
         procedures=_plain_procedures("disable its `run` script", "write a `run` script"),
     ),
     # The kernel truncates process names to 15 characters.
@@ -243,11 +243,13 @@ SUPERVISORS = (
         name="supervisord program", above="supervisord",
         variables=("SUPERVISOR_GROUP_NAME", "SUPERVISOR_PROCESS_NAME"),
         commands={
-            Action.START: "supervisorctl start ID", Action.STOP: "supervisorctl stop ID",
-            Action.KILL: "supervisorctl signal KILL ID",
+            HostAction.START: "supervisorctl start ID", HostAction.STOP: "supervisorctl stop ID",
+            HostAction.KILL: "supervisorctl signal KILL ID",
         },
         instead={
-            Action.CONFIGURE: "edit its [program] section, then `supervisorctl update` one host at a time",
+            HostAction.CONFIGURE: (
+                "edit its [program] section, then `supervisorctl update` one host at a time"
+            ),
         },
         procedures=_plain_procedures("remove its [program] section", "write a [program] section"),
     ),
@@ -260,7 +262,7 @@ _ACCESSORIES = SHELLS | WRAPPERS | CONTAINER_TOOLS | {
 """Processes that may share a unit with etcd because they start it or collect its log."""
 
 
-def supervisor_of(process: Process) -> tuple[Supervisor | None, str]:
+def supervisor_of(process: ProbedProcess) -> tuple[Supervisor | None, str]:
     """Return a process's supervisor (other than systemd or the kubelet) and its service ID there."""
     for row in SUPERVISORS:
         for parent in process.above:
@@ -292,12 +294,12 @@ def supervisor_of_manifest(path: str) -> Supervisor | None:
     return next((row for row in SUPERVISORS if row.manifest and re.search(row.manifest, path)), None)
 
 
-def _tool(process: Neighbor) -> str:
+def _tool(process: UnitProcess) -> str:
     """Return the command name of a process, resolving multi-call binaries such as busybox."""
     return process.name if process.program in ("busybox", "coreutils", "toybox") else process.program
 
 
-def others_in(neighbors: Iterable[Neighbor], unit: str, process: Process | None) -> tuple[str, ...]:
+def others_in(neighbors: Iterable[UnitProcess], unit: str, process: ProbedProcess | None) -> tuple[str, ...]:
     """Return the names of unrelated processes that would be stopped together with etcd's unit."""
     in_unit = [other for other in neighbors if unit_of(other.cgroup) == unit]
     pid, name = (process.pid, process.comm) if process is not None else (-1, "etcd")

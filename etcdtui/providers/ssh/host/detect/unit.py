@@ -29,7 +29,7 @@ _VARIABLE = re.compile(r"\$\$|\$\{(\w*)\}")
 
 
 @dataclass(frozen=True, slots=True)
-class Start:
+class UnitCommand:
     """The command of a unit that starts etcd."""
 
     written: tuple[str, ...] = ()
@@ -48,7 +48,7 @@ class Start:
         return self.argv[0] if self.argv else ""
 
 
-def start_of(unit: Mapping[str, str], read: ReadFile) -> Start:
+def start_of(unit: Mapping[str, str], read: ReadFile) -> UnitCommand:
     """Return the unit's start command. If there are several, return the one that starts etcd."""
     env = {**unit_variables(unit)}
     for path in environment_files(unit):
@@ -58,8 +58,10 @@ def start_of(unit: Mapping[str, str], read: ReadFile) -> Start:
         given = tuple(_expanded(words, env)) if expands else words
         inner = unwrap_command(given, env, read, unit.get(SCRIPTS, "").split("\n"))
         wrapped = inner.argv != given or not is_server(given[0])
-        starts.append(Start(words, inner.argv, inner.env, wrapped, inner.contained))
-    return next((start for start in starts if is_server(start.program)), starts[-1] if starts else Start())
+        starts.append(UnitCommand(words, inner.argv, inner.env, wrapped, inner.contained))
+    return next(
+        (start for start in starts if is_server(start.program)), starts[-1] if starts else UnitCommand()
+    )
 
 
 def _commands(unit: Mapping[str, str]) -> Iterator[tuple[tuple[str, ...], bool]]:

@@ -28,7 +28,7 @@ from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.connection.commands.shell import HostCommand
 from etcdtui.providers.ssh.host.detect.detection import member_process
 from etcdtui.providers.ssh.host.detect.manifest import MANIFEST, command_of
-from etcdtui.providers.ssh.host.detect.probe import Process, parse_probe
+from etcdtui.providers.ssh.host.detect.probe import ProbedProcess, parse_probe
 from etcdtui.providers.ssh.host.host import FULL_PROBE_TIMEOUT, Host
 from etcdtui.providers.ssh.host.kubeadm import readyz
 from etcdtui.providers.ssh.host.service import kubelet
@@ -254,7 +254,7 @@ class ControlPlane:
         is_related = etcd.manifest == MANIFEST or (ca and ca == etcd.settings.get("trusted-ca-file"))
         return bool(is_related) and uses_etcd(server.flags, [f"//localhost:{p}" for _, p in _addresses(urls)])
 
-    def _is_trusted(self, process: Process) -> bool:
+    def _is_trusted(self, process: ProbedProcess) -> bool:
         """Any account or pod can name a process kube-apiserver, and its flags name files that root reads."""
         is_ours = process.uid in (0, self._host.shell.uid) and "kubepods" not in process.cgroup
         return process.in_pod or bool(process.unit) or is_ours

@@ -26,7 +26,7 @@ from etcdtui.providers.operation import Operation
 from etcdtui.providers.progress import report_progress
 from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.ssh.connection.commands.shell import SAFELY, HostCommand, checked
-from etcdtui.providers.ssh.host.detect.supervision import Action
+from etcdtui.providers.ssh.host.detect.supervision import HostAction
 from etcdtui.providers.ssh.host.detect.tools import PROGRAM, tool_arguments
 from etcdtui.providers.ssh.host.files import NOTE, Files, InstallRecord, sha256
 from etcdtui.providers.ssh.host.releases import unpacking
@@ -154,7 +154,7 @@ class Releases:
         host = self.host
         if not host.probed:
             host.probe()
-        reason, hint = host.etcd.refusal(Action.UPGRADE)
+        reason, hint = host.etcd.refusal(HostAction.UPGRADE)
         if reason:
             raise NodeError(f"{host.name}: {sanitize(reason)}", hint)
         argv = manager_of(host).next_argv()

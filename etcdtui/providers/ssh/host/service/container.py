@@ -8,7 +8,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.polling import attempts
 from etcdtui.providers.progress import report_progress
 from etcdtui.providers.ssh.host.detect.containers import REMOVED, Container
-from etcdtui.providers.ssh.host.detect.supervision import Action
+from etcdtui.providers.ssh.host.detect.supervision import HostAction
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.service.manager import (
     POLL,
@@ -33,9 +33,9 @@ class InContainer(Supervised):
         """The container as of the last full probe."""
         return self.host.etcd.container or self._detected
 
-    def _command(self, action: Action, pid: int | None) -> Control:
+    def _command(self, action: HostAction, pid: int | None) -> Control:
         container = self._container
-        if action is Action.START and container.status == REMOVED:
+        if action is HostAction.START and container.status == REMOVED:
             problem = f"{self.host.name}: its container {sanitize(container.name)} has been removed"
             raise NodeError(problem, compose_up(container) or "create it again")
         return self._supervisor_command(action, container.name, root=container.needs_root)

@@ -13,7 +13,7 @@ from etcdtui.providers.moment import end_moment
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.ssh.connection.hop import Status
 from etcdtui.providers.ssh.host.data.wal_dir import complete_move
-from etcdtui.providers.ssh.host.detect.supervision import Action
+from etcdtui.providers.ssh.host.detect.supervision import HostAction
 from etcdtui.providers.ssh.host.files import Files
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.service.manager import (
@@ -28,7 +28,7 @@ from etcdtui.providers.ssh.host.service.managers import manager_of
 KILL_WAIT = 5.0
 
 
-class Service:
+class ServiceControl:
     """Controls the etcd process on one host.
 
     Methods that contact the host raise ProviderError if it is unreachable.
@@ -56,7 +56,7 @@ class Service:
 
     def command(self, verb: str) -> Control:
         """See `Manager.command`."""
-        return self._manager.command(Action(verb))
+        return self._manager.command(HostAction(verb))
 
     def plan_start(self, version: str = "") -> Operation:
         del version  # The path of etcd is the same for every version.
@@ -78,7 +78,7 @@ class Service:
     def plan_kill(self) -> Operation:
         """Kill etcd and wait until the process has exited. A service manager may start a new one."""
         manager = self._detected()
-        return manager.operation(manager.command(Action.KILL, self._latest_pid()), self._kill)
+        return manager.operation(manager.command(HostAction.KILL, self._latest_pid()), self._kill)
 
     def plan_restart(self) -> Operation | None:
         """Restart the container of a static pod; None for other services. Does not contact the host."""
@@ -104,7 +104,7 @@ class Service:
 
     def _kill(self) -> str:
         status = self._manager.status()
-        return self._manager.end(Action.KILL, status, KILL_WAIT)
+        return self._manager.end(HostAction.KILL, status, KILL_WAIT)
 
     def restart(self) -> str:
         self.host.probe(PROBE_WAIT)
@@ -112,6 +112,6 @@ class Service:
             raise NodeError(
                 f"{self.host.name}: etcd is no longer a static pod", "make a new plan", final=True
             )
-        self.host.require(Action.STOP)
+        self.host.require(HostAction.STOP)
         with unknown_if_disconnected(self.host, "the restart"):
             return manager.restart(self._log, STOP_TIMEOUT)

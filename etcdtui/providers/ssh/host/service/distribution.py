@@ -18,7 +18,7 @@ from etcdtui.providers.progress import report_progress
 from etcdtui.providers.ssh.connection.commands.shell import HostCommand
 from etcdtui.providers.ssh.host.detect.detection import ServiceManager
 from etcdtui.providers.ssh.host.detect.status import is_service_down
-from etcdtui.providers.ssh.host.detect.supervision import Action
+from etcdtui.providers.ssh.host.detect.supervision import HostAction
 from etcdtui.providers.ssh.host.host import FULL_PROBE_TIMEOUT, Host
 from etcdtui.providers.ssh.host.service import kubelet
 from etcdtui.providers.ssh.host.service.manager import (
@@ -52,17 +52,17 @@ class _Server(Manager):
         super().__init__(host)
         self._server = server
 
-    def _command(self, action: Action, pid: int | None) -> Control:
-        if action is Action.KILL:
+    def _command(self, action: HostAction, pid: int | None) -> Control:
+        if action is HostAction.KILL:
             # `systemctl kill` would also hit the containerd shims in the unit, and with them all pods.
             return self._signal(action, pid)
         return Control(HostCommand(self.host.shell, self._server.control(action.value), timeout=STOP_TIMEOUT))
 
     def plan_start(self, perform: Callable[..., str], pid: int | None) -> Operation:
-        return self.operation(self.command(Action.START), perform)
+        return self.operation(self.command(HostAction.START), perform)
 
     def plan_stop(self, perform: Callable[[], str], pid: int | None) -> Operation:
-        stop = self.command(Action.STOP).command
+        stop = self.command(HostAction.STOP).command
         return self.host.shell.operation(stop.line + self._after_stop, perform, stop)
 
     def is_started(self, status: ServiceState) -> bool:
@@ -73,11 +73,11 @@ class _Server(Manager):
 
     def start(self, log: ExitLog, planned: str) -> str:
         with unknown_if_disconnected(self.host, "the start"):
-            return self._start_server(self.command(Action.START).command, log)
+            return self._start_server(self.command(HostAction.START).command, log)
 
     def stop(self, status: ServiceState, timeout: float) -> str:
         with unknown_if_disconnected(self.host, "the stop"):
-            return self._stop_server(self.command(Action.STOP).command, status.pid, timeout)
+            return self._stop_server(self.command(HostAction.STOP).command, status.pid, timeout)
 
     def _start_server(self, start: HostCommand, log: ExitLog) -> str:
         host = self.host

@@ -24,7 +24,7 @@ from etcdtui.providers.progress import report_progress
 from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.ssh.connection.commands.shell import HostCommand, checked
 from etcdtui.providers.ssh.host.detect.pod_name import POD_LOGS, PodName
-from etcdtui.providers.ssh.host.detect.probe import ARGUMENTS, Process, parse_probe
+from etcdtui.providers.ssh.host.detect.probe import ARGUMENTS, ProbedProcess, parse_probe
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.suggestions import Command
 
@@ -175,7 +175,7 @@ def require_restart(host: Host) -> None:
         raise NodeError(f"{host.name}: the kubelet was not restarted, because {reason}")
 
 
-class Run(NamedTuple):
+class ContainerRun(NamedTuple):
     """A container that has written a log. It may have exited."""
 
     program: str
@@ -187,8 +187,8 @@ class Run(NamedTuple):
 class Pods:
     """The containers of some static pods, each named after its binary."""
 
-    processes: tuple[Process, ...]
-    runs: frozenset[Run]
+    processes: tuple[ProbedProcess, ...]
+    runs: frozenset[ContainerRun]
 
     def is_running(self, program: str) -> bool:
         return any(process.comm == program[:_COMM_LENGTH] for process in self.processes)
@@ -206,7 +206,7 @@ class Pods:
         return {process.pid for process in self.processes}
 
 
-def list_processes(host: Host, name: str) -> list[Process]:
+def list_processes(host: Host, name: str) -> list[ProbedProcess]:
     return parse_probe(host.shell.run_privileged(script(LIST_PROCESSES, name)).text).processes
 
 
@@ -221,12 +221,14 @@ def read_pods(host: Host, programs: Sequence[str]) -> Pods:
     )
 
 
-def _runs(text: str, pods: Mapping[str, PodName]) -> Iterator[Run]:
+def _runs(text: str, pods: Mapping[str, PodName]) -> Iterator[ContainerRun]:
     started = dict(re.findall(r"^run (\S+) (\S+)$", text, re.MULTILINE))
     for program, pod in pods.items():
         for log in pod.logs_among(started):
             with suppress(ValueError):
-                yield Run(program, log.restarts > 0, datetime.fromisoformat(started[log.path]).timestamp())
+                yield ContainerRun(
+                    program, log.restarts > 0, datetime.fromisoformat(started[log.path]).timestamp()
+                )
 
 
 def send_signal(host: Host, name: str, pids: Iterable[int]) -> None:

@@ -34,7 +34,7 @@ _WITHOUT = Script('pattern=$1; shift; "$@" | grep -avE -- "$pattern"', needs="gr
 _LAST = Script('lines=$1; shift; "$@" | tail -n "$lines"', needs="tail")
 
 
-class Log:
+class HostLog:
     """Reads the etcd log of one host.
 
     Methods raise ProviderError if the host is unreachable.

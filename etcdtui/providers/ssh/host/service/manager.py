@@ -25,7 +25,7 @@ from etcdtui.providers.ssh.connection.commands.shell import HostCommand
 from etcdtui.providers.ssh.host.detect.detection import DetectedService, is_configured
 from etcdtui.providers.ssh.host.detect.probe import ProbeResult
 from etcdtui.providers.ssh.host.detect.status import describe
-from etcdtui.providers.ssh.host.detect.supervision import Action
+from etcdtui.providers.ssh.host.detect.supervision import HostAction
 from etcdtui.providers.ssh.host.files import Files
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.settings.source import SettingsSource
@@ -135,12 +135,12 @@ class Manager:
 
     # -- commands ------------------------------------------------------------------------------------
 
-    def command(self, action: Action, pid: int | None = None) -> Control:
+    def command(self, action: HostAction, pid: int | None = None) -> Control:
         """Return the command that starts, stops or kills etcd. Raises CannotPlan if unsupported."""
         self.host.require(action)
         return self._command(action, pid)
 
-    def _command(self, action: Action, pid: int | None) -> Control:
+    def _command(self, action: HostAction, pid: int | None) -> Control:
         if not self.host.etcd.why:
             raise NodeError(f"{self.host.name}: not connected yet", "check the login to this host")
         raise NodeError(
@@ -148,8 +148,8 @@ class Manager:
             "set `unit`, `manifest` or `pid_file` in the profile",
         )
 
-    def _signal(self, action: Action, pid: int | None, *, root: bool = True) -> Control:
-        name = "KILL" if action is Action.KILL else "TERM"
+    def _signal(self, action: HostAction, pid: int | None, *, root: bool = True) -> Control:
+        name = "KILL" if action is HostAction.KILL else "TERM"
         command = HostCommand(self.host.shell, ["kill", f"-{name}", str(pid)], root)
         return Control(command, f"send SIG{name} to etcd" + (f" (pid {pid})" if pid else ""))
 
@@ -159,14 +159,14 @@ class Manager:
 
     def plan_start(self, perform: Callable[..., str], pid: int | None) -> Operation:
         """`perform` may be given the reviewed summary."""
-        control = self.command(Action.START, pid)
+        control = self.command(HostAction.START, pid)
         if self.host.available:
             # Preparing the host may give it another unit than the one that its package has installed.
             return self.host.shell.operation("start etcd with the prepared settings", perform)
         return self.operation(control, partial(perform, control.summary))
 
     def plan_stop(self, perform: Callable[[], str], pid: int | None) -> Operation:
-        return self.operation(self.command(Action.STOP, pid), perform)
+        return self.operation(self.command(HostAction.STOP, pid), perform)
 
     def plan_restart(self, perform: Callable[[], str]) -> Operation:
         """Only if it `restarts_in_place`, like `restart`."""
@@ -206,7 +206,7 @@ class Manager:
 
     def start(self, log: ExitLog, planned: str) -> str:
         """Start etcd. If it exits immediately, the error includes etcd's last log message."""
-        return self._launch(self.command(Action.START), log, self._await_start)
+        return self._launch(self.command(HostAction.START), log, self._await_start)
 
     def restart(self, log: ExitLog, timeout: float) -> str:
         raise NotImplementedError
@@ -255,13 +255,13 @@ class Manager:
     # -- stopping ------------------------------------------------------------------------------------
 
     def stop(self, status: ServiceState, timeout: float) -> str:
-        return self.end(Action.STOP, status, timeout)
+        return self.end(HostAction.STOP, status, timeout)
 
-    def end(self, action: Action, status: ServiceState, timeout: float) -> str:
+    def end(self, action: HostAction, status: ServiceState, timeout: float) -> str:
         """Stop or kill etcd with `command`, and wait until the process has exited."""
         host = self.host
         pid = status.pid
-        is_stop = action is Action.STOP
+        is_stop = action is HostAction.STOP
         control = self.command(action, pid)
         if not self._has_something_to_end(action, status):
             return f"{host.name}: not running"
@@ -286,22 +286,22 @@ class Manager:
             return f"{text}; started again: {after.detail}"
         return text + self._respawn_remark()
 
-    def _has_something_to_end(self, action: Action, status: ServiceState) -> bool:
+    def _has_something_to_end(self, action: HostAction, status: ServiceState) -> bool:
         if status.pid is not None:
             return True
-        if action is Action.KILL and (status.state.has_ended or self.kills_by_pid):
+        if action is HostAction.KILL and (status.state.has_ended or self.kills_by_pid):
             return False
-        if action is Action.STOP and status.state is RunState.RUNNING:
+        if action is HostAction.STOP and status.state is RunState.RUNNING:
             # A unit that runs a wrapper or a container is active before etcd has a process.
             return True
         return status.state is RunState.STARTING or self._may_respawn()
 
-    def _send_end(self, action: Action, control: Control, status: ServiceState) -> None:
+    def _send_end(self, action: HostAction, control: Control, status: ServiceState) -> None:
         try:
             control.command.run()
         except NodeError:
             # `systemctl kill` fails if some of the unit's processes exit while it is killing them.
-            if action is Action.STOP or self.status().pid == status.pid:
+            if action is HostAction.STOP or self.status().pid == status.pid:
                 raise
 
         if status.state is RunState.FROZEN and status.pid is not None and not self.resumes_frozen:

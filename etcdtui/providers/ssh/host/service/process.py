@@ -22,7 +22,7 @@ from etcdtui.providers.ssh.connection.commands.shell import HostCommand
 from etcdtui.providers.ssh.host.detect.detection import DetectedService, ServiceManager
 from etcdtui.providers.ssh.host.detect.probe import ProbeResult
 from etcdtui.providers.ssh.host.detect.shell_command import is_server, switched_account, unwrap_command
-from etcdtui.providers.ssh.host.detect.supervision import Action
+from etcdtui.providers.ssh.host.detect.supervision import HostAction
 from etcdtui.providers.ssh.host.files import Files
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.service.manager import (
@@ -46,8 +46,8 @@ _WITH_STDERR = Script('exec "$@" 2>&1')
 class PlainProcess(Manager):
     keeps_command = True
 
-    def _command(self, action: Action, pid: int | None) -> Control:
-        if action is Action.START:
+    def _command(self, action: HostAction, pid: int | None) -> Control:
+        if action is HostAction.START:
             return _start_process(self.host)
         return self._signal(action, pid, root=_runs_as_other_user(self.host))
 
@@ -57,7 +57,7 @@ class PlainProcess(Manager):
         return (path := self._first_missing(directories)) and f"its start needs the missing directory {path}"
 
     def start(self, log: ExitLog, planned: str) -> str:
-        control = self.command(Action.START)
+        control = self.command(HostAction.START)
         before = self.host.etcd
         try:
             result = self._launch(control, log, self._await_start)
@@ -145,10 +145,10 @@ class PlainProcess(Manager):
 class Supervised(Manager):
     """Controlled with the commands of its `Supervisor`."""
 
-    def _command(self, action: Action, pid: int | None) -> Control:
+    def _command(self, action: HostAction, pid: int | None) -> Control:
         return self._supervisor_command(action, self.host.etcd.service)
 
-    def _supervisor_command(self, action: Action, service: str, *, root: bool = True) -> Control:
+    def _supervisor_command(self, action: HostAction, service: str, *, root: bool = True) -> Control:
         host = self.host
         if (supervisor := host.etcd.supervisor) is None:
             raise NodeError(

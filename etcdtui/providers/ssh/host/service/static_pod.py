@@ -30,8 +30,8 @@ from etcdtui.providers.ssh.host.detect.detection import (
 )
 from etcdtui.providers.ssh.host.detect.manifest import command_in, read_pod
 from etcdtui.providers.ssh.host.detect.pod_name import LIST_LOGS, POD_LOGS
-from etcdtui.providers.ssh.host.detect.probe import ProbeResult, Process, stopped_manifest
-from etcdtui.providers.ssh.host.detect.supervision import Action
+from etcdtui.providers.ssh.host.detect.probe import ProbedProcess, ProbeResult, stopped_manifest
+from etcdtui.providers.ssh.host.detect.supervision import HostAction
 from etcdtui.providers.ssh.host.host import FULL_PROBE_TIMEOUT, Host
 from etcdtui.providers.ssh.host.kubeadm.control_plane import API_SERVER, ControlPlane, uses_etcd
 from etcdtui.providers.ssh.host.service import kubelet
@@ -115,16 +115,16 @@ class StaticPod(Manager):
         self._move_in = HostCommand(host.shell, script(_MOVE, self._stopped_manifest, self._manifest))
         self._move_out = HostCommand(host.shell, script(_MOVE, self._manifest, self._stopped_manifest))
 
-    def _command(self, action: Action, pid: int | None) -> Control:
-        return Control(self._move_in) if action is Action.START else self._signal(action, pid)
+    def _command(self, action: HostAction, pid: int | None) -> Control:
+        return Control(self._move_in) if action is HostAction.START else self._signal(action, pid)
 
     def plan_start(self, perform: Callable[..., str], pid: int | None) -> Operation:
-        self.host.require(Action.START)
+        self.host.require(HostAction.START)
         summary = f"move {self._stopped_manifest} to {self._manifest}; {_UNBLOCKING}"
         return self.host.shell.operation(summary, perform, self._move_in)
 
     def plan_stop(self, perform: Callable[[], str], pid: int | None) -> Operation:
-        self.host.require(Action.STOP)
+        self.host.require(HostAction.STOP)
         summary = (
             f"move {self._manifest} to {self._stopped_manifest}; {_STOPPING}; "
             f"{kubelet.restart_if('keeps the pod')}"
@@ -132,7 +132,7 @@ class StaticPod(Manager):
         return self.host.shell.operation(summary, perform, self._move_out)
 
     def plan_restart(self, perform: Callable[[], str]) -> Operation:
-        self.host.require(Action.STOP)
+        self.host.require(HostAction.STOP)
         return self.host.shell.operation(f"{_STOPPING}; {_UNBLOCKING}", perform)
 
     def is_started(self, status: ServiceState) -> bool:
@@ -145,12 +145,12 @@ class StaticPod(Manager):
             super().require_data()
 
     def start(self, log: ExitLog, planned: str) -> str:
-        self.host.require(Action.START)
+        self.host.require(HostAction.START)
         with unknown_if_disconnected(self.host, "the start"):
             return self._start_pod(log)
 
     def stop(self, status: ServiceState, timeout: float) -> str:
-        self.host.require(Action.STOP)
+        self.host.require(HostAction.STOP)
         with unknown_if_disconnected(self.host, "the stop"):
             return self._stop_pod(timeout)
 
@@ -235,14 +235,14 @@ class StaticPod(Manager):
         if (process := self._process()) is not None:
             self._terminate(process, timeout)
 
-    def _process(self) -> Process | None:
+    def _process(self) -> ProbedProcess | None:
         host = self.host
         return member_process(host.probe(FULL_PROBE_TIMEOUT), host.configured, host.etcd)
 
-    def _has_exited(self, process: Process) -> bool:
+    def _has_exited(self, process: ProbedProcess) -> bool:
         return (current := self._process()) is None or current.pid != process.pid
 
-    def _terminate(self, process: Process, timeout: float) -> None:
+    def _terminate(self, process: ProbedProcess, timeout: float) -> None:
         host = self.host
         HostCommand(
             host.shell, script(_TERMINATE, str(process.pid), *socket_filters(self._listen_urls))
@@ -252,7 +252,7 @@ class StaticPod(Manager):
                 f"{host.name}: pid {process.pid} is still running after {timeout:g} s", "wait, or kill it"
             )
 
-    def _cgroup_of(self, process: Process | None) -> str:
+    def _cgroup_of(self, process: ProbedProcess | None) -> str:
         """Return the cgroup directory of a process's pod, or an empty string.
 
         The pod's processes do not show whether the kubelet still has it, because CRI-O runs no sandbox.
@@ -277,7 +277,7 @@ class StaticPod(Manager):
                 "stop or restart the kubelet",
             )
 
-    def _is_only_etcd_of(self, api_server: Process) -> bool:
+    def _is_only_etcd_of(self, api_server: ProbedProcess) -> bool:
         """Return whether an API server has no other etcd, and so cannot work while this one is stopped."""
         urls = [*self._listen_urls.split(","), *self.host.etcd.client_urls]
         servers = parse_flags(api_server.argv).get("etcd-servers", "").split(",")

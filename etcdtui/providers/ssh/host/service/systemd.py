@@ -22,9 +22,9 @@ from etcdtui.providers.settings.node_files import FileEdit
 from etcdtui.providers.ssh.connection.commands.shell import HostCommand
 from etcdtui.providers.ssh.host.detect.dependencies import Dependencies, read_dependencies
 from etcdtui.providers.ssh.host.detect.detection import ServiceManager
-from etcdtui.providers.ssh.host.detect.probe import ProbeResult, Process
+from etcdtui.providers.ssh.host.detect.probe import ProbedProcess, ProbeResult
 from etcdtui.providers.ssh.host.detect.shell_command import is_server
-from etcdtui.providers.ssh.host.detect.supervision import Action, supervisor_of
+from etcdtui.providers.ssh.host.detect.supervision import HostAction, supervisor_of
 from etcdtui.providers.ssh.host.detect.unit import (
     environment_files,
     journal,
@@ -80,10 +80,10 @@ class Systemd(Manager):
     def _systemctl(self, *words: str) -> HostCommand:
         return HostCommand(self.host.shell, ["systemctl", *words, self.host.etcd.unit])
 
-    def _command(self, action: Action, pid: int | None) -> Control:
+    def _command(self, action: HostAction, pid: int | None) -> Control:
         host = self.host
-        stray = None if action is Action.START else self._stray_process(pid)
-        if action is Action.KILL:
+        stray = None if action is HostAction.START else self._stray_process(pid)
+        if action is HostAction.KILL:
             # A container's processes may not belong to the unit that runs the container.
             is_outside = stray is not None or host.etcd.contained
             return (
@@ -91,12 +91,12 @@ class Systemd(Manager):
             )
         if stray is not None:
             return self._stop_stray(stray)
-        if action is Action.START and not pid and host.unit_property("SubState") == "exited":
+        if action is HostAction.START and not pid and host.unit_property("SubState") == "exited":
             # systemd treats a unit whose script has exited as active, so `start` would do nothing.
             return Control(self._systemctl("restart", "--no-block"), f"restart {host.etcd.unit}")
         return Control(self._systemctl(action.value, "--no-block"))
 
-    def _stray_process(self, pid: int | None) -> Process | None:
+    def _stray_process(self, pid: int | None) -> ProbedProcess | None:
         """Return the process if it uses the data directory of a unit that is not running.
 
         Someone has started it manually, or Docker has restarted the unit's container after the unit exited.
@@ -112,14 +112,14 @@ class Systemd(Manager):
                 return process
         return None
 
-    def _stop_stray(self, process: Process) -> Control:
+    def _stop_stray(self, process: ProbedProcess) -> Control:
         """Return the command that stops an etcd outside its unit, which systemctl does not reach."""
         host = self.host
-        argv = self._signal(Action.STOP, process.pid).command.argv
+        argv = self._signal(HostAction.STOP, process.pid).command.argv
         runtime, container = supervisor_of(replace(process, runner=""))
         if runtime is not None and runtime.container:
             # After a signal, the runtime would restart the container.
-            argv = runtime.argv(Action.STOP, container)
+            argv = runtime.argv(HostAction.STOP, container)
         # Stop the unit too, because systemd may be about to restart it.
         command = HostCommand(
             host.shell, script(_STOP_UNIT_AND, host.etcd.unit, *argv), timeout=SUPERVISOR_TIMEOUT
@@ -181,7 +181,7 @@ class Systemd(Manager):
         wait = self._await_start
         if self._may_respawn():
             wait = partial(self._await_respawn, self.host.unit_property("ExecMainPID"))
-        result = self._launch(self.command(Action.START), log, wait)
+        result = self._launch(self.command(HostAction.START), log, wait)
         self._extend_start_timeout()
         return result
 

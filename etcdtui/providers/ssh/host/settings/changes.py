@@ -9,7 +9,7 @@ from etcdtui.model.settings.arguments import FORCE_NEW_CLUSTER
 from etcdtui.model.settings.config_file import changed_file
 from etcdtui.model.settings.secret_values import is_secret
 from etcdtui.model.settings.setting import Changes, flag_name
-from etcdtui.providers.ssh.host.detect.supervision import Action
+from etcdtui.providers.ssh.host.detect.supervision import HostAction
 from etcdtui.providers.ssh.host.files import Files
 from etcdtui.providers.ssh.host.service.managers import manager_type
 from etcdtui.providers.ssh.host.settings.source import SettingsSource, command_of
@@ -33,7 +33,7 @@ def change_settings(
 ) -> None:
     """Change the settings of a stopped node for its next start. Raises NodeError or CannotPlan."""
     host = files.host
-    host.require(Action.CONFIGURE)
+    host.require(HostAction.CONFIGURE)
     merged: dict[str, str | None] = {**host.etcd.settings, **changes}
     settings = {name: value for name, value in merged.items() if value is not None}
     manager = manager_type(before.manager)(host)

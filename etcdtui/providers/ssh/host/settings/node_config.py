@@ -28,7 +28,7 @@ from etcdtui.providers.settings.node_config import (
 )
 from etcdtui.providers.ssh.connection.commands.shell import SAFELY, checked
 from etcdtui.providers.ssh.host.detect import detection as detect
-from etcdtui.providers.ssh.host.detect.probe import ProbeResult, Process
+from etcdtui.providers.ssh.host.detect.probe import ProbedProcess, ProbeResult
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.kubeadm.pki_survey import KUBEADM_FILES, parse_pki
 from etcdtui.providers.ssh.host.service.managers import manager_of
@@ -159,7 +159,7 @@ def _moved(host: Host, old: str) -> tuple[str, ...]:
     return (old, new) if new else ()
 
 
-def _process_and_directory(host: Host, probe: ProbeResult) -> tuple[Process | None, str]:
+def _process_and_directory(host: Host, probe: ProbeResult) -> tuple[ProbedProcess | None, str]:
     process = detect.running_process(probe, host.configured, host.etcd)
     cwd = manager_of(host).working_directory(probe)
     return process, cwd or (process.cwd if process else "")

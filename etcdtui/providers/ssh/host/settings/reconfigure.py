@@ -17,7 +17,7 @@ from etcdtui.model.text import sanitize
 from etcdtui.providers.settings.node_files import FileEdit, require_reviewed
 from etcdtui.providers.ssh.host.detect import detection as detect
 from etcdtui.providers.ssh.host.detect.probe import stopped_manifest
-from etcdtui.providers.ssh.host.detect.supervision import Action
+from etcdtui.providers.ssh.host.detect.supervision import HostAction
 from etcdtui.providers.ssh.host.files import Files
 from etcdtui.providers.ssh.host.host import KUBESPRAY_ENVIRONMENT, Host
 from etcdtui.providers.ssh.host.service.managers import manager_of, manager_type
@@ -110,9 +110,9 @@ def _edits(host: Host, source: settings.SettingsSource, changes: Changes) -> tup
 def _require_editable(host: Host, source: settings.SettingsSource) -> None:
     """Raise CannotPlan if another tool has the settings, and say where the change belongs."""
     service = host.etcd
-    reason, hint = service.refusal(Action.CONFIGURE)
+    reason, hint = service.refusal(HostAction.CONFIGURE)
     is_in_unit = service.supervisor is None and service.contained
-    if is_in_unit and not source.config_file and not service.refusal(Action.STOP)[0]:
+    if is_in_unit and not source.config_file and not service.refusal(HostAction.STOP)[0]:
         # Kubespray's unit passes its environment file to the container.
         names = (parse_environment_file(text).get("ETCD_NAME") for text in source.files.values())
         reason = "" if service.member_name in names else reason

@@ -10,7 +10,7 @@ from etcdtui.model.settings.setting import Changes
 from etcdtui.providers.script import Script, script, script_file
 from etcdtui.providers.settings.trial_start import TIMEOUT, run_trial
 from etcdtui.providers.ssh.host.detect.detection import running_process
-from etcdtui.providers.ssh.host.detect.probe import Process
+from etcdtui.providers.ssh.host.detect.probe import ProbedProcess
 from etcdtui.providers.ssh.host.detect.tools import PROGRAM_FROM_IMAGE
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.providers.ssh.host.service.image import pod_image
@@ -53,7 +53,7 @@ def try_settings(host: Host, changes: Changes) -> str:
     return reason
 
 
-def _runs_with(host: Host, process: Process, launch: Launch) -> bool:
+def _runs_with(host: Host, process: ProbedProcess, launch: Launch) -> bool:
     """Return whether neither the settings nor the binary have changed since the process started."""
     if process.exe.endswith(" (deleted)"):
         return False

@@ -12,7 +12,7 @@ from etcdtui.providers.certs.neighbors import Neighbor
 from etcdtui.providers.script import Script, script
 from etcdtui.providers.ssh.host.detect.detection import running_process
 from etcdtui.providers.ssh.host.detect.probe import ProbeResult
-from etcdtui.providers.ssh.host.detect.supervision import Action
+from etcdtui.providers.ssh.host.detect.supervision import HostAction
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 
 _RESOLVE = Script('for path; do readlink -f -- "$path" || printf "%s\\n" "$path"; done', needs="readlink")
@@ -56,7 +56,7 @@ def _other_members(host: EtcdHost, probe: ProbeResult) -> Iterator[Neighbor]:
         is_running = view.unit_property("MainPID") not in ("", "0")
         paths = _tls_paths(view.etcd.settings, view.unit_property("WorkingDirectory").removeprefix("!"))
         yield Neighbor(
-            unit, paths, _peer_url(view.etcd.settings), is_running, view.etcd.refusal(Action.STOP)[0]
+            unit, paths, _peer_url(view.etcd.settings), is_running, view.etcd.refusal(HostAction.STOP)[0]
         )
 
     for process in processes:

@@ -491,7 +491,7 @@ def test_documented_roles_match_the_permissions_used() -> None:
             for resource in rule["resources"]
         }
 
-    def used(*lists: Sequence[permissions.Permission]) -> set[tuple[str, str, str]]:
+    def used(*lists: Sequence[permissions.RbacPermission]) -> set[tuple[str, str, str]]:
         return {(right.verb, right.group, right.resource) for members in lists for right in members}
 
     reading, acting = documented_rules()

@@ -11,7 +11,7 @@ import pytest
 from etcdtui.config.remote import KubeProfile
 from etcdtui.errors import NodeError
 from etcdtui.ops.registry import ACTIONS
-from etcdtui.providers.kube.connection.websocket import Container
+from etcdtui.providers.kube.connection.websocket import ExecTarget
 from etcdtui.providers.kube.provider import KubeProvider
 from etcdtui.providers.kube.statefulset import provider_base
 from etcdtui.providers.kube.statefulset.data import data_dir_search
@@ -124,7 +124,7 @@ def offline(monkeypatch: pytest.MonkeyPatch) -> Iterator[Any]:
             StoredData("/data", CLUSTER, 1, 2, 9, revision=9, members=SIZE) if held else StoredData("/data")
         )
 
-    def no_pod(container: Container, *_: object) -> None:
+    def no_pod(container: ExecTarget, *_: object) -> None:
         raise NodeError(f"{container.pod} does not run")
 
     monkeypatch.setattr(data_dir_search, "execute", no_pod)

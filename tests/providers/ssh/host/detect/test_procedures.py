@@ -13,7 +13,7 @@ from etcdtui.ops.engine.action import Request
 from etcdtui.ops.reach import plan_within_reach
 from etcdtui.ops.registry import ACTIONS
 from etcdtui.providers.ssh.host.detect.detection import DetectedService
-from etcdtui.providers.ssh.host.detect.supervision import SUPERVISORS, Action, supervisor_named
+from etcdtui.providers.ssh.host.detect.supervision import SUPERVISORS, HostAction, supervisor_named
 from etcdtui.providers.ssh.host.host import Host
 from etcdtui.runtime.diagnosis.remedies import RemedyPlanner
 from tests.model.findings.evidence import failed
@@ -28,7 +28,7 @@ def host_of(name):
     return host
 
 
-def hint(name, action_id, step=Action.CONFIGURE):
+def hint(name, action_id, step=HostAction.CONFIGURE):
     action = next(action for action in ACTIONS if action.id == action_id)
     with pytest.raises(GuardRefused) as caught:
         request = Request(failed(""), GrowingProvider(), None, {}, "plan")
@@ -40,13 +40,13 @@ def hint(name, action_id, step=Action.CONFIGURE):
 @pytest.mark.parametrize("name", [row.name for row in SUPERVISORS])
 def test_only_a_removal_advises_deleting_and_it_says_what_comes_first(name):
     for action in ACTIONS:
-        for step in Action:
+        for step in HostAction:
             if deletion := DELETES.search(text := hint(name, action.id, step)):
                 assert action.id in ("remove-member", "replace-member", "scale"), text
                 assert "uninstall" not in text and "check" in text[: deletion.start()], text
 
 
-@pytest.mark.parametrize("step", [Action.STOP, Action.CONFIGURE])
+@pytest.mark.parametrize("step", [HostAction.STOP, HostAction.CONFIGURE])
 @pytest.mark.parametrize(
     ("name", "action", "words"),
     [
@@ -67,7 +67,7 @@ def test_refusal_names_the_procedure_of_the_distribution(name, action, words, st
 def test_diagnosis_advises_the_procedure_of_the_distribution_and_not_etcdctl():
     class K3s(GrowingProvider):
         def plan_archive_old_data(self, node, stamp=""):
-            host_of("k3s").require(Action.CONFIGURE)
+            host_of("k3s").require(HostAction.CONFIGURE)
 
     state = failed("walpb: crc mismatch")
     first = ranked(RemedyPlanner(state, K3s(), Snapshots()).choose_all(findings(state)))[0]

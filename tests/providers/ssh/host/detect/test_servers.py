@@ -7,7 +7,7 @@ from etcdtui.model.cluster import RunState
 from etcdtui.providers.ssh.host.detect.detection import DetectedService, detect, exclude_unrelated_processes
 from etcdtui.providers.ssh.host.detect.probe import parse_probe
 from etcdtui.providers.ssh.host.detect.status import describe
-from etcdtui.providers.ssh.host.detect.supervision import Action
+from etcdtui.providers.ssh.host.detect.supervision import HostAction
 from tests.providers.ssh.host.detect.canned import listed
 
 CONFIG = "/etc/rancher/k3s/config.yaml"
@@ -55,7 +55,7 @@ def test_stopped_server_is_found_with_its_data_directory(flags, files):
     text = unit("k3s-shop", f"/opt/bin/k3s server {flags}") + f"dropin {CONFIG}.d/a.yaml\n"
     detected, _ = found(text, files | etcd_in("/srv/k"))
     assert (detected.unit, detected.data_dir) == ("k3s-shop.service", "/srv/k/server/db/etcd")
-    assert detected.member_name == "n1-5f3a09c1" and detected.refusal(Action.START) == ("", "")
+    assert detected.member_name == "n1-5f3a09c1" and detected.refusal(HostAction.START) == ("", "")
     assert detected.supervisor.tls[0] == "/srv/k/server/tls/etcd/server-ca.crt"
 
 
@@ -117,4 +117,4 @@ def test_rke2_without_its_unit_is_recognized_and_not_stopped():
         process("etcd", POD, "etcd", config) + f"pod {manifest}\n", {manifest: pod} | etcd_in("/srv/k")
     )
     assert detected.server.root == "/srv/k"
-    assert all("RKE2" in detected.refusal(action)[0] for action in Action)
+    assert all("RKE2" in detected.refusal(action)[0] for action in HostAction)

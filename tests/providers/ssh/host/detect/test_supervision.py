@@ -21,11 +21,11 @@ from etcdtui.providers.ssh.host.detect.manifest import command_in, find_manifest
 from etcdtui.providers.ssh.host.detect.probe import bus_path, parse_probe
 from etcdtui.providers.ssh.host.detect.shell_command import switched_account, unwrap_command
 from etcdtui.providers.ssh.host.detect.status import describe
-from etcdtui.providers.ssh.host.detect.supervision import Action
+from etcdtui.providers.ssh.host.detect.supervision import HostAction
 from etcdtui.providers.ssh.host.detect.tools import PROGRAM
 from etcdtui.providers.ssh.host.detect.unit import environment_files
 from etcdtui.providers.ssh.host.host import exclude_others
-from etcdtui.providers.ssh.host.service.control import Service
+from etcdtui.providers.ssh.host.service.control import ServiceControl
 from tests.providers.ssh.host.detect.canned import inspected, listed
 from tests.support.tools import etcd
 
@@ -136,8 +136,8 @@ def test_known_supervisors_are_detected_and_can_stop_etcd(
         runs,
         service,
     )
-    assert detected.refusal(Action.STOP) == ("", "")
-    assert detected.refusal(Action.CONFIGURE)[0]
+    assert detected.refusal(HostAction.STOP) == ("", "")
+    assert detected.refusal(HostAction.CONFIGURE)[0]
 
 
 @pytest.mark.parametrize(
@@ -147,14 +147,14 @@ def test_known_supervisors_are_detected_and_can_stop_etcd(
 def test_actions_are_refused_under_a_supervisor_that_restarts_etcd(above: str, way: str) -> None:
     """Checks detection by process name only. None of these supervisors runs in this test."""
     detected = found_in(f"/proc/20/cgroup:0::/\nabove 9 {above}\n")
-    assert all(way in detected.refusal(action)[1] for action in Action if action is not Action.START)
+    assert all(way in detected.refusal(action)[1] for action in HostAction if action is not HostAction.START)
 
 
 def test_stop_is_refused_for_auto_removed_or_unit_managed_containers() -> None:
     group = f"/proc/20/cgroup:0::/docker/{ID}\n"
-    assert "--rm" in found_in(f"{group}container docker {ID} true /kv\n").refusal(Action.STOP)[0]
+    assert "--rm" in found_in(f"{group}container docker {ID} true /kv\n").refusal(HostAction.STOP)[0]
     unit = found_in(f"{group}container docker {ID} false /kv\n{listed('kv', 'enabled', 'active')}")
-    assert "run by kv.service" in unit.refusal(Action.STOP)[0]
+    assert "run by kv.service" in unit.refusal(HostAction.STOP)[0]
 
 
 def test_container_is_attributed_to_the_unit_that_runs_its_client() -> None:
@@ -166,8 +166,8 @@ def test_container_is_attributed_to_the_unit_that_runs_its_client() -> None:
     probe = parse_probe(f"{PROCESS}{text}unit Id=kv.service\n")
     runs = with_unit(detected, probe, lambda _: "")
     assert runs.data_dir == "/srv/kv/a"
-    assert runs.refusal(Action.STOP) == ("", "")
-    assert "a container of kv.service" in runs.refusal(Action.UPGRADE)[0]
+    assert runs.refusal(HostAction.STOP) == ("", "")
+    assert "a container of kv.service" in runs.refusal(HostAction.UPGRADE)[0]
     # While the container is stopped, the unit alone does not reveal the data directory.
     run = "path=/usr/bin/docker ; argv[]=/usr/bin/docker run quay.io/etcd:v3 etcd --data-dir=/data/a"
     ended = parse_probe(f"unit Id=kv.service\nunit ExecStart={{ {run} ; ignore_errors=no }}\n")
@@ -180,9 +180,9 @@ def test_actions_are_refused_for_lxc_and_swarm_containers() -> None:
     lxc = "/proc/20/cgroup:0::/lxc.payload.db/system.slice/etcd.service\ncontained yes\n"
     detected = found_in(lxc)
     assert "pid 20; in a container" in describe(parse_probe(PROCESS + lxc), detected, SshHost(), "")[1]
-    assert all("container" in detected.refusal(action)[0] for action in Action)
+    assert all("container" in detected.refusal(action)[0] for action in HostAction)
     swarm = found_in(f"/proc/20/cgroup:0::/docker/{ID}\ncontainer docker {ID} false /kv.1.x kv\n")
-    assert "the Swarm service kv" in swarm.refusal(Action.STOP)[0]
+    assert "the Swarm service kv" in swarm.refusal(HostAction.STOP)[0]
 
 
 def test_wrapper_script_named_etcd_is_not_the_etcd_process() -> None:
@@ -198,8 +198,8 @@ def test_snap_data_directory_is_a_host_path() -> None:
     text += "/proc/20/cmdline:--data-dir=/var/snap/etcd/current\n"
     probe = parse_probe(f"{text}mount /var/snap /var/snap\ncontained yes\nunit Id={unit}\nunit MainPID=20\n")
     detected = with_unit(DetectedService(unit=unit), probe, lambda _: "")
-    assert (detected.data_dir, detected.refusal(Action.STOP)) == ("/var/snap/etcd/current", ("", ""))
-    assert "snap refresh" in detected.refusal(Action.UPGRADE)[1]
+    assert (detected.data_dir, detected.refusal(HostAction.STOP)) == ("/var/snap/etcd/current", ("", ""))
+    assert "snap refresh" in detected.refusal(HostAction.UPGRADE)[1]
 
 
 def test_stop_is_refused_if_the_unit_also_runs_other_processes() -> None:
@@ -209,8 +209,8 @@ def test_stop_is_refused_if_the_unit_also_runs_other_processes() -> None:
     text = f"/proc/20/cgroup:0::{unit}\nunit Id=all.service\nunit MainPID=9\n"
     shell, more = (parse_probe(PROCESS + text + beside.format(program)) for program in ("bash", "ruby"))
     known = DetectedService(unit="all.service")
-    assert with_unit(known, shell, lambda _: "").refusal(Action.STOP) == ("", "")
-    why, instead = with_unit(known, more, lambda _: "").refusal(Action.STOP)
+    assert with_unit(known, shell, lambda _: "").refusal(HostAction.STOP) == ("", "")
+    why, instead = with_unit(known, more, lambda _: "").refusal(HostAction.STOP)
     assert why == "all.service also runs start"
     assert "systemctl stop all.service" in instead
 
@@ -328,7 +328,7 @@ def test_manifest_of_the_running_etcd_manager_pod_is_selected() -> None:
         text = f"{PROCESS}{about}called kube-system_etcd-manager-{name}-cp-1_{'1a' * 16}\n"
         detected = detect(parse_probe(text), SshHost(), DetectedService(), lambda path: files.get(path, ""))
         assert detected.manifest == f"/m/etcdmanager-{name}.manifest"
-        assert "kops update cluster --yes" in detected.refusal(Action.UPGRADE)[1]
+        assert "kops update cluster --yes" in detected.refusal(HostAction.UPGRADE)[1]
 
 
 def test_unit_name_is_escaped_for_its_dbus_path() -> None:
@@ -394,14 +394,14 @@ def test_exited_unit_without_etcd_is_started_with_restart() -> None:
         require=lambda _: None,
         unit_property=lambda _: "exited",
     )
-    service = Service(host, cast("Any", None))
+    service = ServiceControl(host, cast("Any", None))
     assert service.command("start").command.argv[1] == "restart"
 
 
 def test_stop_is_refused_for_a_transient_unit() -> None:
     text = f"{PROCESS}{STOPPED}unit FragmentPath=/run/systemd/transient/kv.service\n"
     detected = with_unit(DetectedService(unit="kv.service"), parse_probe(text), lambda _: "")
-    assert "systemd-run" in detected.refusal(Action.STOP)[0]
+    assert "systemd-run" in detected.refusal(HostAction.STOP)[0]
 
 
 @pytest.mark.parametrize("program", ["/usr/local/bin/etcd", ""])
@@ -413,7 +413,7 @@ def test_container_wrapper_script_named_etcd_is_detected(program: str) -> None:
     show = "unit ExecStart={ path=/usr/local/bin/etcd ; argv[]=/usr/local/bin/etcd ; ignore_errors=no }\n"
     probe = parse_probe(f"unit Id=etcd.service\n{show}unit scripts=/usr/local/bin/etcd\n")
     detected = with_unit(DetectedService(unit="etcd.service"), probe, lambda path: files.get(path, ""))
-    assert "a container of etcd.service" in detected.refusal(Action.CONFIGURE)[0]
+    assert "a container of etcd.service" in detected.refusal(HostAction.CONFIGURE)[0]
     assert (detected.member_name, detected.data_dir) == ("a" if program else "", "")
 
 
@@ -470,8 +470,8 @@ def test_stopped_container_is_detected_as_the_service() -> None:
     )
     assert (
         detected.data_dir == ""
-        and detected.refusal(Action.START) == ("", "")
-        and detected.refusal(Action.CONFIGURE)[0]
+        and detected.refusal(HostAction.START) == ("", "")
+        and detected.refusal(HostAction.CONFIGURE)[0]
     )
     # An enabled unit takes precedence, because it may be the one that runs the container.
     unit = detect(parse_probe(f"{text}{listed('kv', 'enabled')}"), SshHost(), DetectedService(), lambda _: "")

@@ -9,7 +9,7 @@ from etcdtui.errors import GuardRefused
 from etcdtui.providers.operation import Operation
 from etcdtui.providers.ssh.host.detect.detection import DetectedService, ServiceManager
 from etcdtui.providers.ssh.host.detect.probe import ProbeResult
-from etcdtui.providers.ssh.host.service.control import Service
+from etcdtui.providers.ssh.host.service.control import ServiceControl
 from etcdtui.providers.ssh.host.service.process import PlainProcess
 from etcdtui.providers.ssh.host.service.systemd import Systemd
 
@@ -20,7 +20,7 @@ def test_active_unit_is_stopped_before_its_etcd_has_started(state, is_stopped):
     host.shell = mock.MagicMock()
     host.probe.return_value = ProbeResult(unit={"ActiveState": state})
     host.unit_property.return_value = ""
-    service = Service(host, mock.Mock(), lambda: None)
+    service = ServiceControl(host, mock.Mock(), lambda: None)
     with mock.patch.object(Systemd, "command") as command:
         service.stop(1)
     assert command.return_value.command.run.called == is_stopped
@@ -31,7 +31,7 @@ def test_masked_unit_is_not_stopped_for_a_restart():
     host.unit_property = lambda name: "masked" if name == "LoadState" else ""
     host.shell.operation.return_value = Operation("", str)
     with pytest.raises(GuardRefused, match=r"would not start again: .* as masked"):
-        Service(host, mock.Mock(), lambda: 7).plan_start().check()
+        ServiceControl(host, mock.Mock(), lambda: 7).plan_start().check()
 
 
 @pytest.mark.parametrize(("uid", "account"), [(0, "root"), (1000, ""), (-1, "")])
