@@ -153,7 +153,7 @@ def check_gateway(request: Request, changes: Changes) -> Answers:
 
 
 def check_access(lockouts: Sequence[Lockout], hint: str) -> Answers:
-    """Refuse a lockout. Only one that is not certain can be waived."""
+    """Veto a certain lockout. A possible lockout can be waived."""
     for client, obstacle in lockouts:
         if obstacle.is_certain:
             yield Veto(f"this would lock out {client.label}: {obstacle.reason}", hint)
