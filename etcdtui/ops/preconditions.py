@@ -193,9 +193,8 @@ PRECONDITIONS = (
     Precondition(OnlyCopy.check, _ALL_STEPS, check_only_copy, Repeat.BEFORE_STEP, is_live=True),
     Precondition(SameCluster.check, _ALL_STEPS, check_identity, Repeat.BEFORE_STEP, is_live=True),
     Precondition(DataIsOlder.check, (StartNode,), check_has_member, Repeat.NEVER, is_live=True),
-    Precondition(
-        NoCorruptAlarm.check, (StartNode, KillNode), check_no_corrupt_alarm, Repeat.NEVER, is_live=True
-    ),
+    Precondition(NoCorruptAlarm.check, (StartNode, KillNode), check_no_corrupt_alarm,
+                 Repeat.NEVER, is_live=True),
     # -- by the type of step: these only veto, so they come before the slow reads
     Precondition(OthersHealthy.check, _ALL_STEPS, check_healthy_to_scale, Repeat.NEVER),
     Precondition("reaches-members", (AddMember, SetSize), check_pods_reach_members, Repeat.NEVER),
@@ -209,49 +208,33 @@ PRECONDITIONS = (
     Precondition(SameCluster.check, _ALL_STEPS, check_same_member, Repeat.NEVER, is_slow=_always),
     Precondition(ClientsKeepAccess.check, (Reconfigure,), check_new_settings, leads=True),
     Precondition(ClientsKeepAccess.check, (EnableAuth,), check_auth_admits_clients, Repeat.NEVER, leads=True),
-    Precondition(
-        ClientsKeepAccess.check, (RecordRound,), check_round_keeps_clients, Repeat.NEVER, is_slow=_always
-    ),
+    Precondition(ClientsKeepAccess.check, (RecordRound,), check_round_keeps_clients,
+                 Repeat.NEVER, is_slow=_always),
     Precondition(CanUpgrade.check, _CHANGE_VERSION, check_version_change, is_slow=_always, leads=True),
     Precondition(CanUpgrade.check, _CHANGE_VERSION, check_v2_stays_on, is_slow=_always, leads=True),
     Precondition(CanUpgrade.check, _CHANGE_VERSION, check_removal_marks, Repeat.NEVER, is_slow=_always),
     Precondition(SharesBinary.check, _CHANGE_VERSION, check_shared_binary, is_slow=_always, leads=True),
-    Precondition(
-        "restarts", (StopNode, RestartNode, RestartWithVersion, Reconfigure), check_restarts, is_slow=_always
-    ),
+    Precondition("restarts", (StopNode, RestartNode, RestartWithVersion, Reconfigure), check_restarts,
+                 is_slow=_always),
     Precondition("root-role", NEED_ROOT_ROLE, check_root_role, Repeat.NEVER, is_slow=_always),
     Precondition("same-snapshot", (StageRestore, RestoreNode), check_snapshot_unchanged, Repeat.NEVER),
-    Precondition(
-        "rebuilt-nodes", (ArchiveData, RestoreNode), check_rebuilt_nodes, Repeat.NEVER, is_slow=_always
-    ),
-    Precondition(
-        "reclaim-policy",
-        (RemoveLeftovers, AbandonVolume, *DELETE_VOLUMES),
-        show_reclaim_policies,
-        Repeat.NEVER,
-        leads=True,
-    ),
-    Precondition(
-        WritesKept.check,
-        TAKE_DATA_OUT_OF_SERVICE,
-        check_writes_kept,
-        Repeat.BEFORE_STEP,
-        is_slow=_on_pods,
-        leads=True,
-    ),
+    Precondition("rebuilt-nodes", (ArchiveData, RestoreNode), check_rebuilt_nodes,
+                 Repeat.NEVER, is_slow=_always),
+    Precondition("reclaim-policy", (RemoveLeftovers, AbandonVolume, *DELETE_VOLUMES), show_reclaim_policies,
+                 Repeat.NEVER, leads=True),
+    Precondition(WritesKept.check, TAKE_DATA_OUT_OF_SERVICE, check_writes_kept,
+                 Repeat.BEFORE_STEP, is_slow=_on_pods, leads=True),
     Precondition(WritesKept.check, (RemoveLeftovers,), check_deletions, Repeat.BEFORE_STEP, leads=True),
-    Precondition(
-        WritesKept.check, DELETE_VOLUMES, check_deletions, Repeat.BEFORE_STEP, is_slow=_always, leads=True
-    ),
+    Precondition(WritesKept.check, DELETE_VOLUMES, check_deletions,
+                 Repeat.BEFORE_STEP, is_slow=_always, leads=True),
     Precondition(WritesKept.check, (RemoveLeftovers,), check_staged_data, Repeat.BEFORE_STEP),
     Precondition("wal-of-member", ARCHIVE_WAL, check_wal_of_member, Repeat.NEVER, is_slow=_always),
     Precondition("not-needed", (RemoveLeftovers,), check_not_needed, Repeat.BEFORE_STEP),
     Precondition(HasDiskSpace.check, (StageRestore,), check_restore_space, Repeat.NEVER),
     Precondition(HasDiskSpace.check, (PrepareNode, Defragment), check_database_space),
     Precondition(QuorumAfterLoss.check, (StopNode, StopAll), check_stops, Repeat.NEVER),
-    Precondition(
-        "remembered-command", (StartNode,), check_remembered_commands, Repeat.NEVER, is_slow=_always
-    ),
+    Precondition("remembered-command", (StartNode,), check_remembered_commands,
+                 Repeat.NEVER, is_slow=_always),
     Precondition("remembered-command", _START_PROCESS, check_secrets, Repeat.NEVER),
     Precondition("proposed-command", (StartNode,), show_proposals, Repeat.NEVER),
     Precondition("complete-leader", (StartNode,), check_election, Repeat.NEVER),
@@ -265,140 +248,77 @@ PRECONDITIONS = (
     Precondition("tools", _ALL_STEPS, check_tools, Repeat.NEVER, is_slow=_always),
     Precondition(RecordsReadable.check, _ALL_STEPS, check_records_readable, Repeat.NEVER),
     # -- by the arguments that a step lists: nodes
-    Precondition(
-        NodeRunning.check, (NodeRunning,), check_node_running, Repeat.ONLY_BEFORE_STEP, is_live=True
-    ),
-    Precondition(
-        NodeStopped.check, (NodeStopped,), check_node_stopped, Repeat.ONLY_BEFORE_STEP, is_live=True
-    ),
-    Precondition(
-        NodeNotBack.check, (NodeNotBack,), check_node_not_back, Repeat.ONLY_BEFORE_STEP, is_live=True
-    ),
-    Precondition(
-        QuorumAfterLoss.check,
-        (QuorumAfterLoss,),
-        check_quorum_after_loss,
-        Repeat.ONLY_BEFORE_STEP,
-        is_live=True,
-    ),
+    Precondition(NodeRunning.check, (NodeRunning,), check_node_running,
+                 Repeat.ONLY_BEFORE_STEP, is_live=True),
+    Precondition(NodeStopped.check, (NodeStopped,), check_node_stopped,
+                 Repeat.ONLY_BEFORE_STEP, is_live=True),
+    Precondition(NodeNotBack.check, (NodeNotBack,), check_node_not_back,
+                 Repeat.ONLY_BEFORE_STEP, is_live=True),
+    Precondition(QuorumAfterLoss.check, (QuorumAfterLoss,), check_quorum_after_loss,
+                 Repeat.ONLY_BEFORE_STEP, is_live=True),
     Precondition(KeepsData.check, (KeepsData,), check_keeps_data, Repeat.BEFORE_STEP, is_live=True),
-    Precondition(
-        OthersHealthy.check, (OthersHealthy,), check_others_healthy, Repeat.ONLY_BEFORE_STEP, is_live=True
-    ),
+    Precondition(OthersHealthy.check, (OthersHealthy,), check_others_healthy,
+                 Repeat.ONLY_BEFORE_STEP, is_live=True),
     Precondition(CanLead.check, (CanLead,), check_can_lead, Repeat.ONLY_BEFORE_STEP, is_live=True),
     # -- by the arguments that a step lists: members
     Precondition(EndpointsStay.check, (EndpointsStay,), check_endpoints_stay, Repeat.NEVER, is_slow=_always),
     Precondition(EtcdAllows.check, (EtcdAllows,), check_etcd_allows, Repeat.ONLY_BEFORE_STEP, is_live=True),
-    Precondition(
-        QuorumAfterChange.check,
-        (QuorumAfterChange,),
-        check_quorum_after_change,
-        Repeat.ONLY_BEFORE_STEP,
-        is_live=True,
-    ),
-    Precondition(
-        VotersAsPlanned.check,
-        (VotersAsPlanned,),
-        check_voters_as_planned,
-        Repeat.ONLY_BEFORE_STEP,
-        is_live=True,
-    ),
-    Precondition(
-        QuorumIfCutOff.check,
-        (QuorumIfCutOff,),
-        check_quorum_if_cut_off,
-        Repeat.ONLY_BEFORE_STEP,
-        is_live=True,
-    ),
-    Precondition(
-        HoldsNoVote.check, (HoldsNoVote,), check_holds_no_vote, Repeat.ONLY_BEFORE_STEP, is_live=True
-    ),
+    Precondition(QuorumAfterChange.check, (QuorumAfterChange,), check_quorum_after_change,
+                 Repeat.ONLY_BEFORE_STEP, is_live=True),
+    Precondition(VotersAsPlanned.check, (VotersAsPlanned,), check_voters_as_planned,
+                 Repeat.ONLY_BEFORE_STEP, is_live=True),
+    Precondition(QuorumIfCutOff.check, (QuorumIfCutOff,), check_quorum_if_cut_off,
+                 Repeat.ONLY_BEFORE_STEP, is_live=True),
+    Precondition(HoldsNoVote.check, (HoldsNoVote,), check_holds_no_vote,
+                 Repeat.ONLY_BEFORE_STEP, is_live=True),
     Precondition(NoMember.check, (NoMember,), check_no_member, Repeat.ONLY_BEFORE_STEP, is_live=True),
     # -- by the arguments that a step lists: versions
     Precondition(CanUpgrade.check, (CanUpgrade,), check_can_upgrade, Repeat.ONLY_BEFORE_STEP, is_live=True),
-    Precondition(
-        CanDowngrade.check, (CanDowngrade,), check_can_downgrade, Repeat.ONLY_BEFORE_STEP, is_live=True
-    ),
-    Precondition(
-        CanSwitchBack.check, (CanSwitchBack,), check_can_switch_back, Repeat.BEFORE_STEP, is_live=True
-    ),
+    Precondition(CanDowngrade.check, (CanDowngrade,), check_can_downgrade,
+                 Repeat.ONLY_BEFORE_STEP, is_live=True),
+    Precondition(CanSwitchBack.check, (CanSwitchBack,), check_can_switch_back,
+                 Repeat.BEFORE_STEP, is_live=True),
     # -- by the arguments that a step lists: maintenance, keys and users
-    Precondition(
-        RevisionExists.check, (RevisionExists,), check_revision_exists, Repeat.ONLY_BEFORE_STEP, is_live=True
-    ),
-    Precondition(
-        CanDefragment.check, (CanDefragment,), check_can_defragment, Repeat.ONLY_BEFORE_STEP, is_live=True
-    ),
-    Precondition(
-        AlarmCauseResolved.check,
-        (AlarmCauseResolved,),
-        check_alarm_cause_resolved,
-        Repeat.ONLY_BEFORE_STEP,
-        is_live=True,
-    ),
-    Precondition(
-        WritesAccepted.check, (WritesAccepted,), check_writes_accepted, Repeat.ONLY_BEFORE_STEP, is_live=True
-    ),
-    Precondition(
-        UndeleteFits.check, (UndeleteFits,), check_undelete_fits, Repeat.ONLY_BEFORE_STEP, is_live=True
-    ),
-    Precondition(
-        PurgeIsSafe.check, (PurgeIsSafe,), check_purge_is_safe, Repeat.ONLY_BEFORE_STEP, is_live=True
-    ),
-    Precondition(
-        RevokeIsSafe.check, (RevokeIsSafe,), check_revoke_is_safe, Repeat.ONLY_BEFORE_STEP, is_live=True
-    ),
-    Precondition(
-        CanChangeUsers.check, (CanChangeUsers,), check_can_change_users, Repeat.ONLY_BEFORE_STEP, is_live=True
-    ),
+    Precondition(RevisionExists.check, (RevisionExists,), check_revision_exists,
+                 Repeat.ONLY_BEFORE_STEP, is_live=True),
+    Precondition(CanDefragment.check, (CanDefragment,), check_can_defragment,
+                 Repeat.ONLY_BEFORE_STEP, is_live=True),
+    Precondition(AlarmCauseResolved.check, (AlarmCauseResolved,), check_alarm_cause_resolved,
+                 Repeat.ONLY_BEFORE_STEP, is_live=True),
+    Precondition(WritesAccepted.check, (WritesAccepted,), check_writes_accepted,
+                 Repeat.ONLY_BEFORE_STEP, is_live=True),
+    Precondition(UndeleteFits.check, (UndeleteFits,), check_undelete_fits,
+                 Repeat.ONLY_BEFORE_STEP, is_live=True),
+    Precondition(PurgeIsSafe.check, (PurgeIsSafe,), check_purge_is_safe,
+                 Repeat.ONLY_BEFORE_STEP, is_live=True),
+    Precondition(RevokeIsSafe.check, (RevokeIsSafe,), check_revoke_is_safe,
+                 Repeat.ONLY_BEFORE_STEP, is_live=True),
+    Precondition(CanChangeUsers.check, (CanChangeUsers,), check_can_change_users,
+                 Repeat.ONLY_BEFORE_STEP, is_live=True),
     # -- by the arguments that a step lists: recovery
     Precondition(QuorumLost.check, (QuorumLost,), check_quorum_lost, Repeat.ONLY_BEFORE_STEP, is_live=True),
     Precondition(NoQuorum.check, (NoQuorum,), check_no_quorum, Repeat.ONLY_BEFORE_STEP, is_live=True),
-    Precondition(
-        SalvageNeeded.check, (SalvageNeeded,), check_salvage_needed, Repeat.ONLY_BEFORE_STEP, is_live=True
-    ),
+    Precondition(SalvageNeeded.check, (SalvageNeeded,), check_salvage_needed,
+                 Repeat.ONLY_BEFORE_STEP, is_live=True),
     # -- by the arguments that a step lists: bootstrap
-    Precondition(
-        NoOtherCluster.check, (NoOtherCluster,), check_no_other_cluster, Repeat.ONLY_BEFORE_STEP, is_live=True
-    ),
-    Precondition(
-        ServesNobody.check, (ServesNobody,), check_serves_nobody, Repeat.ONLY_BEFORE_STEP, is_live=True
-    ),
+    Precondition(NoOtherCluster.check, (NoOtherCluster,), check_no_other_cluster,
+                 Repeat.ONLY_BEFORE_STEP, is_live=True),
+    Precondition(ServesNobody.check, (ServesNobody,), check_serves_nobody,
+                 Repeat.ONLY_BEFORE_STEP, is_live=True),
     Precondition(NameTyped.check, (NameTyped,), check_name_typed, Repeat.ONLY_BEFORE_STEP, is_live=True),
     # -- by the arguments that a step lists: risks that are part of the plan
     Precondition(DataIsOlder.check, (DataIsOlder,), check_data_is_older, Repeat.BEFORE_STEP, is_live=True),
-    Precondition(
-        HaltIsCertain.check, (HaltIsCertain,), check_halt_is_certain, Repeat.BEFORE_STEP, is_live=True
-    ),
-    Precondition(
-        SnapshotOfCluster.check,
-        (SnapshotOfCluster,),
-        check_snapshot_of_cluster,
-        Repeat.ONLY_BEFORE_STEP,
-        is_live=True,
-    ),
-    Precondition(
-        OnlyControlPlane.check,
-        (OnlyControlPlane,),
-        check_only_control_plane,
-        Repeat.ONLY_BEFORE_STEP,
-        is_live=True,
-    ),
-    Precondition(
-        ClientsKeepAccess.check,
-        (ClientsKeepAccess,),
-        check_clients_keep_access,
-        Repeat.ONLY_BEFORE_STEP,
-        is_live=True,
-    ),
-    Precondition(
-        CertificateDiffers.check,
-        (CertificateDiffers,),
-        check_certificate_differs,
-        Repeat.ONLY_BEFORE_STEP,
-        is_live=True,
-    ),
-)
+    Precondition(HaltIsCertain.check, (HaltIsCertain,), check_halt_is_certain,
+                 Repeat.BEFORE_STEP, is_live=True),
+    Precondition(SnapshotOfCluster.check, (SnapshotOfCluster,), check_snapshot_of_cluster,
+                 Repeat.ONLY_BEFORE_STEP, is_live=True),
+    Precondition(OnlyControlPlane.check, (OnlyControlPlane,), check_only_control_plane,
+                 Repeat.ONLY_BEFORE_STEP, is_live=True),
+    Precondition(ClientsKeepAccess.check, (ClientsKeepAccess,), check_clients_keep_access,
+                 Repeat.ONLY_BEFORE_STEP, is_live=True),
+    Precondition(CertificateDiffers.check, (CertificateDiffers,), check_certificate_differs,
+                 Repeat.ONLY_BEFORE_STEP, is_live=True),
+)  # fmt: skip
 
 
 def all_preconditions() -> Table:

@@ -362,7 +362,7 @@ class SshSettings(_Part):
         return reconfigure.remarks(edits)
 
     def sign_with(self, node: str, key_path: str, data: bytes) -> bytes:
-        from etcdtui.providers.ssh.host.tls.tls_survey import sign
+        from etcdtui.providers.ssh.host.tls.certificates import sign
 
         return sign(self._host(node), key_path, data)
 

@@ -33,8 +33,8 @@ from etcdtui.providers.ssh.host.join.provisioning import (
     tls_settings,
 )
 from etcdtui.providers.ssh.host.releases.versions import TARBALL_DIR
+from etcdtui.providers.ssh.host.tls.certificates import read_layout
 from etcdtui.providers.ssh.host.tls.neighbors import find_neighbors
-from etcdtui.providers.ssh.host.tls.tls_survey import read_layout
 
 
 class Setup:

@@ -558,8 +558,8 @@ class SshProvider(Provider, LoggedIn):
 
     def tls_layout(self, node: str) -> TlsLayout:
         from etcdtui.providers.ssh.endpoint import tls_files
+        from etcdtui.providers.ssh.host.tls.certificates import read_layout
         from etcdtui.providers.ssh.host.tls.neighbors import find_neighbors
-        from etcdtui.providers.ssh.host.tls.tls_survey import read_layout
 
         host = self.host(node)
         first = host.probe(full=True)

@@ -11,7 +11,7 @@ from etcdtui.errors import GuardRefused
 from etcdtui.model.bootstrap.plan import Tls
 from etcdtui.ops.engine.plan import Outcome
 from etcdtui.providers.ssh.host.detect.supervision import supervisor_named
-from etcdtui.providers.ssh.host.tls.tls_survey import read_layout
+from etcdtui.providers.ssh.host.tls.certificates import read_layout
 from tests.providers.ssh.stage import run_to_its_end
 
 

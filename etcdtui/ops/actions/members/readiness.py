@@ -34,12 +34,13 @@ def check_healthy_to_scale(facts: Facts) -> Answers:
 
 
 def _members_in_hand(facts: Facts) -> set[int]:
-    """Return the members that the remaining steps add or start, or remove before they add any."""
+    """Return the members that the remaining steps add or start again, or remove before they add any."""
     state = facts.state
     members = set()
     has_added = False
     for step in facts.steps:
-        if _adds_node(step) or step.has(Trait.STARTS):
+        starts_again = facts.plan.mode.continues and step.has(Trait.STARTS)
+        if _adds_node(step) or starts_again:
             row = state.row_of_node(step.node)
             member = row.member if row else None
             if member is None and (addition := step.args_of(AddMember)):

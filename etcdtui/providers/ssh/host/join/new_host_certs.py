@@ -40,7 +40,7 @@ from etcdtui.providers.certs.validate import judge, key_problems
 from etcdtui.providers.settings.node_config import TlsFile
 from etcdtui.providers.ssh.host.etcd_host import EtcdHost
 from etcdtui.providers.ssh.host.join.new_host_files import adapt_name
-from etcdtui.providers.ssh.host.tls.tls_survey import sign, survey
+from etcdtui.providers.ssh.host.tls.certificates import sign, survey
 from etcdtui.suggestions import Option
 from etcdtui.user_files import read_user_file
 

@@ -37,7 +37,7 @@ _KUBEADM_NAMES = {
     "/etc/kubernetes/pki/apiserver-etcd-client.crt": "apiserver-etcd-client",
 }
 # Arguments: files and directories. Prints "@ PATH" for each file, its certificates, "%" and its public key.
-_SURVEY = Script(TLS_CONTENT, script_file(__name__, "tls_survey.sh"), needs="wc")
+_SURVEY = Script(TLS_CONTENT, script_file(__name__, "certificates_survey.sh"), needs="wc")
 
 
 def read_layout(
