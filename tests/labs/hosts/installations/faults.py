@@ -105,6 +105,8 @@ def lost_data(site: Site) -> None:
 def _stage_and_repair(site: Site, fault: Fault) -> None:
     print(f"fault: {fault.description}")
     hosts = Hosts(site)
+    machine, file = site.machines[TARGET], site.cluster.config_file
+    intact = machine.run("cat", file)
     fault.inject(hosts)
     wait_until(lambda: _has_settled(site), f"etcd on {TARGET} answers or gives up", 60, 0.5)
     assert not site.serves(TARGET), "the fault does no harm"
@@ -116,11 +118,14 @@ def _stage_and_repair(site: Site, fault: Fault) -> None:
         site.shell.run(command, (DONE, WARNINGS))
     if steps:
         # A unit is named without its directory.
-        file = site.cluster.config_file
         place = PurePosixPath(file).name if file == UNIT else file
         manual = re.sub(rf"` (in|from) {re.escape(place)}", rf"` \1 {CONFIG}", "; ".join(steps))
         assert advice.follow(hosts, manual), "the next step needs judgment"
     site.assert_serves()
+
+    if not site.cluster.is_unit and site.installation.config != "yaml":
+        # The repair has changed only the process. A later cell needs the operator's file without the fault.
+        machine.run("sh", "-ec", f"cat > {file}", stdin=intact)
 
 
 def _has_settled(site: Site) -> bool:
