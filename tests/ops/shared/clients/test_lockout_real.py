@@ -12,9 +12,10 @@ from etcdtui.errors import GuardRefused, Refused
 from etcdtui.ops.arguments.access import ClientsKeepAccess
 from etcdtui.ops.engine.answers import Answer, Check
 from etcdtui.ops.shared.clients import lockout
+from etcdtui.providers.endpoints import EndpointsProvider
 from tests.cli.command import Cli
 from tests.providers.local.support import etcdctl
-from tests.support.consoles import cluster, console, cut_off, prepare, ready
+from tests.support.consoles import cluster, console, cut_off, prepare, ready, session_on
 from tests.support.etcd import etcdctl as run_etcdctl
 from tests.support.etcd import running
 from tests.support.pki import make_pki
@@ -93,11 +94,15 @@ def test_limits_that_break_kubernetes_are_refused_only_on_its_store(tmp_path):
 @pytest.mark.slow
 def test_auth_enable_is_not_resumed_once_kubernetes_uses_the_store(tmp_path):
     options = {"password": "secret123", "again": "secret123"}
-    with cluster(tmp_path / "c", 1) as provider, console(provider, tmp_path) as session:
+    with (
+        running(tmp_path / "kv", 1, extra=("--bcrypt-cost=4",)) as plain,
+        session_on(EndpointsProvider("lab", plain.urls), tmp_path) as session,
+    ):
         ready(session, 1)
         cut_off(session, prepare(session, "auth-enable", options=options), 1)
         assert not session.resume(*session.interrupted()).refusals
-        etcdctl(provider, "put", NAMESPACE, "k8s")
+
+        plain.etcdctl("put", NAMESPACE, "k8s")
         with pytest.raises(GuardRefused, match="would lock out the Kubernetes API servers"):
             session.resume(*session.interrupted())
 
