@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import inspect
 import json
 import os
 import re
@@ -13,6 +14,7 @@ from typing import Any
 import grimp
 import pytest
 
+from etcdtui.ops.arguments.base import CheckArgs
 from etcdtui.ops.arguments.purposes import PURPOSES
 from etcdtui.ops.engine.executors import EXECUTORS
 from etcdtui.ops.engine.verifications import VERIFICATIONS
@@ -111,6 +113,13 @@ def test_operation_parts_are_in_their_designated_files() -> None:
         if function.__module__.rpartition(".")[2] in parts.keys() - {part}
     ]
     assert not strangers
+
+
+def test_all_rows_of_the_table_have_one_form() -> None:
+    """Each takes the facts and yields answers. A listed check is waived by the name of its arguments."""
+    for row in PRECONDITIONS:
+        assert inspect.isgeneratorfunction(row.check) and "<locals>" not in row.check.__qualname__, row.name
+        assert all(kind.check == row.name for kind in row.needed_by if issubclass(kind, CheckArgs))
 
 
 def test_only_the_named_places_in_ops_refuse_outside_the_table() -> None:

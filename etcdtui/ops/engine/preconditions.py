@@ -124,7 +124,7 @@ class Precondition:
         verbs = [kind for kind in self.needed_by if issubclass(kind, StepArgs)]
         if not self.needed_by or any(step.is_a(*verbs) for step in facts.steps):
             return [facts]
-        return [replace(facts, listed=check) for check in listed_in(facts.steps) if self.takes(check)]
+        return [replace(facts, listed=check) for check in _listed_in(facts.steps) if self.takes(check)]
 
     def takes(self, check: Check) -> bool:
         return check.is_a(*(kind for kind in self.needed_by if issubclass(kind, CheckArgs)))
@@ -133,7 +133,24 @@ class Precondition:
 Table = Sequence[Precondition]
 
 
-def listed_in(steps: Iterable[Step]) -> list[Check]:
+def listed(
+    kind: type[CheckArgs] | str,
+    judge: Callable[[Any, ClusterState], Answer],
+    repeat: Repeat = Repeat.ONLY_BEFORE_STEP,
+) -> Precondition:
+    """Adapt a check of the released recipes, which gets its arguments and the state. No row uses this."""
+    name = kind if isinstance(kind, str) else kind.check
+
+    def check(facts: Facts) -> Answers:
+        for entry in _listed_in(facts.steps):
+            if entry.name == name:
+                args = entry.args if isinstance(kind, str) else kind.read(entry.args)
+                yield replace(judge(args, facts.state), check=entry)
+
+    return Precondition(name, (), check, repeat, is_live=True)
+
+
+def _listed_in(steps: Iterable[Step]) -> list[Check]:
     return [check for step in steps for check in step.guards]
 
 
@@ -207,12 +224,12 @@ def _ask_live(table: Table, facts: Facts) -> list[Answer]:
 
     remaining = facts.plan.steps[facts.index :]
     known = {precondition.name for precondition in live}
-    for check in listed_in(remaining[:1]):
+    for check in _listed_in(remaining[:1]):
         if check.name not in known and not any(precondition.takes(check) for precondition in table):
             text = f"unknown safety check {sanitize(check.name)!r}: the plan is from another etcdtui version"
             answers.append(replace(refuse(text), check=check))
 
-    order = listed_in(remaining)
+    order = _listed_in(remaining)
     return sorted(answers, key=lambda answer: order.index(answer.check) if answer.check in order else -1)
 
 

@@ -10,8 +10,9 @@ from etcdtui.model.notes import StepResult, effect, task
 from etcdtui.ops.engine import runner
 from etcdtui.ops.engine.answers import Answer
 from etcdtui.ops.engine.consent import Consent
-from etcdtui.ops.engine.guards import GUARDS, as_precondition
+from etcdtui.ops.engine.guards import GUARDS
 from etcdtui.ops.engine.plan import Check, Outcome, Plan
+from etcdtui.ops.engine.preconditions import listed
 from etcdtui.ops.engine.records.store import PlanStore
 from etcdtui.ops.engine.runner import GUARD_WAIT, StepPhase
 from etcdtui.ops.engine.verifications import VERIFICATIONS, CheckResult
@@ -35,7 +36,7 @@ ANSWERS = {
 def guarded(cluster, monkeypatch):
     """Return a function that makes a plan whose last step has the guards of `ANSWERS` with these names."""
     for name, answer in ANSWERS.items():
-        monkeypatch.setitem(GUARDS, name, as_precondition(name, lambda *_, answer=answer: answer))
+        monkeypatch.setitem(GUARDS, name, listed(name, lambda *_, answer=answer: answer))
     plan = planned(cluster)
 
     def make(names, before=()):

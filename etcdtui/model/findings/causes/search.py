@@ -14,7 +14,7 @@ from etcdtui.model.health import Finding
 from etcdtui.model.state.quorum import quorum_of, quorum_status
 
 
-class MemberDetector(NamedTuple):
+class OfMember(NamedTuple):
     """A detector that gets each member without a cause. It may return the finding of another check."""
 
     detect: Callable[[Incident, EndpointRow], Cause | Finding | None]
@@ -28,7 +28,7 @@ class OfCluster(NamedTuple):
     when: When = When.ALWAYS
 
 
-CauseDetector = MemberDetector | OfCluster
+CauseDetector = OfMember | OfCluster
 
 
 @dataclass
