@@ -7,6 +7,7 @@ from dataclasses import replace
 from etcdtui.errors import CannotPlan
 from etcdtui.model.cluster import ClusterState
 from etcdtui.model.notes import Topic, effect, warning
+from etcdtui.model.state.quorum import is_responding, quorum_of
 from etcdtui.model.text import name_list, sanitize
 from etcdtui.model.unknown import Unknown, attempt, split
 from etcdtui.ops.arguments.base import Trait
@@ -128,11 +129,20 @@ def _with_lasting_outage(plan: Plan, interrupted: InterruptedPlan, state: Cluste
     should_serve = any(step.has(Trait.CHANGES_MEMBERS | Trait.STARTS | Trait.RESTARTS) for step in steps)
     if not should_serve or plan.has(Trait.STARTS | Trait.RESTARTS | Trait.JOINS):
         return plan
-    text = "no member responds, and these steps do not change that"
-    outage = warning(text, Command("diagnose"), topic=Topic.INCOMPLETE)
-    # An earlier attempt may have stored the warning.
-    notes = tuple(note for note in plan.notes if note != outage)
-    return replace(plan, notes=notes if state.answers else (outage, *notes), consequences=())
+
+    silent, minority = (
+        warning(f"{problem}, and these steps do not change that", Command("diagnose"), topic=Topic.INCOMPLETE)
+        for problem in ("no member responds", "too few voters respond for a quorum")
+    )
+    # An earlier attempt may have stored a warning.
+    notes = tuple(note for note in plan.notes if note not in (silent, minority))
+    # An election is no outage, so count the responses and not the healthy voters.
+    responding = sum(map(is_responding, state.voters))
+    if not state.answers:
+        notes = (silent, *notes)
+    elif state.members_known and responding < quorum_of(len(state.voters)):
+        notes = (minority, *notes)
+    return replace(plan, notes=notes, consequences=())
 
 
 def _with_safe_switches(plan: Plan, state: ClusterState, provider: Provider) -> Plan:
