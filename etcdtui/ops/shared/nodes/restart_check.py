@@ -55,7 +55,7 @@ def check_restart(
     changes_version: bool = False,
     changed: Changes | None = None,
 ) -> tuple[Note | Unknown | Veto, ...]:
-    """Return notes on the checks that passed, and on those that could not run.
+    """Return notes on the passed checks, and on the checks that could not run.
 
     Returns only a veto if a node would not start, or would be cut off from its peers or clients. Open
     connections outlive an invalid certificate, so the cluster can look healthy until the restart.
