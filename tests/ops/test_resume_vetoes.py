@@ -20,7 +20,7 @@ from etcdtui.providers.offline.data_dir import StoredData
 from tests.model.build import CLUSTER
 from tests.ops.actions.certs.support import Authority
 from tests.ops.actions.members.planning import make, said, verbs, world
-from tests.ops.actions.nodes.planning import planned
+from tests.ops.actions.nodes.planning import disk, planned
 from tests.ops.random_worlds import GrowingProvider, Seat, World, peer
 from tests.ops.resuming import Interrupted
 from tests.ops.shared.nodes.disks import ALL_DOWN, Disks, Hosts, full
@@ -159,6 +159,21 @@ def test_pods_are_not_started_on_the_wrong_data(tmp_path, offline, monkeypatch, 
     volumes |= changed
     with pytest.raises(GuardRefused, match=problem):
         stored.resume(provider, state)
+
+
+def test_pods_do_not_elect_a_leader_from_volumes_that_were_rolled_back(tmp_path, offline, monkeypatch):
+    monkeypatch.setattr(HelperPods, "require_shell", lambda _: None)
+    volumes = {f"etcd-{n}": replace(disk(n + 1, 700), cluster_id=CLUSTER) for n in range(3)}
+    monkeypatch.setattr(DataDir, "inspect_data", lambda _self, pod: volumes[pod])
+    api = Objects(Shape(), 3)
+    provider = offline(api)
+    state = seen(provider, api.shape)
+    stored = Interrupted(tmp_path, on_pods(provider, state, "start-all"))
+    assert not stored.resume(provider, state).refusals
+
+    volumes |= {f"etcd-{n}": replace(disk(n + 1, 100), cluster_id=CLUSTER) for n in (1, 2)}
+    (refusal,) = stored.resume(provider, state).refusals
+    assert refusal.loses_data and "lacks acknowledged writes" in refusal.reason
 
 
 # -- API servers ---------------------------------------------------------------------------

@@ -30,7 +30,7 @@ from etcdtui.ops.shared.nodes.data_checks import (
     quorum_to_elect,
     unmounted,
 )
-from etcdtui.ops.shared.nodes.remaining_steps import voter_data
+from etcdtui.ops.shared.nodes.remaining_steps import check_election, voter_data
 from etcdtui.ops.shared.nodes.steps import (
     start_all_step,
     start_step,
@@ -221,13 +221,18 @@ def check_resumed_start(facts: Facts) -> Answers:
         return
 
     state = facts.state
-    held = facts.reader(voter_data) if state.leader_id is None else {}
-    if state.leader_id is None:
-        yield from _check_one_cluster(facts.request, held)
-    # The start of a single node checks its own data.
-    if any(step.is_a(StartAll) for step in facts.steps):
-        yield from _check_against_serving(facts.request, state.nodes)
+    # The start of a single node has its own checks of the data and the election.
+    starts_together = any(step.is_a(StartAll) for step in facts.steps)
+    if state.leader_id is not None:
+        if starts_together:
+            yield from _check_against_serving(facts.request, state.nodes)
+        return
+
+    held = facts.reader(voter_data)
+    yield from _check_one_cluster(facts.request, held)
+    if starts_together:
         yield from _check_empty_quorum(state, held)
+        yield from check_election(facts)
 
 
 def _check_one_cluster(request: Request, held: Mapping[str, StoredData]) -> Iterator[Veto]:
