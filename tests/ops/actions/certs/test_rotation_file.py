@@ -1,13 +1,14 @@
-"""The format number of rotation.json."""
+"""The stored state of a CA rotation: its format, its place, and its loss."""
 
 import json
 from types import SimpleNamespace
 
 import pytest
 
-from etcdtui.errors import UsageError
-from etcdtui.ops.actions.certs.inventory import store_directory
-from etcdtui.ops.actions.certs.issuing import Rotation
+from etcdtui.errors import NodeError, UsageError
+from etcdtui.ops.actions.certs.inventory import HERE, store_directory
+from etcdtui.ops.actions.certs.issuing import Rotation, new_files
+from etcdtui.ops.arguments.certs import NewFiles
 from tests.ops.actions.certs.support import Authority
 
 
@@ -39,3 +40,20 @@ def test_profile_uses_the_ca_of_a_former_name_unless_it_has_its_own(tmp_path, mo
         directory.mkdir(parents=True)
         (directory / "ca-key.pem").touch()
         assert store_directory(provider) == directory
+
+
+def test_old_ca_is_dropped_only_while_the_state_names_its_successor(tmp_path, monkeypatch):
+    """Without the state, no precondition can tell which clients the drop would lock out."""
+    monkeypatch.setenv("XDG_DATA_HOME", str(tmp_path))
+    context = SimpleNamespace(provider=SimpleNamespace(name="p", former_names=()))
+    old, new = Authority("old"), Authority("new")
+    bundle = tmp_path / "ca.crt"
+    bundle.write_text(new.cert + old.cert)
+    drop = NewFiles(bundles=(str(bundle),), drop=True)
+
+    Rotation(2, {old.cert: new.cert}).save(context.provider)
+    assert new_files(HERE, drop, context) == {str(bundle): new.cert.encode()}
+
+    (store_directory(context.provider) / "rotation.json").unlink()
+    with pytest.raises(NodeError, match="the state of the rotation is gone"):
+        new_files(HERE, drop, context)
