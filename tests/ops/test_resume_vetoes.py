@@ -4,7 +4,7 @@ from dataclasses import replace
 
 import pytest
 
-from etcdtui.errors import GuardRefused
+from etcdtui.errors import GuardRefused, NodeError
 from etcdtui.model.state.client_access import ApiClient
 from etcdtui.model.state.dependents import Dependent, Readiness
 from etcdtui.ops.actions.addresses import _Move, _with_endpoint_check
@@ -212,18 +212,33 @@ def with_endpoints(readiness, *hosts):
     return control_planes().having(readiness=readiness, endpoints=tuple(f"https://{h}:2379" for h in hosts))
 
 
-@pytest.mark.parametrize("host", ["10.0.0.1", "etcd.test"])
-def test_move_keeps_an_endpoint_of_a_working_api_server(tmp_path, host):
+@pytest.fixture
+def move(tmp_path):
+    """Return an interrupted move of n1 from 10.0.0.1 to 10.0.1.1."""
     moved = {"10.0.0.1": "10.0.1.1"}
     plan = plan_of(world(3), "change-address", edit("n1"), edit("n1"), edit("n2"))
     steps = _with_endpoint_check(plan.steps, ("n1", "n2"), {"n1": _Move("10.0.1.1", moved, moved, False)})
-    stored = Interrupted(tmp_path, replace(plan, steps=steps), done=1)
+    return Interrupted(tmp_path, replace(plan, steps=steps), done=1)
 
+
+@pytest.mark.parametrize("host", ["10.0.0.1", "etcd.test"])
+def test_move_keeps_an_endpoint_of_a_working_api_server(move, host):
     with pytest.raises(GuardRefused, match=r"first add https://10\.0\.1\.1:2379 to its --etcd-servers"):
-        stored.resume(with_endpoints(Readiness.READY, host), world(3))
-    assert stored.resume(with_endpoints(Readiness.READY, host, "10.0.1.1"), world(3)).steps
-    assert stored.resume(with_endpoints(Readiness.READY, "127.0.0.1"), world(3)).steps
-    assert stored.resume(with_endpoints(Readiness.NOT_READY, host), world(3)).steps
+        move.resume(with_endpoints(Readiness.READY, host), world(3))
+    assert move.resume(with_endpoints(Readiness.READY, host, "10.0.1.1"), world(3)).steps
+    assert move.resume(with_endpoints(Readiness.READY, "127.0.0.1"), world(3)).steps
+    assert move.resume(with_endpoints(Readiness.NOT_READY, host), world(3)).steps
+
+
+def test_move_needs_a_waiver_if_the_search_for_api_servers_fails(move):
+    def fail(node):
+        raise NodeError(f"{node}: the probe timed out")
+
+    assert not move.resume(with_endpoints(Readiness.READY, "127.0.0.1"), world(3)).refusals
+
+    refusals = move.resume(control_planes().having(dependents=fail), world(3)).refusals
+    assert "whether an API server depends on n1" in refusals[0].reason
+    assert all(refusal.overridable for refusal in refusals)
 
 
 @pytest.fixture

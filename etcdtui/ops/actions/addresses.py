@@ -167,7 +167,6 @@ def plan_change_address(request: Request) -> Plan:
         name: _move(hosts, name, address, current[name], stored.get(name) or _listed_urls(state, nodes[name]))
         for name, address in addresses.items()
     }
-    dependents = read_dependents(provider, nodes)
     changes = {name: _changes(settings, moves.get(name), moves) for name, settings in current.items()}
     edits = {
         name: settings_of(provider).preview_settings(name, changed)
@@ -215,7 +214,6 @@ def plan_change_address(request: Request) -> Plan:
         *settings_actions.review_lines(provider, edits),
         *(["the certificates are reissued with the new names; the old names stay"] if certificates else []),
         *profile_notes,
-        *dependents.warnings(),
         "update the endpoints of all clients, such as --etcd-servers of kube-apiserver",
         *_control_plane_tasks(provider, nodes, moves),
     )
@@ -245,7 +243,11 @@ def check_endpoints_stay(facts: Facts) -> Answers:
     closed = args.closed
     resolve = on_hosts(facts.provider).resolve_on
 
-    for dependent in read_dependents(facts.provider, args.nodes).known:
+    dependents = read_dependents(facts.provider, args.nodes)
+    for node, unknown in dependents.unread.items():
+        yield unknown.about(f"whether an API server depends on {node}")
+
+    for dependent in dependents.known:
         hosts = hosts_of(dependent.endpoints)
         moved = {
             host: closed[ip]
