@@ -85,6 +85,7 @@ STEPS = (
     (rf"remove `([\w-]+)` from {CONFIG}", lambda w, n, key: w.remove_setting(n, key)),
     (r"(?:then )?run (`etcdtui .*`)", _run_etcdtui),
     (r"then restart etcd on (.*), one at a time", _restart),
+    (r"then restart etcd on (n\d) \(etcdtui would repeat the old command\)", _restart),
     (r"stop etcd", lambda w, n: w.stop(n)),
     (r"run `([^`]*)`", lambda w, n, command: w.sh(n, command)),
     (r"copy (\S+) from (n\d) to (\S+) on (n\d)", _copy),

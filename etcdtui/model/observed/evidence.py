@@ -167,6 +167,8 @@ class NodeEvidence:
     binary: str = ""
     sources: tuple[str, ...] = ()
     """The unit files, environment files, manifest and configuration file."""
+    repeats_command: bool = False
+    """See `NodeAccess.repeats_command`."""
     files: dict[str, FileStatus | None] = field(default_factory=dict)
     """By path. None if the file is known not to exist."""
     surroundings: Surroundings = field(default_factory=Surroundings)

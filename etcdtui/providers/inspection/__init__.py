@@ -25,6 +25,8 @@ class NodeAccess:
     account: str = ""
     binary: str = ""
     sources: tuple[str, ...] = ()
+    repeats_command: bool = False
+    """Whether the settings are only in the command of a manual process, which a start by etcdtui repeats."""
     is_pod: bool = False
     """The files of a pod are as old as the pod, so their times prove no change."""
     is_contained: bool = False

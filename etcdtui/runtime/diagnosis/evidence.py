@@ -211,7 +211,7 @@ class _Node:
         lines = list[str]()
         evidence.account, evidence.binary, evidence.sources = access.account, access.binary, access.sources
         evidence.log_command, evidence.is_pod = access.log_command, access.is_pod
-        evidence.launched_at = access.launched_at
+        evidence.launched_at, evidence.repeats_command = access.launched_at, access.repeats_command
         evidence.surroundings.variables = dict(access.variables)
         with suppress(EtcdtuiError):
             lines += access.read_log(self._searched_lines())

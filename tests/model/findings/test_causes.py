@@ -94,6 +94,18 @@ def test_wrong_data_directory_is_corrected_instead_of_replacing_the_member():
     assert "set `data-dir=/old`" in manual_of(results[0]) and not any(own.remedy for own in results)
 
 
+@pytest.mark.parametrize(
+    ("repeats_command", "last_step"), [(False, "etcdtui start n3"), (True, "then restart etcd on n3")]
+)
+def test_corrected_setting_is_not_followed_by_a_start_with_the_old_command(repeats_command, last_step):
+    starts, files = [Start({"data-dir": "/old"}, NOW - 7200), Start()], {"/old/member/wal/0.wal": file(1)}
+    case = incident(RunState.FAILED, {"data-dir": "/new"}, starts=starts, files=files)
+    case.evidence["n3"].repeats_command = repeats_command
+
+    manual = manual_of(problems(case)[0])
+    assert last_step in manual and ("`etcdtui" in manual) is not repeats_command
+
+
 @pytest.mark.parametrize("earlier", [{}, {"data-dir": "/old"}])
 def test_data_directory_that_has_the_data_is_never_changed(earlier):
     files = dict.fromkeys(("/old/member/wal/0.wal", "/new/member/wal/0.wal", CONFIG), file(NOW - 60))

@@ -56,6 +56,8 @@ class Cause:
     """The members that are down only because they wait for `rows`."""
     facts: tuple[str, ...] = ()
     """Details that are shown at once, because the message alone does not lead to a repair."""
+    edits_settings: bool = False
+    """Whether the restart must use other settings than the last start."""
 
 
 def distinct_rows(state: ClusterState) -> tuple[EndpointRow, ...]:

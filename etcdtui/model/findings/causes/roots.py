@@ -174,7 +174,8 @@ def _finding(incident: Incident, group: Sequence[Cause]) -> Finding:
     first = group[0]
     rows = [row for cause in group for row in cause.rows]
     steps = [*dict.fromkeys(step for cause in group for step in cause.steps)]
-    steps += _restart(incident, [row for cause in group if cause.needs_restart for row in cause.rows])
+    restarted = [row for cause in group if cause.needs_restart for row in cause.rows]
+    steps += _restart(incident, restarted, is_edited=first.edits_settings)
     others = names(row for cause in group if cause.message != first.message for row in cause.rows)
     severity = Severity.WARNING if all(cause.is_warning for cause in group) else Severity.CRITICAL
     details = (*first.facts, *first.details, *(other.message for other in group[1:]))
@@ -219,7 +220,7 @@ def _merged(steps: Iterable[Step]) -> Iterator[Step]:
     return (step._replace(nodes=tuple(step_nodes)) for step, step_nodes in nodes.items())
 
 
-def _restart(incident: Incident, rows: Sequence[EndpointRow]) -> list[Step]:
+def _restart(incident: Incident, rows: Sequence[EndpointRow], *, is_edited: bool = False) -> list[Step]:
     """Return the step that brings the members back. A restart needs a quorum, and a start does not."""
     nodes = [row.node for row in rows if row.node]
     if not nodes:
@@ -251,6 +252,9 @@ def _restart(incident: Incident, rows: Sequence[EndpointRow]) -> list[Step]:
         manually = "then stop etcd on all members, and start them together"
     elif len(incident.members) == 1:
         commands = [replace(command, flags=(WAIVE_OUTAGE,)) for command in commands]
+
+    if is_edited and any(incident.node(row).repeats_command for row in rows):
+        return [f"{manually} (etcdtui would repeat the old command)"]
     return [run("then run", *commands, otherwise=manually)]
 
 

@@ -412,6 +412,7 @@ def blame(
         "",
         tuple(steps),
         needs_restart=True,
+        edits_settings=True,
         explains=tuple(
             finding
             for finding in related

@@ -59,6 +59,7 @@ def host_access(host: EtcdHost) -> NodeAccess:
         account=definition.account,
         binary="" if is_contained else next(filter(_is_binary, service.argv), ""),
         sources=tuple(filter(None, sources)),
+        repeats_command=manager.keeps_command and not config and not host.configured.command,
         is_contained=is_contained,
         last_pid=int(last_pid) if last_pid.isdecimal() and not is_contained else None,
         unit=unit,
