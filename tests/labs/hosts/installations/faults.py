@@ -117,20 +117,30 @@ def _stage_and_repair(site: Site, fault: Fault) -> None:
     for command in commands:
         site.shell.run(command, (DONE, WARNINGS))
     if steps:
-        # A unit is named without its directory.
-        place = PurePosixPath(file).name if file == UNIT else file
-        manual = re.sub(rf"` (in|from) {re.escape(place)}", rf"` \1 {CONFIG}", "; ".join(steps))
+        manual = re.sub(rf"` (in|from) {re.escape(_place(site))}", rf"` \1 {CONFIG}", "; ".join(steps))
         assert advice.follow(hosts, manual), "the next step needs judgment"
     site.assert_serves()
 
     if not site.cluster.is_unit and site.installation.config != "yaml":
-        # The repair has changed only the process. A later cell needs the operator's file without the fault.
+        # etcdtui repairs only the process. A later cell needs the operator's file without the fault.
         machine.run("sh", "-ec", f"cat > {file}", stdin=intact)
+
+
+def _place(site: Site) -> str:
+    """Return the name that a diagnosis has for the place of the settings."""
+    file, config = site.cluster.config_file, site.installation.config
+    if not site.cluster.is_unit and config != "yaml":
+        # Only the operator knows the file from which the process has them.
+        return "command line" if config == "flags" else "process environment"
+    return PurePosixPath(file).name if file == UNIT else file
 
 
 def _has_settled(site: Site) -> bool:
     machine = site.machines[TARGET]
     if site.cluster.pid(TARGET):
+        # A member of another cluster never answers.
+        if "cluster ID mismatch" in machine.run("tail", "-n", "1", "/tmp/etcd/etcd.log", check=False):
+            return True
         return bool(machine.run("ss", "-Hltn", "sport = 2379")) and not site.judge.refuses(
             site.urls[TARGET], "member", "list", "--consistency=s"
         )

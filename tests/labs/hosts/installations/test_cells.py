@@ -24,6 +24,10 @@ IN_CI = {
     "c12": ("killed_unseen",),
 }
 """The other cells are `long`."""
+KNOWN_GAPS = {
+    "c03-mistyped_path": "this etcd 3.3 logs to the journal, which is read only for a unit",
+}
+"""The cells that fail, with the reason. A pass counts as a failure, so that this list stays true."""
 
 
 class Sites:
@@ -55,8 +59,11 @@ def sites(lab: Lab, standing, tmp_path_factory: pytest.TempPathFactory) -> Itera
 def _cells() -> Iterator:
     for installation in INSTALLATIONS:
         for cell in (*actions.ACTIONS, *FAULTS, *FIRST_LOOKS):
-            marks = () if cell.__name__ in IN_CI.get(installation.name, ()) else pytest.mark.long
-            yield pytest.param(installation, cell, id=f"{installation.name}-{cell.__name__}", marks=marks)
+            name = f"{installation.name}-{cell.__name__}"
+            marks = [] if cell.__name__ in IN_CI.get(installation.name, ()) else [pytest.mark.long]
+            if name in KNOWN_GAPS:
+                marks.append(pytest.mark.xfail(reason=KNOWN_GAPS[name], raises=AssertionError, strict=True))
+            yield pytest.param(installation, cell, id=name, marks=marks)
 
 
 @pytest.mark.parametrize(("installation", "cell"), list(_cells()))
