@@ -17,13 +17,22 @@ from tests.support.tools import missing
 ROOT = Path(__file__).parents[1]
 
 
+def changelog_sections() -> list[str]:
+    """Return the version of each section, newest first."""
+    return re.findall(r"(?m)^## (\S+)", (ROOT / "CHANGELOG.md").read_text())
+
+
+def test_version_ends_in_dev_exactly_between_releases() -> None:
+    assert changelog_sections()[0] == ("Unreleased" if __version__.endswith(".dev") else __version__)
+    assert subprocess.check_output([ROOT / "packaging/notes", __version__]).strip()
+
+
 def test_release_notes_come_from_the_changelog() -> None:
-    notes = subprocess.run(
-        [ROOT / "packaging/notes", __version__], capture_output=True, text=True, check=True
-    ).stdout
+    newest = next(version for version in changelog_sections() if version != "Unreleased")
+    notes = subprocess.check_output([ROOT / "packaging/notes", newest], text=True)
     assert "### Added" in notes
-    assert "## Unreleased" not in notes
-    assert f"## {__version__}" not in notes
+    assert not re.search(r"(?m)^## ", notes)
+
     unknown = subprocess.run([ROOT / "packaging/notes", "99.0"], capture_output=True, text=True, check=False)
     assert unknown.returncode == 1
     assert "99.0" in unknown.stderr
