@@ -27,13 +27,13 @@ import gc, sys, threading
 from etcdtui import cli
 from etcdtui.providers.ssh import provider
 from etcdtui.providers.ssh.connection import connection
-from etcdtui.providers.ssh.connection.commands.shell import Watch
+from etcdtui.providers.ssh.connection.commands.shell import ShellWatch
 from etcdtui.runtime.polling import poller, step
 
 provider.PROBE_WAIT = connection.EARLY_TUNNEL_LIFETIME = step.MAX_NODES_INTERVAL = 600
 poller.random.uniform = lambda *_: 600
 if "launch" in sys.argv:
-    Watch.ask = lambda *_: threading.Event().wait()
+    ShellWatch.ask = lambda *_: threading.Event().wait()
 
 def main(real=cli.main):
     code = real()
