@@ -30,6 +30,7 @@ ON_CALL = [
     "pagertree://int_1234567890",
     "signl4://secret1234",
     "squadcast://0123456789abcdef0123456789abcdef01234567",
+    "teampager://1234567890/tpwh_secret1234",
 ]
 
 
