@@ -1,3 +1,3 @@
 """etcdtui, a terminal operations console for etcd clusters."""
 
-__version__ = "0.5.0"
+__version__ = "0.6.0.dev"
