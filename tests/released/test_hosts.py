@@ -96,7 +96,7 @@ class Replay:
         self.state = session.settled()
         self.results = {}
         self.saw_one_host = len(PROFILES.get(profile, ())) == 1 and situation != "up"
-        """If the only named host was stopped, the releases took it for the whole cluster, which was wrong."""
+        """If the only named host was stopped, releases before 0.5.0 wrongly took it for the whole cluster."""
 
     def values(self):
         if self.profile == "swapped":
@@ -157,8 +157,9 @@ class Replay:
                 continue
             # An alias is unknown to a profile that does not list it, and means another host in "swapped".
             is_valid = nodes & set(ALIASES) <= set(PROFILES.get(self.profile, ()))
-            # A plan for all nodes that was saved from one host has one node, so it needs a new review.
-            is_valid &= not (self.saw_one_host and action in ("start-all", "recover-quorum"))
+            # Before 0.5.0, a plan for all nodes could lack the unnamed hosts. That needs a new review.
+            is_partial = action in ("start-all", "recover-quorum") and len(nodes) == 1
+            is_valid &= not (self.saw_one_host and is_partial)
             result = self.replan(record["saved"])
             if (
                 result != {ADDRESS_OF[node] for node in nodes}

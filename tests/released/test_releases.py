@@ -208,7 +208,10 @@ def test_released_interrupted_plans_can_be_resumed_and_undone(release: Path, tmp
     joining = Member(added["member"], "", tuple(added["peer_urls"]), (), is_learner=True)
     snapshot = replace(healthy(), members=(*healthy().members, joining))
     plan = finish_plan(InterruptedPlan(entry, ""), snapshot, "again")
-    assert [step.verb for step in plan.steps][:2] == ["node.prepare", "node.start"]
+    # The recording ends while the node is prepared, or just after that.
+    is_prepared = data["states"][2]["mark"] == "done"
+    expected = ["node.start", "wait"] if is_prepared else ["node.prepare", "node.start"]
+    assert [step.verb for step in plan.steps][:2] == expected
     undo = undo_plan(InterruptedPlan(entry, ""), snapshot, "back")
     assert ("member.remove", joining.id) in [(step.verb, step.args.get("member")) for step in undo.steps]
 
