@@ -36,6 +36,7 @@ def environment(variables: dict[str, str]) -> Iterator[None]:
     with (
         patch.object(os, "putenv", lambda *_: None),
         patch.object(os, "unsetenv", lambda *_: None),
+        patch.object(os, "_clearenv", lambda: None, create=True),
         patch.object(subprocess, "Popen", _Process),
         patch.dict(os.environ, variables, clear=True),
     ):
