@@ -1,6 +1,7 @@
 # `make demo` opens the console and `make test` runs the tests. Both do all the setup on a fresh machine.
 # `make help` prints the comments that start with "##", each with the next target, and the headings that start with "###".
-PYTHON ?= python3
+# A distribution's own python3 is often older.
+PYTHON ?= $(if $(shell command -v python3.15),python3.15,python3)
 VENV ?= .venv
 BIN := $(VENV)/bin
 DEV := $(VENV)/.dev-installed
@@ -285,7 +286,7 @@ compiled: $(DEV)
 	@ls tests/__pycache__/test_docs.*-pytest-*.pyc >/dev/null 2>&1 || $(BIN)/python -m pytest --collect-only -q >/dev/null || :
 
 $(BIN)/python:
-	@$(PYTHON) -c 'import sys; sys.exit("Python 3.11 or newer is needed: make PYTHON=python3.11 ...") if sys.version_info < (3, 11) else None'
+	@$(PYTHON) -c 'import sys; sys.exit("Python 3.15 or newer is needed: make PYTHON=/path/to/python3.15 ...") if sys.version_info < (3, 15) else None'
 	@echo "Creating a Python environment in $(VENV)."
 	@$(PYTHON) -m venv $(VENV)
 
@@ -313,7 +314,7 @@ $(DEV): pyproject.toml requirements/build.txt requirements/dev.txt | $(BIN)/pyth
 
 ## Update the lock files after a change of pyproject.toml. Needs uv.
 # Newer versions: make lock MORE=--upgrade
-LOCK := uv pip compile --quiet --universal --python-version 3.11 --generate-hashes --no-annotate --custom-compile-command "make lock"
+LOCK := uv pip compile --quiet --universal --python-version 3.15 --generate-hashes --no-annotate --custom-compile-command "make lock"
 lock:
 	$(LOCK) pyproject.toml requirements/build.in --extra dev $(MORE) -o requirements/dev.txt
 	$(LOCK) pyproject.toml --extra backup --extra notify --extra socks -c requirements/dev.txt -o requirements/release.txt

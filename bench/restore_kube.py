@@ -90,7 +90,7 @@ def _put(url: str) -> bool:
     try:
         with _WITHOUT_PROXY.open(f"{url}/v3/kv/put", _PUT, timeout=0.3):
             return True
-    except (OSError, http.client.HTTPException):
+    except OSError, http.client.HTTPException:
         return False
 
 

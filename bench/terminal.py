@@ -45,7 +45,7 @@ class Terminal:
             try:
                 ready, _, _ = select.select([self.master], [], [], 0.5)
                 data = os.read(self.master, 65536) if ready else None
-            except (OSError, ValueError):
+            except OSError, ValueError:
                 data = b""
             if data is None:
                 continue

@@ -13,13 +13,11 @@ from collections.abc import Callable, Iterable, Iterator
 from concurrent.futures import Future, wait
 from contextvars import Context, copy_context
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any
 
 from etcdtui.debug_log import logger, timed
 from etcdtui.shared_threads import SHARED
 
-T = TypeVar("T")
-R = TypeVar("R")
 _LOG = logger("tasks")
 
 
@@ -36,15 +34,15 @@ class Tasks:
         self._running: dict[Future[Any], threading.Thread] = {}
         self._scheduled: dict[Future[Any], Callable[[], object]] = {}
 
-    def submit(self, name: str, work: Callable[[], T]) -> Future[T]:
+    def submit[T](self, name: str, work: Callable[[], T]) -> Future[T]:
         """Start a call whose result or exception the caller will take. It sees the caller's context."""
         return self._start(name, partial(copy_context().run, work))
 
-    def spawn(self, name: str, work: Callable[[], T]) -> Future[T]:
+    def spawn[T](self, name: str, work: Callable[[], T]) -> Future[T]:
         """Start work that handles its own errors. An exception goes to `threading.excepthook`."""
         return self._start(name, partial(_reporting, work))
 
-    def schedule(self, name: str, work: Callable[[], T], after: float = 0.0) -> Future[T]:
+    def schedule[T](self, name: str, work: Callable[[], T], after: float = 0.0) -> Future[T]:
         """Like `spawn`, but on the shared pool and after some seconds, unless the future is canceled.
 
         Use it for polls and timers. They may have to queue when the CPU is busy.
@@ -82,7 +80,7 @@ class Tasks:
     def __exit__(self, *_: object) -> None:
         self.close(None)
 
-    def _start(self, name: str, work: Callable[[], T]) -> Future[T]:
+    def _start[T](self, name: str, work: Callable[[], T]) -> Future[T]:
         future = Future[T]()
         future.set_running_or_notify_cancel()
         thread = threading.Thread(
@@ -108,7 +106,7 @@ class Tasks:
             self._running[future] = threading.current_thread()
         self._run(name, future, work)
 
-    def _run(self, name: str, future: Future[T], work: Callable[[], T]) -> None:
+    def _run[T](self, name: str, future: Future[T], work: Callable[[], T]) -> None:
         try:
             with timed(_LOG, f"{self._owner} {name}".strip()):
                 result = work()
@@ -128,7 +126,7 @@ def _canceled() -> Future[Any]:
     return future
 
 
-def _reporting(work: Callable[[], T]) -> T:
+def _reporting[T](work: Callable[[], T]) -> T:
     try:
         return work()
     except Exception as error:
@@ -137,7 +135,7 @@ def _reporting(work: Callable[[], T]) -> T:
         raise
 
 
-def parallel(name: str, work: Callable[[T], R], items: Iterable[T], limit: int = 32) -> list[R]:
+def parallel[T, R](name: str, work: Callable[[T], R], items: Iterable[T], limit: int = 32) -> list[R]:
     """Call a function for each item, at most `limit` at a time, and return the results in order.
 
     It raises the error of the first item that failed, but only when no call is running any more.

@@ -1,5 +1,5 @@
 # A container image of etcdtui: docker build -f packaging/Dockerfile -t etcdtui .
-FROM python:3.13-slim-bookworm AS build
+FROM python:3.15-slim-bookworm AS build
 WORKDIR /src
 COPY . .
 RUN pip install -r requirements/build.txt
@@ -9,7 +9,7 @@ ARG ETCDTUI_COMMIT
 RUN pip install --no-build-isolation --no-deps --target /app .
 RUN pip install --no-build-isolation --no-deps --target /app -r requirements/release.txt
 
-FROM python:3.13-slim-bookworm
+FROM python:3.15-slim-bookworm
 RUN useradd --create-home --uid 1000 etcdtui
 COPY --from=build /app /app
 ENV PYTHONPATH=/app PATH=/app/bin:$PATH TERM=xterm-256color

@@ -43,7 +43,7 @@ settings.register_profile(
     "steady", deadline=None, derandomize=True, suppress_health_check=[HealthCheck.too_slow]
 )
 settings.load_profile("steady")
-# Python 3.11 runs the GC every 700 allocations, which slows down test collection.
+# By default, the GC runs so often that it slows down test collection.
 gc.set_threshold(50_000)
 
 

@@ -18,7 +18,7 @@ jobs:
       - uses: actions/checkout@v4
       - uses: actions/setup-python@v5
         with:
-          python-version: "3.13"
+          python-version: "3.15"
       - name: The tag is the version, and the changelog has it
         run: |
           grep -qx "__version__ = \"${GITHUB_REF_NAME#v}\"" etcdtui/__init__.py

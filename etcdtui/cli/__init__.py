@@ -12,8 +12,7 @@ from collections.abc import Sequence
 def run() -> None:
     """Run the command and end the process, without tearing down the interpreter.
 
-    Our daemon threads, gRPC and paramiko start new threads at any time. Before Python 3.11.6, a
-    thread that starts during the teardown crashes the process, so a successful command would end in SIGSEGV.
+    Our daemon threads, gRPC and paramiko start new threads at any time, which fails during the teardown.
     """
     code: int | None = None
 

@@ -98,11 +98,6 @@ def stopping_at_once() -> Iterator[None]:
         try:
             sys.unraisablehook = retry
             yield
-        except RuntimeError as error:
-            # Python 3.11 wraps an exception in `__set_name__`, which dataclasses and enums use.
-            if isinstance(error.__cause__, Stopped):
-                raise error.__cause__ from None
-            raise
         finally:
             sys.unraisablehook = before
             retries.close()

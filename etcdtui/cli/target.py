@@ -524,7 +524,7 @@ class TerminalPrompter:
                 return None
             try:
                 return getpass.getpass(text)
-            except (EOFError, OSError):
+            except EOFError, OSError:
                 return None
 
     def confirm_host_key(self, host: str, fingerprint: str) -> bool:

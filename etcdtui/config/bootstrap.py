@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from dataclasses import replace
-from typing import Any, TypeVar
+from typing import Any
 
 import yaml
 
@@ -21,8 +21,6 @@ from etcdtui.model.bootstrap.plan import (
     Tls,
     bare_host,
 )
-
-_Plan = TypeVar("_Plan", HostsBootstrap, KubeBootstrap)
 
 
 def keys_of(plan: Any, place: str = "") -> tuple[str, ...]:
@@ -52,7 +50,7 @@ def kube_bootstrap(tree: Tree, *, client: bool) -> KubeBootstrap:
     return _checked(tree, _read(_places(tree, KubeBootstrap()), KubeBootstrap), client)
 
 
-def _places(tree: Tree, plan: _Plan) -> dict[str, Tree]:
+def _places[Plan: (HostsBootstrap, KubeBootstrap)](tree: Tree, plan: Plan) -> dict[str, Tree]:
     """Return the section and its nested mappings by key prefix. Raises ConfigError for unknown keys."""
     tree.only(keys_of(plan))
     places = {"": tree}
@@ -63,7 +61,7 @@ def _places(tree: Tree, plan: _Plan) -> dict[str, Tree]:
     return places
 
 
-def _read(places: Mapping[str, Tree], plan: type[_Plan]) -> _Plan:
+def _read[Plan: (HostsBootstrap, KubeBootstrap)](places: Mapping[str, Tree], plan: type[Plan]) -> Plan:
     """Build a plan from the settings in the file."""
 
     def value(setting: About) -> Any:
@@ -97,7 +95,7 @@ def _value(tree: Tree, key: str, setting: About) -> Any:
     return setting.default
 
 
-def _checked(tree: Tree, plan: _Plan, client: bool) -> _Plan:
+def _checked[Plan: (HostsBootstrap, KubeBootstrap)](tree: Tree, plan: Plan, client: bool) -> Plan:
     """Validate the plan and return it. Raises ConfigError."""
     if plan.tls is Tls.PROVIDED and not client:
         where = "tls or tls_secret" if isinstance(plan, KubeBootstrap) else "tls"

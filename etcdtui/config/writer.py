@@ -125,7 +125,7 @@ def with_values(
             after = after if previous[key] == value else _with_value(after, yaml.compose(after), path, value)
             if _value_at(after, path) != value:
                 raise ValueError(key)
-        except (yaml.YAMLError, LookupError, ValueError, TypeError, AttributeError):
+        except yaml.YAMLError, LookupError, ValueError, TypeError, AttributeError:
             raise ConfigError(str(file), None, ".".join(path), "cannot be edited automatically") from None
     return Written(file, before, after, _verify(file, before, after, name)), previous
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from etcdtui.errors import EtcdError, NotPermitted
 from etcdtui.etcd.api import EtcdReader
@@ -12,7 +12,6 @@ from etcdtui.etcd.values import Permission, prefix_end
 from etcdtui.model.key_names import key_name, shell_word
 from etcdtui.model.state.client_access import ROOT
 
-T = TypeVar("T")
 _ALL_KEYS = (b"\0", b"\0")
 
 
@@ -87,7 +86,7 @@ def read_accounts(api: EtcdReader, timeout: float) -> Accounts:
     return Accounts(api.auth_is_on(timeout), users, roles)
 
 
-def _read_each(names: Iterable[str], read: Callable[[str], T]) -> dict[str, T]:
+def _read_each[T](names: Iterable[str], read: Callable[[str], T]) -> dict[str, T]:
     """Read users or roles, and skip those that were deleted since they were listed."""
     entries = {}
     for name in names:

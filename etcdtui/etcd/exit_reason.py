@@ -59,7 +59,7 @@ def _rank(line: str) -> tuple[int, str]:
         try:
             entry = read_json(line)
             level = str(entry.get("level", ""))
-        except (ValueError, AttributeError):
+        except ValueError, AttributeError:
             return 0, line
         reason = ": ".join(
             str(entry[key]) for key in ("msg", "environment-variable", "error") if entry.get(key)

@@ -17,13 +17,12 @@ from collections.abc import Callable
 from contextlib import ExitStack
 from functools import partial
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 from weakref import WeakKeyDictionary
 
 from etcdtui.debug_log import suppress
 from etcdtui.tasks import Tasks
 
-T = TypeVar("T")
 PREFIX = "etcdtui-"
 _LOCKED_DIRS: dict[Path, int] = {}
 """Locked file descriptors of our socket directories. The lock stops other consoles and systemd-tmpfiles from
@@ -150,7 +149,7 @@ class IoTasks(Tasks):
         super().__init__(owner)
         self._owned: WeakKeyDictionary[Any, Callable[[Any], object]] = WeakKeyDictionary()
 
-    def own(self, resource: T, stop: Callable[[T], object] = shut_down) -> T:
+    def own[T](self, resource: T, stop: Callable[[T], object] = shut_down) -> T:
         """Have `close` stop a resource unless it was garbage collected. After `close`, stop it at once."""
         with self._lock:
             if not self.closed.is_set():

@@ -9,11 +9,9 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace
 from enum import Enum
-from typing import Final, TypeVar
+from typing import Final
 
 from etcdtui.errors import EtcdtuiError, OutcomeUnknown, ProviderError
-
-T = TypeVar("T")
 
 
 @dataclass(frozen=True, slots=True)
@@ -44,7 +42,7 @@ ABSENT: Final = Known.ABSENT
 Presence = Known | Unknown
 
 
-def attempt(probe: Callable[[], T]) -> T | Unknown:
+def attempt[T](probe: Callable[[], T]) -> T | Unknown:
     """Run a provider's probe, and return its failure as a value."""
     try:
         return probe()
@@ -52,7 +50,7 @@ def attempt(probe: Callable[[], T]) -> T | Unknown:
         return Unknown.of(error)
 
 
-def split(facts: Mapping[str, T | Unknown]) -> tuple[dict[str, T], dict[str, Unknown]]:
+def split[T](facts: Mapping[str, T | Unknown]) -> tuple[dict[str, T], dict[str, Unknown]]:
     """Return the known facts and the unknown facts."""
     known = {name: fact for name, fact in facts.items() if not isinstance(fact, Unknown)}
     return known, {name: fact for name, fact in facts.items() if isinstance(fact, Unknown)}

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Protocol, TypeVar
+from typing import Protocol
 
 from etcdtui.errors import NotOffered
 from etcdtui.providers.base import Provider
@@ -13,10 +13,8 @@ from etcdtui.providers.parts.nodes import NewNode as NewNode
 from etcdtui.providers.parts.nodes import Release as Release
 from etcdtui.providers.released.names import HasNodes, StartStop
 
-Part = TypeVar("Part")
 
-
-def need(part: Part | None, provider: Provider, purpose: str) -> Part:
+def need[Part](part: Part | None, provider: Provider, purpose: str) -> Part:
     if part is None:
         raise NotOffered(f"{provider.name}: {provider.kind} providers cannot {purpose}")
     return part

@@ -14,13 +14,12 @@ from collections.abc import Callable, Hashable, Iterable, Iterator
 from contextvars import ContextVar
 from dataclasses import dataclass, field
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any
 
 from etcdtui.providers.base import UNATTENDED
 from etcdtui.providers.shared_calls import SharedCalls
 from etcdtui.tasks import Tasks
 
-T = TypeVar("T")
 MAX_DURATION = 10.0
 """Seconds after which nothing is shared any more. A check may have waited for a prompt or a hanging disk."""
 
@@ -68,7 +67,7 @@ def is_sharing() -> bool:
     return moment is not None and time.monotonic() < moment.ends_at
 
 
-def read_once(key: Hashable, read: Callable[[], T]) -> T:
+def read_once[T](key: Hashable, read: Callable[[], T]) -> T:
     """Return the result that this moment has for a key. Outside a moment, always read."""
     moment = _current.get()
     if moment is None or not is_sharing():

@@ -5,12 +5,9 @@ from __future__ import annotations
 import contextlib
 from collections.abc import Callable, Hashable
 from concurrent.futures import CancelledError, Future
-from typing import Generic, TypeVar
-
-T = TypeVar("T")
 
 
-class SharedCalls(Generic[T]):
+class SharedCalls[T]:
     """Caches results by key. An error reaches the threads that are waiting, but is not cached.
 
     To forget the results, replace the object. A call that is still running then cannot store an old result.

@@ -7,7 +7,7 @@ import threading
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import partial
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from etcdtui.errors import AlreadyDone, EtcdtuiError, OptionNeeded, UsageError
 from etcdtui.model.cluster import EndpointRow
@@ -30,8 +30,6 @@ if TYPE_CHECKING:
     from etcdtui.ops.engine.runner import Progress
     from etcdtui.ui.screens.action import Approval, ProgressPanel, Review
     from etcdtui.ui.widgets.preview import Preview
-
-T = TypeVar("T")
 
 
 @dataclass
@@ -164,7 +162,7 @@ class ActionFlow:
         options = partial(self._ask, action, row, typed) if has_form else None
         self._review_plan(action.title, lambda: self._session.prepare(action.id, row, typed), failed, options)
 
-    def _prepare(
+    def _prepare[T](
         self,
         title: str,
         work: Callable[[], T],

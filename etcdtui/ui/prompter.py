@@ -7,14 +7,12 @@ from __future__ import annotations
 
 import threading
 from collections.abc import Callable, Sequence
-from typing import TYPE_CHECKING, Any, TypeVar
+from typing import TYPE_CHECKING, Any
 
 if TYPE_CHECKING:
     from textual.app import App
 
     from etcdtui.ui.screens.panel import Panel
-
-T = TypeVar("T")
 
 
 class ConsolePrompter:
@@ -66,7 +64,7 @@ class ConsolePrompter:
         if app is not None:
             post(app, lambda: app.exit(0))
 
-    def _ask(self, make: Callable[[], Panel[T]]) -> T | None:
+    def _ask[T](self, make: Callable[[], Panel[T]]) -> T | None:
         """Open a panel in the console and wait for its result."""
         from etcdtui.ui.threads import post
 

@@ -7,7 +7,7 @@ import threading
 from collections.abc import Callable
 from concurrent.futures import Future
 from functools import partial
-from typing import Any, TypeVar
+from typing import Any
 
 from textual.app import App
 from textual.message import Message
@@ -47,9 +47,6 @@ class FromThread(Message, bubble=False):
         self.callback = callback
 
 
-T = TypeVar("T")
-
-
 def post(app: App[Any], callback: Callable[[], object]) -> None:
     """Run `callback` in the UI thread. Does nothing if the console is closing."""
     # The event loop may already be closed.
@@ -57,7 +54,7 @@ def post(app: App[Any], callback: Callable[[], object]) -> None:
         app.post_message(FromThread(callback))
 
 
-def _start(
+def _start[T](
     tasks: Tasks,
     name: str,
     work: Callable[[], T],
@@ -82,7 +79,7 @@ def _start(
     return task
 
 
-def run(
+def run[T](
     app: App[Any],
     tasks: Tasks,
     work: Callable[[], T],
@@ -97,7 +94,7 @@ def run(
     _start(tasks, name, work, done, failed).add_done_callback(lambda task: post(app, task.result()))
 
 
-def load(
+def load[T](
     screen: Screen[Any],
     tasks: Tasks,
     work: Callable[[], T],

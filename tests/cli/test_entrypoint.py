@@ -287,7 +287,7 @@ run()
 
 @pytest.mark.skipif(sys.platform != "linux", reason="needs Linux's scheduler")
 def test_threads_that_start_at_exit_do_not_crash_the_process(tmp_path: Path) -> None:
-    """The debug allocator overwrites freed memory, which makes the crash of Python 3.11.2 certain."""
+    """The debug allocator overwrites freed memory, so that any use of it crashes."""
     done = subprocess.run(
         [sys.executable, "-c", THREADS_AT_EXIT, "themes"],
         capture_output=True,

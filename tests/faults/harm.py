@@ -25,7 +25,7 @@ class Health:
     keys_exist: bool
     """Whether the old keys are served or are still on some disk."""
 
-    def is_worse_than(self, before: "Health") -> bool:
+    def is_worse_than(self, before: Health) -> bool:
         return len(self.healthy) < len(before.healthy) or (before.keys_exist and not self.keys_exist)
 
 

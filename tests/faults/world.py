@@ -162,7 +162,7 @@ class World:
         try:
             status = self.read(node, f"/proc/{int(self.read(node, PID_FILE))}/status")
             return "State:\tZ" not in status or "Threads:\t1\n" not in status
-        except (OSError, ValueError):
+        except OSError, ValueError:
             return False
 
     def start(self, *nodes: str) -> None:

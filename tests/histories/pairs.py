@@ -80,7 +80,7 @@ def pair(seed, version, directory) -> Iterator[Pair]:
         with contextlib.closing(Generator(seed, version, root)) as generator:
             try:
                 copy, kept = generator.play()
-            except (Disturbed, EtcdError):
+            except Disturbed, EtcdError:
                 if attempt == ATTEMPTS:
                     raise
                 continue

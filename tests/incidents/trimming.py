@@ -9,11 +9,9 @@ from collections import Counter
 from collections.abc import Sequence
 from dataclasses import replace
 from pathlib import Path
-from typing import TypeVar
 
 from tests.incidents.replay import Recording, outcome_of, replay
 
-T = TypeVar("T")
 PRIVATE = re.compile(r"PRIVATE KEY-|eyJ[\w-]{10,}\.|://[^/\s:@]+:[^/\s@*]+@|pytest-of-|/\.cache/|/\.venv/")
 """Keys, tokens, passwords in URLs, and the paths of a developer's machine."""
 _ROUTINE = re.compile(r'"level":"(info|debug)"| [IND] \| | INFO: ')
@@ -52,7 +50,7 @@ def trim(recording: Recording) -> Recording:
 
 
 def _with_shorter_logs(recording: Recording, repeats: int, routine: int) -> Recording:
-    def shorten(lines: Sequence[T]) -> list[T]:
+    def shorten[T](lines: Sequence[T]) -> list[T]:
         seen = Counter[str]()
         kept = []
         for line in reversed(lines):

@@ -101,7 +101,7 @@ PHASES = (_connect, _poll, _diagnose, _follow_log)
 def _until_closed(phase, session):
     try:
         phase(session)
-    except (EtcdtuiError, CancelledError):
+    except EtcdtuiError, CancelledError:
         if not session.tasks.closed.is_set():
             raise
 

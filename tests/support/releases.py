@@ -39,7 +39,7 @@ def main() -> None:
     """Install the missing versions."""
     _get(DEBIAN, "needs apt-get and Debian 12", _unpack)
     for version in BUILT.values():
-        _get(version, "needs Go 1.26, or 1.21 and newer, which fetches it (https://go.dev/dl)", _build)
+        _get(version, "needs Go 1.27, or 1.21 and newer, which fetches it (https://go.dev/dl)", _build)
 
 
 def _get(version: str, needs: str, make: Callable[[str, Path], None]) -> None:

@@ -4,14 +4,11 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable
-from typing import TypeVar
 
 from tests.support.timeouts import scaled_timeout
 
-T = TypeVar("T")
 
-
-def wait_until(
+def wait_until[T](
     condition: Callable[[], T],
     what: str | Callable[[], object] = "the condition holds",
     timeout: float = 30,

@@ -153,7 +153,7 @@ def in_terminal(instead: str, run: Callable[[], int]) -> int:
             code = run()
         except console_signals.Quit:
             code = 0
-        except (OSError, termios.error):
+        except OSError, termios.error:
             # The terminal was closed along with the signal. Everything else is already cleaned up.
             if not console_signals.received():
                 raise

@@ -50,7 +50,7 @@ def _table() -> Table:
         if stored["made"] == [__version__, mtime]:
             table: Table = stored["table"]
             return table
-    except (OSError, ValueError, KeyError, TypeError):
+    except OSError, ValueError, KeyError, TypeError:
         pass
     from etcdtui.cli.completion.table import build
 

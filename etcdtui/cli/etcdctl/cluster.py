@@ -8,7 +8,7 @@ import os
 import time
 from collections.abc import Callable, Collection, Iterator
 from importlib import import_module
-from typing import Any, TypeVar
+from typing import Any
 
 from etcdtui import paths
 from etcdtui.cli.etcdctl.lines import BAD_CONNECTION, ERROR, LineError
@@ -37,7 +37,6 @@ from etcdtui.providers.factory import open_provider
 DEFAULT_ENDPOINTS = ("127.0.0.1:2379",)
 CONNECT_TIMEOUT = 20.0
 """Timeout in seconds for connecting to all hosts of a profile."""
-T = TypeVar("T")
 _IN_DOUBT = {
     "Put": "the key may have been written",
     "DeleteRange": "the keys may be gone",
@@ -165,7 +164,7 @@ class SelectedCluster:
         with explained():
             return self.first(lambda api: api.ask(call, self.timeout, **fields))
 
-    def first(self, use: Callable[[Verbatim], T]) -> T:
+    def first[T](self, use: Callable[[Verbatim], T]) -> T:
         """Call `use` on the first reachable endpoint. Raises EtcdError or ProviderError."""
         guessed = self.endpoints()
         try:
@@ -185,7 +184,7 @@ class SelectedCluster:
                 observer.nodes()
         return self.endpoints()
 
-    def _first(self, urls: Collection[str], use: Callable[[Verbatim], T]) -> T:
+    def _first[T](self, urls: Collection[str], use: Callable[[Verbatim], T]) -> T:
         last = len(urls) - 1
         for number, url in enumerate(urls):
             try:

@@ -209,7 +209,7 @@ def _check(cluster: SelectedCluster, url: str) -> tuple[float, str]:
     took = time.monotonic() - began
     try:
         alarms = cluster.at(url).ask("Alarm", cluster.timeout).alarms
-    except (EtcdError, ProviderError):
+    except EtcdError, ProviderError:
         return took, "Unable to fetch the alarm list"
     kinds = "".join(f"{ALARMS.get(alarm.alarm, 'UNKNOWN')} " for alarm in alarms)
     return took, f"Active Alarm(s): {kinds}" if kinds else ""

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from etcdtui.cli.etcdctl.go_text import quoted
 from etcdtui.errors import EtcdtuiError
@@ -21,10 +21,7 @@ class LineError(EtcdtuiError):
         self.cause = cause
 
 
-T = TypeVar("T")
-
-
-def pick(verbs: Mapping[str, T], command: str, words: Sequence[str]) -> tuple[T, list[str]]:
+def pick[T](verbs: Mapping[str, T], command: str, words: Sequence[str]) -> tuple[T, list[str]]:
     """Look up the subcommand in the first word.
 
     Return its entry and the remaining words. Raises LineError.

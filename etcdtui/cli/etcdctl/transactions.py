@@ -129,7 +129,7 @@ def _unquoted(word: str) -> str:
 
     try:
         return _ESCAPED.sub(plain, encoded(word[1:-1])).decode(errors="surrogateescape")
-    except (KeyError, ValueError, OverflowError):
+    except KeyError, ValueError, OverflowError:
         hint = "write a backslash as two, or use single quotes"
         raise LineError(
             f"invalid syntax: a quoted string has an invalid escape; {hint}", INVALID_INPUT

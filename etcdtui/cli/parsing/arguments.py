@@ -5,7 +5,7 @@ from __future__ import annotations
 import argparse
 import re
 from collections.abc import Callable, Sequence
-from typing import Any, NoReturn
+from typing import Any, NoReturn, override
 
 from etcdtui.cli import log_file
 from etcdtui.cli.output.printing import print_error
@@ -82,11 +82,13 @@ class Parser(argparse.ArgumentParser):
         finally:
             self._intermixing = False
 
-    def format_usage(self) -> str:
+    @override
+    def format_usage(self, formatter: argparse.HelpFormatter | None = None) -> str:
         """Return the usage in one line."""
         return f"usage: {self.usage or usage(self)}\n"
 
-    def format_help(self) -> str:
+    @override
+    def format_help(self, formatter: argparse.HelpFormatter | None = None) -> str:
         return help_text(self)
 
     def _check_value(self, action: argparse.Action, value: Any) -> None:

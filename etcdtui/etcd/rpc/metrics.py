@@ -72,7 +72,7 @@ def status_without_leader(
             db_size_in_use=number(b"etcd_mvcc_db_total_size_in_use_in_bytes"),
             is_learner=bool(number(b"etcd_server_is_learner")),
         )
-    except (OSError, HTTPException, ValueError, OverflowError, KeyError):
+    except OSError, HTTPException, ValueError, OverflowError, KeyError:
         return None
 
 
@@ -111,7 +111,7 @@ class MetricsConnection:
         reused = self._http.sock is not None
         try:
             return self._read(timeout, deadline)
-        except (OSError, HTTPException):
+        except OSError, HTTPException:
             self.close()
             if not reused:
                 raise

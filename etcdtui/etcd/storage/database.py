@@ -290,7 +290,7 @@ def parse_peer(value: bytes) -> tuple[int, tuple[str, ...]] | None:
     try:
         member = read_json(value)
         return int(member["id"]), tuple(map(str, member["peerURLs"]))
-    except (ValueError, KeyError, TypeError):
+    except ValueError, KeyError, TypeError:
         return None
 
 

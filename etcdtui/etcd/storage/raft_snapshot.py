@@ -63,7 +63,7 @@ def parse_snapshot(content: bytes) -> RaftSnapshot:
         snapshot = decode(outer[2])
         metadata = decode(snapshot[2])
         return RaftSnapshot(json.loads(snapshot[1]), metadata[1], metadata[2], metadata[3])
-    except (KeyError, TypeError, RecursionError):
+    except KeyError, TypeError, RecursionError:
         raise ValueError("it is not a raft snapshot") from None
 
 
@@ -81,7 +81,7 @@ def search_snapshots(files: Sequence[Path]) -> SnapshotSearch:
             return SnapshotSearch(parse_snapshot(content), has_keys, too_large)
         except MemoryError:
             too_large = too_large or f"{file.name} does not fit into memory"
-        except (ValueError, OSError):
+        except ValueError, OSError:
             continue
     return SnapshotSearch(None, has_keys, too_large)
 

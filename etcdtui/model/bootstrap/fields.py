@@ -11,9 +11,7 @@ import typing
 from collections.abc import Callable, Iterator
 from contextvars import ContextVar
 from enum import StrEnum
-from typing import Any, TypeVar, cast
-
-_Plan = TypeVar("_Plan")
+from typing import Any, cast
 
 
 class SettingKind(StrEnum):
@@ -112,7 +110,7 @@ def settings_of(plan: Any) -> Iterator[tuple[About, Any]]:
             yield from settings_of(value)
 
 
-def filled(plan: type[_Plan], value_of: Callable[[About], Any]) -> _Plan:
+def filled[Plan](plan: type[Plan], value_of: Callable[[About], Any]) -> Plan:
     """Build a plan by calling `value_of` for each of its settings."""
     described = _described(cast(Any, plan))
     values = {}

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 from functools import partial, wraps
-from typing import ParamSpec, TypeVar, cast
+from typing import cast
 
 from etcdtui.model.cluster import EndpointRow
 from etcdtui.model.findings.codes import Code
@@ -15,8 +15,6 @@ from etcdtui.model.state.events import Severity
 from etcdtui.model.text import sanitize
 from etcdtui.suggestions import Command
 
-P = ParamSpec("P")
-R = TypeVar("R", bound=Finding | Iterator[Finding] | tuple[Finding, ...])
 _UNREAD = (Code.QUORUM_UNKNOWN, Code.LEADER_UNKNOWN, Code.MEMBER_UNREACHABLE, Code.CHECK_FAILED)
 """Problems that only say that something could not be read."""
 
@@ -78,7 +76,9 @@ def observed(finding: Finding) -> Finding:
     )
 
 
-def observing(check: Callable[P, R]) -> Callable[P, R]:
+def observing[**P, R: Finding | Iterator[Finding] | tuple[Finding, ...]](
+    check: Callable[P, R],
+) -> Callable[P, R]:
     """Decorate a check whose findings are all `observed`."""
 
     @wraps(check)

@@ -129,7 +129,7 @@ def identity(value: bytes) -> ObjectIdentity | None:
             for owner in metadata.get("ownerReferences") or ()
         )
         return ObjectIdentity(str(metadata.get("uid", "")), owners, bool(metadata.get("deletionTimestamp")))
-    except (ValueError, TypeError, AttributeError, KeyError, StopIteration):
+    except ValueError, TypeError, AttributeError, KeyError, StopIteration:
         return None
 
 
@@ -167,7 +167,7 @@ def read_metadata(value: bytes) -> Metadata | None:
             tuple(str(owner.get("uid", "")) for owner in metadata.get("ownerReferences") or ()),
             bool(metadata.get("finalizers")),
         )
-    except (ValueError, TypeError, AttributeError, KeyError, StopIteration):
+    except ValueError, TypeError, AttributeError, KeyError, StopIteration:
         return None
 
 
@@ -207,7 +207,7 @@ def differ_in_status_alone(one: bytes, other: bytes) -> bool:
     try:
         declared = _without_status(one)
         return declared is not None and declared == _without_status(other)
-    except (ValueError, TypeError, AttributeError, KeyError):
+    except ValueError, TypeError, AttributeError, KeyError:
         return False
 
 
@@ -254,7 +254,7 @@ def decode(value: bytes) -> KubernetesObject | None:
         if _is_document(value) and (value.startswith(CBOR) or b'"kind"' in value):
             body = _document(value)
             return _object(body) if "apiVersion" in body and "kind" in body else None
-    except (ValueError, TypeError, AttributeError, RecursionError):
+    except ValueError, TypeError, AttributeError, RecursionError:
         pass
     return None
 

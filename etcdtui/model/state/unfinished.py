@@ -103,7 +103,7 @@ def parse_records(text: str | bytes) -> tuple[OperationRecord, ...]:
         records = msgspec.convert(entries, tuple[OperationRecord, ...])
         # The history stores the records, and its encoder rejects lone surrogates.
         msgspec.json.encode(records)
-    except (ValueError, KeyError, TypeError, OverflowError):
+    except ValueError, KeyError, TypeError, OverflowError:
         return (UNREADABLE,)
     return records if not newer(stored) and all(map(_is_valid, records)) else (UNREADABLE,)
 

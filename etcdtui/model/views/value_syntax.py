@@ -98,7 +98,7 @@ def parses_exactly(text: str) -> bool:
             parse_constant=check_number,
             object_pairs_hook=check_members,
         )
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return False
     return True
 

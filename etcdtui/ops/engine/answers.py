@@ -3,13 +3,11 @@
 from __future__ import annotations
 
 from dataclasses import dataclass, field
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from etcdtui.errors import GuardRefused
 from etcdtui.ops.arguments.base import CHECKS, Args, CheckArgs, Trait
 from etcdtui.suggestions import Command
-
-C = TypeVar("C", bound=CheckArgs)
 
 
 @dataclass(frozen=True, slots=True)
@@ -26,7 +24,7 @@ class Check:
     def is_a(self, *kinds: type[CheckArgs]) -> bool:
         return any(self.name == kind.check for kind in kinds)
 
-    def args_of(self, kind: type[C]) -> C | None:
+    def args_of[C: CheckArgs](self, kind: type[C]) -> C | None:
         """Return the typed arguments, or None if this is another kind of check."""
         return kind.read(self.args) if self.is_a(kind) else None
 

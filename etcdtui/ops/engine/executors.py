@@ -14,7 +14,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from contextvars import ContextVar
 from functools import wraps
-from typing import Any, Protocol, TypeVar, overload
+from typing import Any, Protocol, overload
 
 from etcdtui.errors import PlanStale, StepCancelled, UsageError
 from etcdtui.etcd.api import EtcdReader, EtcdWriter
@@ -78,10 +78,8 @@ class Context(Protocol):
         """Return the API of one member; raises `etcdtui.errors.EtcdError` when it has no endpoint."""
 
 
-A = TypeVar("A", bound=StepArgs)
 Done = Operation | StepResult | str
 """The return value of an executor: an operation to run, or a result. A string is a result's text."""
-R = TypeVar("R", bound=Done)
 Executor = Callable[[Args, Context], StepResult | str]
 """Executes a step, given its stored arguments."""
 
@@ -99,9 +97,11 @@ REPORT_INTERVAL = 0.5
 
 
 @overload
-def executor(verb: type[A]) -> Callable[[Callable[[A, Context], R]], Callable[[A, Context], R]]: ...
+def executor[A: StepArgs, R: Done](
+    verb: type[A],
+) -> Callable[[Callable[[A, Context], R]], Callable[[A, Context], R]]: ...
 @overload
-def executor(
+def executor[R: Done](
     verb: str, lock: Lock = ...
 ) -> Callable[[Callable[[Args, Context], R]], Callable[[Args, Context], R]]: ...
 def executor(verb: type[StepArgs] | str, lock: Lock = Lock.NODES) -> Callable[[Any], Any]:

@@ -12,7 +12,7 @@ import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import Future
 from dataclasses import dataclass, replace
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from etcdtui.config.profiles import ChangeLock
 from etcdtui.debug_log import log_error, suppress
@@ -45,7 +45,6 @@ from etcdtui.tasks import Tasks, parallel
 
 REQUEST_TIMEOUT = 1.5
 """Timeout in seconds for each lock request to etcd."""
-T = TypeVar("T")
 
 
 @dataclass(frozen=True, slots=True)
@@ -76,7 +75,7 @@ class LockOwner:
             if not 0 <= since < 1e11:
                 raise ValueError
             return cls(str(data["who"]), process, str(data["plan"]), str(data["title"]), since)
-        except (ValueError, KeyError, TypeError, AttributeError, OverflowError, RecursionError):
+        except ValueError, KeyError, TypeError, AttributeError, OverflowError, RecursionError:
             return cls("a key that etcdtui did not write", None, "", "", 0.0)
 
     @property
@@ -184,7 +183,7 @@ def candidates(state: ClusterState) -> Iterator[int]:
             yield row.member_id
 
 
-def ask(context: Context, call: Callable[[EtcdWriter], T]) -> T:
+def ask[T](context: Context, call: Callable[[EtcdWriter], T]) -> T:
     """Try a request on each voter in turn and return the first response. Raises EtcdError.
 
     A rejected request is not tried on other members, because they would reject it too, unless an election
@@ -310,7 +309,7 @@ def _cannot_write(lock: ChangeLock, error: EtcdError) -> str:
     return f"the lock {sanitize(lock.key)} cannot be written: {sanitize(error.message)}"
 
 
-def _retry_during_election(context: Context, call: Callable[[], T]) -> T:
+def _retry_during_election[T](context: Context, call: Callable[[], T]) -> T:
     """Run a lock request, and retry it during an election.
 
     Raises:

@@ -28,7 +28,7 @@ from dataclasses import asdict, dataclass, field, replace
 from datetime import UTC, datetime
 from enum import Enum, StrEnum
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 import msgspec
 
@@ -52,8 +52,6 @@ from etcdtui.ops.engine.data_seen import DataSeen
 from etcdtui.ops.engine.plan_migration import notes_of, saved_plan
 from etcdtui.paths import read_private
 from etcdtui.providers.operation import Operation
-
-A = TypeVar("A", bound=StepArgs)
 
 
 def checks(*items: AnyCheck) -> tuple[Check, ...]:
@@ -124,7 +122,7 @@ class Step:
     def is_a(self, *kinds: type[StepArgs]) -> bool:
         return any(self.verb == kind.verb for kind in kinds)
 
-    def args_of(self, kind: type[A]) -> A | None:
+    def args_of[A: StepArgs](self, kind: type[A]) -> A | None:
         """Return the typed arguments, or None if the step has another verb."""
         return kind.read(self.args) if self.is_a(kind) else None
 
@@ -172,7 +170,7 @@ def _reviewed(call: str | Operation) -> tuple[str, tuple[str, ...]]:
     return call.summary, call.commands
 
 
-def all_args(steps: Iterable[Step], kind: type[A]) -> list[A]:
+def all_args[A: StepArgs](steps: Iterable[Step], kind: type[A]) -> list[A]:
     """Return the typed arguments of the steps that have this verb."""
     return [args for step in steps if (args := step.args_of(kind)) is not None]
 

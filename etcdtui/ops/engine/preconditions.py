@@ -9,7 +9,7 @@ import time
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from enum import Enum, auto
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.cluster import ClusterState
@@ -18,13 +18,11 @@ from etcdtui.model.text import sanitize
 from etcdtui.model.unknown import Unknown
 from etcdtui.ops.arguments.base import CheckArgs, StepArgs
 from etcdtui.ops.engine.action import Request
-from etcdtui.ops.engine.answers import Answer, C, Check, Veto, refuse
+from etcdtui.ops.engine.answers import Answer, Check, Veto, refuse
 from etcdtui.ops.engine.cancelling import down_after
 from etcdtui.ops.engine.plan import Plan, Step
 from etcdtui.ops.engine.resume import InterruptedPlan
 from etcdtui.providers.base import Provider
-
-R = TypeVar("R")
 
 REUSE_PERIOD = 10.0
 """Seconds for which the answers of a slow precondition count as fresh."""
@@ -91,11 +89,11 @@ class Facts:
     def may_read_data(self) -> bool:
         return not (self.is_diagnosis and self.provider.inspector.needs_helper_pod)
 
-    def arguments(self, kind: type[C]) -> C:
+    def arguments[C: CheckArgs](self, kind: type[C]) -> C:
         """Return the arguments that the planner has listed for this precondition."""
         return kind.read(self.listed.args if self.listed else {})
 
-    def reader(self, kind: Callable[[Provider, ClusterState], R]) -> R:
+    def reader[R](self, kind: Callable[[Provider, ClusterState], R]) -> R:
         """Return the one reader of a class that all preconditions share, so that nothing is read twice."""
         if kind not in self.readers:
             self.readers[kind] = kind(self.provider, self.state)

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable
-from typing import TypeVar
 
 from etcdtui.errors import GuardRefused, MembersUnknown
 from etcdtui.model.cluster import ClusterState
@@ -13,17 +12,15 @@ from etcdtui.ops.engine.runner import GUARD_WAIT
 from etcdtui.ops.engine.safety.transition import is_in_transition
 from etcdtui.ops.engine.waiting import CHECK_INTERVAL
 
-T = TypeVar("T")
 
-
-def retry_during_transition(attempt: Callable[[ClusterState], T], context: Context) -> T:
+def retry_during_transition[T](attempt: Callable[[ClusterState], T], context: Context) -> T:
     """Run `attempt` on the settled state. A temporary refusal is retried for up to `GUARD_WAIT`."""
     deadline = None
     state = context.settled()
     while True:
         try:
             return attempt(state)
-        except (GuardRefused, MembersUnknown):
+        except GuardRefused, MembersUnknown:
             # Count from the first refusal, because planning itself can be slow.
             deadline = deadline or time.monotonic() + GUARD_WAIT
             if not is_in_transition(state) or time.monotonic() >= deadline:

@@ -21,7 +21,6 @@ from etcdtui.model.text import count_are, name_list, sanitize
 from etcdtui.ops.arguments.base import CheckArgs
 from etcdtui.ops.arguments.cluster import ClusterHealthy, HasQuorum
 from etcdtui.ops.arguments.nodes import MemberDown, MemberHealthy, NodeRunState, NodesDown, OfNode
-from etcdtui.ops.engine.answers import C
 from etcdtui.ops.engine.node_text import describe_node, node_detail
 from etcdtui.ops.engine.plan import AnyCheck, Args, Check
 
@@ -53,7 +52,7 @@ VERIFICATIONS: dict[str, Verification] = {}
 
 
 @overload
-def verification(
+def verification[C: CheckArgs](
     name: type[C],
 ) -> Callable[[Callable[[C, ClusterState], CheckResult]], Callable[[C, ClusterState], CheckResult]]: ...
 @overload

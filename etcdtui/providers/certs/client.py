@@ -64,8 +64,7 @@ def load_tls(ca: str = "", cert: str = "", key: str = "", server_name: str = "")
 def client_context(ca: str | None = None, data: str | None = None, *, verify: bool = True) -> ssl.SSLContext:
     """Return an HTTPS context that trusts the same servers as kubectl, curl and gRPC.
 
-    Python's default context rejects CAs that lack RFC 5280 extensions (since 3.13) and intermediate CAs used
-    as trust anchors (before 3.13).
+    Python's default context rejects CAs that lack RFC 5280 extensions.
 
     Args:
         ca: file with trusted CA certificates.
@@ -74,7 +73,6 @@ def client_context(ca: str | None = None, data: str | None = None, *, verify: bo
     Raises OSError if the file cannot be read or contains no certificates.
     """
     context = ssl.create_default_context(cafile=ca or None, cadata=data or None)
-    context.verify_flags |= ssl.VERIFY_X509_PARTIAL_CHAIN
     context.verify_flags &= ~ssl.VERIFY_X509_STRICT
     if not verify:
         context.check_hostname = False

@@ -135,7 +135,7 @@ def sign_with(private_key: bytes, data: bytes) -> bytes:
     """Sign data with the content of a key file. Raises ProviderError."""
     try:
         key = serialization.load_pem_private_key(private_key, None)
-    except (ValueError, TypeError, UnsupportedAlgorithm):
+    except ValueError, TypeError, UnsupportedAlgorithm:
         raise ProviderError("the CA key is damaged or encrypted") from None
 
     if isinstance(key, rsa.RSAPrivateKey):
@@ -216,7 +216,7 @@ def _signed(builder: x509.CertificateBuilder, ca: x509.Certificate, sign: Signer
 
     try:
         signed.verify_directly_issued_by(ca)
-    except (ValueError, TypeError, InvalidSignature):
+    except ValueError, TypeError, InvalidSignature:
         raise ProviderError("the CA key does not belong to the CA certificate") from None
     return signed
 

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import TypeVar
 
 from cryptography import x509
 from cryptography.exceptions import InvalidSignature, UnsupportedAlgorithm
@@ -15,7 +14,6 @@ from etcdtui.model.state.advertised import parse_ip
 from etcdtui.providers.settings.node_config import TlsFile
 
 Chain = Sequence[x509.Certificate]
-_Extension = TypeVar("_Extension", bound=x509.ExtensionType)
 USAGES = {"serverAuth": ExtendedKeyUsageOID.SERVER_AUTH, "clientAuth": ExtendedKeyUsageOID.CLIENT_AUTH}
 SHA1 = (SignatureAlgorithmOID.RSA_WITH_SHA1, SignatureAlgorithmOID.ECDSA_WITH_SHA1)
 _USAGE_NAMES = {oid: name for name, oid in USAGES.items()}
@@ -29,7 +27,7 @@ def load(data: bytes) -> list[x509.Certificate]:
         for certificate in chain:
             # The library parses names lazily.
             _ = certificate.subject, certificate.issuer
-    except (ValueError, TypeError, x509.InvalidVersion):
+    except ValueError, TypeError, x509.InvalidVersion:
         return []
     return chain
 
@@ -52,10 +50,12 @@ def describe(certificate: x509.Certificate) -> Certificate:
     )
 
 
-def extension(certificate: x509.Certificate, kind: type[_Extension]) -> _Extension | None:
+def extension[Extension: x509.ExtensionType](
+    certificate: x509.Certificate, kind: type[Extension]
+) -> Extension | None:
     try:
         return certificate.extensions.get_extension_for_class(kind).value
-    except (x509.ExtensionNotFound, x509.DuplicateExtension, x509.UnsupportedGeneralNameType, ValueError):
+    except x509.ExtensionNotFound, x509.DuplicateExtension, x509.UnsupportedGeneralNameType, ValueError:
         return None
 
 
@@ -106,7 +106,7 @@ def _is_issuer(ca: x509.Certificate, certificate: x509.Certificate) -> bool:
         certificate.verify_directly_issued_by(ca)
     except UnsupportedAlgorithm:
         return certificate.issuer == ca.subject
-    except (ValueError, TypeError, InvalidSignature):
+    except ValueError, TypeError, InvalidSignature:
         # cryptography cannot verify SHA-1 signatures.
         return certificate.signature_algorithm_oid in SHA1 and certificate.issuer == ca.subject
     return True
@@ -116,7 +116,7 @@ def public_key_of(private_key: bytes) -> TlsFile:
     """Return the public key for the content of a private key file."""
     try:
         key = serialization.load_pem_private_key(private_key, None, unsafe_skip_rsa_key_validation=True)
-    except (ValueError, TypeError, UnsupportedAlgorithm):
+    except ValueError, TypeError, UnsupportedAlgorithm:
         return TlsFile(error="is damaged, encrypted, or not a private key")
     spki = serialization.PublicFormat.SubjectPublicKeyInfo
     return TlsFile(key.public_key().public_bytes(serialization.Encoding.PEM, spki))

@@ -221,7 +221,7 @@ class KubePods(PodLogs, Provider):
                     return False
                 except NotPermitted:
                     break
-                except (EtcdError, ProviderError):
+                except EtcdError, ProviderError:
                     continue
         return True
 

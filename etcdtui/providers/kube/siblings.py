@@ -5,7 +5,7 @@ from __future__ import annotations
 import threading
 from collections.abc import Callable, Iterable, Sequence
 from functools import partial
-from typing import Any, Generic, TypeVar, cast
+from typing import Any, cast
 
 from etcdtui.model.text import sanitize
 from etcdtui.providers.capabilities import NewNode
@@ -13,11 +13,6 @@ from etcdtui.providers.kube.connection.api import ApiForbidden
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 
 Merge = Callable[[Sequence[Any]], Any]
-OfSet = TypeVar("OfSet", bound=KubeProviderBase)
-"""Type of the provider for one StatefulSet."""
-Method = TypeVar("Method", bound=Callable[..., Any])
-
-Part = TypeVar("Part")
 
 
 def join_texts(results: Sequence[str]) -> str:
@@ -30,7 +25,7 @@ def concat_unique(results: Sequence[tuple[Any, ...]]) -> tuple[Any, ...]:
     return tuple(dict.fromkeys(item for result in results for item in result))
 
 
-def on_all_sets(merge: Merge) -> Callable[[Method], Method]:
+def on_all_sets[Method: Callable[..., Any]](merge: Merge) -> Callable[[Method], Method]:
     """Mark a method that `Siblings.route` calls for every StatefulSet. `merge` combines the results."""
 
     def mark(method: Method) -> Method:
@@ -40,7 +35,7 @@ def on_all_sets(merge: Merge) -> Callable[[Method], Method]:
     return mark
 
 
-class _Routed(Generic[OfSet]):
+class _Routed[OfSet: KubeProviderBase]:
     def __init__(self, siblings: Siblings[OfSet], part_of: Callable[[OfSet], object]) -> None:
         self._siblings = siblings
         self._part_of = part_of
@@ -58,7 +53,7 @@ class _Routed(Generic[OfSet]):
         return merge(results) if merge else results[0]
 
 
-class Siblings(Generic[OfSet]):
+class Siblings[OfSet: KubeProviderBase]:
     """The other StatefulSets whose pods are members of the cluster, in any namespace.
 
     Nodes are identified by name, so a StatefulSet with the same name in another namespace is ignored.
@@ -82,7 +77,7 @@ class Siblings(Generic[OfSet]):
     def all(self) -> tuple[OfSet, ...]:
         return (self._provider, *self.found.values())
 
-    def route(self, part_of: Callable[[OfSet], Part]) -> Part:
+    def route[Part](self, part_of: Callable[[OfSet], Part]) -> Part:
         """Return a part that passes each call to the StatefulSet of the node in its first argument."""
         return cast(Part, _Routed(self, part_of))
 

@@ -99,7 +99,7 @@ def cluster_version(client_url: str, timeout: float = _VERSION_TIMEOUT) -> str:
         connection.request("GET", "/version")
         answer = read_json(connection.getresponse().read(MAX_JSON_LENGTH))
         return str(answer.get("etcdcluster", "")) if isinstance(answer, dict) else ""
-    except (OSError, ValueError, http.client.HTTPException):
+    except OSError, ValueError, http.client.HTTPException:
         return ""
     finally:
         connection.close()

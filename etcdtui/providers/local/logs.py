@@ -63,7 +63,7 @@ def since(path: Path, moment: str, lines: int) -> tuple[str, ...]:
     return tuple(selected)
 
 
-def follow(path: Path, stop: Callable[[], bool], lines: int = 0) -> Generator[str, None, None]:
+def follow(path: Path, stop: Callable[[], bool], lines: int = 0) -> Generator[str]:
     """Follow the log like ``tail -F`` until `stop()` returns True. The text is untrusted."""
     stream: BinaryIO | None = path.open("rb") if path.exists() else None
     rest = b""

@@ -105,7 +105,7 @@ def find_process(run: Run, data_dir: Path) -> psutil.Process | None:
             return process if _child_of(run) is not None else None
         ours = uses_data_dir(command, data_dir) and _may_write(process, data_dir)
         return process if ours else None
-    except (psutil.NoSuchProcess, psutil.AccessDenied):
+    except psutil.NoSuchProcess, psutil.AccessDenied:
         # AccessDenied means that the process belongs to another user, so it is not our etcd.
         return None
     except (psutil.Error, OSError) as error:

@@ -8,7 +8,7 @@ from etcdtui.model.cluster import Node
 
 
 class Capability(type(Protocol)):  # type: ignore[misc]
-    """Makes ``isinstance`` see the methods of `find_in_parts`, which protocols ignore since Python 3.12."""
+    """Makes ``isinstance`` see the methods of `find_in_parts`, which protocols ignore."""
 
     def __instancecheck__(cls, provider: object) -> bool:
         if Protocol not in cls.__bases__:

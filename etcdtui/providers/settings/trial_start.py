@@ -44,7 +44,7 @@ def run_trial(etcd: str, launch: Launch, changes: Changes, run: Callable[[bytes]
     work = f"/tmp/etcdtui-trial-{secrets.token_hex(8)}"  # noqa: S108  # mkdir is exclusive
     try:
         flags, env, config = isolated(launch, changes, work)
-    except (ValueError, TypeError):
+    except ValueError, TypeError:
         raise NodeError(f"{launch.config_path} is invalid") from None
     variables = {"work": work, "etcd": etcd, "config": config, **env}
     lines = []

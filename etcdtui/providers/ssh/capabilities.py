@@ -6,7 +6,7 @@ from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import AbstractContextManager, nullcontext
 from dataclasses import replace
 from pathlib import Path
-from typing import TYPE_CHECKING, Concatenate, ParamSpec, Protocol, TypeVar
+from typing import TYPE_CHECKING, Concatenate, Protocol
 
 from etcdtui import paths
 from etcdtui.debug_log import suppress
@@ -45,9 +45,6 @@ if TYPE_CHECKING:
     from etcdtui.providers.ssh.host.node_lock import SshNodeLock
     from etcdtui.providers.ssh.host.releases.versions import Releases
     from etcdtui.providers.tools import Work
-
-P = ParamSpec("P")
-T = TypeVar("T")
 
 
 class Hosts(Protocol):
@@ -115,7 +112,7 @@ class _Part:
         return [host.releases for host in hosts if host.connection.status is Status.UP and not host.available]
 
 
-def _delegate(
+def _delegate[**P, T](
     select: Callable[[EtcdHost], Callable[P, T]], *, host_of: Callable[[_Part, str], EtcdHost] = _Part._host
 ) -> Callable[Concatenate[_Part, str, P], T]:
     """Return a method that passes its arguments, except for the node's name, to a part of that host."""

@@ -63,7 +63,7 @@ def _reach_etcd(provider: Hosts, host: EtcdHost, url: str) -> str:
     try:
         with contextlib.closing(provider.dial(url)) as api:
             api.status(DEFAULT_TIMEOUT * host.connection.time_factor)
-    except (ConnectionLost, CertificateRefused):
+    except ConnectionLost, CertificateRefused:
         raise
     except EtcdError as error:
         # The state of etcd is no fault of the connection.

@@ -395,7 +395,7 @@ class TunneledEndpoint:
         try:
             timeout = TUNNEL_TIMEOUT * host.connection.time_factor
             return host.connection.channel(parts.hostname or "", parts.port or 0, timeout)
-        except (ChannelException, ValueError):
+        except ChannelException, ValueError:
             raise Unreachable(f"{host.name} cannot connect to {sanitize(url)}") from None
 
     def _client_tls(self, host: EtcdHost, url: str) -> ClientTls | None:

@@ -170,6 +170,6 @@ def _try_port(peer: Peer) -> _Port:
         socket.create_connection((peer.address, urlsplit(peer.urls[0]).port or 0), CONNECT_TIMEOUT).close()
     except ConnectionRefusedError:
         return _Port.CLOSED
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return _Port.SILENT
     return _Port.OPEN

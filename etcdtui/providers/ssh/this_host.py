@@ -18,7 +18,7 @@ def resolve(name: str) -> set[str]:
     """Return the IP addresses of a host name; empty if it cannot be resolved."""
     try:
         return {str(entry[4][0]) for entry in socket.getaddrinfo(name, None, type=socket.SOCK_STREAM)}
-    except (OSError, UnicodeError):
+    except OSError, UnicodeError:
         return set()
 
 

@@ -13,7 +13,7 @@ from collections.abc import Generator, Iterator, Sequence
 from contextlib import closing
 from functools import partial
 from itertools import groupby
-from typing import TYPE_CHECKING, NamedTuple, TypeVar
+from typing import TYPE_CHECKING, NamedTuple
 
 from etcdtui.errors import EtcdError, EtcdtuiError, ProviderError, Refused, Unreachable
 from etcdtui.etcd.errors import is_compacted, is_future_revision, is_response_too_large
@@ -29,7 +29,6 @@ from etcdtui.tasks import Tasks, on_timeout
 if TYPE_CHECKING:
     from etcdtui.runtime.open_cluster import OpenCluster
 
-T = TypeVar("T")
 TIMEOUT = 10.0
 ROWS = 1000
 """Maximum number of entries of a prefix to read at once."""
@@ -472,7 +471,7 @@ def _stale_reason(row: EndpointRow, state: ClusterState) -> str:
     return f"is {lag:,} raft entries behind the leader" if lag > TRANSFER_LAG else ""
 
 
-def reports(watch: Watch, seconds: float) -> Generator[KeyEvents, None, None]:
+def reports(watch: Watch, seconds: float) -> Generator[KeyEvents]:
     """Yield a watch's events for `seconds`, then close the watch."""
     with closing(watch), on_timeout(seconds, watch.close):
         yield from watch
@@ -505,7 +504,7 @@ def size_of(kv: KeyValue) -> int:
     return len(kv.key) + len(kv.value)
 
 
-def _prefetched(pages: Iterator[T]) -> Iterator[T]:
+def _prefetched[T](pages: Iterator[T]) -> Iterator[T]:
     """Yield each page while the next one is read in the background."""
     with Tasks("keys") as tasks:
         coming = tasks.submit("page", lambda: next(pages, None))

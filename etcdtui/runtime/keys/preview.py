@@ -13,7 +13,7 @@ from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import closing, contextmanager
 from itertools import islice
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdError, EtcdtuiError, NotPermitted, ProviderError
@@ -75,7 +75,6 @@ class PrefixPreview(NamedTuple):
 
 
 Preview = KeyPreview | PrefixPreview
-P = TypeVar("P", KeyPreview, PrefixPreview)
 
 
 class Previewer:
@@ -139,7 +138,9 @@ class Previewer:
                     yield preview._replace(busiest=_busiest(keys, written, seconds), counted_for=seconds)
                     return
 
-    def _follow(self, read: Callable[[], P], key: bytes, *, is_key: bool) -> Iterator[P | EtcdtuiError]:
+    def _follow[P: (KeyPreview, PrefixPreview)](
+        self, read: Callable[[], P], key: bytes, *, is_key: bool
+    ) -> Iterator[P | EtcdtuiError]:
         failures = 0
         while not self._stopped.is_set():
             self.reader, began = self.reader.renew(), time.monotonic()

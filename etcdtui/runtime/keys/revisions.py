@@ -514,7 +514,7 @@ def parse_time(word: str, now: float) -> float:
             today = datetime.combine(here.date(), clock).astimezone()
             return (today if today <= here else today - timedelta(days=1)).timestamp()
         return datetime.fromisoformat(word).timestamp()
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         raise UsageError(
             f"{sanitize(word, 40)!r} is not a revision or a time", f"expected a {MOMENT}"
         ) from None

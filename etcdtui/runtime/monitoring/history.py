@@ -16,7 +16,7 @@ import zlib
 from collections.abc import Callable, Hashable, Iterator, Sequence
 from dataclasses import replace
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 import msgspec
 
@@ -31,8 +31,6 @@ from etcdtui.model.views.charts import CHARTS, Values
 from etcdtui.runtime.monitoring.backoff import Backoff
 from etcdtui.runtime.worker import Worker
 from etcdtui.tasks import Tasks
-
-T = TypeVar("T")
 
 HISTORY_RETENTION_PERIOD = 86_400.0
 """Retention in seconds. Older records are deleted only after this much newer history has been recorded."""
@@ -300,7 +298,7 @@ class History:
             parts[part] = values
         return {chart.key: [values[n] for values in parts] for n, chart in enumerate(CHARTS)}
 
-    def _decoded(self, data: bytes, kind: type[T]) -> T | None:
+    def _decoded[T](self, data: bytes, kind: type[T]) -> T | None:
         """Decode a stored record. An unreadable record is counted, and None is returned."""
         try:
             return decode(zlib.decompress(data) if kind is ClusterState else data, kind)
@@ -335,7 +333,7 @@ class History:
         return row[0] if row else None
 
 
-def decode(record: bytes, kind: type[T]) -> T:
+def decode[T](record: bytes, kind: type[T]) -> T:
     """Decode the JSON of a state or event that any release has stored."""
     try:
         return msgspec.json.decode(record, type=kind)

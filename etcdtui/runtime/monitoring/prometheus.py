@@ -132,5 +132,5 @@ def _labels(state: ClusterState, row: EndpointRow, namespace: str) -> Iterator[s
 def _reason(error: HTTPError) -> str:
     try:
         return sanitize(str(read_json(error.read(_MAX_RESPONSE_BYTES).decode())["error"]), 200)
-    except (OSError, ValueError, KeyError, TypeError):
+    except OSError, ValueError, KeyError, TypeError:
         return sanitize(error.reason, 200)

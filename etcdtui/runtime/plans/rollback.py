@@ -81,7 +81,7 @@ class AutomaticRollback:
                 candidate for candidate in self._planning.interrupted() if candidate.id == plan.id
             )
             undo = self._resuming.undo(interrupted)
-        except (StopIteration, UsageError):
+        except StopIteration, UsageError:
             return result
         except EtcdtuiError as error:
             aftermath = (*result.aftermath, f"it was not undone: {error}")

@@ -7,7 +7,7 @@ import threading
 import time
 from collections.abc import Callable
 from functools import partial
-from typing import TYPE_CHECKING, TypeVar
+from typing import TYPE_CHECKING
 
 from etcdtui.errors import CertificateRefused, EtcdtuiError, LoginRefused, NotPermitted, ProviderError
 from etcdtui.etcd.api import EtcdReader
@@ -35,7 +35,6 @@ if TYPE_CHECKING:
     from etcdtui.runtime.monitoring.metrics import MetricsReader
 
 SESSION_CLOSED = "the connection to the cluster has been closed"
-_T = TypeVar("_T")
 
 
 class ClusterReader:
@@ -118,7 +117,7 @@ class ClusterReader:
         scraper.read(url, self.api(url), timeout, is_silent=is_silent)
         return Metrics(scraper.measures().get(url), scraper.errors.get(url, ""))
 
-    def _ask(self, known: Observed, call: Callable[[str, EtcdReader], _T]) -> _T:
+    def _ask[T](self, known: Observed, call: Callable[[str, EtcdReader], T]) -> T:
         """Send a request to the most up-to-date endpoint that responds."""
         error: EtcdtuiError = NobodyToAsk(NO_ANSWER)
         for url in best_endpoints(known)[:3]:
@@ -130,7 +129,7 @@ class ClusterReader:
                 error = problem
         raise error
 
-    def _call(self, url: str, purpose: str, call: Callable[[EtcdReader], _T]) -> _T:
+    def _call[T](self, url: str, purpose: str, call: Callable[[EtcdReader], T]) -> T:
         """Send a request, unless the endpoint just rejected our credentials. Retry if they were replaced."""
         key = f"{purpose} {url}"
         self.refusals.check(key)

@@ -96,7 +96,7 @@ def _may_be_preparing(state: ClusterState, record: OperationRecord) -> bool:
         return False
     try:
         began = datetime.fromisoformat(record.continued or record.started).timestamp()
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return False
     return state.wall_time - began < MAX_PREPARATION
 

@@ -8,7 +8,7 @@ from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from functools import partial
 from itertools import groupby
 from statistics import median
-from typing import TYPE_CHECKING, NamedTuple, TypeVar
+from typing import TYPE_CHECKING, NamedTuple
 
 from textual.binding import Binding
 
@@ -24,7 +24,6 @@ from etcdtui.ui.threads import load, run
 if TYPE_CHECKING:
     from etcdtui.runtime.monitoring.history import History
 
-T = TypeVar("T")
 LIMITS = {"fsync": 0.01, "db_commit": 0.025}
 """Latency thresholds in seconds, by chart key. Above them, etcd's documentation calls a disk too slow."""
 _RESOLUTION = 5.0
@@ -373,7 +372,7 @@ def comparison_lines(
         )
         top = max((value for values in series for value in values if value is not None), default=0.0)
         plots = (plot(values, height, highest=top) for values in series)
-        lines += (row("", map(Span, drawings, tones)) for drawings in zip(*plots, strict=True))
+        lines += (row("", map(Span, drawings, tones, strict=True)) for drawings in zip(*plots, strict=True))
     return lines
 
 
@@ -462,7 +461,7 @@ class ChartsScreen(Panel[None], AboutMember):
 
         self._load(lambda: fit_to_data(read, seconds, count), show)
 
-    def _load(self, read: Callable[[], T], show: Callable[[T], object]) -> None:
+    def _load[T](self, read: Callable[[], T], show: Callable[[T], object]) -> None:
         def failed(error: Exception) -> None:
             self.heading((Span(str(error), "bad"),))
 

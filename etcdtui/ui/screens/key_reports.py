@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable, Iterator, Sequence
-from typing import TYPE_CHECKING, Any, TypeVar, cast
+from typing import TYPE_CHECKING, Any, cast
 
 from textual.app import ComposeResult
 
@@ -31,8 +31,6 @@ if TYPE_CHECKING:
     from etcdtui.runtime.session import Session
     from etcdtui.ui.console import Console
 
-T = TypeVar("T")
-U = TypeVar("U")
 WRITE_COUNT_WINDOW = 10.0
 """Length of the period in which writes are counted, in seconds."""
 _REDRAW_INTERVAL = 0.5
@@ -47,7 +45,7 @@ def purge_prefix(console: Console, session: Session, prefix: bytes) -> None:
         console.change(PURGE.title, lambda: session.prepare(PURGE.id, None, {"prefix": text}), lambda _: None)
 
 
-class ReportList(ListScreen[T, None]):
+class ReportList[T](ListScreen[T, None]):
     """A list about a key or prefix, whose items are streamed by a `Feed`."""
 
     IS_ENDLESS = True
@@ -61,7 +59,7 @@ class ReportList(ListScreen[T, None]):
     def list_title(self) -> str:
         return f"{self.TITLE_TEXT}  {sanitize(key_name(self._key), 80) or 'all keys'}"
 
-    def _stream(
+    def _stream[U](
         self, status: str, read: Callable[[Feed[U]], Iterator[U]], show: Callable[[U], object]
     ) -> None:
         """Empty the list and start reading. `show` gets the latest result."""

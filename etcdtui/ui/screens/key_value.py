@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import base64
 from collections.abc import Callable
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from textual.binding import Binding
 
@@ -31,7 +31,6 @@ from etcdtui.ui.widgets.listing import text_of
 
 HIDDEN = "This Secret is hidden. x: show it"
 GONE = "the key no longer exists"
-T = TypeVar("T")
 
 
 class DecodedKey(NamedTuple):
@@ -167,7 +166,7 @@ class ValueScreen(Sheet[bool]):
 
         self._request(work, done)
 
-    def _request(self, work: Callable[[], T], done: Callable[[T], object]) -> None:
+    def _request[T](self, work: Callable[[], T], done: Callable[[T], object]) -> None:
         """Read in the background. The result is dropped if another request has been made since."""
         self.load(work, done, self._failed, "request")
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import Any, ClassVar, Protocol, TypeVar, cast
+from typing import Any, ClassVar, Protocol, cast
 
 from textual.app import ComposeResult
 from textual.binding import Binding
@@ -17,7 +17,6 @@ from etcdtui.ui.widgets.filter import FilterField
 from etcdtui.ui.widgets.listing import Entry, Listing
 from etcdtui.ui.widgets.waits import WaitLine
 
-T = TypeVar("T")
 EARLY_YES = "Your y was ignored: it came before this question was on the screen"
 
 
@@ -28,7 +27,7 @@ class Guarding(Protocol):
         """Enable input on a newly drawn panel once the operator has had time to see it."""
 
 
-class Panel(ModalScreen[T]):
+class Panel[T](ModalScreen[T]):
     """A titled panel that shows text or a list of entries.
 
     `/` filters the content, and Esc dismisses the panel with None. Updates after it has closed are ignored.

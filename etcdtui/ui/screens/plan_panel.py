@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import TYPE_CHECKING, TypeVar, cast
+from typing import TYPE_CHECKING, cast
 
 from etcdtui.model.views.member_names import SAME_NAMES
 from etcdtui.ui.rendering.spans import Line, Span
@@ -13,10 +13,8 @@ from etcdtui.ui.widgets.listing import Entry
 if TYPE_CHECKING:
     from etcdtui.ui.console import Console
 
-T = TypeVar("T")
 
-
-class PlanPanel(Panel[T]):
+class PlanPanel[T](Panel[T]):
     """A panel that shows nodes under their members' names, as the table above it does."""
 
     _names = SAME_NAMES

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Sequence
-from typing import ClassVar, TypeVar, cast
+from typing import ClassVar, cast
 
 from rich.cells import chop_cells
 from textual.app import ComposeResult
@@ -25,9 +25,6 @@ from etcdtui.ui.threads import load
 from etcdtui.ui.widgets.filter import FilterField
 from etcdtui.ui.widgets.tables import Grid, strip_of
 from etcdtui.ui.widgets.waits import WaitLine
-
-T = TypeVar("T")
-V = TypeVar("V")
 
 
 def plain(text: str) -> Line:
@@ -138,7 +135,7 @@ def chopped(text: str, width: int) -> list[str]:
     return chop_cells(sanitize(text), width)
 
 
-class Sheet(ModalScreen[T]):
+class Sheet[T](ModalScreen[T]):
     """A screen below the console's header, with a title, description, content and key hints."""
 
     DEFAULT_CSS = """
@@ -225,7 +222,7 @@ class Sheet(ModalScreen[T]):
     def apply_filter(self, words: str) -> None:
         self.query_one(TextView).filter(words)
 
-    def load(
+    def load[V](
         self,
         work: Callable[[], V],
         done: Callable[[V], object],
@@ -239,7 +236,7 @@ class Sheet(ModalScreen[T]):
         tasks = self.console.session.tasks
         load(self, tasks, work, self.while_open(done), self.while_open(failed), group, subject=subject)
 
-    def while_open(self, callback: Callable[[V], object]) -> Callable[[V], object]:
+    def while_open[V](self, callback: Callable[[V], object]) -> Callable[[V], object]:
         """Wrap a callback so that it ignores results that arrive after the screen has closed."""
         return lambda value: callback(value) if self.query("#sheet-hint") else None
 
@@ -260,7 +257,7 @@ class Sheet(ModalScreen[T]):
         self.dismiss(None)
 
 
-class ListSheet(Sheet[T]):
+class ListSheet[T](Sheet[T]):
     """A screen with a `Grid` and the input field created by `field`."""
 
     BINDINGS = [  # noqa: RUF012

@@ -37,7 +37,7 @@ def _read() -> tuple[object, object, object]:
     try:
         stored = dict(json.loads(_file().read_bytes()[:10_000]))
         return ([], "", None) if newer(stored) else (stored["columns"], stored["sort"], stored["configured"])
-    except (OSError, ValueError, TypeError, KeyError):
+    except OSError, ValueError, TypeError, KeyError:
         return [], "", None
 
 

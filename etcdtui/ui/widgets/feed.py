@@ -6,7 +6,7 @@ import threading
 import time
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack
-from typing import TYPE_CHECKING, Any, Generic, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from etcdtui.errors import EtcdtuiError
 from etcdtui.ui.threads import post, run
@@ -15,10 +15,8 @@ from etcdtui.ui.widgets.waits import Wait, waiting
 if TYPE_CHECKING:
     from etcdtui.ui.screens.text import Sheet
 
-T = TypeVar("T")
 
-
-class Feed(Generic[T]):
+class Feed[T]:
     """Consumes an iterator in a thread until it is exhausted or the feed is stopped.
 
     Args:

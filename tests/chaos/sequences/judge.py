@@ -74,7 +74,7 @@ class Judge:
         limits = (f"--dial-timeout={timeout}s", f"--command-timeout={timeout}s")
         try:
             return json.loads(self._stage.etcdctl(*words, *limits, "-w", "json", urls=[url]))
-        except (subprocess.SubprocessError, RuntimeError):
+        except subprocess.SubprocessError, RuntimeError:
             return None
 
     def write(self) -> set[str]:

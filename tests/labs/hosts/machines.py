@@ -175,7 +175,7 @@ class Machine:
         try:
             pid = int((self.home / "pid").read_text())
             command = Path(f"/proc/{pid}/cmdline").read_bytes()
-        except (OSError, ValueError):
+        except OSError, ValueError:
             return None
         return pid if f"--machine={LAB}-{self.name}".encode() in command.split(b"\0") else None
 

@@ -32,7 +32,7 @@ def put(machine: Machine) -> None:
 
 def _build(program: Path) -> None:
     if shutil.which("go") is None:
-        missing("nerdctl", "needs Go 1.26, or 1.21 and newer, which fetches it (https://go.dev/dl)")
+        missing("nerdctl", "needs Go 1.27, or 1.21 and newer, which fetches it (https://go.dev/dl)")
     part = program.with_suffix(".part")
     package = "github.com/containerd/nerdctl/v2/cmd/nerdctl"
     argv = [*GO_BUILD, "-ldflags", "-s -w", "-o", str(part), package]

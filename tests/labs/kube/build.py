@@ -56,7 +56,7 @@ def _fetch(s: Settings) -> None:
 
 
 def _go_build(s: Settings, package: str, *linker_flags: str) -> None:
-    needed = "the lab needs Go 1.26, or 1.21 and newer, which fetches it: https://go.dev/dl"
+    needed = "the lab needs Go 1.27, or 1.21 and newer, which fetches it: https://go.dev/dl"
     if shutil.which("go") is None:
         raise SystemExit(f"there is no go on PATH; {needed}")
     flags = " ".join(("-s -w", *linker_flags))

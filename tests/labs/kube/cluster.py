@@ -171,7 +171,7 @@ def _http_ok(url: str) -> bool:
     try:
         with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(url, timeout=2) as r:
             return bool(json.load(r).get("health") == "true")
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return False
 
 

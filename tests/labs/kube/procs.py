@@ -34,7 +34,7 @@ class Processes:
         """Return the recorded PID if that same process is still running."""
         try:
             r = json.loads((self.run / f"{name}.json").read_text())
-        except (OSError, ValueError):
+        except OSError, ValueError:
             return None
         return r["pid"] if r["boot"] == _boot() and r["start"] == _started(r["pid"]) else None
 

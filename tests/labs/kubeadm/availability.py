@@ -82,7 +82,7 @@ def _succeeds(connection: http.client.HTTPSConnection, path: str) -> bool:
         connection.request("GET", path)
         response = connection.getresponse()
         response.read()
-    except (OSError, http.client.HTTPException):
+    except OSError, http.client.HTTPException:
         connection.close()
         return False
     return response.status == 200

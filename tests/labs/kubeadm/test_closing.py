@@ -22,7 +22,7 @@ API_MANIFEST = "/etc/kubernetes/manifests/kube-apiserver.yaml"
 def is_broken(cluster, node):
     try:
         cluster.assert_works(node)
-    except (RuntimeError, AssertionError, TimeoutError):
+    except RuntimeError, AssertionError, TimeoutError:
         return True
     return False
 

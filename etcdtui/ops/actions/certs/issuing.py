@@ -192,7 +192,7 @@ class Rotation:
                 return rotation
         except FileNotFoundError:
             return cls()
-        except (OSError, ValueError, TypeError, AttributeError):
+        except OSError, ValueError, TypeError, AttributeError:
             pass
         raise UsageError(f"{file} is damaged or unreadable", "delete it to start the rotation again")
 

@@ -9,10 +9,9 @@ from __future__ import annotations
 
 import contextlib
 import hashlib
-import os
 import re
 import time
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping
 from itertools import chain
 from pathlib import Path
 
@@ -262,12 +261,15 @@ def _result(args: RevokeLease, notes: list[Note], *, was_revoked: bool) -> StepR
 
 def _restore_command(file: str, keys: Iterable[KeyValue]) -> Command:
     """Return the command that restores all of the saved keys."""
-    bounds: Sequence[bytes] = ()
+    first = last = b""
     has_objects = False
     for kv in keys:
-        bounds = (bounds[0] if bounds else kv.key, kv.key)
+        first, last = first or kv.key, kv.key
         has_objects = has_objects or kv.key.startswith(ROOTS) or is_binary_object(kv.value)
+    shared = 0
+    while shared < min(len(first), len(last)) and first[shared] == last[shared]:
+        shared += 1
     # Keep only the start of the prefix that a terminal and the argument parser leave as it is.
-    plain = re.match(rb"(?!-)[ -~]{0,100}", os.path.commonprefix(bounds) or b"")  # noqa: RUF071
+    plain = re.match(rb"(?!-)[ -~]{0,100}", first[:shared])
     flags = ("--from", file, "--leased", *(["--short-lived"] if has_objects else []))
     return Command("undelete", (plain[0].decode() if plain else "",), flags)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import replace
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 
 from etcdtui.errors import CannotPlan, ProviderError, UsageError
 from etcdtui.model.cluster import ClusterState, EndpointRow, Member
@@ -59,7 +59,6 @@ from etcdtui.providers.capabilities import (
 )
 from etcdtui.providers.operation import Operation
 
-T = TypeVar("T")
 MEMBER_STABLE_PERIOD = 6.0
 """Time in seconds that a new member must stay healthy. etcd only treats a member as connected after 5 s."""
 WAIT_TIMEOUT = 30.0
@@ -389,7 +388,7 @@ def decommission_step(provider: Provider, node: str, who: OfMember, *, is_undo: 
     )
 
 
-def plan_or(plan: Callable[[], T], otherwise: str) -> T | str:
+def plan_or[T](plan: Callable[[], T], otherwise: str) -> T | str:
     """Return an operation, or a description if its node cannot be asked before the earlier steps have run."""
     try:
         return plan()

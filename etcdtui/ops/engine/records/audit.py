@@ -47,11 +47,11 @@ def who() -> dict[str, str | None]:
     """
     try:
         user = getpass.getuser()
-    except (KeyError, OSError):
+    except KeyError, OSError:
         user = str(os.getuid())
     try:
         tty: str | None = os.ttyname(sys.__stdin__.fileno()) if sys.__stdin__ is not None else None
-    except (OSError, ValueError):
+    except OSError, ValueError:
         tty = None
     return {
         "user": f"{user}@{socket.gethostname()}",
@@ -186,7 +186,7 @@ class AuditLog:
                 for number, line in enumerate(lines, 1):
                     try:
                         value = json.loads(line)
-                    except (ValueError, RecursionError):
+                    except ValueError, RecursionError:
                         value = None
                     if isinstance(value, dict):
                         yield value

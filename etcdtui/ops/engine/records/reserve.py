@@ -8,13 +8,10 @@ import os
 from collections.abc import Callable
 from dataclasses import dataclass
 from pathlib import Path
-from typing import TypeVar
 
 from etcdtui.errors import AuditError, StoreError
 from etcdtui.model.text import si_bytes
 from etcdtui.ops.engine.plan import Plan
-
-T = TypeVar("T")
 
 PORTION_BYTES = 64 << 10
 """The space that is released at a time. The process that has filled the disk would take any surplus."""
@@ -45,7 +42,7 @@ class Reserve:
             hint = "free some space, or set XDG_STATE_HOME; nothing was changed"
             raise StoreError(f"{text}: {error.strerror or error}", hint) from error
 
-    def spend_on(self, write: Callable[[], T]) -> T:
+    def spend_on[T](self, write: Callable[[], T]) -> T:
         """Call `write`, and release space as long as it fails for the lack of it. Raises AuditError."""
         while True:
             try:

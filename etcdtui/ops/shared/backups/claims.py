@@ -102,7 +102,7 @@ class SaveClaim:
             self._last_content, self._unchanged_since = content, time.monotonic()
         try:
             owner = ProcessIdentity.from_json(read_json(content)["owner"])
-        except (ValueError, KeyError, TypeError, AttributeError):
+        except ValueError, KeyError, TypeError, AttributeError:
             # Earlier versions wrote plain text that starts with the host name.
             self.holder = sanitize(content.decode(errors="replace").partition(" ")[0], 60)
         else:

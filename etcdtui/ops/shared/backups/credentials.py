@@ -122,7 +122,7 @@ def _read_ini(path: str | Path) -> configparser.RawConfigParser:
     parser = configparser.RawConfigParser(default_section="\0", strict=False)
     try:
         parser.read(user_path(path), encoding="utf-8")
-    except (configparser.Error, OSError, UnicodeDecodeError):
+    except configparser.Error, OSError, UnicodeDecodeError:
         raise UsageError(f"{path}: cannot be read", "expected a configuration file of the AWS CLI") from None
     return parser
 
@@ -143,7 +143,7 @@ def _process_provider(command: list[str]) -> Callable[[], Options]:
                 "token": output.get("SessionToken"),
                 "expires_at": _parse_expiry(output["Expiration"]) if output.get("Expiration") else None,
             }
-        except (OSError, subprocess.SubprocessError, ValueError, KeyError, TypeError, AttributeError):
+        except OSError, subprocess.SubprocessError, ValueError, KeyError, TypeError, AttributeError:
             # Do not print its arguments or its output: they may contain secrets.
             raise UsageError(f"{command[0]} returned no credentials for S3", "run it manually") from None
 

@@ -507,7 +507,7 @@ def origin_of(path: Path) -> Origin | None:
         origin = parse_origin(origin_file(path).read_bytes())
         actual = stated_checksum(path)
         return origin if isinstance(origin, Origin) and actual == (origin.size, origin.sha256) else None
-    except (OSError, ValueError):
+    except OSError, ValueError:
         return None
 
 
@@ -598,7 +598,7 @@ def read_with_etcdutl(path: Path) -> Contents | None:
     try:
         status = json.loads(result.stdout)
         return Contents(int(status["hash"]), int(status["revision"]), int(status["totalKey"]))
-    except (ValueError, KeyError, TypeError):
+    except ValueError, KeyError, TypeError:
         lines = (result.stderr or result.stdout).strip().splitlines()
         reason = sanitize(lines[-1], 200) if lines else "no error message"
         raise SnapshotError(f"{path}: {tool.name} {version} cannot read it: {reason}", _USE_ANOTHER) from None
@@ -628,5 +628,5 @@ def _run(argv: list[str], timeout: float) -> subprocess.CompletedProcess[str] | 
             argv, capture_output=True, text=True, errors="replace", timeout=timeout, check=False,
             env=tool_environment(), stdin=subprocess.DEVNULL,
         )  # fmt: skip
-    except (OSError, subprocess.TimeoutExpired):
+    except OSError, subprocess.TimeoutExpired:
         return None

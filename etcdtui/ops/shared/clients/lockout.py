@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import replace
-from typing import TypeVar
 
 from etcdtui.debug_log import suppress
 from etcdtui.errors import EtcdtuiError
@@ -30,7 +29,6 @@ from etcdtui.ops.engine.preconditions import Answers
 from etcdtui.providers.base import Provider
 from etcdtui.suggestions import Command
 
-T = TypeVar("T")
 Users = Mapping[str, Collection[str]]
 """The roles of each user."""
 Lockout = tuple[ApiClient, Obstacle]
@@ -67,7 +65,7 @@ def kubernetes_clients(request: Request) -> list[ApiClient]:
     return [client] if uses else []
 
 
-def _read(request: Request, read: Callable[[EtcdReader], T]) -> T | Unknown:
+def _read[T](request: Request, read: Callable[[EtcdReader], T]) -> T | Unknown:
     try:
         return read(api) if (api := leader_reader(request)) else Unknown("no member responds")
     except EtcdtuiError as error:

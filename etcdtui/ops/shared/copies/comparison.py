@@ -10,7 +10,6 @@ import math
 from collections.abc import Callable, Collection
 from dataclasses import replace
 from enum import Enum
-from typing import TypeVar
 
 from etcdtui.errors import EtcdtuiError, StepCancelled
 from etcdtui.etcd.storage.database import DAMAGED
@@ -22,8 +21,6 @@ from etcdtui.ops.shared.copies.records import compare_access, compare_records
 from etcdtui.ops.shared.copies.stores import Store
 from etcdtui.providers.offline.raft_log import Effect
 from etcdtui.providers.offline.recent_writes import DataCopy
-
-T = TypeVar("T")
 
 
 class Effort(Enum):
@@ -131,7 +128,7 @@ def _by_keys(copy: Store, kept: Store, own_keys: Collection[bytes], limit: float
     return OwnWrites() if isinstance(result, OwnWrites) else Unknown(outside)
 
 
-def _attempt(read: Callable[[], T]) -> T | Unknown:
+def _attempt[T](read: Callable[[], T]) -> T | Unknown:
     try:
         return read()
     except StepCancelled:

@@ -121,7 +121,7 @@ def volume_note(provider: Provider, pod: str) -> ArchiveNote | None:
 def _decoded(text: str) -> ArchiveNote | None:
     try:
         return msgspec.json.decode(text, type=ArchiveNote)
-    except (msgspec.MsgspecError, UnicodeError, RecursionError):
+    except msgspec.MsgspecError, UnicodeError, RecursionError:
         return None
 
 

@@ -31,7 +31,7 @@ def was_replaced_by(old_id: int, current_id: int | None) -> bool:
             record = json.loads(text) if text.startswith("{") else {"successor": text}
             require_known_format(record, _file(old_id))
             old_id = int(record["successor"], 16)
-        except (OSError, ValueError, KeyError, TypeError):
+        except OSError, ValueError, KeyError, TypeError:
             return False
     return old_id == current_id
 

@@ -8,19 +8,18 @@ import weakref
 from collections.abc import Iterator, MutableMapping
 from contextlib import contextmanager
 from functools import cached_property
-from typing import TypeVar, cast
+from typing import cast
 
 from etcdtui.errors import StoreError
 
 MAX_IN_MEMORY = 12_000
-_V = TypeVar("_V")
 
 
-class KeyMap(MutableMapping[bytes, _V]):
+class KeyMap[V](MutableMapping[bytes, V]):
     """Iterates in key order. Values must be immutable and not secret. Every method can raise StoreError."""
 
     def __init__(self) -> None:
-        self._recent: dict[bytes, _V] = {}
+        self._recent: dict[bytes, V] = {}
         self._highest_stored: bytes | None = None
         """Keys mostly arrive in order, so a new key rarely needs a query."""
 
@@ -32,12 +31,12 @@ class KeyMap(MutableMapping[bytes, _V]):
         database.execute("CREATE TABLE map (key BLOB PRIMARY KEY, value BLOB) WITHOUT ROWID")
         return database
 
-    def __setitem__(self, key: bytes, value: _V) -> None:
+    def __setitem__(self, key: bytes, value: V) -> None:
         self._recent[key] = value
         if len(self._recent) > MAX_IN_MEMORY:
             self._flush()
 
-    def __getitem__(self, key: bytes) -> _V:
+    def __getitem__(self, key: bytes) -> V:
         if key in self._recent:
             return self._recent[key]
         if self._highest_stored is not None and key <= self._highest_stored:
@@ -63,17 +62,17 @@ class KeyMap(MutableMapping[bytes, _V]):
     def __iter__(self) -> Iterator[bytes]:
         return (key for key, _ in self.pairs())
 
-    def pairs(self) -> Iterator[tuple[bytes, _V]]:
+    def pairs(self) -> Iterator[tuple[bytes, V]]:
         """Return the same as `items`, without a query for each key."""
         if self._highest_stored is None:
             return iter(sorted(self._recent.items()))
         self._flush()
         return self._query("SELECT * FROM map ORDER BY key")
 
-    def _query(self, query: str, *parameters: bytes) -> Iterator[tuple[bytes, _V]]:
+    def _query(self, query: str, *parameters: bytes) -> Iterator[tuple[bytes, V]]:
         with temporary_file_errors():
             for key, value in self._database.execute(query, parameters):
-                yield key, cast("_V", pickle.loads(value))  # noqa: S301  # only `_flush` writes the file
+                yield key, cast("V", pickle.loads(value))  # noqa: S301  # only `_flush` writes the file
 
     def _flush(self) -> None:
         rows = ((key, pickle.dumps(value)) for key, value in self._recent.items())

@@ -61,7 +61,7 @@ def _move_leader(args: MoveLeader, context: Context) -> str:
         raise Refused("no leader to transfer leadership from", "wait for an election")
     try:
         context.writer(leader).move_leader(args.target, CALL_TIMEOUT)
-    except (DeadlineExceeded, Unreachable, Refused):
+    except DeadlineExceeded, Unreachable, Refused:
         # The transfer may have succeeded even though the response was lost or an election interfered.
         if not leads(args, context.fresh()):
             raise

@@ -93,7 +93,7 @@ def secret_problems(label: str, secret: dict[str, Any], hosts: Sequence[str], ro
     try:
         data = secret.get("data") or {}
         ca, cert, key = (base64.b64decode(data[file], validate=True) for file in _FILES)
-    except (KeyError, ValueError):
+    except KeyError, ValueError:
         return [Problem(f"{label}: expected {', '.join(_FILES)}")]
     files = ClientTls(ca, cert, key, ca_file=f"{label}: ca.crt", cert_file=f"{label}: tls.crt")
     return problems_of(files, "tls.key", role, hosts, utc_now())

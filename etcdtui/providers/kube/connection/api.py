@@ -438,7 +438,7 @@ class Api:
         try:
             body = read_json(text)
             text, causes = body["message"], _causes(body)
-        except (ValueError, KeyError, TypeError, AttributeError):
+        except ValueError, KeyError, TypeError, AttributeError:
             text = text[:300]
         reason = sanitize(" ".join(text.split()), 300)
         if status == 401:

@@ -142,7 +142,7 @@ def _credential(text: str, label: str) -> Credential:
             text_of(status.get("clientKeyData")),
             datetime.fromisoformat(expires).timestamp() if expires else math.inf,
         )
-    except (ValueError, KeyError, TypeError, AttributeError):
+    except ValueError, KeyError, TypeError, AttributeError:
         raise ProviderError(f"{label} printed no ExecCredential") from None
     if bool(credential.certificate) != bool(credential.key) or not (
         credential.token or credential.certificate

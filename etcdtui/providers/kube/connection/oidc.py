@@ -72,7 +72,7 @@ def _expiry(token: str) -> float:
         part = token.split(".")[1]
         claims = read_json(base64.urlsafe_b64decode(part + "=" * (-len(part) % 4)))
         return float(claims["exp"]) - RENEWAL_WINDOW
-    except (ValueError, KeyError, TypeError, IndexError):
+    except ValueError, KeyError, TypeError, IndexError:
         return math.inf
 
 

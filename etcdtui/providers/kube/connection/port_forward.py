@@ -370,7 +370,7 @@ def _with_fallback(
         if not forward.forbidden:
             try:
                 return call(*args, **kwargs)
-            except (ProviderError, Unreachable):
+            except ProviderError, Unreachable:
                 # A forbidden port-forward never connected, so nothing was sent and a fallback is safe.
                 if not forward.forbidden:
                     raise

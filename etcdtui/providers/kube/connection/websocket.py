@@ -87,7 +87,7 @@ def _open_once(access: Access, credentials: RequestCredentials, path: str, call:
 def _bad_status(status: int, body: bytes | None, path: str) -> str:
     try:
         reason = read_json(body or b"")["message"]
-    except (ValueError, KeyError, TypeError):
+    except ValueError, KeyError, TypeError:
         reason = (body or b"").decode(errors="replace")[:200]
     reason = sanitize(" ".join(str(reason).split()), 300)
     if status == 403:
@@ -266,7 +266,7 @@ def exit_code(raw: bytes, what: str) -> int:
         if codes:
             return int(codes[0])
         reason = str(status.get("message", ""))
-    except (ValueError, KeyError, TypeError):
+    except ValueError, KeyError, TypeError:
         reason = text or "the connection closed without an exit status"
     # A container that has just exited is "not found" too.
     if "executable file" in reason and "not found" in reason:  # text of runc

@@ -354,7 +354,7 @@ def preflight_hosts(
         try:
             try:
                 return _probe(host, member, boot, check_ports)
-            except (ProviderError, OutcomeUnknown):
+            except ProviderError, OutcomeUnknown:
                 # The probe changes nothing, so it is safe to retry after a lost connection.
                 if not host.connection.wait_for_reconnect(before, RECONNECT_TIMEOUT):
                     raise

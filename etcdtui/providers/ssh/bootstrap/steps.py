@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Sequence
 from functools import reduce
-from typing import TypeVar
 
 from etcdtui.errors import EtcdtuiError
 from etcdtui.model.bootstrap.plan import BinarySource, HostsBootstrap, MemberPlan, ReleasePlan
@@ -17,8 +16,6 @@ from etcdtui.providers.ssh.host.files import stamp
 from etcdtui.providers.ssh.host.join import provisioning
 from etcdtui.providers.ssh.host.settings.sources import read
 from etcdtui.tasks import parallel
-
-T = TypeVar("T")
 
 TITLES = {
     "places": "create account and directories",
@@ -90,7 +87,7 @@ def release_source(release: ReleasePlan) -> str:
 MAX_PARALLEL_HOSTS = 8
 
 
-def run_on_all(jobs: Iterable[Callable[[], T]]) -> list[T]:
+def run_on_all[T](jobs: Iterable[Callable[[], T]]) -> list[T]:
     """Run all jobs, up to `MAX_PARALLEL_HOSTS` at a time, and return their results in order.
 
     If jobs fail, waits for the others and raises one error that combines all messages.

@@ -44,7 +44,7 @@ def check_methods(hop: Hop, allowed: Sequence[str]) -> None:
 def _may_have_ticket() -> bool:
     try:
         done = subprocess.run(["klist", "-s"], capture_output=True, timeout=SSH_CONFIG_TIMEOUT, check=False)  # noqa: S607
-    except (OSError, subprocess.TimeoutExpired):
+    except OSError, subprocess.TimeoutExpired:
         # sssd gets tickets without Kerberos' own tools.
         return "KRB5CCNAME" in os.environ
     return done.returncode == 0

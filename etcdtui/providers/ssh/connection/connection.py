@@ -528,7 +528,7 @@ class Connection:
                 raise RetryLater(error.message, self._hint(error)) from None
             with self._login.attempt(self._secrets, hop.connect_timeout, closed):
                 self._log_in(transport, hop)
-        except (ProviderError, choice.NeedsOpenSsh):
+        except ProviderError, choice.NeedsOpenSsh:
             _close_quietly(transport, sock)
             raise
         except _BROKEN as error:

@@ -214,7 +214,7 @@ def _certificate(hop: Hop, blob: Any) -> tuple[str, str]:
             return "", ""
         authority = certificate.signature_key().public_bytes(Encoding.OpenSSH, PublicFormat.OpenSSH)
         certificate.verify_cert_signature()
-    except (ValueError, UnsupportedAlgorithm, InvalidSignature):
+    except ValueError, UnsupportedAlgorithm, InvalidSignature:
         return "", ""
     name = (hop.key_alias or hop.host).lower()
     principals = [principal.decode("utf-8", "replace").lower() for principal in certificate.valid_principals]
@@ -292,7 +292,7 @@ def _matches(names: str, name: str) -> bool:
     if names.startswith("|1|"):
         try:
             salt, digest = (base64.b64decode(part) for part in names.split("|")[2:4])
-        except (binascii.Error, ValueError):
+        except binascii.Error, ValueError:
             return False
         return hmac.compare_digest(hmac.new(salt, name.encode(), hashlib.sha1).digest(), digest)
     matched = False

@@ -237,9 +237,9 @@ class ProxyCommandSocket:
         try:
             poll.register(self._sock, select.POLLIN)
             return bool(poll.poll(0)) and self._sock.recv(1, socket.MSG_PEEK | socket.MSG_DONTWAIT) == b""
-        except (BlockingIOError, TimeoutError):
+        except BlockingIOError, TimeoutError:
             return False
-        except (OSError, ValueError):
+        except OSError, ValueError:
             return True
 
     def ended(self) -> str:

@@ -4,17 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from functools import partial
-from typing import TypeVar
 
 from etcdtui.providers.moment import read_once
 from etcdtui.providers.ssh.connection.commands.sudo import Root
 from etcdtui.providers.ssh.host.detect.probe import ProbeResult
 from etcdtui.providers.ssh.host.host import Host
 
-T = TypeVar("T")
 
-
-def read_shared(host: Host, subject: str, read: Callable[[], T]) -> T:
+def read_shared[T](host: Host, subject: str, read: Callable[[], T]) -> T:
     """Share a read, unless a later one could see more because the sudo password has been entered."""
     shell = host.shell
     lacks_password = shell.root is Root.PASSWORD and not shell.has_passwordless_root()

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
-from typing import TypeVar
 
 from etcdtui.etcd.accounts import Accounts, Grant, read_accounts
 from etcdtui.model.key_names import key_name
@@ -13,7 +12,6 @@ from etcdtui.runtime.session import Session
 from etcdtui.ui.rendering.spans import Span
 from etcdtui.ui.screens.lists.base import ListAction, ListColumn, ListScreen
 
-T = TypeVar("T")
 _ENABLED = Span("Authentication is enabled", "dim")
 _DISABLED = Span("Authentication is disabled: every client may read and write all keys", "warn")
 
@@ -26,7 +24,7 @@ def _grant_pairs(grants: Iterable[Grant]) -> list[tuple[str, str]]:
     return [(grant.permission.access, f"{grant.keys}  (role {grant.role})") for grant in grants]
 
 
-class _AccountsScreen(ListScreen[T, None]):
+class _AccountsScreen[T](ListScreen[T, None]):
     """A list about users and roles. With `accounts` from another list, it opens without a request."""
 
     def __init__(self, session: Session, accounts: Accounts | None = None) -> None:

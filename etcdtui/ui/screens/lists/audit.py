@@ -79,7 +79,7 @@ def _gap(begin: Mapping[str, Any], end: Mapping[str, Any]) -> float:
     try:
         elapsed = datetime.fromisoformat(end["time"]) - datetime.fromisoformat(begin["time"])
         return abs(elapsed.total_seconds() - float(end["duration"]))
-    except (KeyError, TypeError, ValueError):
+    except KeyError, TypeError, ValueError:
         return math.inf
 
 

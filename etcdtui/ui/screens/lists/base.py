@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
-from typing import Any, ClassVar, Generic, TypeVar
+from typing import Any, ClassVar
 
 from textual.app import ComposeResult
 from textual.binding import Binding
@@ -22,11 +22,6 @@ from etcdtui.ui.screens.text import ListSheet
 from etcdtui.ui.screens.values import ValuesScreen
 from etcdtui.ui.widgets.tables import Grid, Lines
 
-T = TypeVar("T")
-"""The type of a list's items."""
-R = TypeVar("R")
-"""The type of a screen's result."""
-
 MEASURED_ROWS = 500
 """The widths of the columns come from this many rows, and from those on the screen."""
 MAX_ROWS_IN_UI_THREAD = 3000
@@ -34,7 +29,7 @@ MAX_ROWS_IN_UI_THREAD = 3000
 
 
 @dataclass(frozen=True, slots=True)
-class ListColumn(ColumnLayout, Generic[T]):
+class ListColumn[T](ColumnLayout):
     """A column of a list. `width` is its minimum width, to which it shrinks on a narrow terminal."""
 
     text: Callable[[T], str]
@@ -45,7 +40,7 @@ class ListColumn(ColumnLayout, Generic[T]):
 
 
 @dataclass(frozen=True, slots=True)
-class ListAction(Generic[T]):
+class ListAction[T]:
     """A key of a list. It has either `on_item` or `on_list`."""
 
     key: str
@@ -59,8 +54,10 @@ class ListAction(Generic[T]):
     """Whether it changes the cluster, so that a read-only console does not offer it."""
 
 
-class ListScreen(ListSheet[R], Generic[T, R]):
+class ListScreen[T, R](ListSheet[R]):
     """A list of items. A subclass gives their `columns`, `read`, `key_of`, `details` and `actions`.
+
+    `T` is the type of an item, and `R` that of the screen's result.
 
     Only the rows on the screen are formatted, so a list may have hundreds of thousands of items.
     """

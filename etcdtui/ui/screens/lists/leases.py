@@ -6,7 +6,6 @@ import re
 import time
 from collections.abc import Callable, Sequence
 from functools import partial
-from typing import TypeVar
 
 from textual.timer import Timer
 
@@ -26,7 +25,6 @@ from etcdtui.ui.screens.key_value import ValueScreen
 from etcdtui.ui.screens.lists.base import MAX_ROWS_IN_UI_THREAD, ListAction, ListColumn, ListScreen
 from etcdtui.ui.threads import post, run
 
-T = TypeVar("T")
 _UNREAD = "…"
 _ARRANGED_PER_SECOND = 10_000
 """While all leases are read, a longer list is sorted and filtered less often than once per second."""
@@ -52,7 +50,7 @@ def _use_pairs(use: Use | None) -> list[tuple[str, str]]:
     return [("use", f"{use.label}, held by {_hex(use.holder)}" if is_waiter else use.label)] if use else []
 
 
-class _CountdownScreen(ListScreen[T, None]):
+class _CountdownScreen[T](ListScreen[T, None]):
     """A list that keeps the TTLs of its visible leases up to date."""
 
     def __init__(self, session: Session) -> None:

@@ -1,6 +1,6 @@
 module etcdtui.example/nerdctl
 
-go 1.26.8
+go 1.27.0
 
 require github.com/containerd/nerdctl/v2 v2.4.2
 

@@ -501,7 +501,7 @@ class DataDir:
     def _inspect_stopped_in_place(self, node: str, state: StatefulSetState) -> StoredData:
         try:
             return self._inspect_beside(node, state)
-        except (DataDamaged, ReadFailed):
+        except DataDamaged, ReadFailed:
             raise
         except ProviderError as error:
             # The stop needed no helper pod, so its start must not depend on one.

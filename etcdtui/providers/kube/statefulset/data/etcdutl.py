@@ -25,5 +25,5 @@ def read_status(pods: HelperPods, helper: Helper) -> VolumeStatus:
         return VolumeStatus(0, has_wal)
     try:
         return VolumeStatus(int(read_json(output)["revision"]), has_wal)
-    except (ValueError, KeyError, TypeError):
+    except ValueError, KeyError, TypeError:
         raise NotReadable(f"{helper.node}: {tool}: {sanitize(output.strip()[-200:])}") from None

@@ -38,7 +38,7 @@ def is_ours_or_abandoned(pod: Json) -> bool:
 def _creator_of(pod: Json) -> ProcessIdentity | None:
     try:
         return ProcessIdentity.from_json(json.loads(pod["metadata"]["annotations"][CREATOR_ANNOTATION]))
-    except (KeyError, TypeError, ValueError):
+    except KeyError, TypeError, ValueError:
         return None
 
 

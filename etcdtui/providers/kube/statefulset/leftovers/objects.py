@@ -5,7 +5,7 @@ from __future__ import annotations
 import time
 from collections.abc import Callable, Iterator
 from functools import partial
-from typing import NamedTuple, TypeVar
+from typing import NamedTuple
 
 from etcdtui.errors import ProviderError
 from etcdtui.model import leftovers as kinds
@@ -34,7 +34,6 @@ from etcdtui.providers.kube.statefulset.pods.update_strategy import suspended_st
 from etcdtui.providers.kube.statefulset.provider_base import KubeProviderBase
 from etcdtui.suggestions import Command
 
-T = TypeVar("T")
 _PREFIX = "etcdtui/"
 _OF_OTHER_KINDS = (OPERATIONS, SAVED_STRATEGY, SUSPENDED, STOPPED_FROM, DATA_DIR)
 
@@ -60,7 +59,7 @@ class ObjectSearch:
         objects = self._read_objects()
         return [*self._of_pods(), *self._devices(), *self._fields(objects), *self._entries(objects)]
 
-    def _read(self, subject: str, read: Callable[[], T]) -> T | None:
+    def _read[T](self, subject: str, read: Callable[[], T]) -> T | None:
         result = attempt(read)
         if isinstance(result, Unknown):
             self.unread.append(f"{subject}: {result.reason}")

@@ -85,7 +85,7 @@ def _read(api: Api, owner: StatefulSetOwner, field: OwnedField) -> Policy:
             reason = "this account may not see whether its operator is paused"
     except ProviderError as error:
         reason = error.message
-    except (LookupError, TypeError, AttributeError):
+    except LookupError, TypeError, AttributeError:
         reason = "it has an unknown format"
     return Policy(describe(owner), Unknown(reason))
 

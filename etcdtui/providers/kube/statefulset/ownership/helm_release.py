@@ -52,7 +52,7 @@ def applied_manifest(data: Json) -> Json | None:
     """Return the manifest of an object's last client-side apply. None if it has no readable record of one."""
     try:
         manifest = read_json(data["metadata"]["annotations"][LAST_APPLIED])
-    except (ValueError, LookupError, TypeError):
+    except ValueError, LookupError, TypeError:
         return None
     return manifest if isinstance(manifest, dict) and "spec" in manifest else None
 
@@ -67,7 +67,7 @@ def last_applied(data: Json) -> HelmRelease | None:
         replicas, container = applied["spec"].get("replicas"), container_of(applied)
         environment(container)  # fails if it is malformed
         return HelmRelease("", {}, None if replicas is None else int(replicas), container, {})
-    except (ValueError, LookupError, TypeError, AttributeError):
+    except ValueError, LookupError, TypeError, AttributeError:
         return None
 
 
@@ -101,5 +101,5 @@ def parse_release(secret: Json, statefulset: str) -> HelmRelease | None:
             container={**container, "env": env},
             files={name: dict(data.get("data") or {}) for name, data in objects.items()},
         )
-    except (ValueError, LookupError, TypeError, AttributeError, RecursionError, yaml.YAMLError):
+    except ValueError, LookupError, TypeError, AttributeError, RecursionError, yaml.YAMLError:
         return None

@@ -78,7 +78,7 @@ def judge_refusal(error: ApiError, pods: Sequence[resources.Json]) -> Denial | U
                 for name, amount in requested.items()
             ):
                 return None
-        except (ValueError, LookupError, ArithmeticError):
+        except ValueError, LookupError, ArithmeticError:
             return Unknown(error.message)
     return Denial(response, is_certain=bool(_FOR_ANY_ACCOUNT.search(response)))
 

@@ -54,7 +54,7 @@ def suspended_strategy(data: Json) -> Json | None:
         if SAVED_STRATEGY in annotations:
             return dict(read_json(annotations[SAVED_STRATEGY]))
         return {"type": "RollingUpdate", **read_json(annotations[LAST_APPLIED])["spec"]["updateStrategy"]}
-    except (ValueError, KeyError, TypeError):
+    except ValueError, KeyError, TypeError:
         return {"type": "RollingUpdate"}
 
 

@@ -64,7 +64,7 @@ def _first_of(values: Mapping[str, bytes], names: Iterable[str]) -> bytes:
 def _decoded(text: str, what: str) -> bytes:
     try:
         return base64.b64decode(text, validate=True)
-    except (binascii.Error, ValueError):
+    except binascii.Error, ValueError:
         raise UsageError(f"{what} is not base64") from None
 
 
@@ -77,7 +77,7 @@ def _is_authority(name: str, data: bytes) -> bool:
     try:
         first = x509.load_pem_x509_certificates(clean_pem(data))[0]
         return bool(first.extensions.get_extension_for_class(x509.BasicConstraints).value.ca)
-    except (ValueError, x509.ExtensionNotFound):
+    except ValueError, x509.ExtensionNotFound:
         return re.search(r"(^|[^a-z])ca([^a-z]|$)", name) is not None
 
 

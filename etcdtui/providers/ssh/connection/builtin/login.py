@@ -113,7 +113,7 @@ def _password(
             if not transport.is_active():
                 secrets.refused(purpose, answer)
                 return None
-        except (SSHException, EOFError, OSError):
+        except SSHException, EOFError, OSError:
             secrets.refused(purpose, answer)
             raise
     secrets.refused(purpose, answer or "", often=True)

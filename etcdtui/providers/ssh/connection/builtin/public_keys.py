@@ -258,7 +258,7 @@ def _certified_key(certificate: bytes) -> bytes:
     text = f"{Message(certificate).get_text()} {base64.b64encode(certificate).decode()}"
     try:
         loaded = load_ssh_public_identity(text.encode())
-    except (ValueError, UnsupportedAlgorithm):
+    except ValueError, UnsupportedAlgorithm:
         return b""
     if not isinstance(loaded, SSHCertificate):
         return b""
@@ -281,7 +281,7 @@ def _load(transport: Transport, hop: Hop, secrets: Secrets, tried: list[str], of
         return None
     try:
         return paramiko.PKey.from_path(file)
-    except (PasswordRequiredException, TypeError):
+    except PasswordRequiredException, TypeError:
         pass
     except (OSError, ValueError, SSHException, UnknownKeyType, UnsupportedAlgorithm) as error:
         reason = sanitize(str(error), 60) or type(error).__name__
@@ -341,7 +341,7 @@ def _unlock(file: Path, hop: Hop, secrets: Secrets) -> Any:
             return None
         try:
             return paramiko.PKey.from_path(file, answer.encode())
-        except (ValueError, SSHException):
+        except ValueError, SSHException:
             continue
     secrets.refused(f"key {file}", answer or "", often=True)
     return None

@@ -171,7 +171,7 @@ class Transport(paramiko.Transport):  # type: ignore[misc]  # paramiko has no ty
             return
         try:
             super()._send_message(data)
-        except (OSError, EOFError):
+        except OSError, EOFError:
             # Closing a channel of a broken connection is not an error.
             if kind not in (MSG_CHANNEL_EOF, MSG_CHANNEL_CLOSE):
                 raise

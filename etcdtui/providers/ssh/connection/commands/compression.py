@@ -20,7 +20,7 @@ _BLOCK = 1 << 20
 _SHARED_BLOCKS = 24
 """An upload that is further behind the others compresses its blocks itself."""
 _CHUNK = 256 << 10
-Blocks = Generator[tuple[int, bytes], None, None]
+Blocks = Generator[tuple[int, bytes]]
 """The number of bytes of the file that have been read so far, and the next bytes to send."""
 
 

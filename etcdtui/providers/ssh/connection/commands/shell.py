@@ -95,7 +95,7 @@ class Background:
                 if not (data := self._out(4096)):
                     break
                 text += data
-        except (OSError, EOFError):
+        except OSError, EOFError:
             raise NodeError(f"{self._name}: no answer in time") from None
         if not text:
             reason = last_line(self._err(4096).decode("utf-8", "replace"))

@@ -89,7 +89,7 @@ class Master:
         try:
             if tunnel := self._forward("127.0.0.1", 0, timeout):
                 tunnel.close()
-        except (OSError, EOFError):
+        except OSError, EOFError:
             if self.is_active():
                 self._reason = f"no response for {timeout:g} s"
             self.close()

@@ -286,7 +286,7 @@ class HostData(RecoverableData):
             if why := newer(values):
                 raise NodeError(f"{self.node}: {path}: {why}", "upgrade etcdtui")
             return {key: values[key] for key in MEMBERSHIP_SETTINGS}
-        except (ValueError, KeyError, TypeError):
+        except ValueError, KeyError, TypeError:
             raise NodeError(f"{self.node}: {path}: damaged", "move the data back manually") from None
 
     def _change_settings(self, changes: Changes, *, is_restore: bool = False) -> None:

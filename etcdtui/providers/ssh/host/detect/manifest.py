@@ -55,7 +55,7 @@ def etcd_container(pod: Any) -> dict[str, Any]:
         named = [entry for entry in containers if entry.get("name") == "etcd"]
         if named or len(containers) == 1:
             return (named or containers)[0]
-    except (KeyError, TypeError, AttributeError):
+    except KeyError, TypeError, AttributeError:
         pass
     raise ValueError("not the manifest of a pod with etcd")
 
@@ -64,7 +64,7 @@ def command_in(text: str) -> StartCommand:
     """Return the etcd command in a manifest, or an empty command if the pod does not run etcd."""
     try:
         return command_of(etcd_container(_load(text)))
-    except (ValueError, TypeError, AttributeError):
+    except ValueError, TypeError, AttributeError:
         return StartCommand((), {})
 
 
@@ -78,7 +78,7 @@ def mounts_in(text: str) -> dict[str, str]:
             for mount in etcd_container(pod)["volumeMounts"]
             if mount["name"] in paths
         }
-    except (ValueError, KeyError, TypeError, AttributeError):
+    except ValueError, KeyError, TypeError, AttributeError:
         return {}
 
 
@@ -90,14 +90,14 @@ def pod_in(text: str, others: Iterable[str] = ()) -> PodName | None:
         namespace, uid = str(about.get("namespace") or "default"), str(about.get("uid") or "")
         siblings = (other.name for other in map(pod_in, others) if other and other.namespace == namespace)
         return PodName(str(about["name"]), container, namespace, uid, tuple(siblings))
-    except (ValueError, KeyError, TypeError, AttributeError):
+    except ValueError, KeyError, TypeError, AttributeError:
         return None
 
 
 def has_annotation(text: str, name: str) -> bool:
     try:
         return name in _load(text)["metadata"]["annotations"]
-    except (ValueError, KeyError, TypeError):
+    except ValueError, KeyError, TypeError:
         return False
 
 

@@ -111,7 +111,7 @@ def read_storage(
     fields = run(script(_RESOLVE, *paths)).split("\0")[:-1]
     if len(fields) != 2 * len(paths):
         raise NodeError("unexpected output while reading the mounts")
-    resolved = dict(zip(paths, map(_Path, fields[::2], fields[1::2]), strict=True))
+    resolved = dict(zip(paths, map(_Path, fields[::2], fields[1::2], strict=True), strict=True))
     suspects = [
         mount._replace(
             is_automatic=mount.is_automatic or any(_is_below(path, mount.point) for path in needed)

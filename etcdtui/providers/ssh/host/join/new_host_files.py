@@ -171,7 +171,7 @@ def image_of(pattern: SettingsSource, name: str) -> str:
     """Return the image that a sibling's static pod runs. Raises NodeError."""
     try:
         return str(etcd_container(load(pattern.manifest_text))["image"])
-    except (ValueError, KeyError):
+    except ValueError, KeyError:
         raise NodeError(
             f"{name}: {pattern.manifest} of its sibling is not a pod", _manual_setup_hint()
         ) from None

@@ -522,7 +522,7 @@ def recommission(host: EtcdHost) -> bool:
         detected = DetectedService(
             manager=manager, unit=memo["unit"], manifest=memo["manifest"], uid=int(memo["uid"])
         )
-    except (ValueError, KeyError, TypeError):
+    except ValueError, KeyError, TypeError:
         return False
     host.forget(detected)
     host.files.run(script(_RESTORE_FILES_SCRIPT, ending, *files))

@@ -10,7 +10,7 @@ import re
 import ssl
 import time
 from collections.abc import Callable, Iterable
-from typing import Any, NamedTuple, TypeVar
+from typing import Any, NamedTuple
 from urllib.parse import urlsplit
 
 from cryptography import x509
@@ -21,7 +21,6 @@ from etcdtui.etcd.access import ClientTls
 from etcdtui.providers.ssh.connection.connection import ChannelException
 from etcdtui.providers.ssh.host.host import Host
 
-T = TypeVar("T")
 KeyPair = tuple[str, str]
 """Paths of a client certificate and its key on the host."""
 
@@ -89,7 +88,7 @@ def _exchange(channel: Any, context: ssl.SSLContext, path: str, deadline: float)
     outgoing = ssl.MemoryBIO()
     tls = context.wrap_bio(incoming, outgoing)
 
-    def complete(operation: Callable[[], T]) -> T:
+    def complete[T](operation: Callable[[], T]) -> T:
         while (left := deadline - time.monotonic()) > 0:
             with suppress(ssl.SSLWantReadError):
                 return operation()

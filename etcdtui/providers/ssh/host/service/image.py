@@ -175,7 +175,7 @@ def pod_image(host: Host) -> str:
         return ""
     try:
         return full_reference(str(etcd_container(load(read_pod(host.etcd.manifest, host.text)))["image"]))
-    except (ValueError, KeyError):
+    except ValueError, KeyError:
         return ""
 
 

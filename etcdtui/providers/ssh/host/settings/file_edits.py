@@ -59,7 +59,7 @@ def changed_manifest(text: str, changes: Changes) -> str:
         notes = pod.get("metadata", {}).get("annotations") or {}
         if ADVERTISED in notes and changes.get("advertise-client-urls"):
             notes[ADVERTISED] = changes["advertise-client-urls"]
-    except (TypeError, AttributeError):
+    except TypeError, AttributeError:
         raise ValueError("not the manifest of a pod") from None
     edited = _edited(text, changes)
     with suppress(ValueError):

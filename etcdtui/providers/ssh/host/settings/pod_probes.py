@@ -86,7 +86,7 @@ def with_moved_probes(text: str, settings: Mapping[str, str], changes: Changes) 
     try:
         _move_network_probes(pod, settings, after)
         _move_exec_probes(etcd_container(pod), settings, after)
-    except (KeyError, TypeError, AttributeError):
+    except KeyError, TypeError, AttributeError:
         raise ValueError("its probes are invalid") from None
     with suppress(ValueError, KeyError, yaml.YAMLError):
         edited = _replace_scalars(text, yaml.compose(text, yaml.SafeLoader), load(text), pod)
